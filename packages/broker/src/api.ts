@@ -117,7 +117,14 @@ export interface TopicDescription {
 /** The part of a partition's metadata that clients see. */
 export type PartitionDescription = Pick<
   PartitionState,
-  "partition" | "leader" | "leaderEpoch" | "replicas" | "isr" | "reassignment"
+  | "partition"
+  | "leader"
+  | "leaderEpoch"
+  | "replicas"
+  | "isr"
+  | "elr"
+  | "lastKnownElr"
+  | "reassignment"
 >;
 
 export type Acks = -1 | 0 | 1;

@@ -8,7 +8,12 @@ import {
   type Millis,
   type ScramUsers,
 } from "@sordini/base";
-import { type Image, newestMetadataVersion, replicasOn } from "@sordini/metadata";
+import {
+  type Image,
+  newestMetadataVersion,
+  replicaDefaultsOf,
+  replicasOn,
+} from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
 import type { MetadataView } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
@@ -139,6 +144,7 @@ export class Broker {
         endpoints,
         rack,
         hostId,
+        replicaDefaults: replicaDefaultsOf(config.staticConfigs),
         directoryIds: logs.directoryIds,
         supportedLevel: newestMetadataVersion,
         wasCleanShutdown: logs.wasCleanShutdown,
@@ -296,6 +302,7 @@ export class Broker {
       ...this.#components,
       nodeId,
       brokerEpoch: () => this.brokerEpoch,
+      incarnationId: this.#options.config.incarnationId,
       staticConfigs,
       replicaLagMsMax,
       logs,

@@ -12,6 +12,7 @@ import type {
   CommandReply,
   CommittedEntry,
   DiskReport,
+  LogReport,
   ForwardedCommand,
   HeartbeatReply,
   LeaderCommand,
@@ -64,6 +65,12 @@ export interface Peers {
   reportDiskUsage(
     controller: ControllerAddress,
     report: DiskReport,
+    timeoutMs: Millis,
+  ): Promise<Redirect | null>;
+  /** Sends the logs of partitions without a leader. It resolves like `reportDiskUsage`. */
+  reportLogs(
+    controller: ControllerAddress,
+    report: LogReport,
     timeoutMs: Millis,
   ): Promise<Redirect | null>;
   describeQuorum(

@@ -101,6 +101,7 @@ export class MemoryNetwork {
       readEvents: async ({ nodeId }, query) =>
         this.brokers.get(nodeId)?.events.read(query) ??
         failure("BROKER_NOT_AVAILABLE", "connection refused"),
+      reportLogs: () => Promise.resolve(null),
       reportDiskUsage: () => Promise.resolve(null),
       describeQuorum: (controller, timeoutMs) => {
         const highWatermark = () => this.#active().entries.length + 1;

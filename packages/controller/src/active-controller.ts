@@ -30,6 +30,8 @@ import { DryRuns } from "./balancer/dry-runs.ts";
 import type { SubmitCommand } from "./balancer/move-window.ts";
 import type { ControllerConfig } from "./config.ts";
 import { InitialUsers } from "./initial-users.ts";
+import { logElectionWaitMsMax } from "./limits.ts";
+import { LogElections } from "./log-elections.ts";
 import type { MetadataState } from "./metadata-state.ts";
 import { submitInParts } from "./plan/parts.ts";
 import { Planner } from "./plan/planner.ts";
@@ -64,6 +66,7 @@ export class ActiveController {
   readonly sessions: BrokerSessions;
   readonly initialUsers: InitialUsers;
   readonly dryRuns: DryRuns;
+  readonly logElections: LogElections;
   readonly #options: ActiveControllerOptions;
   readonly #monitor: ClusterMonitor;
   readonly #balancer: Balancer;
@@ -81,9 +84,18 @@ export class ActiveController {
     this.#monitor = monitor;
     this.#balancer = new Balancer({ monitor, submit, clock, timers, log });
     this.dryRuns = new DryRuns(monitor, timers);
+    this.logElections = new LogElections({
+      image,
+      staticConfigs: options.planDefaults.staticConfigs,
+      waitMs: Math.min(2 * config.sessionTimeoutMs, logElectionWaitMsMax),
+      submit: (command) => this.#planner.submit(command),
+      clock,
+      timers,
+    });
+    const { reportedLogs } = this.logElections;
     this.#planner = new Planner({
       nodeId,
-      context: { ...options.planDefaults, rng: options.rng, disks: monitor.disks },
+      context: { ...options.planDefaults, rng: options.rng, disks: monitor.disks, reportedLogs },
       proposer: node,
       committed: () => metadata.image,
       timers,
@@ -151,6 +163,7 @@ export class ActiveController {
   stop(leaderId: NodeId | null): void {
     this.#rebalanceTimer?.cancel();
     this.#balancer.stop();
+    this.logElections.stop();
     this.#planner.stop();
     const message = `Controller ${this.#options.nodeId} is no longer the active controller`;
     this.sessions.stop(redirectTo(leaderId, message));
@@ -160,6 +173,9 @@ export class ActiveController {
   submit(command: Command, origin: CommandOrigin): Redirect | Promise<CommandReply | Redirect> {
     const { nodeId, metadata } = this.#options;
     if (this.#planner.isFull) return throttled(nodeId);
+    if (command.kind === "electLeaders" && command.election === "unclean") {
+      return this.logElections.awaitLiveReports().then(() => this.#submitInParts(command, origin));
+    }
     if (command.kind === "updateFeatures") {
       return this.#submitIfSupported(command, command.metadataVersion ?? 0);
     }

@@ -20,6 +20,7 @@ import {
   type CommandOrigin,
   type CommandReply,
   type DiskReport,
+  type LogReport,
   type Image,
   type InitialCredential,
   metadataVersionOf,
@@ -190,7 +191,7 @@ export class Controller {
     return this.#active !== null;
   }
 
-  /** How often this process has elected a partition leader from outside the ISR. */
+  /** How often this process has elected a partition leader that may lack committed records. */
   get uncleanElectionCount(): number {
     return this.#uncleanElectionCount;
   }
@@ -295,6 +296,13 @@ export class Controller {
     return refused === null ? null : { ...refused, controllerId: this.#options.nodeId };
   }
 
+  /** Keeps a broker's logs in memory until their elections. Returns null if it was accepted. */
+  reportLogs(report: LogReport): Redirect | null {
+    if (this.#active === null) return this.#notActive();
+    const refused = this.#active.logElections.onReport(report);
+    return refused === null ? null : { ...refused, controllerId: this.#options.nodeId };
+  }
+
   /** Describes the quorum. The active controller first confirms that it is still the leader. */
   async describeQuorum(): Promise<QuorumDescription | Redirect> {
     if (this.#active === null) return this.#notActive();
@@ -389,6 +397,7 @@ export class Controller {
     this.#metadata.apply(entries);
     this.#active?.sessions.pump();
     this.#active?.initialUsers.onCommitted();
+    this.#active?.logElections.onCommitted();
     this.#active?.updateBalancer();
     this.#recordEndpoints();
   }

@@ -67,3 +67,5 @@ export const movesPerCommandMax = 200;
 export const plannedMovesListedMax = 1_000;
 /** The dry runs that may run or wait at a time. */
 export const dryRunsMax = 16;
+/** The longest that an election by log comparison waits for replicas that are away. */
+export const logElectionWaitMsMax = 5_000;

@@ -1,4 +1,5 @@
 import type { BrokerEpoch, Epoch, Failure, NodeId, TopicId, Uuid } from "@sordini/base";
+import type { LeaderlessPartition } from "./log-comparison.ts";
 import type { PartitionState } from "./records.ts";
 import type { Registration } from "./session.ts";
 
@@ -145,4 +146,14 @@ export interface ShutDownBrokerReply extends Progress {
    * for them would not help. At 0, the broker may stop.
    */
   readonly leadershipsLeft: number;
+}
+
+/** Elects leaders from the logs that the replicas have reported. The controller submits it. */
+export interface ElectByLogs {
+  readonly kind: "electByLogs";
+  readonly partitions: readonly LeaderlessPartition[];
+}
+
+export interface ElectByLogsReply {
+  readonly kind: "electByLogs";
 }

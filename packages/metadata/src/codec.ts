@@ -187,6 +187,10 @@ const removal: Check = {
   expected: "a broker id with a leader epoch",
   holds: (v) => isObject(v) && count.holds(v.brokerId) && count.holds(v.leaderEpoch),
 };
+const replicaDefaults: Check = {
+  expected: "a minimum ISR with a durability",
+  holds: (v) => isObject(v) && count.holds(v.minInsyncReplicas) && flag.holds(v.isSynced),
+};
 
 const brokerFields = { brokerId: count, brokerEpoch: count };
 const partitionFields = { topicId: uuid, partition: count };
@@ -215,6 +219,7 @@ const layouts: {
     endpoints: list(endpoint),
     rack: nullable(text),
     hostId: optional(text),
+    replicaDefaults: optional(replicaDefaults),
     fenced: flag,
     inControlledShutdown: flag,
     supportedLevel: optional(count),
@@ -226,6 +231,7 @@ const layouts: {
     inControlledShutdown: optional(flag),
     supportedLevel: optional(count),
     hostId: optional(text),
+    replicaDefaults: optional(replicaDefaults),
   },
   brokerModeSet: { brokerId: count, mode: brokerMode },
   brokerUnregistered: brokerFields,

@@ -4,6 +4,8 @@ import type {
   AllocateProducerIdsReply,
   AlterPartitionReply,
   BrokerCommand,
+  ElectByLogs,
+  ElectByLogsReply,
   FenceBrokerReply,
   LeaderCommand,
   RegisterBrokerReply,
@@ -16,7 +18,12 @@ import type { CreateInitialUsers, CreateInitialUsersReply } from "./plan/initial
 // records and a reply, and the controller sends the reply only after the records have committed. A
 // reply has the same `kind` as its command. A command that fails entirely returns a Failure.
 
-export type Command = AdminCommand | LeaderCommand | BrokerCommand | CreateInitialUsers;
+export type Command =
+  | AdminCommand
+  | LeaderCommand
+  | BrokerCommand
+  | ElectByLogs
+  | CreateInitialUsers;
 
 /** Commands that an administrator sends to any broker, which forwards them to the controller. */
 export type AdminCommand = Parameters<Definitions[AdminKind]["plan"]>[1];
@@ -32,6 +39,7 @@ export interface CommandReplies extends AdminReplies {
   readonly unfenceBroker: UnfenceBrokerReply;
   readonly fenceBroker: FenceBrokerReply;
   readonly shutDownBroker: ShutDownBrokerReply;
+  readonly electByLogs: ElectByLogsReply;
   readonly createInitialUsers: CreateInitialUsersReply;
 }
 

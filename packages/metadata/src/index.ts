@@ -29,7 +29,7 @@ export * from "./hosts.ts";
 export * from "./image.ts";
 export { type AddressBits, anyAddress, parseAddress } from "./ip-addresses.ts";
 export * from "./limits.ts";
-export { type LogSummary, mostCompleteLog } from "./log-comparison.ts";
+export * from "./log-comparison.ts";
 export * from "./metadata-version.ts";
 export * from "./transaction-version.ts";
 export * from "./persistent-list.ts";
@@ -41,6 +41,8 @@ export { type NewCredential, newCredential } from "./plan/credentials.ts";
 export { checkInitialCredential, type InitialCredential } from "./plan/initial-users.ts";
 export type { AssignmentChange } from "./plan/move-batch.ts";
 export type { Plan, PlanContext } from "./plan/draft.ts";
+export { registeredProcess } from "./plan/brokers.ts";
+export { automaticElection, unreportedReplicas } from "./plan/log-elections.ts";
 export { plan, planInSteps } from "./planner.ts";
 export * from "./quotas/index.ts";
 export * from "./reassignments.ts";
@@ -51,6 +53,7 @@ export {
   provenRemovalEpochOf,
   removalEpochOf,
 } from "./replica-removals.ts";
+export { replicaDefaultsOf } from "./replica-settings.ts";
 export * from "./scram.ts";
 export * from "./session.ts";
 export * from "./snapshot.ts";

@@ -1,4 +1,5 @@
-import type { Epoch, EpochStart, NodeId, Offset } from "@sordini/base";
+import type { BrokerEpoch, Epoch, EpochStart, NodeId, Offset, Uuid } from "@sordini/base";
+import type { PartitionRef } from "./image.ts";
 
 // When no in-sync process of a partition has survived, the controller elects a leader by comparing
 // the replicas' logs (docs/adr/0074). `test/election-model.ts` checks these rules exhaustively.
@@ -13,6 +14,31 @@ export interface LogSummary {
    * that the replica knows to be committed, except the last of them.
    */
   readonly epochs: readonly EpochStart[];
+}
+
+/** A partition, and the leader epoch in which it has no leader. */
+export interface LeaderlessPartition extends PartitionRef {
+  readonly leaderEpoch: Epoch;
+}
+
+/** A broker's logs of partitions without a leader. They cannot change until there is one. */
+export interface LogReport {
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+  /** Authenticates the sender, as in AlterPartition. */
+  readonly incarnationId: Uuid;
+  readonly partitions: readonly ReportedPartition[];
+}
+
+export interface ReportedPartition extends LeaderlessPartition {
+  /** Null if the log is corrupt or missing. */
+  readonly log: Omit<LogSummary, "brokerId"> | null;
+}
+
+/** What one broker process has reported about one partition. */
+export interface ReportedLog {
+  readonly brokerEpoch: BrokerEpoch;
+  readonly log: LogSummary | null;
 }
 
 /**

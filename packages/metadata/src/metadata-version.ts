@@ -69,6 +69,11 @@ export function metadataVersionOf({ features }: Image): number {
   return features.get(feature) ?? 1;
 }
 
+/** Returns true if partitions have eligible leader replicas, and elections compare logs. */
+export function comparesLogs(image: Image): boolean {
+  return metadataVersionOf(image) >= faultToleranceLevel;
+}
+
 /** Returns the highest level that a node supports. A node that reports none supports level 1. */
 export function supportedLevelOf(node: { readonly supportedLevel?: number | undefined }): number {
   return node.supportedLevel || 1;

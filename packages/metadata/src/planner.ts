@@ -24,6 +24,7 @@ import {
 } from "./plan/brokers.ts";
 import type { Plan, PlanContext, PlanResult } from "./plan/draft.ts";
 import { planCreateInitialUsers } from "./plan/initial-users.ts";
+import { planElectByLogs } from "./plan/log-elections.ts";
 import { planAlterPartition } from "./plan/partitions.ts";
 import { planAllocateProducerIds } from "./plan/producer-ids.ts";
 
@@ -95,6 +96,8 @@ function planCommand(
       return planFenceBroker(image, command, context);
     case "shutDownBroker":
       return planShutDownBroker(image, command, context);
+    case "electByLogs":
+      return planElectByLogs(image, command, context);
     case "createInitialUsers":
       return planCreateInitialUsers(image, command);
     default:

@@ -53,6 +53,8 @@ export interface BrokerRegistered {
   readonly rack: string | null;
   /** `sordini.host.id`. It is absent if the broker or the active controller predates the field. */
   readonly hostId?: string;
+  /** Like `hostId`, it is absent if the broker or the active controller predates the field. */
+  readonly replicaDefaults?: ReplicaDefaults;
   /** A fenced broker cannot lead partitions or join an ISR. Every broker registers as fenced. */
   readonly fenced: boolean;
   readonly inControlledShutdown: boolean;
@@ -60,6 +62,13 @@ export interface BrokerRegistered {
   readonly supportedLevel?: number;
   /** It is absent for an active broker. A new registration keeps the mode of the previous one. */
   readonly mode?: BrokerMode;
+}
+
+/** The settings in a broker's server.properties that decide which replicas are eligible. */
+export interface ReplicaDefaults {
+  readonly minInsyncReplicas: number;
+  /** False if the default durability is `page-cache`. */
+  readonly isSynced: boolean;
 }
 
 export const brokerModes = ["active", "maintenance", "draining"] as const;
@@ -89,6 +98,7 @@ export interface BrokerChanged {
   readonly inControlledShutdown?: boolean;
   readonly supportedLevel?: number;
   readonly hostId?: string;
+  readonly replicaDefaults?: ReplicaDefaults;
 }
 
 export interface BrokerUnregistered {
@@ -138,7 +148,7 @@ export interface PartitionState {
   readonly lastKnownElr?: readonly NodeId[] | undefined;
   /** The leader epoch of the latest election that compared logs (docs/adr/0074). */
   readonly recoveryEpoch?: Epoch | undefined;
-  /** The log start offset that the winner of that election must reach, if it was below it. */
+  /** The log start offset that a leader must reach, if a winner had missed a deletion (I43). */
   readonly recoveryLogStart?: Offset | undefined;
   /** A member of `isr`, or -1 if the partition has no leader. */
   readonly leader: NodeId;

@@ -92,25 +92,33 @@ function stateAfter(before: PartitionState, record: PartitionUpdate): PartitionS
  */
 function stateOf(
   topicId: TopicId,
-  { partition, isr, leader, leaderEpoch, partitionEpoch }: PartitionRecord | PartitionUpdate,
+  record: PartitionRecord | PartitionUpdate,
   {
     replicas,
     reassignment,
     removals,
   }: Pick<PartitionState, "replicas" | "reassignment" | "removals">,
 ): PartitionState {
+  const { partition, isr, leader, leaderEpoch, partitionEpoch } = record;
+  const { elr, lastKnownElr, recoveryEpoch, recoveryLogStart } = record;
   const fields = { topicId, partition, replicas, isr, leader, leaderEpoch, partitionEpoch };
   let state: PartitionState = fields;
   if (reassignment !== undefined) state = { ...state, reassignment };
   if (removals !== undefined) state = { ...state, removals };
+  if (elr !== undefined) state = { ...state, elr };
+  if (lastKnownElr !== undefined) state = { ...state, lastKnownElr };
+  if (recoveryEpoch !== undefined) state = { ...state, recoveryEpoch };
+  if (recoveryLogStart !== undefined) state = { ...state, recoveryLogStart };
   const problem = findInconsistency(state) ?? findInconsistentReassignment(state);
   assert(problem === null, problem ?? "");
   return state;
 }
 
-function findInconsistency({ replicas, isr, leader }: PartitionState): string | null {
+function findInconsistency({ replicas, isr, elr, leader }: PartitionState): string | null {
   if (!replicas.every(isFirstOccurrence)) return `replicas ${replicas.join()} contain a duplicate`;
-  if (isr.length === 0) return "the last in-sync replica was removed (I16)";
+  if (elr?.some((id) => isr.includes(id) || !replicas.includes(id))) {
+    return `the eligible replicas ${elr.join()} are not replicas outside the ISR`;
+  }
   let before = -1;
   for (const member of isr) {
     if (!replicas.includes(member)) return `ISR member ${member} is not a replica`;

@@ -142,6 +142,7 @@ function replayBrokerChanged(image: Image, record: BrokerChanged): Image {
     inControlledShutdown: record.inControlledShutdown ?? before.inControlledShutdown,
     ...(record.supportedLevel === undefined ? {} : { supportedLevel: record.supportedLevel }),
     ...(record.hostId === undefined ? {} : { hostId: record.hostId }),
+    ...(record.replicaDefaults && { replicaDefaults: record.replicaDefaults }),
   };
   return { ...image, brokers: image.brokers.set(record.brokerId, broker) };
 }

@@ -9,6 +9,7 @@ import type {
   Offset,
   Uuid,
 } from "@sordini/base";
+import type { ReplicaDefaults } from "./records.ts";
 
 // The messages of a broker's session with the active controller. The broker sends its registration
 // and heartbeats, and the controller sends the committed metadata log.
@@ -34,6 +35,8 @@ export interface Registration {
   readonly rack: string | null;
   /** `sordini.host.id`. An older broker does not report it. */
   readonly hostId?: string | undefined;
+  /** An older broker does not report them. */
+  readonly replicaDefaults?: ReplicaDefaults | undefined;
   readonly wasCleanShutdown: boolean;
   readonly metadataOffset: Offset;
   /** The epoch of this incarnation's previous session, or -1 for its first session. */

@@ -26,6 +26,8 @@ interface State extends Membership {
   readonly leader: NodeId;
   readonly epoch: number;
   readonly committed: string;
+  /** True if the last committed record was written in an earlier epoch than it was committed. */
+  readonly isInherited: boolean;
   readonly backup: Log | null;
   readonly isDiskFaulty: boolean;
 }
@@ -45,6 +47,7 @@ export function explore(options: ModelOptions): { states: number; loss: string[]
     leader: -1,
     epoch: 0,
     committed: "",
+    isInherited: false,
     backup: null,
     isDiskFaulty: false,
   };
@@ -90,7 +93,13 @@ function* replicationSteps(state: State, { recordsMax }: ModelOptions): Generato
     const copied = { records: records.slice(0, own.length + 1), begun: 0 };
     if (own !== records) yield [`${id} copies a record`, withLog(state, id, copied)];
     if (!isr.includes(id) && own.startsWith(committed) && own.startsWith(earlierEpochs)) {
-      yield [`${id} joins the ISR`, withIsr(state, [...isr, id].sort((a, b) => a - b))];
+      yield [
+        `${id} joins the ISR`,
+        withIsr(
+          state,
+          [...isr, id].sort((a, b) => a - b),
+        ),
+      ];
     }
   }
   const next = records.slice(0, committed.length + 1);
@@ -98,8 +107,9 @@ function* replicationSteps(state: State, { recordsMax }: ModelOptions): Generato
     const own = logOf(state, id).records;
     return own.startsWith(next) && records.startsWith(own);
   };
-  if (isr.length >= minIsr && isr.every(hasNext)) {
-    yield [`${leader} commits`, { ...state, committed: next }];
+  if (next !== committed && isr.length >= minIsr && isr.every(hasNext)) {
+    const isInherited = !next.endsWith(String(epoch));
+    yield [`${leader} commits`, { ...state, committed: next, isInherited }];
   }
 }
 
@@ -121,10 +131,16 @@ function* electionSteps(state: State, { choose = mostCompleteLog }: ModelOptions
   }
 }
 
-/** The promise excludes an undetected disk fault while another machine is away. */
+/**
+ * Returns false in the two states that the logs cannot reveal. In both, an eligible replica has an
+ * undetected disk fault. Either another machine is away, or the disk has brought back records that
+ * a later leader had replaced with inherited ones, and nothing has been committed since.
+ */
 function isPromised(state: State, present: readonly NodeId[]): boolean {
-  const isMisleading = state.isDiskFaulty && completeReplicas(state).includes(0);
-  return !isMisleading || !present.includes(0) || present.length === replicas.length;
+  const { isDiskFaulty, isInherited, committed } = state;
+  if (!isDiskFaulty || !completeReplicas(state).includes(0) || !present.includes(0)) return true;
+  const hasDiverged = !committed.startsWith(logOf(state, 0).records.slice(0, committed.length));
+  return present.length === replicas.length && !(hasDiverged && isInherited);
 }
 
 function* diskSteps(state: State, { fault }: ModelOptions): Generator<Step> {
@@ -181,5 +197,5 @@ function keyOf(state: State): string {
     return `${records}.${begun}.${role}`;
   });
   const disk = [isDiskFaulty, backup?.records, backup?.begun];
-  return [first, ...others.sort(), epoch, committed, ...disk].join();
+  return [first, ...others.sort(), epoch, committed, state.isInherited, ...disk].join();
 }

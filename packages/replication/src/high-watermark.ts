@@ -29,10 +29,11 @@ export function isUnderMinIsr(leader: Leader): boolean {
  *
  * It does not advance while the ISR is smaller than `min.insync.replicas`, even for `acks=1`
  * records. Every committed record has therefore been on at least that many disks (KIP-966,
- * KAFKA-15583, B36).
+ * KAFKA-15583, B36). Nor does it advance while the metadata lists eligible replicas, which keeps
+ * them complete even if the minimum has just changed (I16).
  */
 export function advanceHighWatermark(leader: Leader): boolean {
-  if (isUnderMinIsr(leader)) return false;
+  if (isUnderMinIsr(leader) || leader.elr.length > 0) return false;
   let end = leader.durableEnd;
   for (const follower of leader.followers) {
     const counts = follower.inMaximalIsr || follower.isAwaited;

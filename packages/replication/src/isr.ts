@@ -1,5 +1,5 @@
 import { assert, type ErrorName, type Millis, type NodeId, retryBackoffMs } from "@sordini/base";
-import { advanceHighWatermark } from "./high-watermark.ts";
+import { advanceHighWatermark, isUnderMinIsr } from "./high-watermark.ts";
 import { checkLeader } from "./invariants.ts";
 import { awaitedLagMsMax } from "./limits.ts";
 import { resetPosition, newProgress } from "./follower-progress.ts";
@@ -66,7 +66,9 @@ export function proposeIsr(leader: Leader, now: Millis): IsrProposal | null {
   );
   const isUnchanged =
     members.length === leader.isr.length - 1 && members.every((follower) => follower.inIsr);
-  if (isUnchanged && leader.uncertainMembers.length === 0) return null;
+  // After the minimum has been lowered, any proposal makes the controller clear the eligible set.
+  const hasStaleElr = leader.elr.length > 0 && !isUnderMinIsr(leader);
+  if (isUnchanged && leader.uncertainMembers.length === 0 && !hasStaleElr) return null;
   const isr = [
     { nodeId: leader.nodeId, brokerEpoch: leader.brokerEpoch },
     ...members.map(({ nodeId, brokerEpoch }) => ({ nodeId, brokerEpoch })),
@@ -162,6 +164,7 @@ export function assignmentCommitted(
   leader.partitionEpoch = assignment.partitionEpoch;
   leader.isr = sorted(assignment.isr);
   leader.replicas = assignment.replicas;
+  leader.elr = assignment.elr ?? [];
   leader.adding = assignment.adding ?? [];
   leader.replicationFactor = assignment.replicationFactor ?? assignment.replicas.length;
   leader.followers = assignment.replicas

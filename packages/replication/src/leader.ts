@@ -32,6 +32,7 @@ export function newLeader(
     config: context.config,
     partitionEpoch: assignment.partitionEpoch,
     replicas: assignment.replicas,
+    elr: assignment.elr ?? [],
     adding: assignment.adding ?? [],
     replicationFactor: assignment.replicationFactor ?? assignment.replicas.length,
     isr: sorted(assignment.isr),
@@ -96,14 +97,15 @@ export function logStartRaised(leader: Leader, logStart: Offset): boolean {
 }
 
 /**
- * Returns the smallest log start offset in the maximal ISR. No electable replica has records below
- * it, so those records stay deleted after a leader change. Kafka uses all live replicas (KIP-107),
+ * Returns the smallest log start offset of the maximal ISR and the eligible replicas. The records
+ * below it therefore stay deleted after a leader change. Kafka uses all live replicas (KIP-107),
  * but then one replica with a failed disk would block every deletion.
  */
 export function lowWatermark(leader: Leader): Offset {
   let start = leader.logStart;
   for (const follower of leader.followers) {
-    if (follower.inMaximalIsr && follower.logStart < start) start = follower.logStart;
+    const isElectable = follower.inMaximalIsr || leader.elr.includes(follower.nodeId);
+    if (isElectable && follower.logStart < start) start = follower.logStart;
   }
   return start;
 }

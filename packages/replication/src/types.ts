@@ -36,6 +36,8 @@ export interface PartitionAssignment {
   readonly partitionEpoch: number;
   readonly replicas: readonly NodeId[];
   readonly isr: readonly NodeId[];
+  /** The eligible leader replicas (KIP-966). Absent if there are none. */
+  readonly elr?: readonly NodeId[] | undefined;
   /** The members of `replicas` that a running reassignment adds. Absent if there is none. */
   readonly adding?: readonly NodeId[];
   /** The number of replicas before a running reassignment. It defaults to that of `replicas`. */
@@ -84,6 +86,8 @@ export interface Leader {
   replicas: readonly NodeId[];
   /** The members of `replicas` that a running reassignment adds. */
   adding: readonly NodeId[];
+  /** The replicas outside the ISR that the controller may elect. Nothing commits without them. */
+  elr: readonly NodeId[];
   /**
    * The number of replicas before any running reassignment. Counting the new ones would put the
    * partition below its minimum ISR for as long as they are being copied.

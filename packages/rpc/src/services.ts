@@ -57,6 +57,7 @@ const ownedTopics = {
 };
 const configs = { what: "configs", max: entriesPerRequestMax };
 const endpoints = { what: "endpoints", max: nodeResourcesMax };
+const leaderEpochs = { what: "leader epochs", max: numbersPerRequestMax };
 const isrMembers = { what: "ISR members", max: numbersPerRequestMax };
 const directories = { what: "log directories", max: nodeResourcesMax };
 
@@ -324,6 +325,14 @@ export const controllerService = {
     ...path("sordini.peer.v1.ControllerService/ReportDiskUsage"),
     ...request(codec(peer.ReportDiskUsageRequest), { 5: partitions }),
     ...response(codec(peer.ReportDiskUsageResponse)),
+  },
+  reportLogs: {
+    ...unary,
+    ...path("sordini.peer.v1.ControllerService/ReportLogs"),
+    ...request(codec(peer.ReportLogsRequest), {
+      4: { ...partitions, within: { 4: { ...partitions, within: { 3: leaderEpochs } } } },
+    }),
+    ...response(codec(peer.ReportLogsResponse)),
   },
 } as const;
 

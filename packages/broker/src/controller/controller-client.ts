@@ -14,6 +14,7 @@ import type {
   Command,
   DiskReport,
   LeaderCommand,
+  LogReport,
   PlanBalance,
   PlanBalanceReply,
   QuorumChange,
@@ -100,6 +101,11 @@ export class ControllerClient {
   /** Sends the report once, to the controller that is believed to be active. */
   reportDiskUsage(report: DiskReport): Promise<Failure | null> {
     return this.#peers.reportDiskUsage(this.#active.candidate, report, internalTimeoutMs);
+  }
+
+  /** Like `reportDiskUsage`, for the logs that an election compares. */
+  reportLogs(report: LogReport): Promise<Failure | null> {
+    return this.#peers.reportLogs(this.#active.candidate, report, internalTimeoutMs);
   }
 
   /** Changes the voters. It is not resent if the outcome is unknown, since it is not idempotent. */

@@ -1,5 +1,6 @@
 import type { Epoch, LogSink, NodeId } from "@sordini/base";
 import {
+  completeReplicas,
   partitionOf,
   type PartitionState,
   possibleRemovalEpochOf,
@@ -79,7 +80,7 @@ export class LogRemover {
   isLeftOver(state: PartitionState): boolean {
     const { nodeId, logs } = this.#options;
     const isJoining = state.reassignment?.adding.includes(nodeId) === true;
-    if (!isJoining || state.isr.includes(nodeId)) return false;
+    if (!isJoining || completeReplicas(state).includes(nodeId)) return false;
     const found = logs.find(state);
     return found?.online === true && found.epochs.lastEpoch < possibleRemovalEpochOf(state, nodeId);
   }
@@ -89,11 +90,12 @@ export class LogRemover {
    * has forgotten. The metadata then lists this broker as in sync again. If it led with an empty
    * log, the other replicas would truncate theirs, which may be the only copies.
    */
-  mayHaveDeleted({ replicas, isr, leaderEpoch }: PartitionState): boolean {
+  mayHaveDeleted(state: PartitionState): boolean {
+    const { replicas, leaderEpoch } = state;
     const { nodeId, view } = this.#options;
     // A recovery advances both epochs. Without one, that takes thousands of elections and restarts.
     const predatesRecovery = Math.min(leaderEpoch, view.image.lastBrokerEpoch) >= recoveryEpochGap;
-    return predatesRecovery && replicas.length > 1 && isr.includes(nodeId);
+    return predatesRecovery && replicas.length > 1 && completeReplicas(state).includes(nodeId);
   }
 
   /** A log with a later epoch belongs to a history that the metadata does not know. */
@@ -113,5 +115,5 @@ export class LogRemover {
  */
 function mayBeOnlyCopy({ isr, leaderEpoch }: PartitionState, lastEpoch: Epoch): boolean {
   const recoveriesBefore = (epoch: Epoch) => Math.trunc(epoch / recoveryEpochGap);
-  return isr.length === 1 && recoveriesBefore(lastEpoch) < recoveriesBefore(leaderEpoch);
+  return isr.length <= 1 && recoveriesBefore(lastEpoch) < recoveriesBefore(leaderEpoch);
 }

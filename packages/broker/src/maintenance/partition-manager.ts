@@ -1,19 +1,17 @@
 import {
-  type BrokerEpoch,
   type Clock,
   type DirectoryId,
   type Failure,
   failure,
   FairScheduler,
   isFailure,
-  type LogSink,
   type Millis,
   type NodeId,
-  type Timers,
   type TopicId,
 } from "@sordini/base";
 import {
   type BrokerDelta,
+  completeReplicas,
   type ConfigDelta,
   type Image,
   partitionOf,
@@ -35,27 +33,22 @@ import type { ReplicationReceivers } from "../replicate/receivers.ts";
 import type { ReplicationSenders } from "../replicate/senders.ts";
 import { partitionUpdatesPerTickMax, slowRetryMs } from "../limits.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
-import type { ClusterView } from "../controller/cluster-view.ts";
 import { forgottenMoveError, logOutageError } from "../replicas/log-outage.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
-import type { PartitionTable } from "../replicas/partition-table.ts";
 import { IsrResignations } from "./isr-resignations.ts";
 import { LogRemover } from "./log-remover.ts";
+import { LogReporter, type LogReporterOptions } from "./log-reporter.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
 import { assignmentOf, type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
 import { PartitionSet } from "./partition-set.ts";
 
-export interface PartitionManagerOptions {
-  readonly nodeId: NodeId;
-  readonly brokerEpoch: () => BrokerEpoch;
+export interface PartitionManagerOptions extends LogReporterOptions {
   readonly staticConfigs: ReadonlyMap<string, string>;
   readonly replicaLagMsMax: Millis;
-  readonly view: ClusterView;
-  readonly partitions: PartitionTable;
   readonly logs: ReplicaLogs;
   readonly receivers: ReplicationReceivers;
   readonly senders: ReplicationSenders;
@@ -63,8 +56,6 @@ export interface PartitionManagerOptions {
   readonly hosts: ReplicaHosts;
   readonly waits: Pick<LeaderWaits, "onReplicaChanged" | "onMetadata">;
   readonly clock: Clock;
-  readonly timers: Timers;
-  readonly log: LogSink;
 }
 
 /** What may have changed for a partition: its role, its followers' brokers or its config. */
@@ -81,6 +72,7 @@ export class PartitionManager {
   readonly #brokers = new Map<NodeId, BrokerStatus>();
   readonly #configs: TopicConfigCache;
   readonly #remover: LogRemover;
+  readonly #reporter: LogReporter;
   readonly #resignations: IsrResignations;
   readonly #scheduler: FairScheduler<Update>;
   readonly #queued = {
@@ -97,13 +89,16 @@ export class PartitionManager {
     const { nodeId: brokerId, staticConfigs, timers } = options;
     this.#configs = new TopicConfigCache({ brokerId, staticConfigs });
     this.#remover = new LogRemover(options);
+    this.#reporter = new LogReporter(options);
     this.#resignations = new IsrResignations(options);
     this.#scheduler = new FairScheduler({ timers, costPerTick: partitionUpdatesPerTickMax });
   }
 
   /** Publishes a new metadata image and updates the replicas that it affects. */
   apply({ delta, image, nextOffset }: MetadataChange): void {
+    const isUpgrade = image.features !== this.#options.view.image.features;
     this.#options.view.image = image;
+    if (isUpgrade) this.#reporter.reportAll();
     this.#options.view.metadataOffset = nextOffset;
     this.#applyBrokers(delta.brokers, image);
     if (this.#isRegistered) {
@@ -121,12 +116,14 @@ export class PartitionManager {
   /** Abandons queued work and retries, because the log directories are about to be closed. */
   stop(): void {
     this.#stopped = true;
+    this.#reporter.stop();
     this.#resignations.stop();
   }
 
   /** Called when the image includes everything that was committed at the start of the session. */
   caughtUp(): void {
     if (this.#strays === "unknown") this.#strays = "due";
+    this.#reporter.reportAll();
     this.#removeStrays();
   }
 
@@ -242,7 +239,8 @@ export class PartitionManager {
     const { nodeId } = this.#options;
     const { assignedEpoch } = partition;
     partition.assignedEpoch = state.leaderEpoch;
-    return possibleRemovalEpochOf(state, nodeId) > assignedEpoch && !state.isr.includes(nodeId);
+    const isComplete = completeReplicas(state).includes(nodeId);
+    return possibleRemovalEpochOf(state, nodeId) > assignedEpoch && !isComplete;
   }
 
   #applyConfigs(deltas: readonly ConfigDelta[]): void {
@@ -284,6 +282,7 @@ export class PartitionManager {
       if (this.#remover.isLeftOver(state)) this.#removeLog(partition);
     }
     this.#assign(partition, image);
+    this.#reporter.update(partition);
   }
 
   /** Gives the replica its log and role. If it is busy, `onPartitionIdle` calls this again. */
@@ -305,11 +304,9 @@ export class PartitionManager {
       const isReadOnlyLeader = kind === "exhausted" && state.leader === this.#options.nodeId;
       if (!isReadOnlyLeader) return;
     }
-    // A leader that cannot write needs the state too, because it holds the last stable offset.
-    if (state.leader === this.#options.nodeId && partition.producers?.table === null) {
-      partition.loadProducersAsLeader();
-      return;
-    }
+    const isLeader = state.leader === this.#options.nodeId;
+    const start = Math.min(state.recoveryLogStart ?? 0, log.logEnd);
+    if (isLeader && !partition.prepareToLead(start)) return;
     const change = applyAssignment(partition.replica, assignmentOf(state), {
       nodeId: this.#options.nodeId,
       brokerEpoch: this.#options.brokerEpoch(),
@@ -402,7 +399,8 @@ export class PartitionManager {
     }
     if (this.#remover.mayHaveDeleted(state)) return this.#refuseEmptyLog(partition, state);
     const isNew = state.partitionEpoch === 0 && state.leaderEpoch === 0;
-    const marking = isNew || !state.isr.includes(nodeId) ? null : logs.markMissing(partition.ref);
+    const isComplete = completeReplicas(state).includes(nodeId);
+    const marking = isNew || !isComplete ? null : logs.markMissing(partition.ref);
     if (marking !== null) {
       partition.exclusively(async () => {
         const failed = await marking;
@@ -424,15 +422,15 @@ export class PartitionManager {
    *
    * An empty replica that could be elected would lose every record (I16), so the replica first has
    * to leave the ISR. It makes the same proposal if it is outside the ISR but has attached in this
-   * leader epoch, because the leader may be about to add it. If there is no leader or it is the
-   * last ISR member, the corrupt log is kept.
+   * leader epoch, because the leader may be about to add it. The corrupt log is kept until
+   * another replica leads.
    */
   #replace(partition: Partition, state: PartitionState): void {
     const { logs, log, nodeId } = this.#options;
-    const { leader, leaderEpoch, isr } = state;
+    const { leader, leaderEpoch } = state;
     const fields = { partition: partition.name, reason: logs.corruptionOf(partition.ref) };
-    const isMember = isr.includes(nodeId);
-    if (leader < 0 || (isMember && isr.length === 1)) {
+    const isMember = completeReplicas(state).includes(nodeId);
+    if (isMember ? !this.#resignations.canResign(state) : leader < 0) {
       const { message } = this.#recordLogError(partition);
       const summary = "Cannot replace a corrupt replica while no other replica is in sync";
       log.error(summary, { ...fields, message });
@@ -457,7 +455,7 @@ export class PartitionManager {
     const { log, nodeId, waits } = this.#options;
     partition.logError = forgottenMoveError({ name: partition.name, nodeId });
     waits.onReplicaChanged(partition.ref);
-    if (state.isr.length > 1) return this.#resignations.resign(partition, state);
+    if (this.#resignations.canResign(state)) return this.#resignations.resign(partition, state);
     const fields = { partition: partition.name, message: partition.logError.message };
     log.error("The last in-sync replica has no log after a quorum recovery", fields);
   }
@@ -476,6 +474,7 @@ export class PartitionManager {
   #remove(partition: Partition, state: PartitionState | undefined): void {
     const { partitions, logs, log, view } = this.#options;
     partitions.delete(partition.ref);
+    this.#reporter.update(partition);
     const message = `This broker is no longer a replica of ${partition.name}`;
     partition.goOffline(view.withLeader(failure("NOT_LEADER_OR_FOLLOWER", message), partition.ref));
     if (state !== undefined) return this.#removeLog(partition);

@@ -56,6 +56,7 @@ export function assignmentOf(state: PartitionState): PartitionAssignment {
     partitionEpoch,
     replicas,
     isr,
+    elr: state.elr,
     adding: state.reassignment?.adding ?? [],
     replicationFactor: originalReplicas(state).length,
   };

@@ -397,6 +397,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   reconfigure(config: ReplicationConfig): void {
     this.applyOutput(reconfigureLeader(this.#state, config));
+    if (this.#state.elr.length > 0) this.#host.watchIsr(this);
   }
 
   onProposalEnded(outcome: ProposalOutcome): void {

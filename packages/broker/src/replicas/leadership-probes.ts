@@ -42,10 +42,11 @@ export class LeadershipProbes {
    * Returns the id of the latest probe that every electable follower has echoed, or Infinity if
    * there is no such follower.
    */
-  confirmedId({ followers }: Leader): number {
+  confirmedId({ followers, elr }: Leader): number {
     let confirmedId = Number.POSITIVE_INFINITY;
     for (const { nodeId, inMaximalIsr } of followers) {
-      if (inMaximalIsr) confirmedId = Math.min(confirmedId, this.#echoedIds.get(nodeId) ?? 0);
+      if (!inMaximalIsr && !elr.includes(nodeId)) continue;
+      confirmedId = Math.min(confirmedId, this.#echoedIds.get(nodeId) ?? 0);
     }
     return confirmedId;
   }

@@ -21,8 +21,8 @@ export function logOutageError(
 }
 
 function adviceFor(nodeId: NodeId, { kind }: LogOutage, state: PartitionState | undefined): string {
-  const { isr = [], replicas = [] } = state ?? {};
-  if (isr.some((member) => member !== nodeId)) {
+  const { isr = [], elr = [], replicas = [] } = state ?? {};
+  if ([...isr, ...elr].some((member) => member !== nodeId)) {
     return "Another replica will become the leader soon.";
   }
   const others = replicas.length > 1 ? "No other replica is in sync" : "There is no other replica";

@@ -203,12 +203,23 @@ export class Partition implements ReplicaView {
     await this.producers?.snapshotBeforeShutdown()?.catch((error: unknown) => this.failed(error));
   }
 
-  /** Loads the producer state before the replica leads. The partition is busy until then. */
-  loadProducersAsLeader(): void {
+  /**
+   * Returns true if the replica can lead. Otherwise the partition is busy until it has loaded its
+   * producer state and deleted the records below `start`, which must be committed. A leader that
+   * cannot write needs the producer state too, because it holds the last stable offset.
+   */
+  prepareToLead(start: Offset): boolean {
+    const { log, replica } = this;
+    const wasOnline = log?.online === true;
+    const mustDelete = wasOnline && replica.role === "offline" && log.logStart < start;
+    if (!mustDelete && this.producers?.table !== null) return true;
+    if (mustDelete && replica.highWatermark < start) {
+      this.role = new IdleRole({ ...replica, highWatermark: start });
+    }
     this.exclusively(async () => {
-      const wasOnline = this.log?.online === true;
       try {
         await this.producers?.load({ asLeader: true });
+        if (mustDelete) await this.raiseLogStart(start);
       } catch (error) {
         this.failed(error);
         // A log that has just gone offline must be handled now. Any other load will be retried.
@@ -217,6 +228,7 @@ export class Partition implements ReplicaView {
         await delay(timers, slowRetryMs);
       }
     });
+    return false;
   }
 
   /**

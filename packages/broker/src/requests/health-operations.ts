@@ -16,6 +16,7 @@ import {
   hostOf,
   type Image,
   isLive,
+  awaitedReplicas,
   isUnderReplicated,
   originalReplicas,
   type QuorumDescription,
@@ -188,8 +189,8 @@ async function groupPartitions(
     const configuredMinIsr = view.topicSetting(topic.name, "min.insync.replicas");
     const isNamed = () => mayName?.(topic.name) ?? true;
     await mapInSlices(view.partitionsOf(topic), pause, (state) => {
-      const { isr } = state;
       const hasLeader = state.leader >= 0;
+      const isr = hasLeader ? state.isr : awaitedReplicas(state);
       const minIsr = Math.min(configuredMinIsr, originalReplicas(state).length);
       const isHealthy = hasLeader && !isUnderReplicated(state) && isr.length >= minIsr;
       if (isHealthy && !selectedBrokerIds.some((id) => state.replicas.includes(id))) return;

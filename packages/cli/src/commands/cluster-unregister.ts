@@ -8,7 +8,7 @@ import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
 import { partitionName } from "../partition-name.ts";
 
-/** A partition whose only in-sync replica is on the broker that is being unregistered. */
+/** A partition whose only in-sync or eligible replica is on the broker to unregister. */
 interface AtRiskPartition extends TopicPartition {
   /** Out-of-sync replicas on active brokers. They may have some or all of the records. */
   readonly successors: readonly number[];
@@ -72,7 +72,7 @@ async function findAtRisk(
   const described = await admin.describeTopics(topics.map(({ name }) => name));
   return described.flatMap(({ name, partitions }) =>
     partitions
-      .filter(({ isr }) => isr.length === 1 && isr[0] === broker)
+      .filter(({ isr, elr }) => [...isr, ...elr].join() === String(broker))
       .map(({ partition, replicas }) => {
         const others = replicas.filter((id) => id !== broker);
         const successors = others.filter(isLive);
@@ -87,27 +87,22 @@ function description(broker: number, atRisk: readonly AtRiskPartition[]): string
   const heading = `broker ${broker} has the only in-sync replica of ${count}:`;
   const lines = atRisk.map((each) => {
     const { successors, fencedReplicas } = each;
-    if (successors.length > 0) {
-      const name = partitionName(each);
-      return `${name}: broker ${successors[0]} will lead, and may lack recent records`;
-    }
+    const name = partitionName(each);
     if (fencedReplicas.length > 0)
-      return `${partitionName(each)}: start broker ${fencedReplicas.join(" or ")} first`;
-    return `${partitionName(each)}: there is no other replica, so all records will be lost`;
+      return `${name}: it stays offline until all replicas are running`;
+    if (successors.length > 0) {
+      return `${name}: the most complete other replica will lead, and may lack recent records`;
+    }
+    return `${name}: there is no other replica, so all records will be lost`;
   });
   return [heading, ...lines.map((line) => `  ${line}`), ""].join("\n");
 }
 
-/** Elects the surviving replicas first, so that the broker cannot return empty and lead. */
+/** Requests an unclean election wherever the controller can compare all remaining logs. */
 async function electSuccessors(admin: Admin, atRisk: readonly AtRiskPartition[]): Promise<void> {
   const waiting = atRisk.filter(
-    ({ successors, fencedReplicas }) => successors.length + fencedReplicas.length > 0,
+    ({ successors, fencedReplicas }) => successors.length > 0 && fencedReplicas.length === 0,
   );
-  const blocked = waiting.filter(({ successors }) => successors.length === 0);
-  if (blocked.length > 0) {
-    const names = blocked.map(partitionName).join(", ");
-    throw new UserError(`no other replica of ${names} is online. Start their brokers first.`);
-  }
   if (waiting.length === 0) return;
   const partitions = waiting.map(({ topic, partition }) => ({ topic, partition }));
   const results = await admin.electLeaders({ partitions, unclean: true });

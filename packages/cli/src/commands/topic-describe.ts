@@ -40,6 +40,11 @@ const partitionColumns: readonly Column<PartitionDescription>[] = [
   { title: "ISR", value: ({ isr }) => isr.join(",") },
 ];
 
+const elrColumn: Column<PartitionDescription> = {
+  title: "ELIGIBLE",
+  value: ({ elr }) => elr.join(","),
+};
+
 const moveColumns: readonly Column<PartitionDescription>[] = [
   { title: "ADDING", value: ({ adding }) => adding.join(",") },
   { title: "REMOVING", value: ({ removing }) => removing.join(",") },
@@ -141,7 +146,12 @@ function describe({ name, topicId, partitions, configs }: Topic, stdout: Termina
   const changed = (configs ?? []).filter(({ source }) => source !== "default");
   const heading = `topic ${name}, ${counted(partitions.length, "partition")}, id ${topicId}`;
   const isMoving = partitions.some(({ adding, removing }) => adding.length + removing.length > 0);
-  const columns = [...partitionColumns, ...(isMoving ? moveColumns : []), ...usageColumns];
+  const columns = [
+    ...partitionColumns,
+    ...(partitions.some(({ elr }) => elr.length > 0) ? [elrColumn] : []),
+    ...(isMoving ? moveColumns : []),
+    ...usageColumns,
+  ];
   return [
     `${heading}\n`,
     formatTable<Partition>(columns, partitions, stdout),

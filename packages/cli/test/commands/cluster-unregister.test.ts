@@ -20,7 +20,7 @@ async function unregister(others: readonly number[], { isr = [2], flags = ["--ye
   const done: string[] = [];
   const partitions = [
     { partition: 0, leader: null, leaderEpoch: 3, replicas: [2, ...others], isr },
-  ].map((partition) => ({ ...partition, adding: [], removing: [] }));
+  ].map((partition) => ({ ...partition, adding: [], removing: [], elr: [], lastKnownElr: [] }));
   const admin: Partial<Admin> = {
     listTopics: async () => [
       { name: "orders", topicId: "id", partitions: 1, replicationFactor: 2 },
@@ -44,17 +44,16 @@ async function unregister(others: readonly number[], { isr = [2], flags = ["--ye
   return { ...(await runIn({ client }, ["cluster", "unregister", "2", ...flags])), done };
 }
 
-test("elects a live replica before the broker can return with an empty disk", async () => {
-  const { done, stdout } = await unregister([3, 1]);
+test("requests an election if all other replicas are running", async () => {
+  const { done, stdout } = await unregister([1]);
   expect(done).toEqual(["elect orders-0 true", "unregister 2"]);
-  expect(stdout).toContain("orders-0: broker 1 will lead");
+  expect(stdout).toContain("orders-0: the most complete other replica will lead");
 });
 
-test("fails while the only other replica is offline", async () => {
-  const { done, stdout, stderr, exitCode } = await unregister([3]);
-  expect(stdout).toContain("orders-0: start broker 3 first");
-  expect(stderr).toContain("no other replica of orders-0 is online");
-  expect([done, exitCode]).toEqual([[], 1]);
+test("forces no election while a replica that may be more complete is offline", async () => {
+  const { done, stdout } = await unregister([3, 1]);
+  expect(stdout).toContain("orders-0: it stays offline until all replicas are running");
+  expect(done).toEqual(["unregister 2"]);
 });
 
 test("unregisters the broker if the partition has no other replica", async () => {

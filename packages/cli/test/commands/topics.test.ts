@@ -23,7 +23,7 @@ const cluster: Partial<Admin> = {
         { partition: 0, leader: 1, leaderEpoch: 4, replicas: [1, 2], isr: [1] },
         { partition: 1, leader: 2, leaderEpoch: 0, replicas: [2, 1], isr: [2, 1] },
         { partition: 2, leader: null, leaderEpoch: 5, replicas: [3], isr: [] },
-      ].map((partition) => ({ ...partition, adding: [], removing: [] })),
+      ].map((partition) => ({ ...partition, adding: [], removing: [], elr: [], lastKnownElr: [] })),
     })),
   describeConfigs: async (resources) => resources.map((resource) => ({ resource, entries })),
   listOffsets: async (sources, at) =>

@@ -109,15 +109,29 @@ export function toDescription(topic: Metadata["topics"][number]): TopicDescripti
     name,
     topicId,
     partitions: partitions
-      .map(({ partition, leaderId, leaderEpoch, replicas, isr, adding, removing }) => ({
-        partition,
-        leader: leaderId < 0 ? null : leaderId,
-        leaderEpoch,
-        replicas,
-        isr,
-        adding,
-        removing,
-      }))
+      .map(
+        ({
+          partition,
+          leaderId,
+          leaderEpoch,
+          replicas,
+          isr,
+          elr,
+          lastKnownElr,
+          adding,
+          removing,
+        }) => ({
+          partition,
+          leader: leaderId < 0 ? null : leaderId,
+          leaderEpoch,
+          replicas,
+          isr,
+          elr,
+          lastKnownElr,
+          adding,
+          removing,
+        }),
+      )
       .toSorted((a, b) => a.partition - b.partition),
   };
 }

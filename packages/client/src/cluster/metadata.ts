@@ -21,7 +21,7 @@ export interface TopicInfo {
 }
 
 export interface PartitionInfo
-  extends Omit<PartitionDescription, "leader" | "adding" | "removing"> {
+  extends Omit<PartitionDescription, "leader" | "elr" | "lastKnownElr" | "adding" | "removing"> {
   /** -1 while there is no leader. */
   readonly leaderId: number;
 }

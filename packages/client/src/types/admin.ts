@@ -78,6 +78,10 @@ export interface PartitionDescription {
   readonly replicas: readonly number[];
   /** The broker ids of the in-sync replicas. */
   readonly isr: readonly number[];
+  /** The eligible leader replicas: those outside `isr` that have all committed records (KIP-966). */
+  readonly elr: readonly number[];
+  /** The replicas that were eligible until they may have lost unsynced or corrupt records. */
+  readonly lastKnownElr: readonly number[];
   /** The `replicas` that a running move is adding. They are not expected to be in sync. */
   readonly adding: readonly number[];
   /** The `replicas` that a running move will remove. */

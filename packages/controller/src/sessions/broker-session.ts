@@ -234,6 +234,7 @@ function registerCommand(registration: Registration): RegisterBroker {
     endpoints,
     rack,
     hostId: registration.hostId,
+    replicaDefaults: registration.replicaDefaults,
     wasCleanShutdown,
     supportedLevel,
   };

@@ -54,6 +54,15 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
       const request = { ...report, logs: [...report.logs] };
       return call(target, controllerService.reportDiskUsage, request).then(() => null, toRedirect);
     },
+    reportLogs: (controller, report, timeoutMs) => {
+      const target = { client: control.to(controller), timeoutMs };
+      const partitions = report.partitions.map(({ log, ...partition }) => ({
+        ...partition,
+        log: log && { ...log, epochs: [...log.epochs] },
+      }));
+      const request = { ...report, partitions };
+      return call(target, controllerService.reportLogs, request).then(() => null, toRedirect);
+    },
     describeQuorum: (controller, timeoutMs) =>
       call({ client: control.to(controller), timeoutMs }, quorumService.describeQuorum, {}).then(
         toQuorumDescription,

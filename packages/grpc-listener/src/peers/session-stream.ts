@@ -33,6 +33,7 @@ export function openSessionStream(
       endpoints: [...endpoints],
       rack: rack ?? "",
       hostId: hostId ?? "",
+      replicaDefaults: registration.replicaDefaults ?? null,
     },
   });
   return {

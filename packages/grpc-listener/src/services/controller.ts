@@ -17,7 +17,13 @@ import { awaitHello, type HelloTimers } from "./hello.ts";
 
 type ControllerApi = Pick<
   Controller,
-  "submit" | "openSession" | "describeQuorum" | "changeVoters" | "planBalance" | "reportDiskUsage"
+  | "submit"
+  | "openSession"
+  | "describeQuorum"
+  | "changeVoters"
+  | "planBalance"
+  | "reportDiskUsage"
+  | "reportLogs"
 >;
 type SessionStream = ServerStream<typeof controllerService.session>;
 type SessionRequest = ReceivedRequestOf<typeof controllerService.session>;
@@ -40,6 +46,17 @@ export function controllerHandlers(
     forward: forwardHandler(controller, options),
     reportDiskUsage: async (report) =>
       orThrow(checkDiskReport(report) ?? controller.reportDiskUsage(report) ?? {}),
+    async reportLogs({ brokerId, brokerEpoch, incarnationId, ...request }) {
+      // A decoded message inherits its default values, so a spread would lose them.
+      const partitions = request.partitions.map(({ topicId, partition, leaderEpoch, log }) => ({
+        topicId,
+        partition,
+        leaderEpoch,
+        log: log && { logStart: log.logStart, logEnd: log.logEnd, epochs: log.epochs },
+      }));
+      const report = { brokerId, brokerEpoch, incarnationId, partitions };
+      return orThrow(controller.reportLogs(report) ?? {});
+    },
   };
 }
 
@@ -105,6 +122,7 @@ function openSession(
 function toRegistration(message: NonNullable<SessionRequest["registration"]>): Registration {
   const { clusterId, brokerId, incarnationId, directoryIds, rack, wasCleanShutdown } = message;
   const { metadataOffset, previousBrokerEpoch, recordedBrokerEpoch, supportedLevel } = message;
+  const defaults = message.replicaDefaults ?? undefined;
   return {
     clusterId,
     brokerId,
@@ -117,6 +135,10 @@ function toRegistration(message: NonNullable<SessionRequest["registration"]>): R
     supportedLevel,
     rack: rack === "" ? null : rack,
     hostId: message.hostId === "" ? undefined : message.hostId,
+    replicaDefaults: defaults && {
+      minInsyncReplicas: defaults.minInsyncReplicas,
+      isSynced: defaults.isSynced,
+    },
     endpoints: message.endpoints.map(({ listener, host, port }) => ({ listener, host, port })),
   };
 }

@@ -152,7 +152,16 @@ function encodeMissing({ name, error, message: errorMessage }: MissingTopic): Ui
 
 function toMessage(description: PartitionDescription) {
   const { partition, leader: leaderId, leaderEpoch, replicas, isr, reassignment } = description;
-  const message = { partition, leaderId, leaderEpoch, replicas: [...replicas], isr: [...isr] };
+  const { elr = [], lastKnownElr = [] } = description;
+  const message = {
+    partition,
+    leaderId,
+    leaderEpoch,
+    replicas: [...replicas],
+    isr: [...isr],
+    elr: [...elr],
+    lastKnownElr: [...lastKnownElr],
+  };
   if (reassignment === undefined) return message;
   return { ...message, adding: [...reassignment.adding], removing: [...reassignment.removing] };
 }

@@ -24,8 +24,8 @@ export function toAlterPartitionReply(
     kind: "alterPartition",
     results: response.results.map((result) => {
       const { topicId, partition, errorCode, errorMessage: message } = result;
-      // An ISR is never empty, so an empty list means that the result carries no state.
-      const current = result.isr.length === 0 ? null : toState(result);
+      // A partition always has replicas, so an empty list means that the result carries no state.
+      const current = result.replicas.length === 0 ? null : toState(result);
       if (errorCode === 0 && current !== null) return current;
       return { topicId, partition, error: errorName(errorCode), message, current };
     }),

@@ -15,9 +15,6 @@ type Found = TopicState | MissingTopic;
 /**
  * DescribeTopicPartitions v0 describes topics in the order of their names, one page of partitions
  * at a time (KIP-966). An empty list means all topics.
- *
- * Eligible leader replicas are not implemented. Their lists are empty, because Java's tools fail on
- * null.
  */
 export const describeTopicPartitions = handler({
   api: apis.describeTopicPartitions,
@@ -102,8 +99,9 @@ function toTopic(topic: Found, { start, end, live }: PartitionRange, context: Co
     isInternal: isInternalTopic(name),
     partitions: partitions.map((each) => ({
       ...toPartition(each, live),
-      eligibleLeaderReplicas: [],
-      lastKnownElr: [],
+      // Java's tools fail on null lists.
+      eligibleLeaderReplicas: each.elr ?? [],
+      lastKnownElr: each.lastKnownElr ?? [],
     })),
     topicAuthorizedOperations,
   };

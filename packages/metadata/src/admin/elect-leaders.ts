@@ -27,7 +27,8 @@ import {
   type Leadership,
   leaderAfterHandover,
 } from "../plan/elections.ts";
-import { updatePartition } from "../plan/partition-updates.ts";
+import { forcedElection } from "../plan/log-elections.ts";
+import { type PartitionChange, updatePartition } from "../plan/partition-updates.ts";
 import type { BrokerMode, PartitionState } from "../records.ts";
 import { topicWithId } from "../replay-partitions.ts";
 import { int32, list, nullable, oneOf, struct, text } from "../shapes.ts";
@@ -35,7 +36,7 @@ import type { AdminCommandDefinition } from "./definition.ts";
 
 export interface ElectLeaders {
   readonly kind: "electLeaders";
-  /** `unclean` elects a replica outside the ISR if no ISR member is live. This can lose records. */
+  /** `unclean` elects the most complete live log if there is no leader. This can lose records. */
   readonly election: "preferred" | "unclean";
   /** Null selects all partitions. The reply then lists only those whose leader changed. */
   readonly partitions: readonly TopicPartition[] | null;
@@ -95,10 +96,10 @@ function planElectLeaders(
       const message = `Partition ${partition} of topic ${quoted(topic)} does not exist`;
       return { ...failure("UNKNOWN_TOPIC_OR_PARTITION", message), topic, partition };
     }
-    const elected = elect(draft.image, state, election);
+    const elected = elect(draft.image, state, { election, context });
     if ("error" in elected) return { ...elected, topic, partition };
-    draft.add(updatePartition(draft.image, { state, next: { ...state, ...elected } }, context));
-    return { topic, partition, leader: elected.leader };
+    draft.add(updatePartition(draft.image, elected, context));
+    return { topic, partition, leader: elected.next.leader };
   });
   return draft.plan({ kind: "electLeaders", results });
 }
@@ -114,10 +115,10 @@ function* electWhereNeeded(
   for (const [index, { topic, state }] of candidates.entries()) {
     // This also yields at index 0, because building a long list of candidates uses up a tick.
     if (index % itemsPerTickMax === 0 && candidates.length > itemsPerTickMax) yield;
-    const elected = elect(image, state, election);
+    const elected = elect(image, state, { election, context });
     if ("error" in elected) continue;
-    draft.add(updatePartition(image, { state, next: { ...state, ...elected } }, context));
-    results.push({ topic, partition: state.partition, leader: elected.leader });
+    draft.add(updatePartition(image, elected, context));
+    results.push({ topic, partition: state.partition, leader: elected.next.leader });
     if (results.length === changesPerPlanMax) break;
   }
   return draft.plan({ kind: "electLeaders", results });
@@ -142,8 +143,15 @@ function candidatesOf(image: Image): readonly { topic: string; state: PartitionS
     );
 }
 
-function elect(image: Image, state: PartitionState, election: Election): Leadership | Failure {
-  return election === "preferred" ? electPreferred(image, state) : electAny(image, state);
+function elect(
+  image: Image,
+  state: PartitionState,
+  { election, context }: { readonly election: Election; readonly context: PlanContext },
+): PartitionChange | Failure {
+  const elected = election === "preferred" ? electPreferred(image, state) : electAny(image, state);
+  if (!("error" in elected)) return { state, next: { ...state, ...elected } };
+  if (election === "preferred" || state.leader !== -1) return elected;
+  return forcedElection(image, state, context) ?? elected;
 }
 
 /**
@@ -172,8 +180,8 @@ const unavailability: Readonly<Record<BrokerMode, string>> = {
 };
 
 /**
- * An explicit unclean election overrides unclean.leader.election.enable (KIP-460). As a last
- * resort, it elects a replica that a move is still adding.
+ * An explicit unclean election overrides unclean.leader.election.enable (KIP-460). Before
+ * `faultToleranceLevel`, its last resort is a replica that a move is still adding.
  */
 function electAny(image: Image, state: PartitionState): Leadership | Failure {
   const { replicas, isr, leader } = state;

@@ -2,9 +2,10 @@ import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
 import { clusterResource } from "../authorization.ts";
 import type { Progress } from "../broker-commands.ts";
 import { type Image, replicaCountOf } from "../image.ts";
-import { notRegistered } from "../plan/brokers.ts";
+import { comparesLogs } from "../metadata-version.ts";
+import { formatPartitions, notRegistered, partitionsDependingOn } from "../plan/brokers.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
-import { removeFromIsrs } from "../plan/leadership.ts";
+import { endProcess, removeFromIsrs } from "../plan/leadership.ts";
 import { int32 } from "../shapes.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
@@ -29,8 +30,9 @@ export const unregisterBroker: AdminCommandDefinition<UnregisterBroker, Unregist
 };
 
 /**
- * Removes a broker permanently. Returns BROKER_ID_NOT_REGISTERED for an unknown broker, and
- * INVALID_REQUEST for one that is not fenced.
+ * Removes a broker permanently. Its replicas are neither in sync nor eligible afterwards, because
+ * the id may return with any disk (I72). Returns BROKER_ID_NOT_REGISTERED for an unknown broker,
+ * and INVALID_REQUEST for one that is not fenced.
  */
 function* planUnregisterBroker(
   image: Image,
@@ -42,8 +44,12 @@ function* planUnregisterBroker(
   if (!broker.fenced) {
     return failure("INVALID_REQUEST", `Broker ${brokerId} is running: stop it first`);
   }
+  const refused = checkLastInSync(image, brokerId);
+  if (refused !== null) return refused;
   const draft = new Draft(image);
-  const remaining = yield* removeFromIsrs(draft, brokerId, context);
+  const remaining =
+    (yield* removeFromIsrs(draft, brokerId, context)) ||
+    (yield* endProcess(draft, { brokerId, end: "lostDirectory" }, context));
   if (remaining === 0) {
     draft.add({
       kind: "brokerUnregistered",
@@ -54,4 +60,16 @@ function* planUnregisterBroker(
   }
   const replicasLeft = replicaCountOf(draft.image, brokerId);
   return draft.plan({ kind: "unregisterBroker", remaining, replicasLeft });
+}
+
+/** Before `faultToleranceLevel`, an ISR cannot be empty, so its last member has to stay. */
+function checkLastInSync(image: Image, brokerId: NodeId): Failure | null {
+  if (comparesLogs(image)) return null;
+  const blocked = partitionsDependingOn(image, brokerId).filter((each) => each.replicas.length > 1);
+  if (blocked.length === 0) return null;
+  return failure(
+    "INVALID_REQUEST",
+    `Broker ${brokerId} is the last in-sync replica of ${formatPartitions(image, blocked)}. ` +
+      "Start it, or elect other leaders with `sordini cluster elect-leaders --unclean`",
+  );
 }

@@ -1,7 +1,9 @@
-import { counted, type NodeId, type Steps } from "@sordini/base";
+import { counted, type Steps } from "@sordini/base";
+import { awaitedReplicas } from "../eligibility.ts";
 import { countHosts } from "../hosts.ts";
 import { isLive } from "../image.ts";
 import { isMovedByBalancer, targetReplicas } from "../reassignments.ts";
+import type { PartitionState } from "../records.ts";
 import { DiskLimits, usedPercent } from "./constraints.ts";
 import type { Broker, Layout, Partition } from "./layout.ts";
 import { brokersWithLessSharing, canSpread, improvedDomain } from "./safety-goals.ts";
@@ -49,7 +51,7 @@ function checkEvacuation({ available }: Layout, { state, replicas }: Partition):
   const stuck = replicas.find(({ isLeaving }) => isLeaving);
   if (stuck === undefined) return null;
   const problem = `cannot leave broker ${stuck.brokerId}`;
-  if (state.leader === -1) return `${problem}: ${describeOffline(state.isr)}`;
+  if (state.leader === -1) return `${problem}: ${describeOffline(state)}`;
   if (state.reassignment !== undefined && !isMovedByBalancer(state)) {
     return `${problem} during a move that an operator started. Wait for that move or cancel it.`;
   }
@@ -66,7 +68,7 @@ function checkMoveInProgress({ input }: Layout, { state, reason }: Partition): s
   const { reassignment, isr, leader } = state;
   if (reassignment === undefined || reason !== null) return null;
   const problem = "cannot finish moving";
-  if (leader === -1) return `${problem}: ${describeOffline(isr)}`;
+  if (leader === -1) return `${problem}: ${describeOffline(state)}`;
   const down = reassignment.adding.find((id) => !isLive(input.image.brokers.get(id)));
   if (down !== undefined) {
     return `${problem}: the target, broker ${down}, is down. Start it or cancel the move.`;
@@ -77,8 +79,9 @@ function checkMoveInProgress({ input }: Layout, { state, reason }: Partition): s
   return `${problem}: too few replicas would be in sync while broker ${absent} is down. Start it.`;
 }
 
-function describeOffline(isr: readonly NodeId[]): string {
-  return `there is no live in-sync replica to copy from. Start broker ${isr.join(" or ")}.`;
+function describeOffline(state: PartitionState): string {
+  const brokers = awaitedReplicas(state).join(" or ");
+  return `there is no live in-sync replica to copy from. Start broker ${brokers}.`;
 }
 
 function checkLostSpread({ input }: Layout, { state, replicas, reason }: Partition): string | null {

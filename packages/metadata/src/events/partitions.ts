@@ -1,4 +1,6 @@
 import type { ClusterEvent, EventType, NodeId } from "@sordini/base";
+import { completeReplicas } from "../eligibility.ts";
+import { isLive } from "../image.ts";
 import type { CommittedChange, PartitionTransition } from "./committed-change.ts";
 import { describeMove, formatBrokerIds } from "./moves.ts";
 
@@ -22,22 +24,23 @@ export function describePartition(
   if (effect === null) return moves;
   const { type, predicate, broker } = effect;
   const cause = move === null ? causeOf(delta, change) : "its replicas were reassigned";
-  const isr = `the ISR is ${formatBrokerIds(after.isr)}`;
+  const isr = `the ISR is ${after.isr.length === 0 ? "empty" : formatBrokerIds(after.isr)}`;
   const message = `Partition ${topic}-${partition} ${predicate} because ${cause}; ${isr}`;
   return [...moves, { type, topic, partition, broker, cause, message }];
 }
 
 function leaderEffectOf(
   { before, after }: PartitionTransition,
-  { command }: CommittedChange,
+  change: CommittedChange,
 ): Effect | null {
+  const { command } = change;
   const { leader: broker } = after;
   if (broker === before.leader) return null;
   if (broker === -1) {
     return { type: "partition.offline", predicate: "went offline", broker: before.leader };
   }
   // A leader's proposal can add a replica to the ISR and elect it at once, which ends a move.
-  if (!before.isr.includes(broker) && command.kind !== "alterPartition") {
+  if (command.kind !== "alterPartition" && isUnclean({ before, after }, change)) {
     const predicate = `may have lost records in the unclean election of broker ${broker}`;
     return { type: "leader.unclean", predicate, broker };
   }
@@ -46,6 +49,16 @@ function leaderEffectOf(
   }
   const predicate = `changed its leader from broker ${before.leader} to ${broker}`;
   return { type: "leader.changed", predicate, broker };
+}
+
+/** A replica that is not eligible wins cleanly if its log was compared with an eligible one. */
+function isUnclean(
+  { before, after }: Omit<PartitionTransition, "topic">,
+  { before: image }: CommittedChange,
+): boolean {
+  const complete = completeReplicas(before);
+  if (complete.includes(after.leader)) return false;
+  return !complete.some((id) => isLive(image.brokers.get(id)));
 }
 
 function isrEffectOf({ before, after }: PartitionTransition): Effect | null {
@@ -77,6 +90,8 @@ function causeOf(delta: PartitionTransition, { command, origin }: CommittedChang
       if (command.election === "unclean") return "an administrator requested the election";
       if (origin.principal === undefined) return "the preferred leader is available";
       return "an administrator requested a preferred leader election";
+    case "electByLogs":
+      return "that broker has the most complete log";
     case "alterPartition":
       return causeOfProposal(delta, command.brokerId);
     default:

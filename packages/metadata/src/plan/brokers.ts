@@ -18,13 +18,20 @@ import type {
   UnfenceBroker,
   UnfenceBrokerReply,
 } from "../broker-commands.ts";
+import { completeReplicas } from "../eligibility.ts";
 import { type BrokerImage, type Image, isLive, leadershipsOf, replicasOn } from "../image.ts";
 import { registeredBrokersMax } from "../limits.ts";
 import { metadataVersionOf, supportedLevelOf } from "../metadata-version.ts";
 import { originalReplicas } from "../reassignments.ts";
 import type { BrokerChanged, PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
-import { electForOfflinePartitions, handOverLeadership, removeFromIsrs } from "./leadership.ts";
+import {
+  electForOfflinePartitions,
+  endProcess,
+  handOverLeadership,
+  type ProcessEnd,
+  removeFromIsrs,
+} from "./leadership.ts";
 
 // A broker registers as fenced, is unfenced, may enter a controlled shutdown, and is finally fenced
 // again. A fenced broker leads no partition and leaves every ISR that has another member. A
@@ -42,7 +49,8 @@ export function* planRegisterBroker(
   command: RegisterBroker,
   context: PlanContext,
 ): Steps<Plan<RegisterBrokerReply> | Failure> {
-  const { brokerId, incarnationId, directoryIds, endpoints, rack, hostId } = command;
+  const { brokerId, incarnationId, directoryIds, endpoints, rack, hostId, replicaDefaults } =
+    command;
   const unsupported = checkSupportedVersion(image, command);
   if (unsupported !== null) return unsupported;
   const supportedLevel = supportedLevelOf(command);
@@ -50,16 +58,21 @@ export function* planRegisterBroker(
   const draft = new Draft(image);
   if (known !== undefined) {
     if (known.incarnationId === incarnationId) {
-      // During a rolling upgrade, an older controller may have dropped the broker's host id.
+      // During a rolling upgrade, an older controller may have dropped the newer fields.
       if (hostId !== undefined && hostId !== known.hostId) {
         draft.add(brokerChanged(known, { hostId }));
+      }
+      if (replicaDefaults !== undefined && known.replicaDefaults === undefined) {
+        draft.add(brokerChanged(known, { replicaDefaults }));
       }
       const { brokerEpoch } = known;
       return draft.plan({ kind: "registerBroker", brokerEpoch, remaining: 0 });
     }
     const refused = checkSuccessor(image, known, command);
     if (refused !== null) return refused;
-    const remaining = yield* fence(draft, known, context);
+    const ended = { brokerId, end: endOf(known, command) };
+    const remaining =
+      (yield* fence(draft, known, context)) || (yield* endProcess(draft, ended, context));
     if (remaining > 0) return draft.plan({ kind: "registerBroker", brokerEpoch: -1, remaining });
   } else if (image.brokers.size >= registeredBrokersMax) {
     return failure(
@@ -79,12 +92,18 @@ export function* planRegisterBroker(
     endpoints,
     rack,
     ...(hostId === undefined ? {} : { hostId }),
+    ...(replicaDefaults && { replicaDefaults }),
     fenced: true,
     inControlledShutdown: false,
     supportedLevel,
     ...(known?.mode === undefined ? {} : { mode: known.mode }),
   });
   return draft.plan({ kind: "registerBroker", brokerEpoch, remaining: 0 });
+}
+
+function endOf(known: BrokerImage, { directoryIds, wasCleanShutdown }: RegisterBroker): ProcessEnd {
+  if (!known.directoryIds.every((id) => directoryIds.includes(id))) return "lostDirectory";
+  return wasCleanShutdown ? "cleanShutdown" : "crash";
 }
 
 /** Rejects a broker that does not support the finalized level and would fail on newer records. */
@@ -113,12 +132,10 @@ function checkSuccessor(
         "different node.id, or wait until the other session has expired",
     );
   }
-  const endangered = replicasOn(image, brokerId).filter(
-    ({ isr }) => isr.length === 1 && isr[0] === brokerId,
-  );
-  if (lost.length === 0 || endangered.length === 0) return null;
+  const endangered = lost.length === 0 ? [] : partitionsDependingOn(image, brokerId);
+  if (endangered.length === 0) return null;
   const missing = lost.map(abbreviateDirectoryId).join(", ");
-  // A broker that lost its data must not be trusted as the last in-sync replica (B33).
+  // The disk may merely be unmounted, so only an operator may give up the last copy (B33).
   return failure(
     "INVALID_REQUEST",
     `Broker ${brokerId} restarted without log directory ${missing}, but is the last in-sync ` +
@@ -127,7 +144,16 @@ function checkSuccessor(
   );
 }
 
-function formatPartitions(image: Image, states: readonly PartitionState[]): string {
+/** Returns the partitions for which the broker is the only in-sync or eligible replica. */
+export function partitionsDependingOn(image: Image, brokerId: NodeId): readonly PartitionState[] {
+  return replicasOn(image, brokerId).filter((state) => {
+    const complete = completeReplicas(state);
+    return complete.length === 1 && complete[0] === brokerId;
+  });
+}
+
+/** Names the first few partitions, for an error message. */
+export function formatPartitions(image: Image, states: readonly PartitionState[]): string {
   const names = states
     .slice(0, 3)
     .map(({ topicId, partition }) => `${image.topics.get(topicId)?.name}-${partition}`);
@@ -243,7 +269,7 @@ export function notRegistered(brokerId: NodeId): Failure {
 
 function brokerChanged(
   { brokerId, brokerEpoch }: BrokerImage,
-  change: Pick<BrokerChanged, "fenced" | "inControlledShutdown" | "supportedLevel" | "hostId">,
+  change: Omit<BrokerChanged, "kind" | "v" | "brokerId" | "brokerEpoch">,
 ): BrokerChanged {
   return { kind: "brokerChanged", v: 1, brokerId, brokerEpoch, ...change };
 }

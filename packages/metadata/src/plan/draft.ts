@@ -1,7 +1,8 @@
-import { type Failure, itemsPerTickMax, type Rng, type Steps } from "@sordini/base";
+import { type Failure, itemsPerTickMax, type NodeId, type Rng, type Steps } from "@sordini/base";
 import type { DiskUsages } from "../disk-usage.ts";
 import type { Image } from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
+import type { LeaderlessPartition, ReportedLog } from "../log-comparison.ts";
 import type { MetadataRecord, PartitionRecord, PartitionUpdate } from "../records.ts";
 import { replay, replayAll } from "../replay.ts";
 
@@ -24,6 +25,10 @@ export interface PlanContext {
   readonly staticConfigs: ReadonlyMap<string, string>;
   /** What the brokers have reported. A move to a broker that is too full is refused. */
   readonly disks?: DiskUsages;
+  /** Returns the logs that brokers have reported for a partition in this leader epoch. */
+  readonly reportedLogs?: (
+    partition: LeaderlessPartition,
+  ) => ReadonlyMap<NodeId, ReportedLog> | undefined;
 }
 
 /**

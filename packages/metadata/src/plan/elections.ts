@@ -1,6 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import { topicConfigValue } from "../effective-configs.ts";
 import { brokerModeOf, type Image, isLive } from "../image.ts";
+import { comparesLogs } from "../metadata-version.ts";
 import { originalReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import type { PlanContext } from "./draft.ts";
@@ -23,11 +24,15 @@ export function electClean(
  * Elects a replica outside the ISR and makes it the only member. Returns null if none may lead. A
  * replica that a move is adding is no candidate. Its log may still be empty, so a restart of the
  * original replicas would erase the partition.
+ *
+ * This rule applies only until the upgrade to `faultToleranceLevel` is finalized. From then on it
+ * returns null, and `log-elections.ts` decides.
  */
 export function electUnclean(
   image: Image,
   state: Pick<PartitionState, "replicas" | "reassignment">,
 ): Leadership | null {
+  if (comparesLogs(image)) return null;
   const leader = bestCandidate(image, originalReplicas(state));
   return leader === undefined ? null : { leader, isr: [leader] };
 }
@@ -46,7 +51,7 @@ export function leaderAfterHandover(
 export function uncleanAllowed(
   image: Image,
   { topicId }: PartitionState,
-  context: PlanContext,
+  context: Pick<PlanContext, "staticConfigs">,
 ): boolean {
   const topic = image.topics.get(topicId)?.name ?? "";
   return topicConfigValue(image, { topic, key: "unclean.leader.election.enable" }, context);

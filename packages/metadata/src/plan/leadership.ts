@@ -1,6 +1,9 @@
 import { itemsPerTickMax, type NodeId, type Steps } from "@sordini/base";
+import { completeReplicas } from "../eligibility.ts";
 import { brokerModeOf, isLive, replicasOn } from "../image.ts";
+import { comparesLogs } from "../metadata-version.ts";
 import type { PartitionState } from "../records.ts";
+import { replicaSetting } from "../replica-settings.ts";
 import type { Draft, PlanContext } from "./draft.ts";
 import {
   electClean,
@@ -13,13 +16,14 @@ import { type PartitionChange, updatePartition } from "./partition-updates.ts";
 
 // These are the leader and ISR changes that follow from a change of one broker, which the draft
 // must already contain. Three rules ensure that no acknowledged record is lost (I16): only an ISR
-// member becomes the leader, the last member stays in the ISR even when it is down, and every
-// change increments an epoch. Each function returns how many changes did not fit into the plan.
+// member becomes the leader, a restarted broker is in no ISR that could have another member, and
+// every change increments an epoch. Each function returns how many changes did not fit into the
+// plan.
 
 /**
  * Moves leadership off a fenced broker and removes it from every ISR that has another member (I25).
- * Where it is the last member, it stays in the ISR and the partition goes offline, because only its
- * log is known to be complete.
+ * Where it is the last member, it stays in the ISR and the partition goes offline, so that the same
+ * process can lead again as soon as it returns.
  */
 export function removeFromIsrs(
   draft: Draft,
@@ -36,6 +40,40 @@ export function removeFromIsrs(
     const elected = { leader: successor, isr: remainingIsr };
     if (successor !== -1 || !uncleanAllowed(image, state, context)) return elected;
     return electUnclean(image, state) ?? elected;
+  });
+}
+
+/** How a broker's process has ended, which says what its logs may have lost. */
+export type ProcessEnd = "cleanShutdown" | "crash" | "lostDirectory";
+
+/**
+ * Withdraws the trust in a fenced broker's process, which has ended (KIP-966, I72). The broker leaves
+ * its remaining ISRs, because its disk may have changed. It stays eligible where its log is synced.
+ */
+export function* endProcess(
+  draft: Draft,
+  { brokerId, end }: { readonly brokerId: NodeId; readonly end: ProcessEnd },
+  context: PlanContext,
+): Steps<number> {
+  const { image } = draft;
+  if (!comparesLogs(image)) return 0;
+  return yield* changeReplicas(draft, { brokerId, context }, (state) => {
+    const { topicId, replicas, lastKnownElr = [] } = state;
+    const isComplete = completeReplicas(state).includes(brokerId);
+    if (!isComplete && !lastKnownElr.includes(brokerId)) return null;
+    const isr = state.isr.filter((id) => id !== brokerId);
+    const others = lastKnownElr.filter((id) => id !== brokerId);
+    const incomplete = [brokerId];
+    if (end === "lostDirectory") {
+      return { state, next: { ...state, isr, lastKnownElr: others }, incomplete };
+    }
+    // A single replica has no other log to be compared with.
+    if (!isComplete || replicas.length === 1) return null;
+    const durability = replicaSetting(image, { topicId, brokerId }, "sordini.durability");
+    if (end === "crash" && durability !== "fsync") {
+      return { state, next: { ...state, isr, lastKnownElr: [...others, brokerId] }, incomplete };
+    }
+    return isr.length === state.isr.length ? null : { leader: state.leader, isr };
   });
 }
 
@@ -100,7 +138,7 @@ export function applyBrokerMode(
 function* changeReplicas(
   draft: Draft,
   { brokerId, context }: { readonly brokerId: NodeId; readonly context: PlanContext },
-  decide: (state: PartitionState) => Leadership | null,
+  decide: (state: PartitionState) => Leadership | PartitionChange | null,
 ): Steps<number> {
   const { image } = draft;
   const states = replicasOn(image, brokerId);
@@ -108,8 +146,9 @@ function* changeReplicas(
   for (const [index, state] of states.entries()) {
     // This also yields at index 0, because `replicasOn` itself takes about as long as one step.
     if (index % itemsPerTickMax === 0 && states.length > itemsPerTickMax) yield;
-    const leadership = decide(state);
-    if (leadership !== null) all.push({ state, next: { ...state, ...leadership } });
+    const change = decide(state);
+    if (change === null) continue;
+    all.push("next" in change ? change : { state, next: { ...state, ...change } });
   }
   const capacity = draft.changesLeft;
   const taken = all.length <= capacity ? all : leadersFirst(all).slice(0, capacity);

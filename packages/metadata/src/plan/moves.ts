@@ -1,18 +1,19 @@
 import { type Failure, failure, type NodeId } from "@sordini/base";
 import { topicConfigValue } from "../effective-configs.ts";
+import { completeReplicas } from "../eligibility.ts";
 import { type Image, isLive } from "../image.ts";
 import { originalReplicas, targetReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import type { PlanContext } from "./draft.ts";
-import { electClean, electUnclean, uncleanAllowed } from "./elections.ts";
+import { electClean, uncleanAllowed } from "./elections.ts";
 
 // These are the transitions of a partition reassignment (KIP-455, docs/adr/0049). Each returns the
 // next state with the old epochs, and `updatePartition` turns that state into a record.
 
 /**
  * Starts a move to `target`, or redirects the running move. A replica that only an earlier target
- * wanted is dropped at once if it is out of sync. If it is in sync, it may be what keeps the
- * partition available, so it stays until the move completes.
+ * wanted is dropped at once if it is out of sync. If it is in sync or eligible, it may be what
+ * keeps the partition available, so it stays until the move completes.
  */
 export function startMove(
   state: PartitionState,
@@ -21,8 +22,9 @@ export function startMove(
 ): PartitionState {
   const original = originalReplicas(state);
   const adding = target.filter((id) => !original.includes(id));
+  const kept = [...original, ...holdersOf(state)];
   const removing = state.replicas
-    .filter((id) => !target.includes(id) && (original.includes(id) || state.isr.includes(id)))
+    .filter((id) => !target.includes(id) && kept.includes(id))
     .sort((a, b) => a - b);
   if (adding.length + removing.length === 0) return restrictTo(state, target);
   const reassignment = { adding, removing, original, ...(reason === undefined ? {} : { reason }) };
@@ -59,7 +61,8 @@ export function completeMove(
 /**
  * Returns the state with the original replicas, or NO_REASSIGNMENT_IN_PROGRESS. Unless the topic
  * allows unclean elections, it returns INVALID_REPLICA_ASSIGNMENT if the partition depends on the
- * added replicas to reach `min.insync.replicas`. It never takes a partition offline (KAFKA-14424).
+ * added replicas to reach `min.insync.replicas`. It never removes the last in-sync replica
+ * (KAFKA-14424).
  */
 export function cancelMove(
   image: Image,
@@ -71,15 +74,12 @@ export function cancelMove(
   }
   const { original } = state.reassignment;
   const restored = withLeaderInIsr(image, restrictTo(state, original));
-  if (restored.isr.length === state.isr.length) return restored;
+  if (holdersOf(state).every((id) => original.includes(id))) return restored;
   const needed = Math.min(minInSyncReplicas(image, state, context), original.length);
   // The ISR may still list a broker that is shutting down or has just been fenced.
   const available = restored.isr.filter((id) => isLive(image.brokers.get(id)));
   if (available.length >= needed) return restored;
-  if (uncleanAllowed(image, state, context)) {
-    const elected = available.length > 0 ? restored : electUnclean(image, restored);
-    if (elected !== null) return { ...restored, ...elected };
-  }
+  if (available.length > 0 && uncleanAllowed(image, state, context)) return restored;
   return failure(
     "INVALID_REPLICA_ASSIGNMENT",
     `Cannot cancel the move: the partition needs ${needed} of its original replicas ` +
@@ -96,6 +96,11 @@ export function minInSyncReplicas(
 ): number {
   const topic = image.topics.get(topicId)?.name ?? "";
   return topicConfigValue(image, { topic, key: "min.insync.replicas" }, context);
+}
+
+/** Returns the replicas that may hold the best copies of the partition. */
+function holdersOf(state: PartitionState): readonly NodeId[] {
+  return [...completeReplicas(state), ...(state.lastKnownElr ?? [])];
 }
 
 /** Ends the move, and keeps only `replicas`. */

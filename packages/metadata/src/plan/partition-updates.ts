@@ -1,30 +1,38 @@
+import type { NodeId } from "@sordini/base";
+import { eligibilityAfter } from "../eligibility.ts";
 import type { Image } from "../image.ts";
-import { reassignmentsOf } from "../reassignments.ts";
+import { comparesLogs } from "../metadata-version.ts";
+import { originalReplicas, reassignmentsOf } from "../reassignments.ts";
 import type { PartitionState, PartitionUpdate } from "../records.ts";
 import { nextLeaderEpoch } from "../replay-partitions.ts";
+import { replicaSetting } from "../replica-settings.ts";
 import type { PlanContext } from "./draft.ts";
 import { leaderAfterHandover } from "./elections.ts";
 import { completeMove } from "./moves.ts";
 
-/** A partition, and the state that a command wants it to have. The epochs of `next` are ignored. */
+/** A partition, and the state that a command wants. The epochs and `elr` of `next` are ignored. */
 export interface PartitionChange {
   readonly state: PartitionState;
   readonly next: PartitionState;
+  /** The replicas that may lack committed records, and so must not become or stay eligible. */
+  readonly incomplete?: readonly NodeId[];
 }
 
 /**
  * Returns the record for a change, with the new epochs. Every change of a partition goes through
  * this function, so the same record also does what the change has made possible: it completes the
  * partition's move, and takes leadership away from a broker that is in maintenance or draining.
+ * It also maintains the eligible leader replicas.
  */
 export function updatePartition(
   image: Image,
-  { state, next }: PartitionChange,
+  { state, next, incomplete = [] }: PartitionChange,
   context: PlanContext,
 ): PartitionUpdate {
   const after = completeMove(image, next, context) ?? next;
-  const { replicas, reassignment } = after;
+  const { replicas, reassignment, recoveryEpoch, recoveryLogStart } = after;
   const leader = leaderAfterHandover(image, after);
+  const minIsr = comparesLogs(image) ? minIsrOf(image, after, leader) : 0;
   const changed = {
     kind: "partitionChanged",
     v: 1,
@@ -34,10 +42,21 @@ export function updatePartition(
     leader,
     leaderEpoch: nextLeaderEpoch(state, { leader, replicas }),
     partitionEpoch: state.partitionEpoch + 1,
+    ...eligibilityAfter(state, after, { minIsr, incomplete }),
+    ...(recoveryEpoch !== undefined && { recoveryEpoch }),
+    ...(recoveryLogStart !== undefined && { recoveryLogStart }),
   } as const;
   if (replicas === state.replicas && reassignment === state.reassignment) return changed;
   const reassigned = { ...changed, kind: "partitionReassigned", replicas } as const;
   return reassignment === undefined ? reassigned : { ...reassigned, reassignment };
+}
+
+/** Returns the smallest ISR with which `leader` commits records. Without a leader there is none. */
+function minIsrOf(image: Image, state: PartitionState, leader: NodeId): number {
+  if (leader === -1) return Number.POSITIVE_INFINITY;
+  const replica = { topicId: state.topicId, brokerId: leader };
+  const configured = replicaSetting(image, replica, "min.insync.replicas");
+  return Math.min(configured, originalReplicas(state).length);
 }
 
 /** Returns the records for the moves that a lower `min.insync.replicas` allows to complete. */

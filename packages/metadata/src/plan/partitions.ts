@@ -6,13 +6,15 @@ import type {
   IsrChangeFailure,
   IsrMember,
 } from "../broker-commands.ts";
+import { completeReplicas } from "../eligibility.ts";
 import { type Image, isLive, partitionOf } from "../image.ts";
 import { partitionsPerPlanMax } from "../limits.ts";
+import { comparesLogs } from "../metadata-version.ts";
 import type { PartitionState } from "../records.ts";
 import { registeredProcess } from "./brokers.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
-import { electClean, type Leadership } from "./elections.ts";
-import { updatePartition } from "./partition-updates.ts";
+import { electClean } from "./elections.ts";
+import { type PartitionChange, updatePartition } from "./partition-updates.ts";
 
 /**
  * Plans the ISR changes that a broker proposes (KIP-497). Each change is a compare-and-set on the
@@ -71,23 +73,19 @@ function alterOne(
   const isr = change.isr.map((member) => member.brokerId);
   // The epoch is incremented even if the ISR is unchanged. The leader sends such a proposal after a
   // lost response, and only a new epoch guarantees that the earlier one can no longer commit (I19).
-  return addChange(draft, { state: current, leader: brokerId, isr }, context);
+  return addChange(draft, { state: current, next: { ...current, isr } }, context);
 }
 
 /** Adds the record for a new leader and ISR, and returns the resulting state. */
-function addChange(
-  draft: Draft,
-  { state, leader, isr }: { readonly state: PartitionState } & Leadership,
-  context: PlanContext,
-): PartitionState {
-  draft.add(updatePartition(draft.image, { state, next: { ...state, leader, isr } }, context));
-  return partitionOf(draft.image, state) as PartitionState;
+function addChange(draft: Draft, change: PartitionChange, context: PlanContext): PartitionState {
+  draft.add(updatePartition(draft.image, change, context));
+  return partitionOf(draft.image, change.state) as PartitionState;
 }
 
 /**
- * Removes a replica with a corrupt log from the ISR at its own request. This is safe because
- * another member has all committed records and is or becomes the leader. If there is no such
- * member, the corrupt log is the best copy and stays in the ISR (I16).
+ * Removes a replica with a corrupt log from the ISR and from the eligible replicas, at its own
+ * request. If no other replica has all committed records, the partition waits without a leader
+ * until that log is repaired, so that no move can delete the other copies (I16).
  *
  * The leader epoch is incremented even if the leader stays the same. Acknowledgements from the
  * corrupt log, or a proposal that includes this replica, may still be in flight, and the new epoch
@@ -109,13 +107,16 @@ function resign(
     checkLeaderEpoch(current, leaderEpoch) ??
     checkPartitionEpoch(current, partitionEpoch) ??
     checkLeaving(current, { brokerId, remainingIsr, isr }) ??
-    (leader === -1 ? noSuccessor(brokerId) : null);
+    (leader === -1 && !comparesLogs(draft.image) ? noSuccessor(brokerId) : null);
   const { topicId, partition } = current;
   if (refused !== null) return { ...refused, topicId, partition, current };
-  const vacant = isVacant
-    ? current
-    : addChange(draft, { state: current, leader: -1, isr: remainingIsr }, context);
-  return addChange(draft, { state: vacant, leader, isr: remainingIsr }, context);
+  const isLastCopy = completeReplicas(current).join() === String(brokerId);
+  const lastKnownElr = [...(current.lastKnownElr ?? []), ...(isLastCopy ? [brokerId] : [])];
+  const changeTo = (state: PartitionState, nextLeader: NodeId) => {
+    const next = { ...state, leader: nextLeader, isr: remainingIsr, lastKnownElr };
+    return addChange(draft, { state, next, incomplete: [brokerId] }, context);
+  };
+  return changeTo(isVacant ? current : changeTo(current, -1), leader);
 }
 
 function checkLeaving(

@@ -1658,6 +1658,12 @@ export namespace sordini {
                 /** Partition removing. */
                 removing: number[];
 
+                /** Partition elr. */
+                elr: number[];
+
+                /** Partition lastKnownElr. */
+                lastKnownElr: number[];
+
                 /**
                  * Creates a new Partition instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1710,6 +1716,12 @@ export namespace sordini {
 
                     /** Partition removing */
                     removing?: (number[]|null);
+
+                    /** Partition elr */
+                    elr?: (number[]|null);
+
+                    /** Partition lastKnownElr */
+                    lastKnownElr?: (number[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -17926,6 +17938,9 @@ export namespace sordini {
                 /** Registration hostId. */
                 hostId: string;
 
+                /** Registration replicaDefaults. */
+                replicaDefaults?: (sordini.peer.v1.ReplicaDefaults.$Properties|null);
+
                 /**
                  * Creates a new Registration instance using the specified properties.
                  * @param [properties] Properties to set
@@ -17994,12 +18009,86 @@ export namespace sordini {
                     /** Registration hostId */
                     hostId?: (string|null);
 
+                    /** Registration replicaDefaults */
+                    replicaDefaults?: (sordini.peer.v1.ReplicaDefaults.$Properties|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a Registration. */
                 type $Shape = sordini.peer.v1.Registration.$Properties;
+            }
+
+            /**
+             * Properties of a ReplicaDefaults.
+             * @deprecated Use sordini.peer.v1.ReplicaDefaults.$Properties instead.
+             */
+            interface IReplicaDefaults extends sordini.peer.v1.ReplicaDefaults.$Properties {
+            }
+
+            /** Represents a ReplicaDefaults. */
+            class ReplicaDefaults {
+
+                /**
+                 * Constructs a new ReplicaDefaults.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReplicaDefaults.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReplicaDefaults minInsyncReplicas. */
+                minInsyncReplicas: number;
+
+                /** ReplicaDefaults isSynced. */
+                isSynced: boolean;
+
+                /**
+                 * Creates a new ReplicaDefaults instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReplicaDefaults instance
+                 */
+                static create(properties: sordini.peer.v1.ReplicaDefaults.$Shape): sordini.peer.v1.ReplicaDefaults & sordini.peer.v1.ReplicaDefaults.$Shape;
+                static create(properties?: sordini.peer.v1.ReplicaDefaults.$Properties): sordini.peer.v1.ReplicaDefaults;
+
+                /**
+                 * Encodes the specified ReplicaDefaults message. Does not implicitly {@link sordini.peer.v1.ReplicaDefaults.verify|verify} messages.
+                 * @param message ReplicaDefaults message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReplicaDefaults.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReplicaDefaults message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReplicaDefaults & sordini.peer.v1.ReplicaDefaults.$Shape} ReplicaDefaults
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReplicaDefaults & sordini.peer.v1.ReplicaDefaults.$Shape;
+            }
+
+            namespace ReplicaDefaults {
+
+                /** Properties of a ReplicaDefaults. */
+                interface $Properties {
+
+                    /** ReplicaDefaults minInsyncReplicas */
+                    minInsyncReplicas?: (number|null);
+
+                    /** ReplicaDefaults isSynced */
+                    isSynced?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReplicaDefaults. */
+                type $Shape = sordini.peer.v1.ReplicaDefaults.$Properties;
             }
 
             /**
@@ -19645,6 +19734,379 @@ export namespace sordini {
 
                 /** Shape of a ReportDiskUsageResponse. */
                 type $Shape = sordini.peer.v1.ReportDiskUsageResponse.$Properties;
+            }
+
+            /**
+             * Properties of a ReportLogsRequest.
+             * @deprecated Use sordini.peer.v1.ReportLogsRequest.$Properties instead.
+             */
+            interface IReportLogsRequest extends sordini.peer.v1.ReportLogsRequest.$Properties {
+            }
+
+            /** Represents a ReportLogsRequest. */
+            class ReportLogsRequest {
+
+                /**
+                 * Constructs a new ReportLogsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportLogsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportLogsRequest brokerId. */
+                brokerId: number;
+
+                /** ReportLogsRequest brokerEpoch. */
+                brokerEpoch: number;
+
+                /** ReportLogsRequest incarnationId. */
+                incarnationId: string;
+
+                /** ReportLogsRequest partitions. */
+                partitions: sordini.peer.v1.ReportedPartition.$Properties[];
+
+                /**
+                 * Creates a new ReportLogsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportLogsRequest instance
+                 */
+                static create(properties: sordini.peer.v1.ReportLogsRequest.$Shape): sordini.peer.v1.ReportLogsRequest & sordini.peer.v1.ReportLogsRequest.$Shape;
+                static create(properties?: sordini.peer.v1.ReportLogsRequest.$Properties): sordini.peer.v1.ReportLogsRequest;
+
+                /**
+                 * Encodes the specified ReportLogsRequest message. Does not implicitly {@link sordini.peer.v1.ReportLogsRequest.verify|verify} messages.
+                 * @param message ReportLogsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportLogsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportLogsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportLogsRequest & sordini.peer.v1.ReportLogsRequest.$Shape} ReportLogsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportLogsRequest & sordini.peer.v1.ReportLogsRequest.$Shape;
+            }
+
+            namespace ReportLogsRequest {
+
+                /** Properties of a ReportLogsRequest. */
+                interface $Properties {
+
+                    /** ReportLogsRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** ReportLogsRequest brokerEpoch */
+                    brokerEpoch?: (number|null);
+
+                    /** ReportLogsRequest incarnationId */
+                    incarnationId?: (string|null);
+
+                    /** ReportLogsRequest partitions */
+                    partitions?: (sordini.peer.v1.ReportedPartition.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportLogsRequest. */
+                type $Shape = sordini.peer.v1.ReportLogsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ReportedPartition.
+             * @deprecated Use sordini.peer.v1.ReportedPartition.$Properties instead.
+             */
+            interface IReportedPartition extends sordini.peer.v1.ReportedPartition.$Properties {
+            }
+
+            /** Represents a ReportedPartition. */
+            class ReportedPartition {
+
+                /**
+                 * Constructs a new ReportedPartition.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportedPartition.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportedPartition topicId. */
+                topicId: string;
+
+                /** ReportedPartition partition. */
+                partition: number;
+
+                /** ReportedPartition leaderEpoch. */
+                leaderEpoch: number;
+
+                /** ReportedPartition log. */
+                log?: (sordini.peer.v1.LogSummary.$Properties|null);
+
+                /**
+                 * Creates a new ReportedPartition instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportedPartition instance
+                 */
+                static create(properties: sordini.peer.v1.ReportedPartition.$Shape): sordini.peer.v1.ReportedPartition & sordini.peer.v1.ReportedPartition.$Shape;
+                static create(properties?: sordini.peer.v1.ReportedPartition.$Properties): sordini.peer.v1.ReportedPartition;
+
+                /**
+                 * Encodes the specified ReportedPartition message. Does not implicitly {@link sordini.peer.v1.ReportedPartition.verify|verify} messages.
+                 * @param message ReportedPartition message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportedPartition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportedPartition message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportedPartition & sordini.peer.v1.ReportedPartition.$Shape} ReportedPartition
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedPartition & sordini.peer.v1.ReportedPartition.$Shape;
+            }
+
+            namespace ReportedPartition {
+
+                /** Properties of a ReportedPartition. */
+                interface $Properties {
+
+                    /** ReportedPartition topicId */
+                    topicId?: (string|null);
+
+                    /** ReportedPartition partition */
+                    partition?: (number|null);
+
+                    /** ReportedPartition leaderEpoch */
+                    leaderEpoch?: (number|null);
+
+                    /** ReportedPartition log */
+                    log?: (sordini.peer.v1.LogSummary.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportedPartition. */
+                type $Shape = sordini.peer.v1.ReportedPartition.$Properties;
+            }
+
+            /**
+             * Properties of a LogSummary.
+             * @deprecated Use sordini.peer.v1.LogSummary.$Properties instead.
+             */
+            interface ILogSummary extends sordini.peer.v1.LogSummary.$Properties {
+            }
+
+            /** Represents a LogSummary. */
+            class LogSummary {
+
+                /**
+                 * Constructs a new LogSummary.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.LogSummary.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LogSummary logStart. */
+                logStart: number;
+
+                /** LogSummary logEnd. */
+                logEnd: number;
+
+                /** LogSummary epochs. */
+                epochs: sordini.peer.v1.LeaderEpochStart.$Properties[];
+
+                /**
+                 * Creates a new LogSummary instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LogSummary instance
+                 */
+                static create(properties: sordini.peer.v1.LogSummary.$Shape): sordini.peer.v1.LogSummary & sordini.peer.v1.LogSummary.$Shape;
+                static create(properties?: sordini.peer.v1.LogSummary.$Properties): sordini.peer.v1.LogSummary;
+
+                /**
+                 * Encodes the specified LogSummary message. Does not implicitly {@link sordini.peer.v1.LogSummary.verify|verify} messages.
+                 * @param message LogSummary message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.LogSummary.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LogSummary message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.LogSummary & sordini.peer.v1.LogSummary.$Shape} LogSummary
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.LogSummary & sordini.peer.v1.LogSummary.$Shape;
+            }
+
+            namespace LogSummary {
+
+                /** Properties of a LogSummary. */
+                interface $Properties {
+
+                    /** LogSummary logStart */
+                    logStart?: (number|null);
+
+                    /** LogSummary logEnd */
+                    logEnd?: (number|null);
+
+                    /** LogSummary epochs */
+                    epochs?: (sordini.peer.v1.LeaderEpochStart.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LogSummary. */
+                type $Shape = sordini.peer.v1.LogSummary.$Properties;
+            }
+
+            /**
+             * Properties of a LeaderEpochStart.
+             * @deprecated Use sordini.peer.v1.LeaderEpochStart.$Properties instead.
+             */
+            interface ILeaderEpochStart extends sordini.peer.v1.LeaderEpochStart.$Properties {
+            }
+
+            /** Represents a LeaderEpochStart. */
+            class LeaderEpochStart {
+
+                /**
+                 * Constructs a new LeaderEpochStart.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.LeaderEpochStart.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LeaderEpochStart epoch. */
+                epoch: number;
+
+                /** LeaderEpochStart start. */
+                start: number;
+
+                /**
+                 * Creates a new LeaderEpochStart instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LeaderEpochStart instance
+                 */
+                static create(properties: sordini.peer.v1.LeaderEpochStart.$Shape): sordini.peer.v1.LeaderEpochStart & sordini.peer.v1.LeaderEpochStart.$Shape;
+                static create(properties?: sordini.peer.v1.LeaderEpochStart.$Properties): sordini.peer.v1.LeaderEpochStart;
+
+                /**
+                 * Encodes the specified LeaderEpochStart message. Does not implicitly {@link sordini.peer.v1.LeaderEpochStart.verify|verify} messages.
+                 * @param message LeaderEpochStart message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.LeaderEpochStart.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LeaderEpochStart message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.LeaderEpochStart & sordini.peer.v1.LeaderEpochStart.$Shape} LeaderEpochStart
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.LeaderEpochStart & sordini.peer.v1.LeaderEpochStart.$Shape;
+            }
+
+            namespace LeaderEpochStart {
+
+                /** Properties of a LeaderEpochStart. */
+                interface $Properties {
+
+                    /** LeaderEpochStart epoch */
+                    epoch?: (number|null);
+
+                    /** LeaderEpochStart start */
+                    start?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LeaderEpochStart. */
+                type $Shape = sordini.peer.v1.LeaderEpochStart.$Properties;
+            }
+
+            /**
+             * Properties of a ReportLogsResponse.
+             * @deprecated Use sordini.peer.v1.ReportLogsResponse.$Properties instead.
+             */
+            interface IReportLogsResponse extends sordini.peer.v1.ReportLogsResponse.$Properties {
+            }
+
+            /** Represents a ReportLogsResponse. */
+            class ReportLogsResponse {
+
+                /**
+                 * Constructs a new ReportLogsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportLogsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new ReportLogsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportLogsResponse instance
+                 */
+                static create(properties: sordini.peer.v1.ReportLogsResponse.$Shape): sordini.peer.v1.ReportLogsResponse & sordini.peer.v1.ReportLogsResponse.$Shape;
+                static create(properties?: sordini.peer.v1.ReportLogsResponse.$Properties): sordini.peer.v1.ReportLogsResponse;
+
+                /**
+                 * Encodes the specified ReportLogsResponse message. Does not implicitly {@link sordini.peer.v1.ReportLogsResponse.verify|verify} messages.
+                 * @param message ReportLogsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportLogsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportLogsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportLogsResponse & sordini.peer.v1.ReportLogsResponse.$Shape} ReportLogsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportLogsResponse & sordini.peer.v1.ReportLogsResponse.$Shape;
+            }
+
+            namespace ReportLogsResponse {
+
+                /** Properties of a ReportLogsResponse. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportLogsResponse. */
+                type $Shape = sordini.peer.v1.ReportLogsResponse.$Properties;
             }
 
             /**

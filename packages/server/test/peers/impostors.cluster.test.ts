@@ -49,6 +49,7 @@ const peerMethods: readonly PeerMethod[] = [
   { ...onController, method: controller.session, asNode1: { registration: { brokerId: 1 } } },
   { ...onController, method: controller.alterPartition, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.allocateProducerIds, asNode1: { brokerId: 1 } },
+  { ...onController, method: controller.reportLogs, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.reportDiskUsage, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.forward },
   { ...onController, method: rpc.eventPeerService.readEvents },

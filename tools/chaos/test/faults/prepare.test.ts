@@ -19,6 +19,8 @@ function partition(number: number, leader: number) {
     isr: nodeIds,
     adding: [],
     removing: [],
+    elr: [],
+    lastKnownElr: [],
   };
 }
 

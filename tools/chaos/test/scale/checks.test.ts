@@ -25,6 +25,8 @@ test("a log that is left over, quarantined or missing is a violation", () => {
       leaderEpoch: 0,
       adding: [],
       removing: [],
+      elr: [],
+      lastKnownElr: [],
     };
   });
   const topics: TopicDescription[] = [{ name: "orders", topicId, partitions }];

@@ -30,6 +30,7 @@ import type {
   CommandReply,
   CommittedEntry,
   DiskReport,
+  LogReport,
   PlanBalanceReply,
   QuorumDescription,
   QuorumVoters,
@@ -170,6 +171,15 @@ export class NodePeers implements Peers {
       return target.submit(command, { principal: caller?.principal });
     };
     return this.#call(controller, { what: command.kind, timeoutMs, handle });
+  }
+
+  reportLogs(
+    controller: ControllerAddress,
+    report: LogReport,
+    timeoutMs: Millis,
+  ): Promise<Redirect | null> {
+    const handle = async (target: Controller) => target.reportLogs(report);
+    return this.#call(controller, { what: "reportLogs", timeoutMs, handle });
   }
 
   reportDiskUsage(

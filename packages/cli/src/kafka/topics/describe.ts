@@ -28,10 +28,12 @@ function linesOf(
   configs: readonly ConfigEntry[],
   options: TopicsOptions,
 ): string[] {
-  // Sordini has no eligible leader replicas (KIP-966). Kafka's tool does not request them by id.
-  const elr = options["topic-id"] === undefined ? "" : "N/A";
+  // Kafka's tool does not request eligible leader replicas (KIP-966) by topic id.
+  const listed = (ids: readonly number[]) =>
+    options["topic-id"] === undefined ? ids.join() : "N/A";
   const lineOf = (partition: PartitionDescription) =>
-    `${partitionLine(topic.name, partition)}\tElr: ${elr}\tLastKnownElr: ${elr}`;
+    `${partitionLine(topic.name, partition)}\tElr: ${listed(partition.elr)}` +
+    `\tLastKnownElr: ${listed(partition.lastKnownElr)}`;
   const tests = partitionFilters
     .filter((name) => options[name])
     .map((name) => partitionTests[name]);

@@ -42,7 +42,8 @@ async function requestReport(
 }
 
 function noLeader({ isr }: ListedMove): MoveWait {
-  const message = `A moving partition has no leader until broker ${isr.join(" or ")} is back`;
+  const awaited = isr.length > 0 ? `broker ${isr.join(" or ")}` : "an eligible replica";
+  const message = `A moving partition has no leader until ${awaited} is back`;
   return { reason: "noLeader", message };
 }
 

@@ -1,0 +1,109 @@
+import {
+  type BrokerEpoch,
+  type LogSink,
+  type NodeId,
+  numbersPerRequestMax,
+  retryBackoffMs,
+  type Timers,
+  type Uuid,
+} from "@sordini/base";
+import {
+  changesPerPlanMax,
+  comparesLogs,
+  partitionOf,
+  type ReportedPartition,
+} from "@sordini/metadata";
+import { yieldToEventLoop } from "@sordini/storage";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import type { ControllerClient } from "../controller/controller-client.ts";
+import { delay } from "../delay.ts";
+import type { Partition } from "../replicas/partition.ts";
+import type { PartitionTable } from "../replicas/partition-table.ts";
+
+/** The latest epochs of a log that a report lists. Elections are decided near the log end. */
+const epochsPerLogMax = numbersPerRequestMax / changesPerPlanMax;
+
+export interface LogReporterOptions {
+  readonly nodeId: NodeId;
+  readonly incarnationId: Uuid;
+  readonly brokerEpoch: () => BrokerEpoch;
+  readonly view: ClusterView;
+  readonly partitions: PartitionTable;
+  readonly client: Pick<ControllerClient, "reportLogs">;
+  readonly timers: Timers;
+  readonly log: LogSink;
+}
+
+/**
+ * Reports the logs of partitions without a leader to the active controller, which elects the most
+ * complete one (docs/adr/0074).
+ */
+export class LogReporter {
+  readonly #options: LogReporterOptions;
+  readonly #leaderless = new Set<Partition>();
+  readonly #unsent = new Set<Partition>();
+  #isSending = false;
+  #stopped = false;
+
+  constructor(options: LogReporterOptions) {
+    this.#options = options;
+  }
+
+  /** Call it after a replica has been updated to match the metadata, or has been removed. */
+  update(partition: Partition): void {
+    const { view, partitions } = this.#options;
+    const { ref } = partition;
+    if (partitionOf(view.image, ref)?.leader !== -1 || partitions.get(ref) !== partition) {
+      this.#leaderless.delete(partition);
+      this.#unsent.delete(partition);
+      return;
+    }
+    this.#leaderless.add(partition);
+    this.#unsent.add(partition);
+    void this.#send();
+  }
+
+  /** Repeats all reports, for a controller that has just become active or been upgraded. */
+  reportAll(): void {
+    for (const partition of this.#leaderless) this.#unsent.add(partition);
+    void this.#send();
+  }
+
+  stop(): void {
+    this.#stopped = true;
+  }
+
+  async #send(): Promise<void> {
+    const { nodeId: brokerId, incarnationId, view, client, timers, log } = this.#options;
+    if (this.#isSending || !comparesLogs(view.image)) return;
+    this.#isSending = true;
+    while (this.#unsent.size > 0) {
+      await yieldToEventLoop(timers);
+      if (this.#stopped) return;
+      const taken = [...this.#unsent].slice(0, changesPerPlanMax);
+      for (const partition of taken) this.#unsent.delete(partition);
+      const partitions = taken.flatMap((partition) => this.#describe(partition) ?? []);
+      if (partitions.length === 0) continue;
+      const brokerEpoch = this.#options.brokerEpoch();
+      const error = await client.reportLogs({ brokerId, brokerEpoch, incarnationId, partitions });
+      if (error === null) continue;
+      log.debug("Failed to report logs for an election; retrying", { reason: error.message });
+      for (const partition of taken) this.update(partition);
+      await delay(timers, retryBackoffMs);
+    }
+    this.#isSending = false;
+  }
+
+  /** Returns null while the log can still change. `update` is called again when it cannot. */
+  #describe({ ref, log, replica, isBusy }: Partition): ReportedPartition | null {
+    const state = partitionOf(this.#options.view.image, ref);
+    if (state?.leader !== -1 || isBusy || replica.role !== "offline") return null;
+    const { leaderEpoch } = state;
+    if (log?.online !== true) return { ...ref, leaderEpoch, log: null };
+    const { logStart, logEnd } = log;
+    // A replica that copied a compacted log does not know the epochs of the removed offsets.
+    const committedEnd = Math.min(logEnd, Math.max(replica.highWatermark, log.cleanedEnd));
+    const epochs = log.epochs.startFrom(committedEnd - 1).entries.slice(-epochsPerLogMax);
+    return { ...ref, leaderEpoch, log: { logStart, logEnd, epochs } };
+  }
+}

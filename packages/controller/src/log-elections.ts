@@ -1,0 +1,174 @@
+import {
+  type Clock,
+  type Failure,
+  isFailure,
+  type Millis,
+  type NodeId,
+  partitionKey,
+  type PartitionKey,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import {
+  automaticElection,
+  changesPerPlanMax,
+  comparesLogs,
+  type ElectByLogs,
+  type Image,
+  isLive,
+  type LeaderlessPartition,
+  type LogReport,
+  partitionOf,
+  partitionsIn,
+  registeredProcess,
+  type ReportedLog,
+  unreportedReplicas,
+} from "@sordini/metadata";
+
+export interface LogElectionsOptions {
+  readonly image: () => Image;
+  readonly staticConfigs: ReadonlyMap<string, string>;
+  /** How long an election that is already possible waits for the reports of further replicas. */
+  readonly waitMs: Millis;
+  readonly submit: (command: ElectByLogs) => Promise<unknown>;
+  readonly clock: Clock;
+  readonly timers: Timers;
+}
+
+interface PendingElection {
+  readonly partition: LeaderlessPartition;
+  readonly logs: Map<NodeId, ReportedLog>;
+  /** Since when the reports have allowed an election, or null if they do not. */
+  possibleSinceMs: Millis | null;
+}
+
+/** How often the pending elections are checked during one wait. */
+const checksPerWait = 10;
+
+/**
+ * Collects the logs that brokers report for partitions without a leader, and starts an election
+ * when all replicas have reported or the wait is over (docs/adr/0074). Reports are kept only in
+ * memory, because brokers repeat them for each new active controller.
+ */
+export class LogElections {
+  readonly #options: LogElectionsOptions;
+  readonly #pending = new Map<PartitionKey, PendingElection>();
+  readonly #due = new Set<PartitionKey>();
+  #brokers: Image["brokers"] | null = null;
+  #timer: Timer | null = null;
+  #isChecking = false;
+  #stopped = false;
+
+  constructor(options: LogElectionsOptions) {
+    this.#options = options;
+  }
+
+  /** Implements `PlanContext.reportedLogs`. */
+  readonly reportedLogs = (partition: LeaderlessPartition) => {
+    const pending = this.#pending.get(partitionKey(partition));
+    return pending?.partition.leaderEpoch === partition.leaderEpoch ? pending.logs : undefined;
+  };
+
+  /** Stores a report. Returns an error if its sender is not the registered process. */
+  onReport(report: LogReport): Failure | null {
+    const image = this.#options.image();
+    const sender = registeredProcess(image, report);
+    if (isFailure(sender)) return sender;
+    if (!comparesLogs(image)) return null;
+    const { brokerId, brokerEpoch } = report;
+    for (const { topicId, partition: index, leaderEpoch, log } of report.partitions) {
+      const partition = { topicId, partition: index, leaderEpoch };
+      const state = partitionOf(image, partition);
+      if (state?.leaderEpoch !== leaderEpoch || !state.replicas.includes(brokerId)) continue;
+      const key = partitionKey(partition);
+      let logs = this.reportedLogs(partition);
+      if (logs === undefined) {
+        logs = new Map();
+        this.#pending.set(key, { partition, logs, possibleSinceMs: null });
+      }
+      logs.set(brokerId, { brokerEpoch, log: log && { ...log, brokerId } });
+      this.#due.add(key);
+    }
+    void this.#checkDue();
+    return null;
+  }
+
+  /** Call it after each commit, because a report counts only while its broker is unfenced. */
+  onCommitted(): void {
+    const { brokers } = this.#options.image();
+    if (brokers !== this.#brokers) this.#checkAll();
+    this.#brokers = brokers;
+  }
+
+  /** Resolves when all live replicas without a leader have reported, or after one wait. */
+  async awaitLiveReports(): Promise<void> {
+    const { timers, waitMs } = this.#options;
+    for (let checks = 0; checks < checksPerWait && this.#lacksLiveReport(); checks++) {
+      await new Promise<void>((resolve) => timers.after(waitMs / checksPerWait, resolve));
+    }
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    this.#timer?.cancel();
+  }
+
+  get #context() {
+    return { staticConfigs: this.#options.staticConfigs, reportedLogs: this.reportedLogs };
+  }
+
+  #lacksLiveReport(): boolean {
+    const image = this.#options.image();
+    if (this.#stopped || !comparesLogs(image)) return false;
+    return partitionsIn(image, image.imbalancedPartitions)
+      .filter(({ leader }) => leader === -1)
+      .flatMap((state) => unreportedReplicas(image, state, this.#context))
+      .some((id) => isLive(image.brokers.get(id)));
+  }
+
+  #checkAll(): void {
+    for (const key of this.#pending.keys()) this.#due.add(key);
+    void this.#checkDue();
+  }
+
+  /** An election that fails to commit stays pending, so the next periodic check repeats it. */
+  async #checkDue(): Promise<void> {
+    if (this.#isChecking) return;
+    const { submit, timers, waitMs } = this.#options;
+    this.#isChecking = true;
+    while (this.#due.size > 0) {
+      await new Promise<void>((resolve) => timers.soon(resolve));
+      if (this.#stopped) return;
+      const keys = [...this.#due].slice(0, changesPerPlanMax);
+      const partitions = keys.flatMap((key) => this.#check(key) ?? []);
+      if (partitions.length > 0) await submit({ kind: "electByLogs", partitions });
+    }
+    this.#isChecking = false;
+    if (this.#stopped || this.#pending.size === 0) return;
+    this.#timer ??= timers.after(waitMs / checksPerWait, () => {
+      this.#timer = null;
+      this.#checkAll();
+    });
+  }
+
+  /** Returns the partition if its election should start now. */
+  #check(key: PartitionKey): LeaderlessPartition | null {
+    this.#due.delete(key);
+    const image = this.#options.image();
+    const pending = this.#pending.get(key) as PendingElection;
+    const { partition } = pending;
+    const state = partitionOf(image, partition);
+    if (state?.leaderEpoch !== partition.leaderEpoch || state.leader !== -1) {
+      this.#pending.delete(key);
+      return null;
+    }
+    if (automaticElection(image, state, this.#context) === null) {
+      pending.possibleSinceMs = null;
+      return null;
+    }
+    const now = this.#options.clock.monotonicMs();
+    pending.possibleSinceMs ??= now;
+    const hasAll = unreportedReplicas(image, state, this.#context).length === 0;
+    return hasAll || now - pending.possibleSinceMs >= this.#options.waitMs ? partition : null;
+  }
+}

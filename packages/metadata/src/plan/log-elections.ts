@@ -1,0 +1,112 @@
+import type { NodeId, Steps } from "@sordini/base";
+import type { ElectByLogs, ElectByLogsReply } from "../broker-commands.ts";
+import { awaitedReplicas, completeReplicas } from "../eligibility.ts";
+import { brokerModeOf, type Image, isLive, partitionOf } from "../image.ts";
+import { containsLog, type LogSummary, mostCompleteLog } from "../log-comparison.ts";
+import { originalReplicas } from "../reassignments.ts";
+import type { PartitionState } from "../records.ts";
+import { Draft, type Plan, type PlanContext } from "./draft.ts";
+import { uncleanAllowed } from "./elections.ts";
+import { type PartitionChange, updatePartition } from "./partition-updates.ts";
+
+// These functions elect a leader when no in-sync process is available. Any one disk may be empty,
+// stale or corrupt, so no replica wins without a comparison of the logs (I72, docs/adr/0074).
+
+type ElectionContext = Pick<PlanContext, "reportedLogs" | "staticConfigs">;
+
+/** Elects a leader for each listed partition whose reports allow it. */
+export function* planElectByLogs(
+  image: Image,
+  { partitions }: ElectByLogs,
+  context: PlanContext,
+): Steps<Plan<ElectByLogsReply>> {
+  const records = partitions.flatMap(({ leaderEpoch, ...ref }) => {
+    const state = partitionOf(image, ref);
+    if (state?.leaderEpoch !== leaderEpoch || state.leader !== -1) return [];
+    const change = automaticElection(image, state, context);
+    return change === null ? [] : updatePartition(image, change, context);
+  });
+  const draft = new Draft(image);
+  yield* draft.addPartitions(records);
+  return draft.plan({ kind: "electByLogs" });
+}
+
+/**
+ * Returns the election that the reports so far allow without an operator, or null. It needs the log
+ * of an eligible replica, unless the topic allows unclean elections. The caller decides how long to
+ * wait for further reports.
+ */
+export function automaticElection(
+  image: Image,
+  state: PartitionState,
+  context: ElectionContext,
+): PartitionChange | null {
+  const logs = usableLogs(image, state, context);
+  const awaited = awaitedReplicas(state);
+  const missing = unreportedReplicas(image, state, context);
+  const hasEnough =
+    completeReplicas(state).length > 0 || !awaited.some((id) => missing.includes(id));
+  const clean = hasEnough ? elect(state, logs, awaited) : null;
+  if (clean !== null || !uncleanAllowed(image, state, context)) return clean;
+  // A replica that a move is adding may still be empty, so it cannot decide an election alone.
+  return elect(state, logs, originalReplicas(state));
+}
+
+/** Returns the election of the most complete live log, eligible or not, or null if there is none. */
+export function forcedElection(
+  image: Image,
+  state: PartitionState,
+  context: ElectionContext,
+): PartitionChange | null {
+  const logs = usableLogs(image, state, context);
+  return elect(state, logs, completeReplicas(state)) ?? elect(state, logs, state.replicas);
+}
+
+/** Returns the replicas that are not live, or whose current process has not reported its log. */
+export function unreportedReplicas(
+  image: Image,
+  state: PartitionState,
+  { reportedLogs }: ElectionContext,
+): readonly NodeId[] {
+  const reports = reportedLogs?.(state);
+  return state.replicas.filter((id) => {
+    const broker = image.brokers.get(id);
+    return !isLive(broker) || reports?.get(id)?.brokerEpoch !== broker?.brokerEpoch;
+  });
+}
+
+/** Returns the logs in order of preference, in which a broker in maintenance or draining is last. */
+function usableLogs(image: Image, state: PartitionState, context: ElectionContext): LogSummary[] {
+  const reports = context.reportedLogs?.(state);
+  const missing = unreportedReplicas(image, state, context);
+  const rank = (id: NodeId) => Number(brokerModeOf(image, id) !== "active");
+  return state.replicas
+    .filter((id) => !missing.includes(id))
+    .sort((a, b) => rank(a) - rank(b))
+    .flatMap((id) => reports?.get(id)?.log ?? []);
+}
+
+function elect(
+  state: PartitionState,
+  logs: readonly LogSummary[],
+  trusted: readonly NodeId[],
+): PartitionChange | null {
+  const winner = mostCompleteLog(logs, trusted);
+  if (winner === undefined) return null;
+  const complete = completeReplicas(state);
+  const eligibleLogs = logs.filter(({ brokerId }) => complete.includes(brokerId));
+  // The winner may have missed a deletion that was acknowledged (I43).
+  const starts = eligibleLogs.filter((log) => containsLog(winner, log)).map((log) => log.logStart);
+  const earlierStart = eligibleLogs.length > 0 ? (state.recoveryLogStart ?? 0) : 0;
+  const logStart = Math.min(winner.logEnd, Math.max(earlierStart, ...starts));
+  const next = {
+    ...state,
+    leader: winner.brokerId,
+    isr: [winner.brokerId],
+    recoveryEpoch: state.leaderEpoch + 1,
+    recoveryLogStart: earlierStart > 0 || logStart > winner.logStart ? logStart : undefined,
+  };
+  if (eligibleLogs.length > 0) return { state, next };
+  // The election starts a new history, which the other replicas may not share.
+  return { state, next: { ...next, lastKnownElr: undefined }, incomplete: complete };
+}
