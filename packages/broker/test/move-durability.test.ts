@@ -151,9 +151,11 @@ test("a partition's high epochs are not mistaken for a quorum recovery", async (
   const records = imageToRecords(controller.image).map((record) =>
     record.kind === "partition" ? { ...record, ...epochs } : record,
   );
-  const restarted = restartController(cluster, records);
-  // The operator accepts the loss of broker 1's disk.
-  restarted.run({ kind: "unregisterBroker", brokerId: 1 });
+  const brokerEpoch = controller.image.brokers.get(1)?.brokerEpoch ?? -1;
+  // Broker 1 is in sync without a log, as if it had stopped before it could create one.
+  restartController(cluster, records).commit([
+    { kind: "brokerUnregistered", v: 1, brokerId: 1, brokerEpoch },
+  ]);
   cluster.disks.delete(1);
   await cluster.startBroker(1);
   await cluster.time.advance(50);

@@ -51,7 +51,21 @@ test("only the election of a replica outside the ISR is counted as unclean", asy
   brokers[0].heartbeat({ offlineDirectoryIds: brokers[0].registration().directoryIds });
   await world.time.runUntil(() => state()?.leader === -1);
   expect(controller.uncleanElectionCount).toBe(0);
-  await submit({ kind: "electLeaders", election: "unclean", partitions: null });
+  // The election waits for the report of the live replica.
+  const elected = controller.submit({
+    kind: "electLeaders",
+    election: "unclean",
+    partitions: null,
+  });
+  const { topicId = "", leaderEpoch = 0 } = state() ?? {};
+  controller.reportLogs({
+    ...brokers[1].registration(),
+    brokerEpoch: brokers[1].brokerEpoch,
+    partitions: [
+      { topicId, partition: 0, leaderEpoch, log: { logStart: 0, logEnd: 0, epochs: [] } },
+    ],
+  });
+  await resolved(world.time, elected);
   expect(state()?.leader).toBe(2);
   expect(controller.uncleanElectionCount).toBe(1);
 });

@@ -1,6 +1,8 @@
 import { assert } from "@sordini/base";
 import {
   brokerModeOf,
+  comparesLogs,
+  completeReplicas,
   type Image,
   isLive,
   partitionsIn,
@@ -44,7 +46,11 @@ export function checkImage(image: Image): void {
 
 function checkPartition(image: Image, state: PartitionState): void {
   const { replicas, isr, leader, topicId, partition } = state;
-  assert(isr.length > 0, "the ISR is never empty");
+  assert(isr.length > 0 || comparesLogs(image), "an older node never sees an empty ISR");
+  assert(
+    !comparesLogs(image) || completeReplicas(state).every((id) => image.brokers.has(id)),
+    "an unregistered broker is neither in sync nor eligible (I72)",
+  );
   assert(
     isr.every((member) => replicas.includes(member)),
     "the ISR is a subset of the replicas",

@@ -56,7 +56,7 @@ describe("replay", () => {
     ["contain a duplicate", [topic, { ...partition, replicas: [1, 1] }]],
     ["ISR member 3 is not a replica", [topic, { ...partition, isr: [1, 3] }]],
     ["ISR 2,1 is not sorted", [topic, { ...partition, isr: [2, 1] }]],
-    ["the last in-sync replica was removed", [topic, { ...partition, isr: [] }]],
+    ["are not replicas outside the ISR", [topic, { ...partition, elr: [1] }]],
     ["leader 1 is not in sync", [topic, { ...partition, isr: [2] }]],
     ["partition epoch 2 after 0 (I19)", [topic, partition, { ...changed, partitionEpoch: 2 }]],
     ["leader epoch 0 after 0", [topic, partition, { ...changed, leaderEpoch: 0 }]],

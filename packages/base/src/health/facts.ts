@@ -82,6 +82,7 @@ export interface PartitionGroup extends Sample {
   readonly hasLeader: boolean;
   /** The replicas that are expected to be in sync. Those that a move is adding are not (O10). */
   readonly replicas: readonly NodeId[];
+  /** Without a leader, these are the replicas that the election waits for. */
   readonly isr: readonly NodeId[];
   /** The effective `min.insync.replicas`, or null if it is unknown. */
   readonly minIsr: number | null;

@@ -90,7 +90,13 @@ function wait(states: State[], timeout: string, ...more: string[]) {
     listTopics: async () => [{ ...topic, partitions: 1, replicationFactor: 2 }],
     describeTopics: async () => {
       if (state.isDeleted === true) throw gone;
-      const assignment = { replicas: [1, 2], adding: state.adding ?? [], removing: [] };
+      const assignment = {
+        replicas: [1, 2],
+        adding: state.adding ?? [],
+        removing: [],
+        elr: [],
+        lastKnownElr: [],
+      };
       const partitions = [{ ...state, partition: 0, leaderEpoch: 0, ...assignment }];
       return [{ ...topic, partitions }];
     },

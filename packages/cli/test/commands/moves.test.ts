@@ -49,7 +49,16 @@ test("balancing that another operator stops is not reported as a success", async
 });
 
 test("a move that another operator cancels is not reported as a success", async () => {
-  const state = { leader: 1, leaderEpoch: 0, replicas: [1], isr: [1], adding: [], removing: [] };
+  const state = {
+    leader: 1,
+    leaderEpoch: 0,
+    replicas: [1],
+    isr: [1],
+    adding: [],
+    removing: [],
+    elr: [],
+    lastKnownElr: [],
+  };
   const topic = { name: "orders", topicId: "id", partitions: [{ partition: 0, ...state }] };
   const { stderr, exitCode } = await run("partition move orders:0 --replicas 2", {
     describeTopics: async (names) => names.map(() => topic),

@@ -1,5 +1,13 @@
 import type { NodeId } from "@sordini/base";
-import { isLive, partitionOf, type PartitionState, replicasOn } from "@sordini/metadata";
+import {
+  awaitedReplicas,
+  completeReplicas,
+  isLive,
+  originalReplicas,
+  partitionOf,
+  type PartitionState,
+  replicasOn,
+} from "@sordini/metadata";
 import type { Voter } from "@sordini/raft";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
@@ -13,7 +21,8 @@ export interface FlippedByte {
 
 /**
  * Limits corruption to what the guarantees cover: a minority of the voters, and only replicas whose
- * partition has another intact member of the ISR.
+ * partition has another intact replica that is in sync or eligible. With `min.insync.replicas=2`,
+ * that always allows one faulty disk.
  */
 export class CorruptionBudget {
   readonly #cluster: SimCluster;
@@ -56,7 +65,7 @@ export class CorruptionBudget {
       if (this.#hasRecovered(id)) this.#brokers.delete(id);
     const isIntact = (id: NodeId) =>
       id !== node.nodeId && !this.#brokers.has(id) && !this.#hasFlippedByte(id);
-    return replicasOn(image, node.nodeId).every(({ isr }) => isr.some(isIntact));
+    return replicasOn(image, node.nodeId).every((state) => completeReplicas(state).some(isIntact));
   }
 
   spendLogs(node: SimNode): void {
@@ -71,14 +80,15 @@ export class CorruptionBudget {
   }
 
   /**
-   * Returns true if the partition's last in-sync replica was lost with a disk. It is then correctly
-   * unavailable until an operator intervenes. This happens when the intact replica leaves the ISR
-   * after the fault; recovering from it would need eligible leader replicas (KIP-966).
+   * Returns true if as many of the partition's disks have failed as `min.insync.replicas` requires
+   * copies, and no intact replica is eligible. Only an operator can then elect a leader.
    */
   isUnavailable(state: PartitionState): boolean {
     const isLost = (id: NodeId) =>
       (this.#brokers.has(id) && !this.#hasRecovered(id)) || this.#hasDetectedCorruption(id, state);
-    return state.isr.every(isLost) && !this.#hasLeader(state);
+    const copies = Math.min(this.#cluster.shape.minInsync, originalReplicas(state).length);
+    if (state.replicas.filter(isLost).length < copies) return false;
+    return awaitedReplicas(state).every(isLost) && !this.#hasLeader(state);
   }
 
   #hasLeader({ leader, topicId, partition }: PartitionState): boolean {

@@ -1,5 +1,11 @@
 import type { NodeId } from "@sordini/base";
-import { isLive, type PartitionState, replicasOn, targetReplicas } from "@sordini/metadata";
+import {
+  completeReplicas,
+  isLive,
+  type PartitionState,
+  replicasOn,
+  targetReplicas,
+} from "@sordini/metadata";
 import type { ConvergenceExemptions } from "../checkers/convergence.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
@@ -29,7 +35,7 @@ export class Exemptions implements ConvergenceExemptions {
   readonly isLockedOut = (id: NodeId): boolean => {
     if (this.isUnfenced(id)) return false;
     return replicasOn(this.#cluster.image, id).some(
-      (state) => state.isr.includes(id) && this.isLost(state),
+      (state) => completeReplicas(state).includes(id) && this.isLost(state),
     );
   };
 

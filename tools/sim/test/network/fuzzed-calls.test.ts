@@ -462,6 +462,12 @@ describe("a node responds to any request", () => {
           .record({ sender, changes: few(isrChange) })
           .map((each) => ({ ...each.sender, changes: each.changes })),
         allocateProducerIds: sender,
+        reportLogs: fc
+          .record({ sender, changes: few(isrChange), logEnd: fc.maxSafeInteger() })
+          .map(({ sender: broker, changes, logEnd }) => ({
+            ...broker,
+            partitions: changes.map((change) => ({ ...change, log: { logEnd } })),
+          })),
         reportDiskUsage: fc
           .record({
             sender,
