@@ -47,7 +47,7 @@ test("a move that replaces every replica is not counted as an unclean election",
 });
 
 test("only the election of a replica outside the ISR is counted as unclean", async () => {
-  const { world, controller, brokers, submit, state } = await startCluster();
+  const { world, controller, brokers, state } = await startCluster();
   brokers[0].heartbeat({ offlineDirectoryIds: brokers[0].registration().directoryIds });
   await world.time.runUntil(() => state()?.leader === -1);
   expect(controller.uncleanElectionCount).toBe(0);

@@ -1,9 +1,11 @@
 import { bounded, counted, type Failure, failure, type NodeId } from "@sordini/base";
+import { eligibilityAfter } from "../eligibility.ts";
 import { brokerModeOf, brokersOf, type Image, isLive } from "../image.ts";
 import { type PlacementBroker, placeReplicas } from "../placement.ts";
 import type { PartitionRecord } from "../records.ts";
 import type { PlanContext } from "./draft.ts";
 import { electClean } from "./elections.ts";
+import { minIsrOf } from "./partition-updates.ts";
 
 export interface ReplicaAssignment {
   readonly partition: number;
@@ -123,7 +125,7 @@ function invalid(message: string): Failure {
 
 /**
  * Returns the record for a new partition. Its log is empty, so all live replicas are in sync, and
- * one of them becomes the leader.
+ * one of them becomes the leader. If they are too few to commit, the others are eligible.
  */
 export function newPartition(
   image: Image,
@@ -131,7 +133,7 @@ export function newPartition(
   replicas: readonly NodeId[],
 ): PartitionRecord {
   const live = replicas.filter((replica) => isLive(image.brokers.get(replica)));
-  return {
+  const record: PartitionRecord = {
     kind: "partition",
     v: 1,
     topicId: id.topicId,
@@ -142,4 +144,8 @@ export function newPartition(
     leaderEpoch: 0,
     partitionEpoch: 0,
   };
+  if (live.length === replicas.length) return record;
+  const registered = { isr: replicas.filter((replica) => image.brokers.has(replica)) };
+  const minIsr = minIsrOf(image, record);
+  return { ...record, ...eligibilityAfter(registered, record, { minIsr, incomplete: [] }) };
 }

@@ -32,7 +32,7 @@ export function updatePartition(
   const after = completeMove(image, next, context) ?? next;
   const { replicas, reassignment, recoveryEpoch, recoveryLogStart } = after;
   const leader = leaderAfterHandover(image, after);
-  const minIsr = comparesLogs(image) ? minIsrOf(image, after, leader) : 0;
+  const minIsr = minIsrOf(image, { ...after, leader });
   const changed = {
     kind: "partitionChanged",
     v: 1,
@@ -51,8 +51,13 @@ export function updatePartition(
   return reassignment === undefined ? reassigned : { ...reassigned, reassignment };
 }
 
-/** Returns the smallest ISR with which `leader` commits records. Without a leader there is none. */
-function minIsrOf(image: Image, state: PartitionState, leader: NodeId): number {
+/**
+ * Returns the size of the ISR below which the partition has eligible replicas. That is the smallest
+ * ISR with which its leader commits records.
+ */
+export function minIsrOf(image: Image, state: PartitionState): number {
+  const { leader } = state;
+  if (!comparesLogs(image)) return 0;
   if (leader === -1) return Number.POSITIVE_INFINITY;
   const replica = { topicId: state.topicId, brokerId: leader };
   const configured = replicaSetting(image, replica, "min.insync.replicas");

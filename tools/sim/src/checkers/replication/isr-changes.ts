@@ -69,7 +69,9 @@ export function checkIsrChange(
   const joined = now.isr.filter((member) => isOutside(member, was.isr));
   const left = was.isr.filter((member) => isOutside(member, now.isr));
   const isReassigned = now.replicas !== was.replicas;
-  if (isReassigned && joined.length + left.length === 0) return;
+  const hasOtherElr =
+    now.elr?.length !== was.elr?.length || now.lastKnownElr?.length !== was.lastKnownElr?.length;
+  if ((isReassigned || hasOtherElr) && joined.length + left.length === 0) return;
   const matching = proposals.filter((proposal) => proposes(proposal, { was, now }));
   if (matching.length === 0) {
     const isRemoval = left.length > 0 && joined.length === 0;

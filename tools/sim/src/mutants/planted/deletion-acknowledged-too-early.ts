@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/replication/src/leader.ts",
-      fragment: "follower.inMaximalIsr && follower.logStart < start",
+      fragment: "isElectable && follower.logStart < start",
       replacement: "follower.logStart < -1",
     },
   ],

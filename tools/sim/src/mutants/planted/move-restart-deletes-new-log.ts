@@ -21,7 +21,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/log-remover.ts",
-      fragment: "if (!isJoining || state.isr.includes(nodeId)) return false;",
+      fragment: "if (!isJoining || completeReplicas(state).includes(nodeId)) return false;",
       replacement: "",
     },
     {
