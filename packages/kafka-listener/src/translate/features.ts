@@ -20,9 +20,11 @@ export interface Feature {
 /**
  * Kafka's features of which Sordini has only one level. Tools translate `metadata.version` into a
  * Kafka release: 25 is 4.0-IV3, the first release in which the consumer protocol of KIP-848 is
- * generally available. `group.version` 1 says that this protocol is enabled.
+ * generally available. `group.version` 1 says that this protocol is enabled. Eligible leader
+ * replicas (KIP-966) cannot be turned off.
  */
 const fixedLevels: ReadonlyMap<string, number> = new Map([
+  ["eligible.leader.replicas.version", 1],
   ["group.version", 1],
   ["metadata.version", 25],
 ]);

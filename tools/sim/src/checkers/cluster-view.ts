@@ -81,6 +81,8 @@ export interface StateChecker {
 export interface DiskCorruption {
   /** True if the corruption may go unnoticed at the next start and surface at a later one. */
   readonly isLatent: boolean;
+  /** True if the disk may have lost records in a way that its broker cannot detect. */
+  readonly isSilent?: boolean;
 }
 
 /** Reports a violated invariant. `invariant` is its number, I1 to I65 or L1 to L14. */

@@ -36,6 +36,7 @@ const activities: Readonly<Record<string, string>> = {
   "Raft logs repaired": "The Raft log is repaired, and this node can vote again",
   "brokers fenced": "Fencing a broker whose session has ended",
   "partition leaders changed": "partition leader changed",
+  "leaders elected by a comparison of logs": "logs compared",
   "ISRs shrunk": "ISR shrunk",
   "ISRs grown": "ISR grown",
   "partition logs truncated": "Truncating the log to match the leader",

@@ -23,6 +23,7 @@ export function countChanges(before: Image, after: Image, counts: Counts): void 
 
 function countPartition(before: PartitionState, after: PartitionState, counts: Counts): void {
   if (before.leader !== after.leader) counts.add("partition leader changed");
+  if (before.recoveryEpoch !== after.recoveryEpoch) counts.add("logs compared");
   if (after.isr.some((id) => !before.isr.includes(id))) counts.add("ISR grown");
   if (before.isr.some((id) => !after.isr.includes(id))) counts.add("ISR shrunk");
 }

@@ -11,7 +11,13 @@ import { schemasTopic } from "@sordini/base/schemas";
 import { decodeMessage } from "@sordini/controller";
 import type { Controller } from "@sordini/controller";
 import { type AclSettings, type Broker, offsetsTopic, type PipelineOptions } from "@sordini/broker";
-import { type applyEntries, type CommittedEntry, emptyImage, type Image } from "@sordini/metadata";
+import {
+  type applyEntries,
+  type CommittedEntry,
+  emptyImage,
+  type Image,
+  type LogReport,
+} from "@sordini/metadata";
 import {
   type Index,
   isMember,
@@ -107,6 +113,8 @@ export class SimCluster implements ClusterView, Listeners {
   onNodeDied: (node: SimNode) => void = () => undefined;
   /** Called synchronously when a node logs that its log directory has gone offline. */
   onDirectoryOffline: (node: SimNode) => void = () => undefined;
+  /** Called when the active controller has accepted a report of logs. */
+  onLogReport: (report: LogReport) => void = () => undefined;
 
   constructor(options: SimClusterOptions) {
     const { world, shape } = options;
@@ -128,6 +136,11 @@ export class SimCluster implements ClusterView, Listeners {
 
   get nowMs(): Millis {
     return this.world.nowMs;
+  }
+
+  /** The term of the newest Raft leader. */
+  get term(): Term {
+    return this.#leadership.term;
   }
 
   node(id: NodeId): SimNode {

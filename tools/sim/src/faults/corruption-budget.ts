@@ -31,6 +31,8 @@ export class CorruptionBudget {
   readonly #controllers = new Set<NodeId>();
   /** The flipped bytes of each broker. A broker stays in sync until it reads one of them. */
   readonly #flips = new Map<NodeId, FlippedByte[]>();
+  /** The broker whose disk has lost records without a trace. */
+  #staleNodeId: NodeId | null = null;
 
   constructor(cluster: SimCluster) {
     this.#cluster = cluster;
@@ -63,13 +65,34 @@ export class CorruptionBudget {
     if (!node.roles.broker || shape.durability !== "fsync") return false;
     for (const id of [...this.#brokers.keys()])
       if (this.#hasRecovered(id)) this.#brokers.delete(id);
+    if ((this.staleNodeId ?? node.nodeId) !== node.nodeId) return false;
     const isIntact = (id: NodeId) =>
       id !== node.nodeId && !this.#brokers.has(id) && !this.#hasFlippedByte(id);
     return replicasOn(image, node.nodeId).every((state) => completeReplicas(state).some(isIntact));
   }
 
-  spendLogs(node: SimNode): void {
-    this.#cluster.onDiskCorrupted(node, { isLatent: false });
+  /** A fault that its broker cannot detect must be the only one, and needs two copies of a record. */
+  allowsStaleLogs(node: SimNode): boolean {
+    return (
+      this.#cluster.shape.minInsync >= 2 && this.allowsLogs(node) && this.isOnlyFaultyDisk(node)
+    );
+  }
+
+  isOnlyFaultyDisk({ nodeId }: SimNode): boolean {
+    const others = this.#cluster.brokerIds.filter((id) => id !== nodeId);
+    return !others.some((id) => this.#brokers.has(id) || this.#hasFlippedByte(id));
+  }
+
+  /** The broker that has lost records without a trace and has not caught up yet, or null. */
+  get staleNodeId(): NodeId | null {
+    if (this.#staleNodeId !== null && this.#hasRecovered(this.#staleNodeId))
+      this.#staleNodeId = null;
+    return this.#staleNodeId;
+  }
+
+  spendLogs(node: SimNode, { isSilent } = { isSilent: false }): void {
+    if (isSilent) this.#staleNodeId = node.nodeId;
+    this.#cluster.onDiskCorrupted(node, { isLatent: false, isSilent });
     this.#brokers.set(node.nodeId, node.incarnation);
   }
 

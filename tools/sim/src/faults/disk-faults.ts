@@ -4,7 +4,7 @@ import { keepsRecords } from "../cluster/shape.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
-import { losePower } from "./process-faults.ts";
+import { loseAllPower, losePower } from "./process-faults.ts";
 import { liveRot, journalRot, silentRot, slowJobAndRot } from "./bit-rot.ts";
 
 /** Fails the next operation of one kind, and sometimes cuts the power soon afterwards (F12). */
@@ -102,6 +102,8 @@ const lost: Fault = {
     }
     spend(nemesis, target);
     target.disk.replace();
+    maybeLoseAllPower(nemesis, chance);
+    if (chance.isHit(0.4)) unregisterWhileDown(nemesis, target);
     nemesis.startLater(target, nemesis.pickDownMs(chance));
     return `n${target.nodeId}`;
   },
@@ -121,6 +123,7 @@ const corruptFiles: Fault = {
     if (paths.length === 0) return null;
     nemesis.cluster.kill(target);
     nemesis.budget.spendLogs(target);
+    maybeLoseAllPower(nemesis, chance);
     const path = chance.pick(paths);
     const how = chance.isHit(0.15) ? loseAll(target, paths) : corruptFile(target, path, chance);
     nemesis.startLater(target, nemesis.pickDownMs(chance));
@@ -167,6 +170,26 @@ const refusal: Fault = {
   },
 };
 
+/** Disks often fail in a power failure, which then ends every process that was in sync. */
+function maybeLoseAllPower(nemesis: Nemesis, chance: Chance): void {
+  if (nemesis.cluster.shape.durability === "fsync" && chance.isHit(0.3))
+    loseAllPower(nemesis, chance);
+}
+
+/** Unregisters a broker as soon as it is fenced, as an operator who replaces its disk may do. */
+function unregisterWhileDown(nemesis: Nemesis, target: SimNode): void {
+  const { cluster } = nemesis;
+  const { nodeId: brokerId, incarnation } = target;
+  nemesis.later(20, `n${brokerId} is unregistered`, () => {
+    if (target.incarnation !== incarnation || !cluster.image.brokers.has(brokerId)) return;
+    // Giving up the last copy of a partition is an operator's decision to lose records.
+    if (cluster.shape.minInsync < 2 || !nemesis.budget.isOnlyFaultyDisk(target)) return;
+    const { controller, process } = cluster.active ?? {};
+    process?.run(() => void controller?.submit({ kind: "unregisterBroker", brokerId }));
+    unregisterWhileDown(nemesis, target);
+  });
+}
+
 function loseStoreData({ disk: { store } }: SimNode, chance: Chance): string {
   const from = chance.between(1, 30);
   switch (chance.between(1, 6)) {
@@ -194,8 +217,7 @@ function loseStoreData({ disk: { store } }: SimNode, chance: Chance): string {
 /** Corrupts a file in a way that is either harmless or must be detected at the next start. */
 function corruptFile({ disk: { files } }: SimNode, path: string, chance: Chance): string {
   const bytes = files.bytesOf(path);
-  // A truncated journal, or one with a flipped bit in its last group, looks like a torn write and
-  // cannot be detected (seeds 16278, 18065). The "journal rot" fault corrupts journals instead.
+  // The faults "journal rot" and "journal tail lost" change journals.
   const mayChange = bytes.length > 0 && !path.includes("/journal-");
   if (mayChange && chance.isHit(0.3)) {
     files.plant(path, bytes.subarray(0, chance.between(0, bytes.length - 1)));

@@ -7,6 +7,7 @@ import { networkFaults } from "./network-faults.ts";
 import { otherFaults } from "./other-faults.ts";
 import { processFaults } from "./process-faults.ts";
 import { quorumFaults } from "./quorum-faults.ts";
+import { staleDiskFaults } from "./stale-disk-faults.ts";
 import { forgeryFaults } from "./forgery-faults.ts";
 
 export const faults: readonly Fault[] = [
@@ -14,6 +15,7 @@ export const faults: readonly Fault[] = [
   ...leaderFaults,
   ...networkFaults,
   ...diskFaults,
+  ...staleDiskFaults,
   ...otherFaults,
   ...quorumFaults,
   ...forgeryFaults,

@@ -44,7 +44,7 @@ const blackout: Fault = {
   inject(nemesis, chance) {
     if (nemesis.cluster.shape.durability !== "fsync") return null;
     const running = nemesis.cluster.nodes();
-    for (const node of running) losePower(nemesis, node, chance);
+    loseAllPower(nemesis, chance);
     return `${running.length} nodes`;
   },
 };
@@ -152,6 +152,15 @@ export function losePower(nemesis: Nemesis, target: SimNode, chance: Chance): vo
   target.losePower("silent");
   nemesis.cluster.ended(target);
   nemesis.startLater(target, nemesis.pickDownMs(chance));
+}
+
+/** Cuts the power of those of the machines that run, by default of all, and schedules restarts. */
+export function loseAllPower(
+  nemesis: Nemesis,
+  chance: Chance,
+  nodes = nemesis.cluster.nodes(),
+): void {
+  for (const node of nodes) if (node.isRunning) losePower(nemesis, node, chance);
 }
 
 /** Picks a running node, with a bias towards the active controller. */

@@ -1,6 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import type { Broker } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
+import type { LogReport } from "@sordini/metadata";
 
 /** Identifies one of a node's listeners by the role that it serves. */
 export type ListenerRole = "controller" | "broker";
@@ -9,4 +10,5 @@ export type ListenerRole = "controller" | "broker";
 export interface Listeners {
   controllerAt(node: NodeId): Controller | undefined;
   brokerAt(node: NodeId): Broker | undefined;
+  onLogReport?(report: LogReport): void;
 }

@@ -178,7 +178,11 @@ export class NodePeers implements Peers {
     report: LogReport,
     timeoutMs: Millis,
   ): Promise<Redirect | null> {
-    const handle = async (target: Controller) => target.reportLogs(report);
+    const handle = async (target: Controller) => {
+      const refused = target.reportLogs(report);
+      if (refused === null) this.#options.listeners.onLogReport?.(report);
+      return refused;
+    };
     return this.#call(controller, { what: "reportLogs", timeoutMs, handle });
   }
 

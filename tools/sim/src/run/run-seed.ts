@@ -7,6 +7,7 @@ import { FinalChecks } from "./final-checks.ts";
 import { Recovery } from "./recovery.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
 import { deadlines, type RunOptions, Simulation, StepLimitReached } from "./simulation.ts";
+import { PromiseExceeded } from "./unpromised-elections.ts";
 import { type FoundViolation, violationOf } from "./violation.ts";
 
 export interface SeedResult {
@@ -60,7 +61,8 @@ async function findViolation(simulation: Simulation): Promise<FoundViolation | n
     await new FinalChecks(simulation, recovery).run();
     return null;
   } catch (error) {
-    return error instanceof StepLimitReached ? null : violationOf(error);
+    const isEnd = error instanceof StepLimitReached || error instanceof PromiseExceeded;
+    return isEnd ? null : violationOf(error);
   } finally {
     process.off("unhandledRejection", failed);
   }

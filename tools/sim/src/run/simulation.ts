@@ -18,6 +18,7 @@ import { Topics } from "../workload/topics.ts";
 import { World } from "../world/world.ts";
 import { Exemptions } from "./exemptions.ts";
 import type { Scenario } from "./scenario.ts";
+import { watchUnpromisedElections } from "./unpromised-elections.ts";
 import { Workloads } from "./workloads.ts";
 
 export interface RunOptions {
@@ -101,6 +102,7 @@ export class Simulation {
     this.topics = new Topics(this.cluster);
     readFromReplacedLeaders(this.cluster);
     this.nemesis = new Nemesis(this.cluster, this.topics);
+    watchUnpromisedElections(this.cluster, this.nemesis.budget);
     this.exemptions = new Exemptions(this.cluster, this.nemesis);
     this.mayFlipBits = actions.some(({ fault }) => fault.endsWith("rot"));
     this.workloads = new Workloads(this);

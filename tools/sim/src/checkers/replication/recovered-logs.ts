@@ -58,7 +58,8 @@ export class RecoveredLogs implements ReplicaRule {
   }
 
   /** Records that a fault has modified the node's log files or replaced its disk. */
-  onDiskCorrupted(nodeId: NodeId, { isLatent }: DiskCorruption): void {
+  onDiskCorrupted(nodeId: NodeId, { isLatent, isSilent }: DiskCorruption): void {
+    if (isSilent === true) this.#left.delete(nodeId);
     this.#corrupted.add(nodeId);
     if (isLatent) this.#latentlyCorrupted.add(nodeId);
   }

@@ -114,6 +114,8 @@ export class ReplicationChecker implements StateChecker {
 
   onDiskCorrupted(nodeId: NodeId, how: DiskCorruption): void {
     this.#recovered.onDiskCorrupted(nodeId, how);
+    if (how.isSilent !== true) return;
+    for (const model of this.#models.values()) model.staleReplicas.add(nodeId);
   }
 
   /** Adopts the metadata of the controller that has applied the most entries. */

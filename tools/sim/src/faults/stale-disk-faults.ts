@@ -1,0 +1,70 @@
+import { MemoryFiles } from "@sordini/storage-testing";
+import type { Chance } from "../chance.ts";
+import { logDirectory, type SimNode } from "../cluster/sim-node.ts";
+import type { Fault } from "./fault.ts";
+import type { Nemesis } from "./nemesis.ts";
+import { loseAllPower } from "./process-faults.ts";
+
+// These faults leave a log directory that looks intact but lacks acknowledged records. Only a
+// comparison with the other replicas can reveal them (docs/adr/0074).
+
+/** Restores an earlier copy of a log directory, as a snapshot of a volume would. */
+const rollback: Fault = {
+  name: "logs rolled back",
+  weight: 4,
+  inject(nemesis, chance) {
+    const target = pickTarget(nemesis, chance);
+    if (target === null) return null;
+    const backup = target.disk.files.image();
+    const afterMs = chance.pick([30, 200, 1_000, 3_000]);
+    nemesis.later(afterMs, `the logs of n${target.nodeId} are rolled back`, () => {
+      if (!nemesis.budget.allowsStaleLogs(target)) return;
+      stop(nemesis, target, chance);
+      restoreLogs(target, backup);
+    });
+    return `n${target.nodeId} in ${afterMs} ms`;
+  },
+};
+
+/** Truncates a journal file or flips any of its bits, which can look like a torn write. */
+const journalTail: Fault = {
+  name: "journal tail lost",
+  weight: 3,
+  inject(nemesis, chance) {
+    const target = pickTarget(nemesis, chance);
+    if (target === null) return null;
+    stop(nemesis, target, chance);
+    const { files } = target.disk;
+    for (const path of files.paths().filter((each) => each.includes("/journal-"))) {
+      const bytes = files.bytesOf(path);
+      const last = bytes.findLastIndex((byte) => byte !== 0);
+      if (last < 0) continue;
+      const at = chance.between(Math.max(0, last - chance.pick([50, 500, last])), last);
+      bytes[at] = (bytes[at] as number) ^ (1 << chance.between(0, 7));
+      files.plant(path, chance.isHit(0.5) ? bytes : bytes.subarray(0, at));
+    }
+    return `n${target.nodeId}`;
+  },
+};
+
+export const staleDiskFaults: readonly Fault[] = [rollback, journalTail];
+
+/** Replaces the log directory of a stopped node with the one in `backup`. */
+export function restoreLogs({ disk }: SimNode, backup: ReturnType<MemoryFiles["image"]>): void {
+  const root = disk.files.image();
+  const name = logDirectory.slice(1);
+  root.change({ name, node: backup.entries.get(name) });
+  root.sync();
+  disk.files = new MemoryFiles(root);
+}
+
+function pickTarget({ cluster, budget }: Nemesis, chance: Chance): SimNode | null {
+  const nodes = cluster.nodes().filter((node) => node.logDirectory && budget.allowsStaleLogs(node));
+  return nodes.length === 0 ? null : chance.pick(nodes);
+}
+
+/** Cuts the power of the target, and often of all other machines. */
+function stop(nemesis: Nemesis, target: SimNode, chance: Chance): void {
+  loseAllPower(nemesis, chance, chance.isHit(0.6) ? undefined : [target]);
+  nemesis.budget.spendLogs(target, { isSilent: true });
+}

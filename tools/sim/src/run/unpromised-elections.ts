@@ -1,0 +1,51 @@
+import { type Millis, type NodeId, partitionKey } from "@sordini/base";
+import {
+  completeReplicas,
+  isLive,
+  type LeaderlessPartition,
+  partitionOf,
+  replicasOn,
+} from "@sordini/metadata";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
+import type { CorruptionBudget } from "../faults/corruption-budget.ts";
+
+/** Ends a run whose faults have exceeded the promise. */
+export class PromiseExceeded extends Error {
+  override readonly name = "PromiseExceeded";
+}
+
+/**
+ * Ends the run at an election that the promise excludes: a replica with a stale disk was eligible,
+ * and every intact eligible replica stayed away for the whole wait. The controller then has no way
+ * to notice the missing records (docs/adr/0016).
+ */
+export function watchUnpromisedElections(cluster: SimCluster, budget: CorruptionBudget): void {
+  const reportedAtMs = new Map<string, Millis>();
+  let before = cluster.image;
+  const keyOf = (partition: LeaderlessPartition, id: NodeId) => {
+    const process = before.brokers.get(id)?.brokerEpoch;
+    return [partitionKey(partition), partition.leaderEpoch, process, cluster.term].join();
+  };
+  cluster.onLogReport = ({ brokerId, partitions }) => {
+    for (const key of partitions.map((partition) => keyOf(partition, brokerId))) {
+      if (!reportedAtMs.has(key)) reportedAtMs.set(key, cluster.nowMs);
+    }
+  };
+  cluster.onImage(() => {
+    const { staleNodeId } = budget;
+    for (const state of staleNodeId === null ? [] : replicasOn(before, staleNodeId)) {
+      if (partitionOf(cluster.image, state)?.recoveryEpoch !== state.leaderEpoch + 1) continue;
+      const deadlineMs =
+        (reportedAtMs.get(keyOf(state, staleNodeId ?? -1)) ?? Infinity) +
+        cluster.shape.controller.sessionTimeoutMs;
+      const wasPresent = (id: NodeId) =>
+        isLive(before.brokers.get(id)) &&
+        (reportedAtMs.get(keyOf(state, id)) ?? Infinity) < deadlineMs;
+      const present = completeReplicas(state).filter(wasPresent);
+      if (cluster.nowMs < deadlineMs || present.join() !== String(staleNodeId)) continue;
+      cluster.counts.add("runs ended by an election outside the promise");
+      throw new PromiseExceeded();
+    }
+    before = cluster.image;
+  });
+}

@@ -1,0 +1,169 @@
+import type { NodeId } from "@sordini/base";
+import { type AdminCommand, type PartitionState, topicByName } from "@sordini/metadata";
+import { describe, expect, test } from "vitest";
+import type { Shape } from "../../src/cluster/shape.ts";
+import { restoreLogs } from "../../src/faults/stale-disk-faults.ts";
+import { createSdk } from "../../src/workload/sdk-client.ts";
+import { permanentTopic as topic } from "../../src/workload/topics.ts";
+import { SmallCluster } from "./small-cluster.ts";
+
+const orders = [
+  [1, 2, 3],
+  [1, 3, 2],
+  [3, 1, 2],
+];
+
+describe.each(orders)("after brokers %d, %d and %d have failed in this order", (...order) => {
+  test("two brokers serve although the third stays away", async () => {
+    const partition = await Partition.start();
+    await partition.write(10);
+    await partition.fail(...order);
+    partition.restart(1, 2);
+    await partition.expectRecords(10, [1, 2]);
+  });
+
+  test.each([false, true])("an empty disk costs no record (unregistered: %s)", async (isGone) => {
+    const partition = await Partition.start();
+    await partition.write(10);
+    await partition.fail(...order);
+    partition.node(3).disk.replace();
+    if (isGone) await partition.submit({ kind: "unregisterBroker", brokerId: 3 });
+    partition.restart(3);
+    await partition.expectOffline();
+    partition.restart(1, 2);
+    await partition.expectRecords(10, [1, 2, 3]);
+  });
+
+  test("a disk that was rolled back costs no record", async () => {
+    const partition = await Partition.start();
+    await partition.write(5);
+    const backup = partition.node(3).disk.files.image();
+    await partition.write(5);
+    await partition.fail(...order);
+    restoreLogs(partition.node(3), backup);
+    partition.restart(3, 2, 1);
+    await partition.expectRecords(10, [1, 2, 3]);
+  });
+});
+
+test("a stale replica waits for an eligible one, also if a dead broker is unregistered", async () => {
+  const partition = await Partition.start();
+  await partition.write(1);
+  await partition.fail(1);
+  await partition.write(9);
+  await partition.fail(2, 3);
+  expect(partition.state).toMatchObject({ leader: -1, isr: [3], elr: [2] });
+  partition.restart(1);
+  await partition.submit({ kind: "unregisterBroker", brokerId: 3 });
+  await partition.expectOffline();
+  partition.restart(2);
+  await partition.expectRecords(10, [1, 2]);
+});
+
+test.each(["request", "setting"])("an unclean election by %s picks the best log", async (by) => {
+  const partition = await Partition.start({ minInsync: 1 });
+  const [first, second, third] = partition.state.replicas as [NodeId, NodeId, NodeId];
+  for (const id of [first, second, third]) {
+    await partition.write(3);
+    await partition.fail(id);
+  }
+  partition.restart(first, second);
+  await partition.expectOffline();
+  if (by === "setting") await partition.configure("unclean.leader.election.enable", "true");
+  else await partition.submit({ kind: "electLeaders", election: "unclean", partitions: null });
+  await partition.expectRecords(6, [first, second]);
+});
+
+test("page-cache replicas are not eligible after a crash, so all of them must return", async () => {
+  const partition = await Partition.start({ durability: "page-cache" });
+  await partition.write(10);
+  await partition.fail(1, 2, 3);
+  partition.restart(1, 2);
+  await partition.expectOffline();
+  expect([partition.state.elr, partition.state.lastKnownElr]).toEqual([undefined, [2]]);
+  partition.restart(3);
+  await partition.expectRecords(10, [1, 2, 3]);
+});
+
+test("a lower min.insync.replicas ends the eligibility before the leader commits", async () => {
+  const partition = await Partition.start();
+  await partition.fail(1, 2);
+  expect(partition.state.elr).toEqual([2]);
+  await partition.configure("min.insync.replicas", "1");
+  await partition.write(1);
+  await partition.fail(3);
+  partition.restart(1, 2);
+  await partition.expectOffline();
+});
+
+/** One partition on three brokers, with a separate controller. */
+class Partition {
+  readonly #small: SmallCluster;
+
+  constructor(small: SmallCluster) {
+    this.#small = small;
+  }
+
+  static async start(shape: Partial<Shape> = {}): Promise<Partition> {
+    return new Partition(await SmallCluster.started({ controllers: 1, minInsync: 2, ...shape }));
+  }
+
+  get state(): PartitionState {
+    return topicByName(this.#small.cluster.image, topic)?.partitions.get(0) as PartitionState;
+  }
+
+  node(id: NodeId) {
+    return this.#small.cluster.node(id);
+  }
+
+  /** Returns the offset of the first record. */
+  async write(count: number): Promise<number | undefined> {
+    const { cluster } = this.#small;
+    const sdk = createSdk(cluster, cluster.newClient());
+    const records = Array.from({ length: count }, () => ({ value: "x" }));
+    const [first] = await this.#complete(sdk.producer().sendMany(topic, records));
+    await this.#complete(sdk.close());
+    return first?.offset;
+  }
+
+  /** Kills each broker after the previous one has been fenced. */
+  async fail(...ids: NodeId[]): Promise<void> {
+    const { cluster } = this.#small;
+    for (const id of ids) {
+      cluster.kill(this.node(id));
+      await this.#small.until(() => cluster.image.brokers.get(id)?.fenced === true);
+    }
+  }
+
+  restart(...ids: NodeId[]): void {
+    for (const id of ids) this.node(id).start();
+  }
+
+  async submit(command: AdminCommand): Promise<void> {
+    const reply = Promise.resolve(this.#small.cluster.active?.controller?.submit(command));
+    expect(await this.#complete(reply)).toMatchObject({ kind: command.kind });
+  }
+
+  configure(key: string, value: string): Promise<void> {
+    const changes = [{ resource: { type: "topic", name: topic }, key, value }] as const;
+    return this.submit({ kind: "alterConfigs", changes, validateOnly: false });
+  }
+
+  async expectOffline(): Promise<void> {
+    await this.#small.pass(8_000);
+    expect(this.state.leader).toBe(-1);
+  }
+
+  /** Waits for the ISR, and expects that a new record follows `count` earlier ones. */
+  async expectRecords(count: number, isr: readonly NodeId[]): Promise<void> {
+    await this.#small.until(() => isr.every((id) => this.state.isr.includes(id)));
+    expect(await this.write(1)).toBe(count);
+  }
+
+  async #complete<T>(work: Promise<T>): Promise<T> {
+    let isDone = false;
+    void Promise.allSettled([work]).then(() => (isDone = true));
+    await this.#small.until(() => isDone);
+    return work;
+  }
+}
