@@ -386,6 +386,7 @@ test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", 
     ({ name, maxVersionLevel }) => [name, maxVersionLevel] as const,
   );
   expect(levels).toEqual([
+    ["eligible.leader.replicas.version", 1],
     ["group.version", 1],
     ["metadata.version", 25],
     ["sordini.metadata.version", newestMetadataVersion],

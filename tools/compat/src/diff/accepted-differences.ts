@@ -12,16 +12,13 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   {
     request: "ApiVersions",
     kafka: "Lists all of Kafka's APIs and features",
-    sordini:
-      "Omits share and streams groups, " +
-      "eligible leader replicas, Fetch v18, and AddPartitionsToTxn v4 and v5",
+    sordini: "Omits share and streams groups, Fetch v18, and AddPartitionsToTxn v4 and v5",
     reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
     patterns: [
       "ApiVersions v* | valid | apiKeys.24.maxVersion: 5 -> 3",
       "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
       "ApiVersions v* | valid | apiKeys.1.maxVersion: 18 -> 17",
       "ApiVersions v* | valid | *Features.{share,streams}.version: * -> absent",
-      "ApiVersions v* | valid | *Features.eligible.leader.replicas.version: * -> absent",
     ],
   },
   {
@@ -34,6 +31,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     patterns: [
       "ApiVersions v* | valid | supportedFeatures.metadata.version.minVersion: 7 -> 25",
       "ApiVersions v* | valid | *Features.metadata.version.*: 30 -> 25",
+      "ApiVersions v* | valid | supportedFeatures.eligible.leader.replicas.version*: absent -> *",
       "ApiVersions v* | valid | supportedFeatures.group.version*: absent -> *",
       "ApiVersions v* | valid | *Features.kraft.version: * -> absent",
       "ApiVersions v* | valid | *Features.sordini.metadata.version: absent -> *",
@@ -281,7 +279,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     request: "The source of the default `min.insync.replicas`",
     kafka: "A dynamic cluster default",
     sordini: "The built-in default",
-    reason: "Kafka stores this default for eligible leader replicas, which are missing.",
+    reason: "Kafka stores this default for eligible leader replicas. Brokers register theirs.",
     patterns: [
       "* | *.configs.min.insync.replicas.configSource: 3 -> 5",
       "DescribeConfigs v4 | defaults | *.configs.min.insync.replicas.synonyms: *",
