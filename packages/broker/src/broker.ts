@@ -14,7 +14,7 @@ import {
   replicaDefaultsOf,
   replicasOn,
 } from "@sordini/metadata";
-import type { PartitionLog } from "@sordini/storage";
+import type { LogDirectoryEvents, PartitionLog } from "@sordini/storage";
 import type { MetadataView } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { type Components, createComponents } from "./components.ts";
@@ -53,7 +53,7 @@ export class Broker {
   #session: ControllerSession | undefined;
 
   constructor(options: BrokerOptions) {
-    const { config, clock, timers, rng, log, events } = options;
+    const { config, timers, rng, log, events } = options;
     this.#options = options;
     const hasSession = () => this.#session?.isEstablished === true;
     this.#components = createComponents(options, {
@@ -61,7 +61,7 @@ export class Broker {
       hasSession,
       logs: () => this.#logs,
     });
-    const { partitions, view, authorizer } = this.#components;
+    const { partitions, view, authorizer, clock } = this.#components;
     this.api = createBrokerApi(this.#components, { ...options, authorizer });
     this.statistics = new BrokerStatistics({ ...this.#components, hasSession });
     this.#freeSpace = new FreeSpaceMonitor({
@@ -82,6 +82,7 @@ export class Broker {
       timers,
       log,
       events,
+      clock,
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
     });
@@ -115,10 +116,11 @@ export class Broker {
 
   /** Opens and recovers the log directories, then registers. Returns the first error, or null. */
   async start(): Promise<Failure | null> {
-    const logs = await ReplicaLogs.open(this.#options.directories, {
+    const events: LogDirectoryEvents = {
       onProgress: (changed) => this.#onProgress(changed),
       onOffline: (reason) => this.#onOffline(reason),
-    });
+    };
+    const logs = await ReplicaLogs.open(this.#options.directories, events, this.#components.clock);
     if (isFailure<ReplicaLogs>(logs)) return logs;
     this.#logs = logs;
     this.#manager = this.#createManager(logs);
@@ -131,7 +133,7 @@ export class Broker {
   }
 
   #createSession(logs: ReplicaLogs, manager: PartitionManager): ControllerSession {
-    const { config, peers, clock, timers, rng, log } = this.#options;
+    const { config, peers, timers, rng, log } = this.#options;
     const { onReplaced, onFencing, onSettings } = this.#options;
     const { active, view, sync, groups, exchange, receivers, producerIds } = this.#components;
     let isNew = logs.brokerEpoch === 0 && [...logs.all()].length === 0;
@@ -172,7 +174,7 @@ export class Broker {
           applyEntries: this.#options.applyEntries,
         },
       ),
-      clock,
+      clock: this.#components.clock,
       timers,
       rng,
       log,

@@ -3,6 +3,7 @@ import { topicResource } from "@sordini/metadata";
 import { DeadlineWheel } from "./admission/deadlines.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { ActiveController } from "./controller/active-controller.ts";
+import { ClusterClock } from "./controller/cluster-clock.ts";
 import { ClusterView } from "./controller/cluster-view.ts";
 import { ControllerClient } from "./controller/controller-client.ts";
 import { CredentialStore } from "./controller/credential-store.ts";
@@ -62,7 +63,8 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
 }
 
 function createShared(options: BrokerOptions, { hasSession }: StartedState) {
-  const { config, clock, timers, rng, peers, log } = options;
+  const { config, timers, rng, peers, log } = options;
+  const clock = new ClusterClock({ nodeId: config.nodeId, local: options.clock, log });
   const { clusterId, nodeId, staticConfigs, produceInFlightBytesMax } = config;
   const partitions = new PartitionTable();
   const active = new ActiveController(config.controllers);

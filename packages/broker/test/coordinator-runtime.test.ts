@@ -3,6 +3,7 @@ import { emptyImage, type Image, replay } from "@sordini/metadata";
 import { iterateBatches, stampBatch } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import { expect, test, vi } from "vitest";
+import { ClusterClock } from "../src/controller/cluster-clock.ts";
 import { DeadlineWheel } from "../src/admission/deadlines.ts";
 import { CoordinatorRuntime } from "../src/coordinator/runtime.ts";
 import type { ShardHandler } from "../src/coordinator/state-machine.ts";
@@ -101,7 +102,7 @@ class Fixture {
       nodeId: 1,
       view: this.view,
       client: this.client,
-      clock: this.time,
+      clock: new ClusterClock({ nodeId: 1, local: this.time, log: new MemoryLog() }),
       timers: this.time,
       wheel: new DeadlineWheel({ clock: this.time, timers: this.time }),
       log: new MemoryLog(),

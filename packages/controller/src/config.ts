@@ -3,6 +3,8 @@ import type { Millis } from "@sordini/base";
 export interface ControllerConfig {
   /** `broker.session.timeout.ms`: a silent broker is fenced after this long. */
   readonly sessionTimeoutMs: Millis;
+  /** `sordini.host.id`. If it is absent, the controller is treated as alone on its host. */
+  readonly hostId?: string | undefined;
   /** `broker.heartbeat.interval.ms`. */
   readonly heartbeatIntervalMs: Millis;
   /**

@@ -56,6 +56,8 @@ export interface PlanContext {
   readonly now: Millis;
   /** The wall-clock time, which is used in records. */
   readonly wallMs: Millis;
+  /** True while `wallMs` may be wrong, so that nothing may expire by it (I81). */
+  readonly isClockSuspect?: boolean;
   /** The source of member ids. */
   readonly rng: Rng;
   readonly settings: GroupSettings;

@@ -47,7 +47,22 @@ export interface Registration {
   readonly supportedLevel?: number;
 }
 
+/** Two wall clocks disagree if they differ by more than this. */
+export const clockErrorMsMax = 10_000;
+
+/** The result of comparing the nodes' wall clocks (docs/adr/0081). */
+export interface ClusterTime {
+  /** The median of the clocks, as Unix time. */
+  readonly wallMs: Millis;
+  /** Whether most clocks agree with the median. It is "unverified" if only one has reported. */
+  readonly agreement: "majority" | "disputed" | "unverified";
+  readonly controllerId: NodeId;
+  readonly controllerWallMs: Millis;
+}
+
 export interface SessionHeartbeat {
+  /** The broker's uncorrected wall clock. An older broker does not report it. */
+  readonly wallMs?: Millis | undefined;
   readonly metadataOffset: Offset;
   readonly wantsUnfenced: boolean;
   readonly wantsShutdown: boolean;
@@ -68,6 +83,8 @@ export interface CommittedEntry {
 }
 
 export interface HeartbeatReply {
+  /** It is absent in a cluster of one node, and from an older controller. */
+  readonly time?: ClusterTime | undefined;
   readonly fenced: boolean;
   readonly mayShutDown: boolean;
   /**

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import {
   assert,
+  type Clock,
   type EventLog,
   type Failure,
   randomUuid,
@@ -303,7 +304,7 @@ function createBroker(
       produceInFlightBytesMax: config.number("sordini.produce.in.flight.bytes"),
       retentionCheckMs: config.number("log.retention.check.interval.ms"),
     },
-    directories: [(events) => openDirectory(options, events)],
+    directories: [(events, clock) => openDirectory(options, events, clock)],
     peers,
     connections: listenerContext.connections,
     clock: systemClock,
@@ -344,11 +345,12 @@ function controllersOf({ voters, ownController }: ServerConfig): ServerConfig["v
 function openDirectory(
   { config, clusterId, rng, log, lock, metrics }: BrokerNodeOptions,
   events: LogDirectoryEvents,
+  clock: Clock,
 ): Promise<LogDirectory | Failure> {
   return openLogDirectory({
     ports: {
       files: new NodeFiles(metrics?.recorder),
-      clock: systemClock,
+      clock,
       timers: systemTimers,
       crc32c: systemCrc32c,
       log,

@@ -268,6 +268,7 @@ function createController(
     config: {
       ...defaultControllerConfig,
       sessionTimeoutMs: config.number("broker.session.timeout.ms"),
+      hostId: config.hostId,
       heartbeatIntervalMs: config.number("broker.heartbeat.interval.ms"),
       disconnectGraceMs: config.number("sordini.broker.disconnect.grace.ms"),
       rebalanceLeaders: config.boolean("auto.leader.rebalance.enable"),

@@ -169,8 +169,9 @@ export interface PartitionLog {
   /**
    * Returns the log start that retention allows, which is at most `highWatermark` (I43). If the
    * active segment has expired, it is rolled. The caller then passes the result to `raiseLogStart`.
+   * With `ignoresAge`, only `retention.bytes` applies.
    */
-  sealExpired(highWatermark: Offset): Offset;
+  sealExpired(highWatermark: Offset, options?: { readonly ignoresAge: boolean }): Offset;
   reconfigure(config: LogConfig): void;
   /**
    * Below this offset, the cleaner has kept only the latest committed record of each key, and no

@@ -1,5 +1,6 @@
 import type { BrokerFacts, ClusterFacts, MetadataSource } from "./facts.ts";
 import { type Finding, severities } from "./findings.ts";
+import { checkClocks } from "./clock-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
 import { checkDisks, checkLogs } from "./storage-rules.ts";
@@ -48,6 +49,7 @@ export function assessHealth(
     // Public metadata omits the brokers that lack the caller's listener.
     ...(source.kind === "public" ? [] : checkAssignments(facts)),
     ...checkHosts(facts),
+    ...checkClocks(reports),
     ...checkDisks(reports, diskUsedPercentMax),
     ...checkLogs(reports),
   ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));

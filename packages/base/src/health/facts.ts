@@ -55,6 +55,8 @@ export type BrokerProbe =
 
 /** The state of one broker's disks and logs, which is not in the metadata. */
 export interface BrokerReport {
+  /** Its own clock and the active controller's, if they disagree with those of the other nodes. */
+  readonly wrongClocks?: readonly WrongClock[];
   readonly directories: readonly DirectoryFacts[];
   /** The replicas whose log is corrupt or could not be opened. */
   readonly offlineReplicas: Sample;
@@ -69,6 +71,12 @@ export interface DirectoryFacts {
   /** The size of the file system, or 0 if it is unknown. */
   readonly totalBytes: number;
   readonly usableBytes: number;
+}
+
+export interface WrongClock {
+  readonly nodeId: NodeId;
+  /** How far it is ahead (negative: behind), or null if no majority of the clocks agrees. */
+  readonly errorMs: Millis | null;
 }
 
 /** A count of items, with the names of a few that the caller is allowed to see. */

@@ -24,6 +24,7 @@ export const severities = {
   "replicas-on-unregistered-brokers": "warning",
   "replicas-share-hosts": "warning",
   "disk-nearly-full": "warning",
+  "clocks-wrong": "warning",
   "brokers-in-maintenance": "info",
   "brokers-draining": "info",
 } as const satisfies Record<string, Severity>;

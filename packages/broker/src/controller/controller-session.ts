@@ -1,6 +1,5 @@
 import {
   type BrokerEpoch,
-  type Clock,
   type ControllerAddress,
   type DirectoryId,
   formatEndpoint,
@@ -22,6 +21,7 @@ import type {
   SessionAccepted,
   SessionHeartbeat,
 } from "@sordini/metadata";
+import type { ClusterClock } from "./cluster-clock.ts";
 import type { ActiveController } from "./active-controller.ts";
 import { Backoff } from "./backoff.ts";
 import {
@@ -43,7 +43,7 @@ export interface ControllerSessionOptions {
   readonly peers: Peers;
   readonly active: ActiveController;
   readonly feed: MetadataFeed;
-  readonly clock: Clock;
+  readonly clock: ClusterClock;
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
@@ -202,6 +202,7 @@ export class ControllerSession {
   #heartbeat(attempt: Attempt): SessionHeartbeat {
     const wantsShutdown = this.#shuttingDown !== undefined || this.#options.wantsLeadershipMoved();
     return {
+      wallMs: Math.floor(this.#options.clock.local.wallMs()),
       metadataOffset: this.#options.feed.nextOffset,
       wantsUnfenced: attempt.caughtUp && !wantsShutdown,
       wantsShutdown,
@@ -261,7 +262,8 @@ export class ControllerSession {
     return now - this.#duplicateSinceMs >= duplicateWaitMsMax;
   }
 
-  #replied({ fenced, mayShutDown, voters = [] }: HeartbeatReply): void {
+  #replied({ fenced, mayShutDown, voters = [], time }: HeartbeatReply): void {
+    this.#options.clock.onClusterTime(time);
     if (voters.length > 0) this.#options.onVoters(voters);
     if (fenced !== this.#fenced) {
       this.#fenced = fenced;

@@ -1,5 +1,4 @@
 import {
-  type Clock,
   type Failure,
   failure,
   type LogSink,
@@ -9,6 +8,7 @@ import {
   unreachable,
 } from "@sordini/base";
 import { CommandPipeline, type Decision, type Outcome } from "@sordini/pipeline";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import {
   coordinatorBytesInFlightMax,
@@ -39,7 +39,7 @@ export interface ShardOptions<T extends CoordinatorTypes, H extends ShardHandler
   readonly machine: StateMachine<T>;
   readonly createHandler: (shard: Shard<T>) => H;
   readonly codec: BatchCodec<T["record"]>;
-  readonly clock: Clock;
+  readonly clock: ClusterClock;
   readonly timers: Timers;
   readonly wheel: DeadlineWheel;
   readonly log: LogSink;

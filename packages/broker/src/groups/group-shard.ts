@@ -1,11 +1,4 @@
-import {
-  type Clock,
-  type EventSink,
-  type Failure,
-  isFailure,
-  type Rng,
-  type Timers,
-} from "@sordini/base";
+import { type EventSink, type Failure, isFailure, type Rng, type Timers } from "@sordini/base";
 import {
   consumerGroupOf,
   type ConsumerHeartbeat,
@@ -16,6 +9,7 @@ import {
   offsetsOfDeletedTopics,
   type PlanContext,
 } from "@sordini/coordinators";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { Caller } from "../admission/caller.ts";
 import type { SettingsCache } from "../coordinator/settings-cache.ts";
 import type { Shard } from "../coordinator/shard.ts";
@@ -31,7 +25,7 @@ import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patte
 export interface GroupShardOptions
   extends Omit<ResolvedPatternsOptions, "onResolved">,
     Omit<OffsetTransactionsOptions, "onWritten"> {
-  readonly clock: Clock;
+  readonly clock: ClusterClock;
   readonly timers: Timers;
   readonly rng: Rng;
   readonly events: EventSink;
@@ -83,6 +77,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     return {
       now: clock.monotonicMs(),
       wallMs: clock.wallMs(),
+      isClockSuspect: clock.isSuspect,
       rng,
       settings: settings.current,
       cluster: view.image,

@@ -1,5 +1,4 @@
 import {
-  type Clock,
   type EventSink,
   type LogSink,
   type Millis,
@@ -16,6 +15,7 @@ import {
   asStorageError,
   yieldToEventLoop,
 } from "@sordini/storage";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -27,7 +27,7 @@ import { TombstoneScheduler } from "./tombstone-scheduler.ts";
 export interface LogCleanerOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
-  readonly clock: Clock;
+  readonly clock: ClusterClock;
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
@@ -122,6 +122,8 @@ export class LogCleaner {
     const { log, producers } = partition;
     // The partition may have changed since it was chosen.
     if (log === null || producers === null || partition.isBusy) return false;
+    // A suspect clock can measure neither `min.compaction.lag.ms` nor `delete.retention.ms`.
+    if (clock.isSuspect && (log.config.compaction?.minLagMs ?? 0) > 0) return false;
     const startedMs = clock.monotonicMs();
     try {
       const retained = await retainedProducersOf(producers, { below: part.to, timers });
@@ -133,7 +135,7 @@ export class LogCleaner {
         lastStable: Math.min(lastStable, retained.end),
         isAborted: (header) => aborted?.transactionOf(header) !== undefined,
         producers: retained,
-        tombstoneRemovalEnd: partition.tombstoneRemovalEnd,
+        tombstoneRemovalEnd: clock.isSuspect ? 0 : partition.tombstoneRemovalEnd,
         isForced: part.dirtyBytes === 0,
         mapBytesMax: view.setting("log.cleaner.dedupe.buffer.size"),
         secret: [rng.uint32(), rng.uint32(), rng.uint32(), rng.uint32()],

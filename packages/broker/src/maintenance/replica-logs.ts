@@ -1,6 +1,7 @@
 import {
   type BrokerEpoch,
   Budget,
+  type Clock,
   type ControllerAddress,
   type DirectoryId,
   type Failure,
@@ -27,7 +28,10 @@ import type { LogOutage } from "../replicas/log-outage.ts";
 import { entriesPerStepMax, logCreationsMax } from "../limits.ts";
 
 /** Opens one log directory and recovers its logs. */
-export type OpenLogDirectory = (events: LogDirectoryEvents) => Promise<LogDirectory | Failure>;
+export type OpenLogDirectory = (
+  events: LogDirectoryEvents,
+  clock: Clock,
+) => Promise<LogDirectory | Failure>;
 
 /** Presents the logs in all of this broker's log directories as one collection. */
 export class ReplicaLogs {
@@ -50,8 +54,9 @@ export class ReplicaLogs {
   static async open(
     directories: readonly OpenLogDirectory[],
     events: LogDirectoryEvents,
+    clock: Clock,
   ): Promise<ReplicaLogs | Failure> {
-    const results = await Promise.all(directories.map((open) => open(events)));
+    const results = await Promise.all(directories.map((open) => open(events, clock)));
     const opened = results.flatMap((each) => (isFailure<LogDirectory>(each) ? [] : [each]));
     const failed = results.find(isFailure<LogDirectory>);
     if (failed === undefined) return new ReplicaLogs(opened);

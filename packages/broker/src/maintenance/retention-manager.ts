@@ -5,6 +5,7 @@ import {
   type PartitionLog,
   yieldToEventLoop,
 } from "@sordini/storage";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -13,6 +14,7 @@ import type { PartitionTable } from "../replicas/partition-table.ts";
 export interface RetentionManagerOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
+  readonly clock: ClusterClock;
   readonly checkMs: Millis;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -21,7 +23,10 @@ export interface RetentionManagerOptions {
   readonly onOffline: (partition: Partition) => void;
 }
 
-/** Periodically applies retention to each log in sequence, and expires its idle producers. */
+/**
+ * Periodically expires the idle producers of each log, and applies retention to the logs that this
+ * broker leads. A follower only adopts its leader's log start offset (I81).
+ */
 export class RetentionManager {
   readonly #options: RetentionManagerOptions;
   #timer: Timer | undefined;
@@ -67,8 +72,9 @@ export class RetentionManager {
   }
 
   async #applyRetention(partition: Partition, log: PartitionLog): Promise<void> {
+    if (partition.replica.role !== "leader") return;
     const { logStart: from } = log;
-    await partition.applyRetention();
+    await partition.applyRetention({ ignoresAge: this.#options.clock.isSuspect });
     if (log.logStart <= from) return;
     const { retentionMs, retentionBytes } = log.config;
     this.#options.events.record({

@@ -1,6 +1,5 @@
 import {
   type Budget,
-  type Clock,
   type Crc32c,
   type Failure,
   failure,
@@ -14,6 +13,7 @@ import {
   validateProduced,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
 import { entryOverheadBytes, produceBatchCountMax, produceRecordsMax } from "../limits.ts";
 import type { BrokerMeter } from "../meter.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
@@ -43,7 +43,7 @@ export interface AppenderOptions extends ReplicaLookup {
   readonly producerBudget: ProducerBudget;
   readonly crc32c: Crc32c;
   readonly inspector: RecordInspector;
-  readonly clock: Clock;
+  readonly clock: ClusterClock;
   readonly meter?: BrokerMeter | undefined;
 }
 

@@ -130,7 +130,7 @@ export class ProducePath {
     if (mismatch !== null) return this.#appender.refuse(request, mismatch, leader);
     const verification = this.#verifyIfOpening(request, batches, leader);
     const entry = { ...request, batches, verification };
-    const query = validationQueryFor(config, clock.wallMs());
+    const query = validationQueryFor(config, clock);
     const sent = { bytes: partition.batches, batches };
     const validated = this.#validator.check(sent, { query, caller });
     const isFirst = !validationQueue.has(caller);

@@ -17,6 +17,7 @@ import {
   producedDecompressedBytesDefault,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { CallerId } from "../admission/caller.ts";
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 
@@ -140,8 +141,13 @@ function withRecordSetIndexes(
   };
 }
 
-/** Returns the topic's validation rules for records that arrive at `now` (wall clock). */
-export function validationQueryFor(config: TopicConfig, now: Millis): CheckQuery {
+/**
+ * Returns the topic's validation rules for records that arrive now. If the local clock and the
+ * cluster's time disagree, a timestamp may match either, because producers do not retry a refusal.
+ */
+export function validationQueryFor(config: TopicConfig, clock: ClusterClock): CheckQuery {
+  const clusterMs = clock.wallMs();
+  const localMs = clock.local.wallMs();
   const { timestampBeforeMsMax, timestampAfterMsMax, timestampType, compression } = config;
   const isCreateTime = timestampType === "CreateTime";
   return {
@@ -149,8 +155,12 @@ export function validationQueryFor(config: TopicConfig, now: Millis): CheckQuery
     decompressedBytesMax: Math.max(producedDecompressedBytesDefault, config.maxMessageBytes),
     rules: {
       requiresKey: config.cleanupPolicy.includes("compact"),
-      timestampMin: isCreateTime ? now - timestampBeforeMsMax : permissiveRecordRules.timestampMin,
-      timestampMax: isCreateTime ? now + timestampAfterMsMax : permissiveRecordRules.timestampMax,
+      timestampMin: isCreateTime
+        ? Math.min(clusterMs, localMs) - timestampBeforeMsMax
+        : permissiveRecordRules.timestampMin,
+      timestampMax: isCreateTime
+        ? Math.max(clusterMs, localMs) + timestampAfterMsMax
+        : permissiveRecordRules.timestampMax,
     },
     ...(compression === "producer"
       ? {}

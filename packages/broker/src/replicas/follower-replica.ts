@@ -372,6 +372,8 @@ export class FollowerReplica implements Role, ReadableReplica {
     const target = Math.min(logStart, this.#state.highWatermark);
     if (!log.online || target <= log.logStart || this.#isRaisingStart) return;
     this.#isRaisingStart = true;
+    // The active segment is never removed, so it is rolled once all of its records are deleted.
+    if (target === log.logEnd) log.sealBelow(target);
     this.#partition.raiseLogStart(target).then(
       () => {
         this.#isRaisingStart = false;

@@ -168,9 +168,9 @@ export class Partition implements ReplicaView {
   }
 
   /** Deletes the records that have exceeded retention. Rejects on a storage error. */
-  async applyRetention(): Promise<void> {
+  async applyRetention(options: { readonly ignoresAge: boolean }): Promise<void> {
     if (this.log === null) return;
-    await this.raiseLogStart(this.log.sealExpired(this.replica.highWatermark));
+    await this.raiseLogStart(this.log.sealExpired(this.replica.highWatermark, options));
   }
 
   /**

@@ -1,4 +1,5 @@
-import type { Budget, Clock, Timers } from "@sordini/base";
+import type { Budget, Timers } from "@sordini/base";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { DirectoryDescription } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
@@ -27,7 +28,7 @@ import type { TopicCreator } from "./topic-creator.ts";
 
 /** The components of a broker that the handlers of the operation table use. */
 export interface BrokerCore {
-  readonly clock: Clock;
+  readonly clock: ClusterClock;
   readonly timers: Timers;
   readonly view: ClusterView;
   /** Undefined unless ACLs are enabled. */

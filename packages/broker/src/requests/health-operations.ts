@@ -107,7 +107,13 @@ export const describeBrokerHealth = operation<
       const start = hangingTransactionStart(partition, idleSinceMs);
       if (start !== null) addTo(hangingTransactions, `${name} (start offset ${start})`, isNamed);
     });
-    return { hasSession: core.sync.canCatchUp, directories, offlineReplicas, hangingTransactions };
+    return {
+      hasSession: core.sync.canCatchUp,
+      wrongClocks: core.clock.wrongClocks,
+      directories,
+      offlineReplicas,
+      hangingTransactions,
+    };
   },
 });
 

@@ -260,6 +260,7 @@ export class TransactionCoordinator implements TransactionsApi {
     return {
       now: clock.monotonicMs(),
       wallMs: clock.wallMs(),
+      isClockSuspect: clock.isSuspect,
       settings: this.#settings.current,
       takeProducerId,
       brokerUsage: () => this.#usage(),

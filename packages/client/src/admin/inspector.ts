@@ -118,6 +118,10 @@ export class Inspector {
     const { directories, offlineReplicas, hangingTransactions } = report.value;
     return {
       kind: "report",
+      wrongClocks: report.value.wrongClocks.map(({ nodeId, errorMs }) => ({
+        nodeId,
+        errorMs: errorMs ?? null,
+      })),
       directories: directories.map(({ path, state, totalBytes, usableBytes }) => {
         return { path, state: state as DirectoryFacts["state"], totalBytes, usableBytes };
       }),

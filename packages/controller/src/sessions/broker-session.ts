@@ -4,11 +4,13 @@ import {
   failure,
   isFailure,
   type LogSink,
+  type Millis,
   type Offset,
 } from "@sordini/base";
 import {
   type BrokerCommand,
   type BrokerImage,
+  type ClusterTime,
   type HeartbeatReply,
   type Redirect,
   type RegisterBroker,
@@ -48,6 +50,9 @@ export interface SessionHost {
   snapshot(): SharedSnapshot;
   /** The voters whose endpoints are in the Raft log. */
   voters(): readonly ControllerAddress[];
+  /** Called with the wall clock that a broker reports in a heartbeat. */
+  onWallClock(session: BrokerSession, wallMs: Millis): void;
+  clusterTime(): ClusterTime | undefined;
   /** Runs the callback in a later event-loop tick. */
   soon(callback: () => void): void;
   submit<C extends BrokerCommand>(command: C): Promise<ReplyTo<C> | Redirect>;
@@ -73,6 +78,8 @@ export class BrokerSession implements SessionHandle {
   #registeredAt: Offset = 0;
   #pendingHeartbeat: SessionHeartbeat | null = null;
   #isResponding = false;
+  /** Whether the broker has reported its clock. An older broker never does. */
+  #hasClock = false;
 
   constructor(options: {
     readonly registration: Registration;
@@ -127,12 +134,26 @@ export class BrokerSession implements SessionHandle {
   heartbeat(heartbeat: SessionHeartbeat): void {
     if (this.#state !== "open") return;
     this.#host.onContact(this, this.#brokerEpoch);
+    if (heartbeat.wallMs !== undefined) this.#onWallClock(heartbeat.wallMs);
     this.#pendingHeartbeat = heartbeat;
     if (this.#isResponding) return;
     this.#isResponding = true;
     void this.#processHeartbeats().then(() => {
       this.#isResponding = false;
     });
+  }
+
+  /** Sends the cluster's time in an extra response, ahead of any metadata that commits later. */
+  sendTime(): void {
+    if (this.#state === "open" && this.#hasClock) this.#sink.heartbeatReply(this.#reply(false));
+  }
+
+  #onWallClock(wallMs: Millis): void {
+    this.#host.onWallClock(this, wallMs);
+    if (this.#hasClock) return;
+    this.#hasClock = true;
+    // The broker must know the time before it learns that it is unfenced and leads partitions.
+    this.sendTime();
   }
 
   onClosed(): void {
@@ -216,6 +237,7 @@ export class BrokerSession implements SessionHandle {
     const { image } = this.#host.committed();
     return {
       fenced: image.brokers.get(brokerId)?.fenced ?? true,
+      time: this.#hasClock ? this.#host.clusterTime() : undefined,
       mayShutDown,
       leadershipsLeft,
       voters: this.#host.voters(),

@@ -3,6 +3,7 @@ import {
   type ControllerAddress,
   failure,
   isFailure,
+  type Millis,
   type NodeId,
   retryBackoffMs,
 } from "@sordini/base";
@@ -10,6 +11,7 @@ import {
   type BrokerCommand,
   type BrokerImage,
   brokersOf,
+  type ClusterTime,
   type Command,
   type CommandReply,
   type FencingReason,
@@ -27,6 +29,7 @@ import {
   type SessionHost,
   type SessionSink,
 } from "./broker-session.ts";
+import { ClockSurvey } from "./clock-survey.ts";
 import type { ControllerConfig } from "../config.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
 import { submitUntilDone } from "../plan/submit-until-done.ts";
@@ -55,10 +58,18 @@ export class BrokerSessions implements SessionHost {
   readonly #absent: AbsentBrokers;
   /** The snapshot for brokers. It is kept until the entry that follows it has been compacted. */
   #snapshot: SharedSnapshot | null = null;
+  readonly #clocks: ClockSurvey;
+  /** The agreement between the clocks, as it was last sent to all brokers. */
+  #agreement: ClusterTime["agreement"] | undefined;
   #stopped = false;
 
   constructor(options: BrokerSessionsOptions) {
     this.#options = options;
+    this.#clocks = new ClockSurvey({
+      ...options,
+      hostId: options.config.hostId,
+      image: () => options.committed().image,
+    });
     this.#leases = new BrokerLeases({
       clock: options.clock,
       timers: options.timers,
@@ -143,6 +154,19 @@ export class BrokerSessions implements SessionHost {
     return this.#options.voters();
   }
 
+  onWallClock({ registration }: BrokerSession, wallMs: Millis): void {
+    this.#clocks.record({ nodeId: registration.brokerId, wallMs });
+    const agreement = this.#clocks.time()?.agreement;
+    if (agreement === this.#agreement) return;
+    this.#agreement = agreement;
+    // A leader whose clock is wrong must learn of it before this broker can acknowledge its writes.
+    for (const session of this.#inOrder()) session.sendTime();
+  }
+
+  clusterTime(): ClusterTime | undefined {
+    return this.#clocks.time();
+  }
+
   soon(callback: () => void): void {
     this.#options.timers.soon(callback);
   }
@@ -172,6 +196,7 @@ export class BrokerSessions implements SessionHost {
     const { brokerId } = session.registration;
     if (this.#sessions.get(brokerId) !== session) return;
     this.#sessions.delete(brokerId);
+    this.#clocks.forget(brokerId);
     this.#leases.disconnected(brokerId);
     this.#absent.watch(brokerId);
   }

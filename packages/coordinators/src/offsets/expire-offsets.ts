@@ -19,7 +19,7 @@ const never = Number.POSITIVE_INFINITY;
  */
 export function expireOffsets(draft: Draft): Millis {
   const { live, image, groupId, now } = draft;
-  const { settings, wallMs } = draft.context;
+  const { settings, wallMs, isClockSuspect = false } = draft.context;
   if (draft.membership.round !== null) return never;
   if (now < live.expiryCheckAt) return live.expiryCheckAt;
   const subscribed = subscribedTopicsOf(draft);
@@ -30,7 +30,7 @@ export function expireOffsets(draft: Draft): Millis {
   const expired = unsubscribed.filter(
     (each) => expiryOf(each.committed) <= wallMs && !isPending(image, groupId, each),
   );
-  if (deleteOffsets(draft, expired) > 0) return now;
+  if (!isClockSuspect && deleteOffsets(draft, expired) > 0) return now;
   if (!draft.hasMembers && !hasOffsets(draft.image, groupId)) {
     deleteGroupRecords(draft);
     draft.setLive({ ...live, expiryCheckAt: 0 });
@@ -38,7 +38,8 @@ export function expireOffsets(draft: Draft): Millis {
   }
   const expiryCheckAt = now + settings.offsetsRetentionCheckIntervalMs;
   draft.setLive({ ...live, expiryCheckAt });
-  if (draft.hasMembers || image.pending.byGroup.has(groupId)) return expiryCheckAt;
+  if (isClockSuspect || draft.hasMembers || image.pending.byGroup.has(groupId))
+    return expiryCheckAt;
   // An idle group sleeps until its next offset expires.
   const expiries = unsubscribed.map(({ committed }) => expiryOf(committed));
   const next = expiries.filter((expiry) => expiry > wallMs).reduce((a, b) => Math.min(a, b), never);

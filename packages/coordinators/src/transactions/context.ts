@@ -7,6 +7,8 @@ export interface TransactionContext {
   readonly now: Millis;
   /** The wall-clock time, which is used in records. */
   readonly wallMs: Millis;
+  /** True while `wallMs` may be wrong, so that nothing may expire by it (I81). */
+  readonly isClockSuspect?: boolean;
   readonly settings: TransactionSettings;
   /**
    * Returns a producer id that has never been used, or null if the broker has none left. A plan

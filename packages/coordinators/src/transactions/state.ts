@@ -48,8 +48,8 @@ export const emptyState: TransactionCoordinatorState = {
  * append. No connection is trusted afterwards.
  *
  * This is the only place where the wall clock affects a deadline, so a clock that jumps while the
- * coordinator runs changes nothing. If the log's time lies in the future, the id gets one full
- * period and no more.
+ * coordinator runs changes nothing. If the log's time lies in the future or the clock is suspect,
+ * the id gets one full period and no more.
  */
 export function restore(
   { image, live }: TransactionCoordinatorState,
@@ -65,7 +65,8 @@ export function restore(
       continue;
     }
     const sinceMs = metadata.state === "Ongoing" ? metadata.startedAtMs : metadata.updatedAtMs;
-    const enteredAt = context.now - Math.max(0, context.wallMs - sinceMs);
+    const ageMs = context.isClockSuspect === true ? 0 : Math.max(0, context.wallMs - sinceMs);
+    const enteredAt = context.now - ageMs;
     restored.push([transactionalId, liveStateOf(metadata, enteredAt, context)]);
   }
   return { image, live: kept.setAll(restored) };

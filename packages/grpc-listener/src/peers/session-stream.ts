@@ -1,6 +1,6 @@
 import { errorName, isValidEndpoint, MalformedError } from "@sordini/base";
 import type { ControllerSessionStream, SessionEvents } from "@sordini/broker";
-import type { HeartbeatReply, Registration, SessionAccepted } from "@sordini/metadata";
+import type { ClusterTime, HeartbeatReply, Registration, SessionAccepted } from "@sordini/metadata";
 import { controllerService, type ReceivedResponseOf } from "@sordini/rpc";
 import { sessionIntervalMsMax, sessionIntervalMsMin } from "../limits.ts";
 import { quantity, quantityWithin } from "../translate/quantities.ts";
@@ -37,8 +37,10 @@ export function openSessionStream(
     },
   });
   return {
-    heartbeat: ({ offlineDirectoryIds, ...heartbeat }) => {
-      stream.write({ heartbeat: { ...heartbeat, offlineDirectoryIds: [...offlineDirectoryIds] } });
+    heartbeat: ({ offlineDirectoryIds, wallMs = null, ...heartbeat }) => {
+      stream.write({
+        heartbeat: { ...heartbeat, wallMs, offlineDirectoryIds: [...offlineDirectoryIds] },
+      });
     },
     close: cancel,
   };
@@ -63,9 +65,20 @@ function toHeartbeatReply(reply: NonNullable<SessionResponse["heartbeatReply"]>)
   const { fenced, mayShutDown, leadershipsLeft } = reply;
   const voters = reply.voters.map(({ nodeId, host, port }) => ({ nodeId, host, port }));
   if (voters.every((voter) => voter.nodeId >= 0 && isValidEndpoint(voter))) {
-    return { fenced, mayShutDown, leadershipsLeft, voters };
+    return { fenced, mayShutDown, leadershipsLeft, voters, time: toClusterTime(reply) };
   }
   throw new MalformedError("A voter in a heartbeat response has an invalid id or endpoint");
+}
+
+function toClusterTime({
+  time,
+}: NonNullable<SessionResponse["heartbeatReply"]>): ClusterTime | undefined {
+  if (time === null) return undefined;
+  const { wallMs, agreement, controllerId, controllerWallMs } = time;
+  if (agreement === "majority" || agreement === "disputed" || agreement === "unverified") {
+    return { wallMs, agreement, controllerId, controllerWallMs };
+  }
+  throw new MalformedError("The time in a heartbeat response has an unknown kind of agreement");
 }
 
 /** Refuses intervals that would make the broker send heartbeats constantly or never. */

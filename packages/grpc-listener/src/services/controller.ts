@@ -86,7 +86,13 @@ function serveSession(
       session = openSession(controller, toRegistration(registration), sinkOf(stream));
     } else if (heartbeat !== null && session !== null) {
       const { metadataOffset, wantsUnfenced, wantsShutdown, offlineDirectoryIds } = heartbeat;
-      session.heartbeat({ metadataOffset, wantsUnfenced, wantsShutdown, offlineDirectoryIds });
+      session.heartbeat({
+        wallMs: heartbeat.wallMs ?? undefined,
+        metadataOffset,
+        wantsUnfenced,
+        wantsShutdown,
+        offlineDirectoryIds,
+      });
     } else {
       refuse(stream, "A session must start with one registration, followed by heartbeats");
     }
@@ -158,8 +164,8 @@ function sinkOf(stream: SessionStream): SessionSink {
       stream.end();
     },
     accepted: (accepted) => void stream.write({ accepted }),
-    heartbeatReply: ({ voters = [], ...reply }) => {
-      stream.write({ heartbeatReply: { ...reply, voters: [...voters] } });
+    heartbeatReply: ({ voters = [], time = null, ...reply }) => {
+      stream.write({ heartbeatReply: { ...reply, time, voters: [...voters] } });
     },
     snapshot: (snapshot) => stream.write({ snapshot }),
     entries: (entries, highWatermark) =>

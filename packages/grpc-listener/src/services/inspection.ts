@@ -33,6 +33,7 @@ export function inspectionHandlers(
       const report = orThrow(await broker.describeBrokerHealth({}, contextOf(origin)));
       return {
         hasSession: report.hasSession,
+        wrongClocks: [...(report.wrongClocks ?? [])],
         directories: [...report.directories],
         offlineReplicas: toSample(report.offlineReplicas),
         hangingTransactions: toSample(report.hangingTransactions),

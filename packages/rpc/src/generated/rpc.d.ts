@@ -14229,6 +14229,9 @@ export namespace sordini {
                 /** InspectBrokerResponse hangingTransactions. */
                 hangingTransactions?: (sordini.operations.v1.Sample.$Properties|null);
 
+                /** InspectBrokerResponse wrongClocks. */
+                wrongClocks: sordini.operations.v1.WrongClock.$Properties[];
+
                 /**
                  * Creates a new InspectBrokerResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -14272,6 +14275,9 @@ export namespace sordini {
 
                     /** InspectBrokerResponse hangingTransactions */
                     hangingTransactions?: (sordini.operations.v1.Sample.$Properties|null);
+
+                    /** InspectBrokerResponse wrongClocks */
+                    wrongClocks?: (sordini.operations.v1.WrongClock.$Properties[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -14362,6 +14368,77 @@ export namespace sordini {
 
                 /** Shape of an InspectedDirectory. */
                 type $Shape = sordini.operations.v1.InspectedDirectory.$Properties;
+            }
+
+            /**
+             * Properties of a WrongClock.
+             * @deprecated Use sordini.operations.v1.WrongClock.$Properties instead.
+             */
+            interface IWrongClock extends sordini.operations.v1.WrongClock.$Properties {
+            }
+
+            /** Represents a WrongClock. */
+            class WrongClock {
+
+                /**
+                 * Constructs a new WrongClock.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.WrongClock.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** WrongClock nodeId. */
+                nodeId: number;
+
+                /** WrongClock errorMs. */
+                errorMs?: (number|null);
+
+                /**
+                 * Creates a new WrongClock instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns WrongClock instance
+                 */
+                static create(properties: sordini.operations.v1.WrongClock.$Shape): sordini.operations.v1.WrongClock & sordini.operations.v1.WrongClock.$Shape;
+                static create(properties?: sordini.operations.v1.WrongClock.$Properties): sordini.operations.v1.WrongClock;
+
+                /**
+                 * Encodes the specified WrongClock message. Does not implicitly {@link sordini.operations.v1.WrongClock.verify|verify} messages.
+                 * @param message WrongClock message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.WrongClock.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a WrongClock message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.WrongClock & sordini.operations.v1.WrongClock.$Shape} WrongClock
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.WrongClock & sordini.operations.v1.WrongClock.$Shape;
+            }
+
+            namespace WrongClock {
+
+                /** Properties of a WrongClock. */
+                interface $Properties {
+
+                    /** WrongClock nodeId */
+                    nodeId?: (number|null);
+
+                    /** WrongClock errorMs */
+                    errorMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a WrongClock. */
+                type $Shape = sordini.operations.v1.WrongClock.$Properties;
             }
 
             /**
@@ -18199,6 +18276,9 @@ export namespace sordini {
                 /** Heartbeat offlineDirectoryIds. */
                 offlineDirectoryIds: string[];
 
+                /** Heartbeat wallMs. */
+                wallMs?: (number|null);
+
                 /**
                  * Creates a new Heartbeat instance using the specified properties.
                  * @param [properties] Properties to set
@@ -18242,6 +18322,9 @@ export namespace sordini {
 
                     /** Heartbeat offlineDirectoryIds */
                     offlineDirectoryIds?: (string[]|null);
+
+                    /** Heartbeat wallMs */
+                    wallMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -18777,6 +18860,9 @@ export namespace sordini {
                 /** HeartbeatReply voters. */
                 voters: sordini.peer.v1.VoterAddress.$Properties[];
 
+                /** HeartbeatReply time. */
+                time?: (sordini.peer.v1.ClusterTime.$Properties|null);
+
                 /**
                  * Creates a new HeartbeatReply instance using the specified properties.
                  * @param [properties] Properties to set
@@ -18821,12 +18907,98 @@ export namespace sordini {
                     /** HeartbeatReply voters */
                     voters?: (sordini.peer.v1.VoterAddress.$Properties[]|null);
 
+                    /** HeartbeatReply time */
+                    time?: (sordini.peer.v1.ClusterTime.$Properties|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a HeartbeatReply. */
                 type $Shape = sordini.peer.v1.HeartbeatReply.$Properties;
+            }
+
+            /**
+             * Properties of a ClusterTime.
+             * @deprecated Use sordini.peer.v1.ClusterTime.$Properties instead.
+             */
+            interface IClusterTime extends sordini.peer.v1.ClusterTime.$Properties {
+            }
+
+            /** Represents a ClusterTime. */
+            class ClusterTime {
+
+                /**
+                 * Constructs a new ClusterTime.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ClusterTime.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ClusterTime wallMs. */
+                wallMs: number;
+
+                /** ClusterTime agreement. */
+                agreement: string;
+
+                /** ClusterTime controllerId. */
+                controllerId: number;
+
+                /** ClusterTime controllerWallMs. */
+                controllerWallMs: number;
+
+                /**
+                 * Creates a new ClusterTime instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ClusterTime instance
+                 */
+                static create(properties: sordini.peer.v1.ClusterTime.$Shape): sordini.peer.v1.ClusterTime & sordini.peer.v1.ClusterTime.$Shape;
+                static create(properties?: sordini.peer.v1.ClusterTime.$Properties): sordini.peer.v1.ClusterTime;
+
+                /**
+                 * Encodes the specified ClusterTime message. Does not implicitly {@link sordini.peer.v1.ClusterTime.verify|verify} messages.
+                 * @param message ClusterTime message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ClusterTime.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ClusterTime message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ClusterTime & sordini.peer.v1.ClusterTime.$Shape} ClusterTime
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ClusterTime & sordini.peer.v1.ClusterTime.$Shape;
+            }
+
+            namespace ClusterTime {
+
+                /** Properties of a ClusterTime. */
+                interface $Properties {
+
+                    /** ClusterTime wallMs */
+                    wallMs?: (number|null);
+
+                    /** ClusterTime agreement */
+                    agreement?: (string|null);
+
+                    /** ClusterTime controllerId */
+                    controllerId?: (number|null);
+
+                    /** ClusterTime controllerWallMs */
+                    controllerWallMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ClusterTime. */
+                type $Shape = sordini.peer.v1.ClusterTime.$Properties;
             }
 
             /**

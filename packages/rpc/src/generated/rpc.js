@@ -20600,6 +20600,7 @@ export const sordini = $root.sordini = (() => {
 
                 const InspectBrokerResponse = function (properties) {
                     this.directories = [];
+                    this.wrongClocks = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -20610,6 +20611,7 @@ export const sordini = $root.sordini = (() => {
                 InspectBrokerResponse.prototype.directories = $util.emptyArray;
                 InspectBrokerResponse.prototype.offlineReplicas = null;
                 InspectBrokerResponse.prototype.hangingTransactions = null;
+                InspectBrokerResponse.prototype.wrongClocks = $util.emptyArray;
 
                 InspectBrokerResponse.create = function(properties) {
                     return new InspectBrokerResponse(properties);
@@ -20631,6 +20633,9 @@ export const sordini = $root.sordini = (() => {
                         $root.sordini.operations.v1.Sample.encode(message.offlineReplicas, writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.hangingTransactions != null && $Object.hasOwnProperty.call(message, "hangingTransactions"))
                         $root.sordini.operations.v1.Sample.encode(message.hangingTransactions, writer.uint32(34).fork(), _depth + 1).ldelim();
+                    if (message.wrongClocks != null && message.wrongClocks.length)
+                        for (let i = 0; i < message.wrongClocks.length; ++i)
+                            $root.sordini.operations.v1.WrongClock.encode(message.wrongClocks[i], writer.uint32(122).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -20691,6 +20696,14 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.hangingTransactions = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.hangingTransactions);
+                                continue;
+                            }
+                        case 15: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.wrongClocks && message.wrongClocks.length))
+                                    message.wrongClocks = [];
+                                message.wrongClocks.push($root.sordini.operations.v1.WrongClock.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
                         }
@@ -20833,6 +20846,110 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 return InspectedDirectory;
+            })();
+
+            v1.WrongClock = (function() {
+
+                const WrongClock = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                WrongClock.prototype.nodeId = 0;
+                WrongClock.prototype.errorMs = null;
+
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(WrongClock.prototype, "_errorMs", {
+                    get: $util.oneOfGetter($oneOfFields = ["errorMs"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                WrongClock.create = function(properties) {
+                    return new WrongClock(properties);
+                };
+
+                WrongClock.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.nodeId != null && $Object.hasOwnProperty.call(message, "nodeId") && message.nodeId !== 0)
+                        writer.uint32(8).int32(message.nodeId);
+                    if (message.errorMs != null && $Object.hasOwnProperty.call(message, "errorMs"))
+                        writer.uint32(16).int64(message.errorMs);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                WrongClock.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.WrongClock();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.nodeId = value;
+                                else
+                                    delete message.nodeId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                message.errorMs = reader.int64();
+                                message._errorMs = "errorMs";
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return WrongClock;
             })();
 
             v1.Sample = (function() {
@@ -26459,6 +26576,15 @@ export const sordini = $root.sordini = (() => {
                 Heartbeat.prototype.wantsUnfenced = false;
                 Heartbeat.prototype.wantsShutdown = false;
                 Heartbeat.prototype.offlineDirectoryIds = $util.emptyArray;
+                Heartbeat.prototype.wallMs = null;
+
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(Heartbeat.prototype, "_wallMs", {
+                    get: $util.oneOfGetter($oneOfFields = ["wallMs"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
 
                 Heartbeat.create = function(properties) {
                     return new Heartbeat(properties);
@@ -26480,6 +26606,8 @@ export const sordini = $root.sordini = (() => {
                     if (message.offlineDirectoryIds != null && message.offlineDirectoryIds.length)
                         for (let i = 0; i < message.offlineDirectoryIds.length; ++i)
                             writer.uint32(34).string(message.offlineDirectoryIds[i]);
+                    if (message.wallMs != null && $Object.hasOwnProperty.call(message, "wallMs"))
+                        writer.uint32(120).int64(message.wallMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -26546,6 +26674,13 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.offlineDirectoryIds && message.offlineDirectoryIds.length))
                                     message.offlineDirectoryIds = [];
                                 message.offlineDirectoryIds.push(reader.stringVerify());
+                                continue;
+                            }
+                        case 15: {
+                                if (wireType !== 0)
+                                    break;
+                                message.wallMs = reader.int64();
+                                message._wallMs = "wallMs";
                                 continue;
                             }
                         }
@@ -27276,6 +27411,7 @@ export const sordini = $root.sordini = (() => {
                 HeartbeatReply.prototype.mayShutDown = false;
                 HeartbeatReply.prototype.leadershipsLeft = 0;
                 HeartbeatReply.prototype.voters = $util.emptyArray;
+                HeartbeatReply.prototype.time = null;
 
                 HeartbeatReply.create = function(properties) {
                     return new HeartbeatReply(properties);
@@ -27297,6 +27433,8 @@ export const sordini = $root.sordini = (() => {
                     if (message.voters != null && message.voters.length)
                         for (let i = 0; i < message.voters.length; ++i)
                             $root.sordini.peer.v1.VoterAddress.encode(message.voters[i], writer.uint32(34).fork(), _depth + 1).ldelim();
+                    if (message.time != null && $Object.hasOwnProperty.call(message, "time"))
+                        $root.sordini.peer.v1.ClusterTime.encode(message.time, writer.uint32(122).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -27365,6 +27503,12 @@ export const sordini = $root.sordini = (() => {
                                 message.voters.push($root.sordini.peer.v1.VoterAddress.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
+                        case 15: {
+                                if (wireType !== 2)
+                                    break;
+                                message.time = $root.sordini.peer.v1.ClusterTime.decode(reader, reader.size(), $undefined, _depth + 1, message.time);
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -27383,6 +27527,128 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 return HeartbeatReply;
+            })();
+
+            v1.ClusterTime = (function() {
+
+                const ClusterTime = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                ClusterTime.prototype.wallMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ClusterTime.prototype.agreement = "";
+                ClusterTime.prototype.controllerId = 0;
+                ClusterTime.prototype.controllerWallMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+
+                ClusterTime.create = function(properties) {
+                    return new ClusterTime(properties);
+                };
+
+                ClusterTime.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.wallMs != null && $Object.hasOwnProperty.call(message, "wallMs") && (typeof message.wallMs === "object" ? message.wallMs.low || message.wallMs.high : message.wallMs !== 0))
+                        writer.uint32(8).int64(message.wallMs);
+                    if (message.agreement != null && $Object.hasOwnProperty.call(message, "agreement") && message.agreement !== "")
+                        writer.uint32(18).string(message.agreement);
+                    if (message.controllerId != null && $Object.hasOwnProperty.call(message, "controllerId") && message.controllerId !== 0)
+                        writer.uint32(24).int32(message.controllerId);
+                    if (message.controllerWallMs != null && $Object.hasOwnProperty.call(message, "controllerWallMs") && (typeof message.controllerWallMs === "object" ? message.controllerWallMs.low || message.controllerWallMs.high : message.controllerWallMs !== 0))
+                        writer.uint32(32).int64(message.controllerWallMs);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                ClusterTime.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.peer.v1.ClusterTime();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.wallMs = value;
+                                else
+                                    delete message.wallMs;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.agreement = value;
+                                else
+                                    delete message.agreement;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.controllerId = value;
+                                else
+                                    delete message.controllerId;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.controllerWallMs = value;
+                                else
+                                    delete message.controllerWallMs;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ClusterTime;
             })();
 
             v1.VoterAddress = (function() {

@@ -27,10 +27,10 @@ export class LogRetention {
   }
 
   /** See `PartitionLog.sealExpired`. */
-  sealExpired(highWatermark: Offset): Offset {
+  sealExpired(highWatermark: Offset, { ignoresAge }: { readonly ignoresAge: boolean }): Offset {
     const { segments, config, logStart, logEnd, writtenEnd } = this.#contents;
     const start = retentionStart(segments.all, {
-      config,
+      config: ignoresAge ? { ...config, retentionMs: -1 } : config,
       logEnd,
       end: Math.min(highWatermark, writtenEnd),
       nowMs: this.#shared.clock.wallMs(),

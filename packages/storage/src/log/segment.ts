@@ -33,8 +33,8 @@ export class Segment implements CommittedSegment {
   /** The bytes that have been written to the operating system. */
   writtenBytes: number;
   maxTimestamp: Millis;
-  /** An upper bound on the time of the last append. After a restart it is the time of opening. */
-  appendedMs: Millis;
+  /** The monotonic time of the last append. After a restart it is the time of opening. */
+  #appendedAtMs: Millis;
   /** True if the file exists, at least in the page cache. */
   exists: boolean;
   /** True if the file was created, written or truncated since its last sync. */
@@ -71,9 +71,15 @@ export class Segment implements CommittedSegment {
     this.sizeBytes = sizeBytes;
     this.writtenBytes = sizeBytes;
     this.maxTimestamp = maxTimestamp;
-    this.appendedMs = shared.clock.wallMs();
+    this.#appendedAtMs = shared.clock.monotonicMs();
     this.exists = options.exists;
     this.#index = this.#newIndex(sizeBytes);
+  }
+
+  /** The wall-clock time of the last append. It stays right when a wrong clock is corrected. */
+  get appendedMs(): Millis {
+    const { clock } = this.#shared;
+    return clock.wallMs() - (clock.monotonicMs() - this.#appendedAtMs);
   }
 
   get path(): string {
@@ -98,7 +104,7 @@ export class Segment implements CommittedSegment {
       offset = nextOffsetAt(recordSet, at);
     }
     this.sizeBytes += recordSet.length;
-    this.appendedMs = this.#shared.clock.wallMs();
+    this.#appendedAtMs = this.#shared.clock.monotonicMs();
   }
 
   write(buffers: readonly Uint8Array[], position: number): void | Promise<void> {

@@ -177,9 +177,9 @@ export class SegmentedLog implements PartitionLog {
     return this.#retention.raiseLogStart(offset);
   }
 
-  sealExpired(highWatermark: Offset): Offset {
+  sealExpired(highWatermark: Offset, options = { ignoresAge: false }): Offset {
     if (this.#truncator.isTruncating) return this.logStart;
-    return this.#retention.sealExpired(highWatermark);
+    return this.#retention.sealExpired(highWatermark, options);
   }
 
   get tombstones(): TombstoneSummary | null {

@@ -7,8 +7,10 @@ export type RecordRules = Pick<TopicConfig, "compression" | "timestampType"> & {
   readonly batchBytesMax: number;
 };
 
-/** A simulated clock is at most an hour off, while old producer timestamps are off by years. */
-const appendTimeErrorMsMax = 24 * 3_600_000;
+/** All simulated clocks but one are at most an hour off, and that one must not backdate (I81). */
+const appendTimeAgeMsMax = 86_400_000;
+/** Of two disputed clocks a broker uses the later one, which may be 30 days ahead. */
+const appendTimeLeadMsMax = 31 * 86_400_000;
 
 /** Returns how the batch violates the settings, as the end of a sentence, or null. */
 export function checkRecordRules(
@@ -27,6 +29,7 @@ export function checkRecordRules(
   if (isAppendTime !== (timestampType === "LogAppendTime")) {
     return `has the timestamp type ${header.timestampType}, but the topic has ${timestampType}`;
   }
-  if (!isAppendTime || Math.abs(header.maxTimestamp - now) <= appendTimeErrorMsMax) return null;
+  const ageMs = now - header.maxTimestamp;
+  if (!isAppendTime || (ageMs <= appendTimeAgeMsMax && -ageMs <= appendTimeLeadMsMax)) return null;
   return `has the append time ${header.maxTimestamp}, but the current time is ${now}`;
 }

@@ -95,6 +95,8 @@ export class SimNode implements NodeView {
   readonly roles: NodeRoles;
   readonly disk: SimDisk;
   incarnation = 0;
+  /** The error of the wall clock at the next start, or null if it has never been set wrong. */
+  clockErrorMs: Millis | null = null;
   /** The number of times that the node's controller listener has moved to another address. */
   moves = 0;
   /** `controller.quorum.voters`, as the next process will read it. */
@@ -146,6 +148,7 @@ export class SimNode implements NodeView {
       onRan: () => onRan(this),
       onThrown: (_, error) => onDied(this, error),
     });
+    process.clock = { rate: 1, wallOffsetMs: this.clockErrorMs ?? 0 };
     this.process = process;
     this.disk.attach(process);
     world.note(`n${this.nodeId} starts`);
@@ -302,7 +305,7 @@ export class SimNode implements NodeView {
         retentionCheckMs: this.#host.retentionCheckMs,
         produceInFlightBytesMax: shape.produceInFlightBytes,
       },
-      directories: [(events) => this.#openLogs(events, ports)],
+      directories: [(events, clock) => this.#openLogs(events, { ...ports, clock })],
       peers: new NodePeers({
         process,
         network,

@@ -116,6 +116,7 @@ export class Nemesis {
     network.config = { ...shape.network, spikeProbability: 0 };
     for (const node of this.cluster.machines.values()) {
       node.disk.heal();
+      node.clockErrorMs &&= 0;
       if (node.process === null) continue;
       node.process.clock = { rate: 1, wallOffsetMs: 0 };
       node.process.resume();

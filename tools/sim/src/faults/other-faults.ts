@@ -1,6 +1,7 @@
 import { clockRateMax } from "../cluster/shape.ts";
 import { isSame, type Peer, type Voter } from "@sordini/raft";
 import type { Fault } from "./fault.ts";
+import { wrongClock } from "./wrong-clock.ts";
 
 /** Changes the speed of a node's clock and makes its wall time jump (F17). */
 const clock: Fault = {
@@ -77,4 +78,4 @@ const moved: Fault = {
   },
 };
 
-export const otherFaults: readonly Fault[] = [clock, administration, membership, moved];
+export const otherFaults: readonly Fault[] = [clock, wrongClock, administration, membership, moved];

@@ -1,22 +1,36 @@
 import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
+/** A topic with this `retention.ms` gets only current timestamps, so nothing in it expires. */
+export const longRetentionMs = 14 * 86_400_000;
+
 /**
  * Checks that a log start offset advances only because of retention, DeleteRecords, or another
  * replica's log start (I43). Retention by size must keep at least `retention.bytes`, while
  * retention by time may delete any committed record. Also checks that no later leader serves
- * records whose deletion was acknowledged.
+ * records whose deletion was acknowledged, and that neither a follower nor a wrong clock decides a
+ * deletion (I81).
  */
 export class LogStarts implements ReplicaRule {
+  /** A deletion can finish after its leader has become a follower, or has restarted. */
+  readonly #pastLeaders = new Set<string>();
+
   check(observation: ReplicaObservation): void {
     checkDeleted(observation);
     const { model, nodeId, log, now } = observation;
+    if (now.role === "leader") this.#pastLeaders.add(`${model.name} ${nodeId}`);
     if (now.logStart <= model.logStart) return;
     const { retentionMs, retentionBytes } = log.config;
     const isEnough = retentionBytes >= 0 && log.sizeBytes >= retentionBytes;
     const isRequested = now.logStart <= model.deletionRequestedTo;
+    const where = `${model.name} on ${nodeId} starts at ${now.logStart}`;
+    if (!isRequested && !this.#pastLeaders.has(`${model.name} ${nodeId}`)) {
+      throw new InvariantViolation("I81", `${where}, although no leader has decided that`);
+    }
+    if (retentionMs === longRetentionMs && !isEnough && !isRequested) {
+      throw new InvariantViolation("I81", `${where}, but no record is older than retention.ms`);
+    }
     if (retentionMs < 0 && !isEnough && !isRequested) {
-      const where = `${model.name} on ${nodeId} starts at ${now.logStart}`;
       const what = `keeps ${log.sizeBytes} bytes, but retention.bytes is ${retentionBytes}`;
       throw new InvariantViolation("I43", `${where}, ${what}`);
     }

@@ -1,4 +1,5 @@
 import { type PartitionState, topicByName } from "@sordini/metadata";
+import { longRetentionMs } from "../../checkers/replication/log-starts.ts";
 import { anyTimestampConfigs, dropsTombstones, type Shape } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { ClusterClient, PartitionName } from "../cluster-client.ts";
@@ -51,7 +52,7 @@ function topicsFor(shape: Shape) {
     replicationFactor: shape.replicationFactor,
     assignments: [],
     configs: Object.entries({
-      "retention.ms": "-1",
+      "retention.ms": `${longRetentionMs}`,
       "retention.bytes": "-1",
       "max.message.bytes": "10000",
       ...configs,

@@ -38,6 +38,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "partitions-under-replicated": topics,
   "replicas-on-unregistered-brokers": moves,
   "disk-nearly-full": brokers,
+  "clocks-wrong": brokers,
   "brokers-in-maintenance": brokers,
   "replicas-share-hosts": moves,
   "brokers-draining": moves,

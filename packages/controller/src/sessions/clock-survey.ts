@@ -1,0 +1,80 @@
+import type { Clock, Millis, NodeId } from "@sordini/base";
+import { brokersOf, clockErrorMsMax, type ClusterTime, type Image } from "@sordini/metadata";
+
+export interface ClockSurveyOptions {
+  readonly nodeId: NodeId;
+  /** This controller's `sordini.host.id`. */
+  readonly hostId: string | undefined;
+  readonly clock: Clock;
+  readonly image: () => Image;
+}
+
+interface Median {
+  readonly offsetMs: Millis;
+  readonly agreement: ClusterTime["agreement"];
+}
+
+/** A smaller change of a reading is network jitter, and does not cause a new calculation. */
+const jitterMs = 500;
+
+/**
+ * Compares the wall clocks of the active controller and of the brokers that have a session
+ * (docs/adr/0081). The controller's own clock counts no more than any other.
+ */
+export class ClockSurvey {
+  readonly #options: ClockSurveyOptions;
+  /** Each node's wall clock minus this controller's monotonic clock, which never jumps. */
+  readonly #offsetsMs = new Map<NodeId, Millis>();
+  #cached: { readonly brokers: Image["brokers"]; readonly median: Median | null } | null = null;
+
+  constructor(options: ClockSurveyOptions) {
+    this.#options = options;
+  }
+
+  /** Records what a node's wall clock shows now. */
+  record({ nodeId, wallMs }: { readonly nodeId: NodeId; readonly wallMs: Millis }): void {
+    const offsetMs = wallMs - this.#options.clock.monotonicMs();
+    const knownMs = this.#offsetsMs.get(nodeId);
+    if (knownMs !== undefined && Math.abs(offsetMs - knownMs) < jitterMs) return;
+    this.#offsetsMs.set(nodeId, offsetMs);
+    this.#cached = null;
+  }
+
+  forget(nodeId: NodeId): void {
+    if (this.#offsetsMs.delete(nodeId)) this.#cached = null;
+  }
+
+  /** Returns the cluster's time, or undefined if this node is the only registered broker. */
+  time(): ClusterTime | undefined {
+    const { nodeId, clock } = this.#options;
+    const controllerWallMs = Math.floor(clock.wallMs());
+    this.record({ nodeId, wallMs: controllerWallMs });
+    const image = this.#options.image();
+    if (this.#cached?.brokers !== image.brokers) {
+      this.#cached = { brokers: image.brokers, median: this.#median(image) };
+    }
+    if (this.#cached.median === null) return undefined;
+    const { offsetMs, agreement } = this.#cached.median;
+    const wallMs = Math.floor(clock.monotonicMs() + offsetMs);
+    return { wallMs, agreement, controllerId: nodeId, controllerWallMs };
+  }
+
+  #median(image: Image): Median | null {
+    const hosts = new Map([[this.#options.nodeId, this.#options.hostId ?? null]]);
+    for (const { brokerId, hostId } of brokersOf(image)) hosts.set(brokerId, hostId ?? null);
+    if (hosts.size === 1) return null;
+    // The nodes of one host share a clock, so they get one vote unless there is no other host.
+    const votesByHost = new Set(hosts.values()).size > 1;
+    const votes = new Map<string | NodeId, Millis>();
+    for (const [nodeId, offsetMs] of this.#offsetsMs) {
+      const voter = votesByHost ? (hosts.get(nodeId) ?? nodeId) : nodeId;
+      votes.set(voter, Math.max(offsetMs, votes.get(voter) ?? offsetMs));
+    }
+    const sorted = [...votes.values()].sort((a, b) => a - b);
+    // Of two clocks this picks the later one, because a late timestamp only delays a deletion.
+    const offsetMs = sorted[Math.floor(sorted.length / 2)] as Millis;
+    if (sorted.length === 1) return { offsetMs, agreement: "unverified" };
+    const close = sorted.filter((each) => Math.abs(each - offsetMs) <= clockErrorMsMax);
+    return { offsetMs, agreement: close.length > sorted.length / 2 ? "majority" : "disputed" };
+  }
+}
