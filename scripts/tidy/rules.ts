@@ -132,6 +132,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "streams",
       "testing",
       "sim",
+      "compat",
     ],
   },
   compat: {

@@ -20,6 +20,14 @@ export class ClusterView {
     return (await this.#admin.describeQuorum()).leaderId;
   }
 
+  /** Waits until `count` controllers are voters and have caught up. Throws after `maxMs`. */
+  async untilAllVote({ count, maxMs }: { count: number; maxMs: number }): Promise<void> {
+    await until({ what: "every controller is a voter and has caught up", maxMs }, async () => {
+      const { voters, highWatermark } = await this.#admin.describeQuorum();
+      return voters.filter(({ logEndOffset }) => logEndOffset >= highWatermark).length === count;
+    });
+  }
+
   /** Waits until no broker is fenced and every replica is in sync. Throws after `maxMs`. */
   async untilInSync(maxMs: number): Promise<void> {
     await until({ what: "every replica is in sync", maxMs }, async () => {

@@ -63,6 +63,7 @@ function addOverlapping(first: FaultKind, { kinds, chance }: Choice): FaultKind[
 /** Returns true if `kind` can be added without targeting a node twice or using up all nodes. */
 function combines(together: readonly FaultKind[], kind: FaultKind): boolean {
   if (together.includes(kind)) return false;
+  if ([...together, kind].some(({ scope }) => scope === "exclusive")) return false;
   if (kind.scope === "links") return true;
   const onNodes = together.filter(({ scope }) => scope !== "links");
   if (kind.scope === "cluster") return onNodes.length === 0;

@@ -42,6 +42,7 @@ test("overlapping faults never target the same node, and node faults spare one n
     const scopes = faults.map(({ kind }) => kind.scope);
     const onNodes = scopes.filter((scope) => scope === "node").length;
     const onCluster = scopes.filter((scope) => scope === "cluster").length;
+    expect(!scopes.includes("exclusive") || faults.length === 1).toBe(true);
     expect(onNodes).toBeLessThanOrEqual(2);
     expect(onCluster === 0 || (onCluster === 1 && onNodes === 0)).toBe(true);
     expect(new Set(faults.map(({ kind }) => kind)).size).toBe(faults.length);
@@ -49,7 +50,11 @@ test("overlapping faults never target the same node, and node faults spare one n
 });
 
 test("about half of the episodes combine faults", () => {
-  const drawn = episodes(5, faultKinds, 1000);
+  const drawn = episodes(
+    5,
+    faultKinds.filter(({ scope }) => scope !== "exclusive"),
+    1000,
+  );
   const combined = drawn.filter(({ faults }) => faults.length > 1).length;
   expect(combined).toBeGreaterThan(400);
   expect(combined).toBeLessThan(600);

@@ -1,7 +1,7 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -35,6 +35,9 @@ export interface ApacheKafkaOptions {
   readonly clientTls?: Address["tls"];
   /** Server settings that override Kafka's defaults on every node. */
   readonly settings?: Readonly<Record<string, string>>;
+  /** A command prefix for starting a node. The command must `exec` the node. */
+  readonly launcher?: readonly string[];
+  readonly javaFlags?: readonly string[];
   /** Returns more listeners for a node, each as `NAME://HOST:PORT`. */
   readonly extraListeners?: (nodeId: number) => readonly string[];
 }
@@ -53,7 +56,7 @@ export interface ApacheKafka extends Disposable {
  * data are removed when the result is disposed of or this process exits.
  */
 export async function startApacheKafka(options: ApacheKafkaOptions): Promise<ApacheKafka> {
-  const { classPath, nodeCount } = options;
+  const { classPath, nodeCount, launcher = [], javaFlags = [] } = options;
   const cleanup = new DisposableStack();
   const dispose = (): void => cleanup.dispose();
   process.once("exit", dispose);
@@ -64,7 +67,7 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
     const ports = await freePorts(2 * nodeCount);
     // An id that starts with a dash would be parsed as a flag.
     const clusterId = randomBytes(16).toString("base64url").replace(/^-/, "_");
-    const java = ["-cp", classPath, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"];
+    const java = [...javaFlags, "-cp", classPath, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"];
     const nodes: ApacheKafkaNode[] = [];
     for (let nodeId = 1; nodeId <= nodeCount; nodeId++) {
       const config = join(directory, `${nodeId}.properties`);
@@ -72,9 +75,11 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
       writeFileSync(config, propertiesOf({ nodeId, ports, directory }, { ...options, settings }));
       const format = ["kafka.tools.StorageTool", "format", "-t", clusterId, "-c", config];
       if (nodeCount === 1) format.push("--standalone");
-      await promisify(execFile)("java", [...java, ...format]);
       const address = { host, port: ports[nodeId - 1] as number, tls: options.clientTls };
-      const node = cleanup.use(new ApacheKafkaNode({ nodeId, address, directory, config, java }));
+      const node = cleanup.use(
+        new ApacheKafkaNode({ nodeId, address, directory, config, java, format, launcher }),
+      );
+      await node.formatIfEmpty();
       node.spawn();
       nodes.push(node);
     }
@@ -96,6 +101,9 @@ interface NodeOptions {
   readonly config: string;
   /** The arguments of `java` that precede the main class. */
   readonly java: readonly string[];
+  /** The main class and the arguments that format the data directory. */
+  readonly format: readonly string[];
+  readonly launcher: readonly string[];
 }
 
 /** One Apache Kafka process, which can be killed and restarted with the same data. */
@@ -104,16 +112,18 @@ export class ApacheKafkaNode implements Disposable {
   readonly address: Address;
   readonly dataDirectory: string;
   readonly #log: string;
-  readonly #arguments: readonly string[];
+  readonly #command: readonly string[];
+  readonly #formatArguments: readonly string[];
   #child: ChildProcess | null = null;
 
-  constructor({ nodeId, address, directory, config, java }: NodeOptions) {
+  constructor({ nodeId, address, directory, config, java, format, launcher }: NodeOptions) {
     this.nodeId = nodeId;
     this.address = address;
     this.dataDirectory = dataDirectoryOf(directory, nodeId);
     this.#log = join(directory, `${nodeId}.log`);
     const logFile = `-Dorg.slf4j.simpleLogger.logFile=${this.#log}`;
-    this.#arguments = [...serverFlags, ...java, logFile, "kafka.Kafka", config];
+    this.#formatArguments = [...java, ...format];
+    this.#command = [...launcher, "java", ...serverFlags, ...java, logFile, "kafka.Kafka", config];
   }
 
   /** The process id, or undefined if the node is not running. */
@@ -121,14 +131,22 @@ export class ApacheKafkaNode implements Disposable {
     return this.#child?.pid;
   }
 
+  /** Formats a new or emptied data directory, without which Kafka does not start. */
+  async formatIfEmpty(): Promise<void> {
+    if (existsSync(join(this.dataDirectory, "meta.properties"))) return;
+    await promisify(execFile)("java", this.#formatArguments);
+  }
+
   /** Starts the process without waiting for it. */
   spawn(): void {
-    this.#child = spawn("java", this.#arguments, { stdio: "ignore" });
+    const [command = "java", ...args] = this.#command;
+    this.#child = spawn(command, args, { stdio: "ignore" });
     this.#child.once("exit", () => (this.#child = null));
   }
 
   /** Starts the node and resolves once it is serving. Rejects with its log if it exits first. */
   async start(): Promise<void> {
+    await this.formatIfEmpty();
     this.spawn();
     await untilStarted([this], async () => (await listBrokers(this.address)).includes(this.nodeId));
   }

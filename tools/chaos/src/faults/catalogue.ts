@@ -4,13 +4,15 @@ import { fullDisk } from "./full-disk.ts";
 import { kill } from "./kill.ts";
 import { killAll } from "./kill-all.ts";
 import { latency } from "./latency.ts";
-import { partition } from "./partition.ts";
+import { lostDisks } from "./lost-disk.ts";
+import { oneWay, partition } from "./partition.ts";
 import { pause } from "./pause.ts";
 import { pauseMajority } from "./pause-majority.ts";
 import { powerLoss } from "./power-loss.ts";
 import { reset } from "./reset.ts";
 import { restartStorm } from "./restart-storm.ts";
 import { rollingRestart } from "./rolling-restart.ts";
+import { hungDisk, slowDisk, wrongClock } from "./sick-node.ts";
 import { slow } from "./slow.ts";
 
 /** Every fault, in the order in which --help lists them. */
@@ -22,12 +24,17 @@ export const faultKinds: readonly FaultKind[] = [
   restartStorm,
   rollingRestart,
   partition,
+  oneWay,
   latency,
   slow,
   reset,
   fullDisk,
   damage,
   powerLoss,
+  ...lostDisks,
+  hungDisk,
+  slowDisk,
+  wrongClock,
 ];
 
 export const faultNames: readonly string[] = faultKinds.map(({ name }) => name);

@@ -4,21 +4,24 @@ import type { Chance } from "@sordini/sim";
 import type { Cluster, NodeProcess } from "@sordini/testing";
 import type { ClusterView } from "../cluster-view.ts";
 import type { LoopDisk } from "../disks/loop-disk.ts";
+import type { SystemFaults } from "../disks/system-faults.ts";
 import type { Network } from "../network/network.ts";
 
 /**
  * What a fault acts on, which decides what it may overlap with. A `node` fault may overlap with a
- * fault on another node. Any fault may overlap with `links` faults.
+ * fault on another node. Both it and a `cluster` fault may overlap with `links` faults. An
+ * `exclusive` fault overlaps with nothing, because it destroys one of the copies.
  */
-export type FaultScope = "node" | "cluster" | "links";
+export type FaultScope = "node" | "cluster" | "links" | "exclusive";
 
 /**
  * What a fault requires:
  * - `disks`: a separate disk for each node, which needs root and loop devices.
  * - `procfs`: Linux's /proc, which shows the owner of a connection and the state of a process.
+ * - `preload`: a library that intercepts system calls, which needs Linux and a C compiler.
  * - `fsync`: fsync durability, because page-cache durability does not survive the fault.
  */
-export type Requirement = "disks" | "procfs" | "fsync";
+export type Requirement = "disks" | "procfs" | "preload" | "fsync";
 
 /** A kind of fault that can be injected into a cluster. */
 export interface FaultKind {
@@ -39,6 +42,8 @@ export interface FaultContext {
   readonly network: Network;
   /** The disks by node id. Empty unless a fault of this run needs them. */
   readonly disks: ReadonlyMap<number, LoopDisk>;
+  /** It is null unless a fault of this run needs `preload`. */
+  readonly system: SystemFaults | null;
   readonly view: ClusterView;
   readonly partitions: readonly PartitionDescription[];
   readonly controllerId: number;
@@ -54,6 +59,8 @@ export interface PreparedFault {
   readonly nodeIds: readonly number[];
   /** The partitions that may be unavailable for a while. */
   readonly affected: readonly number[];
+  /** Runs just before `inject`, and does not count towards the recovery time. */
+  setUp?(): Promise<void>;
   inject(): Promise<void>;
   /** Undoes the fault, and returns evidence that it took effect. Throws FaultMissed if not. */
   heal(): Promise<string>;

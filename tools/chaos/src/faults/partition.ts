@@ -6,6 +6,7 @@ import { affectedBy, pickVictim } from "./victims.ts";
 import { allDirections, type ChosenDirections } from "./directions.ts";
 
 const shapes = ["isolated", "outbound", "inbound", "pair", "one way", "all links"] as const;
+type Shape = (typeof shapes)[number];
 
 /**
  * Blocks links in one or both directions (F5, F6). When only a pair of nodes is separated, both
@@ -17,9 +18,23 @@ export const partition: FaultKind = {
   scope: "links",
   holdMs: { min: 500, max: 15_000 },
   needs: ["procfs"],
-  prepare(context, chance) {
+  prepare: blocking(shapes),
+};
+
+/** Blocks one direction of one link, for long enough that the cluster has to route around it. */
+export const oneWay: FaultKind = {
+  name: "one-way",
+  description: "block the traffic from one node to one other node",
+  scope: "links",
+  holdMs: { min: 5000, max: 15_000 },
+  needs: ["procfs"],
+  prepare: blocking(["one way"]),
+};
+
+function blocking(allowed: readonly Shape[]): FaultKind["prepare"] {
+  return (context, chance) => {
     const { nodeId } = pickVictim({ ...context, freeNodeIds: aliveNodeIds(context) }, chance);
-    const { directions, text } = pickPartition(context, { nodeId, chance });
+    const { directions, text } = pickPartition(context, { nodeId, chance, allowed });
     const { network } = context;
     const held = (): number => {
       const { heldBytes, heldConnections } = network.trafficOf(directions);
@@ -41,17 +56,18 @@ export const partition: FaultKind = {
         return `${count} bytes and connections were blocked`;
       },
     };
-  },
-};
+  };
+}
 
 interface PartitionTarget {
+  readonly allowed: readonly Shape[];
   readonly nodeId: number;
   readonly chance: Chance;
 }
 
 function pickPartition(
   context: FaultContext,
-  { nodeId, chance }: PartitionTarget,
+  { nodeId, chance, allowed }: PartitionTarget,
 ): ChosenDirections {
   const all = allDirections(context);
   const outward = all.filter(({ from }) => from === nodeId);
@@ -60,7 +76,7 @@ function pickPartition(
   const other = others.length > 0 ? chance.pick(others) : chance.pick(outward).to;
   const forward: Direction = { from: nodeId, to: other };
   const reverse: Direction = { from: other, to: nodeId };
-  switch (chance.pick(shapes)) {
+  switch (chance.pick(allowed)) {
     case "isolated":
       return { directions: [...outward, ...inward], text: `isolate node ${nodeId}` };
     case "outbound":

@@ -1,5 +1,6 @@
 import type { Socket } from "node:net";
-import type { Cluster, ListenerProxy, ProxiedListener } from "@sordini/testing";
+import type { ListenerProxy, ProxiedListener } from "@sordini/testing";
+import type { Machine } from "../disks/machine.ts";
 import { Link, type LinkTraffic } from "./link.ts";
 import { TcpProxy, type Route } from "./tcp-proxy.ts";
 import { socketOwner } from "./socket-owner.ts";
@@ -22,14 +23,14 @@ export interface Direction {
  */
 export class Network {
   readonly #links = new Map<string, Link>();
-  #cluster: Cluster | null = null;
+  #cluster: { readonly nodes: readonly Machine[] } | null = null;
 
   /** Creates the proxy for one listener. Pass this function to `createCluster`. */
   readonly createProxy = (listener: ProxiedListener): ListenerProxy =>
     new TcpProxy({ ...listener, routeOf: (socket) => this.#routeOf(socket, listener.nodeId) });
 
   /** Attaches the network to a cluster. Call it before the nodes start. */
-  serve(cluster: Cluster): void {
+  serve(cluster: { readonly nodes: readonly Machine[] }): void {
     this.#cluster = cluster;
   }
 

@@ -3,6 +3,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { LoopDisk } from "../disks/loop-disk.ts";
+import { SystemFaults } from "../disks/system-faults.ts";
 import { type FaultKind, startNode } from "../faults/fault.ts";
 import { Network } from "../network/network.ts";
 import { hasProcfs } from "./requirements.ts";
@@ -27,14 +28,16 @@ export class Environment {
   readonly network: Network;
   /** The disks by node id. Empty unless a fault needs them. */
   readonly disks: ReadonlyMap<number, LoopDisk>;
+  readonly system: SystemFaults | null;
   readonly #directory: string;
 
   private constructor(
-    parts: Pick<Environment, "cluster" | "network" | "disks"> & { directory: string },
+    parts: Pick<Environment, "cluster" | "network" | "disks" | "system"> & { directory: string },
   ) {
     this.cluster = parts.cluster;
     this.network = parts.network;
     this.disks = parts.disks;
+    this.system = parts.system;
     this.#directory = parts.directory;
   }
 
@@ -43,14 +46,21 @@ export class Environment {
     const network = new Network();
     const needsDisks = kinds.some(({ needs }) => needs.includes("disks"));
     const disks = needsDisks ? await createDisks(join(directory, "disks")) : new Map();
+    const needsPreload = kinds.some(({ needs }) => needs.includes("preload"));
+    const system = needsPreload ? new SystemFaults(join(directory, "system")) : null;
     const cluster = await createCluster({
       brokers,
       secure,
+      launcher: system?.launcher ?? [],
       dataDirectory: join(directory, "cluster"),
       ...(hasProcfs() ? { proxy: network.createProxy } : {}),
       settings: {
         "sordini.log.durability": durability,
         "replica.lag.time.max.ms": String(replicaLagMs),
+        // A retention check must fall within each clock fault.
+        "log.retention.check.interval.ms": "1000",
+        // A controller whose disk was emptied must regain its vote before the next fault.
+        "controller.quorum.auto.join.enable": "true",
       },
       nodeSettings: (nodeId): Record<string, string> => {
         const disk = disks.get(nodeId);
@@ -58,7 +68,7 @@ export class Environment {
       },
     });
     network.serve(cluster);
-    return new Environment({ cluster, network, disks, directory });
+    return new Environment({ cluster, network, disks, system, directory });
   }
 
   /** Undoes every possible fault, and starts the nodes that are down. */
@@ -78,7 +88,7 @@ export class Environment {
 
   /** Deletes the data, logs and disk images. Call it after `close`. */
   discard(): void {
-    for (const name of ["cluster", "disks"]) {
+    for (const name of ["cluster", "disks", "system"]) {
       rmSync(join(this.#directory, name), { recursive: true, force: true });
     }
   }

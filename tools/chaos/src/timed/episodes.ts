@@ -4,6 +4,7 @@ import type { Cluster } from "@sordini/testing";
 import type { ClusterLoad } from "../cluster-load.ts";
 import type { ClusterView } from "../cluster-view.ts";
 import type { LoopDisk } from "../disks/loop-disk.ts";
+import type { SystemFaults } from "../disks/system-faults.ts";
 import { FaultMissed, type PreparedFault } from "../faults/fault.ts";
 import { nodeNames } from "../faults/victims.ts";
 import type { HistoryFile } from "../history-file.ts";
@@ -16,6 +17,7 @@ export interface EpisodeParts {
   readonly cluster: Cluster;
   readonly network: Network;
   readonly disks: ReadonlyMap<number, LoopDisk>;
+  readonly system: SystemFaults | null;
   readonly view: ClusterView;
   readonly load: ClusterLoad;
   readonly history: HistoryFile;
@@ -106,7 +108,7 @@ export class EpisodeRunner {
   }
 
   async #prepareAll({ faults }: Episode): Promise<PreparedFault[]> {
-    const { cluster, network, disks, view } = this.#parts;
+    const { cluster, network, disks, system, view } = this.#parts;
     const partitions = await view.partitions();
     const controllerId = await view.activeController();
     let freeNodeIds = cluster.nodes.map(({ nodeId }) => nodeId);
@@ -114,7 +116,16 @@ export class EpisodeRunner {
     const order = faults.toSorted((a, b) => Number(isOnLinks(a)) - Number(isOnLinks(b)));
     const preparedFaults = new Map<PlannedFault, PreparedFault>();
     for (const fault of order) {
-      const context = { cluster, network, disks, view, partitions, controllerId, freeNodeIds };
+      const context = {
+        cluster,
+        network,
+        disks,
+        system,
+        view,
+        partitions,
+        controllerId,
+        freeNodeIds,
+      };
       const prepared = fault.kind.prepare(context, new Chance(fault.seed));
       freeNodeIds = freeNodeIds.filter((nodeId) => !prepared.nodeIds.includes(nodeId));
       preparedFaults.set(fault, prepared);
@@ -125,6 +136,7 @@ export class EpisodeRunner {
   async #runFault({ kind, afterMs, holdMs }: PlannedFault, prepared: PreparedFault) {
     const { clock, load } = this.#parts;
     await sleep(afterMs);
+    await prepared.setUp?.();
     const fromMs = clock.now();
     const recovery = load.recoveryOf(prepared.affected);
     this.#note(prepared.text);

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { checkLoopDisks } from "../disks/loop-disk.ts";
+import { checkSystemFaults } from "../disks/system-faults.ts";
 import type { FaultKind, Requirement } from "../faults/fault.ts";
 
 export interface Skipped {
@@ -28,6 +29,7 @@ export async function supportedFaults(
       ? await checkLoopDisks(directory)
       : null,
     fsync: durability === "fsync" ? null : "page-cache durability does not survive this fault",
+    preload: checkSystemFaults(),
     procfs: hasProcfs() ? null : "this fault needs /proc to inspect sockets and processes",
   };
   const kinds: FaultKind[] = [];

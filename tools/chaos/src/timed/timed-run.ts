@@ -207,7 +207,7 @@ class TimedRun {
     const { options, kinds, environment, history, view, workload, directory } = this.#parts;
     const { load, clusterView, admin } = context;
     const clock = this.#clock;
-    const { cluster, network, disks } = environment;
+    const { cluster, network, disks, system } = environment;
     const credentials = this.#credentials;
     await workload?.start({ bootstrap: cluster.bootstrap, credentials, admin, clock, directory });
     const endMs = clock.now() + options.minutes * 60_000;
@@ -218,6 +218,7 @@ class TimedRun {
       cluster,
       network,
       disks,
+      system,
       view: clusterView,
       load,
       history,

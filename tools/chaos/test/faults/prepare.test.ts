@@ -32,6 +32,7 @@ function context(changes: Partial<FaultContext> = {}): FaultContext {
     cluster,
     network: new Network(),
     disks: new Map(),
+    system: {} as FaultContext["system"],
     view: {} as ClusterView,
     partitions: [partition(0, 1), partition(1, 2)],
     controllerId: 3,

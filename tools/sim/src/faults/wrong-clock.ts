@@ -10,7 +10,7 @@ export const wrongClock: Fault = {
   name: "wrong clock",
   weight: 3,
   inject({ cluster }, chance) {
-    const nodes = cluster.nodes();
+    const nodes = [...cluster.machines.values()];
     const node = nodes.find(({ clockErrorMs }) => clockErrorMs !== null) ?? chance.pick(nodes);
     // A single broker may have no other clock to compare its own with.
     if (cluster.image.brokers.size < 2) return null;

@@ -69,7 +69,7 @@ describe.each(["the active controller", "another node"])("I81: the leader is %s"
       expect(await fixture.logStartsLater()).toEqual([0, 0, 0]);
       for (const node of cluster.nodes()) cluster.kill(node);
       await fixture.process.sleep(100);
-      for (const node of cluster.nodes()) node.start();
+      for (const node of cluster.machines.values()) node.start();
       await fixture.process.sleep(checksMs);
       await fixture.sdk.admin().electLeaders();
       expect(await fixture.logStartsLater()).toEqual([0, 0, 0]);
