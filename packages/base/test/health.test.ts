@@ -18,7 +18,12 @@ function broker(nodeId: number, more: Partial<BrokerFacts> = {}): BrokerFacts {
 }
 
 function reporting(report: Partial<BrokerReport>): Pick<BrokerFacts, "probe"> {
-  const fine = { directories: [disk], offlineReplicas: nothing, hangingTransactions: nothing };
+  const fine = {
+    directories: [disk],
+    offlineReplicas: nothing,
+    corruptReplicas: nothing,
+    hangingTransactions: nothing,
+  };
   return { probe: { kind: "report", ...fine, ...report } };
 }
 
@@ -93,6 +98,7 @@ describe("assessHealth", () => {
     ],
     ["disk-nearly-full", withBroker3(reporting({ directories: [{ ...disk, usableBytes: 9 }] }))],
     ["replicas-offline", withBroker3(reporting({ offlineReplicas: oneLog }))],
+    ["replicas-corrupt", withBroker3(reporting({ corruptReplicas: oneLog }))],
     ["hanging-transactions", withBroker3(reporting({ hangingTransactions: oneLog }))],
   ])("reports only %s", (code, changed) => {
     expect(assess(changed)).toMatchObject({ status: "unhealthy", findings: [{ code }] });

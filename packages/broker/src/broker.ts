@@ -25,10 +25,12 @@ import { diskReadsMax, shutdownMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
 import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
+import { LogScrubber } from "./maintenance/log-scrubber.ts";
 import { PartitionManager } from "./maintenance/partition-manager.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
+import type { RepairPeer } from "./repair-ports.ts";
 import type { ReplicaHosts } from "./replicas/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
@@ -46,6 +48,7 @@ export class Broker {
   readonly #components: Components;
   readonly #retention: RetentionManager;
   readonly #cleaner: LogCleaner;
+  readonly #scrubber: LogScrubber;
   readonly #freeSpace: FreeSpaceMonitor;
   readonly #diskReporter: DiskReporter;
   #logs: ReplicaLogs | undefined;
@@ -87,6 +90,14 @@ export class Broker {
       onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
     });
     this.#cleaner = new LogCleaner({ partitions, view, timers, log, events, clock, rng });
+    this.#scrubber = new LogScrubber({
+      ...this.#components,
+      nodeId: config.nodeId,
+      logs: () => this.#logs,
+      cleaner: this.#cleaner,
+      events,
+      rng,
+    });
   }
 
   /** The broker's epoch, or -1 before its first session with a controller. */
@@ -118,6 +129,7 @@ export class Broker {
   async start(): Promise<Failure | null> {
     const events: LogDirectoryEvents = {
       onProgress: (changed) => this.#onProgress(changed),
+      onCorruptRead: (log) => this.#scrubber.onCorruptRead(log),
       onOffline: (reason) => this.#onOffline(reason),
     };
     const logs = await ReplicaLogs.open(this.#options.directories, events, this.#components.clock);
@@ -129,6 +141,7 @@ export class Broker {
     this.#session.start();
     this.#retention.start();
     this.#cleaner.start();
+    this.#scrubber.start();
     return null;
   }
 
@@ -167,6 +180,7 @@ export class Broker {
           const { configs } = change.delta;
           if (configs.every(({ resource }) => resource.type === "topic")) return;
           this.#cleaner.onSettings();
+          this.#scrubber.onSettings();
           onSettings?.(view);
         },
         {
@@ -234,6 +248,7 @@ export class Broker {
     this.#diskReporter.stop();
     this.#retention.stop();
     this.#cleaner.stop();
+    this.#scrubber.stop();
     this.#session?.stop();
     this.#manager?.stop();
     this.#components.receivers.stop();
@@ -252,6 +267,11 @@ export class Broker {
   /** Accepts another broker's stream of verifications and markers, like `acceptReplication`. */
   acceptTransactionStream(hello: TransactionHello, stream: CalleeStream): CalleeEvents | Failure {
     return this.#components.exchange.server.accept(hello, stream);
+  }
+
+  /** Serves the repairs of other replicas. Only the inter-broker listener calls it. */
+  get repairPeer(): RepairPeer {
+    return this.#scrubber;
   }
 
   /** The transaction coordinator, bypassing the request pipeline. For tests and the simulator. */

@@ -24,6 +24,7 @@ import {
   offsetsDelayMsMax,
   produceCallerShare,
 } from "./limits.ts";
+import { OtherReplicas } from "./maintenance/other-replicas.ts";
 import type { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { PartitionMarkerWriter } from "./produce/marker-writer.ts";
 import { ProducePath } from "./produce/produce.ts";
@@ -179,6 +180,8 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
   return {
     isr: new IsrManager({ nodeId, incarnationId, brokerEpoch, client, timers }),
     senders,
+    otherReplicas: new OtherReplicas({ ...shared, nodeId, peers, listener: replicationListener }),
+    scrubCounts: { verifiedBytes: 0, corruptRanges: 0, repairedRanges: 0 },
     moves: new MoveReporter({ view, partitions, senders }),
     receivers: new ReplicationReceivers({
       clusterId,

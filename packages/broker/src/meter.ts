@@ -54,3 +54,10 @@ export interface TrafficSource {
   /** Returns a copy of the counters, which later traffic does not change. */
   sample(options: { readonly includeTopics: boolean }): Promise<TrafficSample>;
 }
+
+/** What the scrubber has done since the broker started. */
+export interface ScrubCounts {
+  verifiedBytes: number;
+  corruptRanges: number;
+  repairedRanges: number;
+}

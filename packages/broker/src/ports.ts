@@ -25,6 +25,7 @@ import type {
   SessionHeartbeat,
 } from "@sordini/metadata";
 import type { Caller } from "./admission/caller.ts";
+import type { RepairPeer } from "./repair-ports.ts";
 import type { ReceiverEvents, ReceiverStream, ReplicationHello } from "./replication-stream.ts";
 import type { CallerEvents, CallerStream, TransactionHello } from "./transaction-stream.ts";
 
@@ -77,6 +78,8 @@ export interface Peers {
     controller: ControllerAddress,
     timeoutMs: Millis,
   ): Promise<QuorumDescription | Redirect>;
+  /** Returns the repair calls of another broker. Each fails after `timeoutMs`. */
+  repairPeer(node: NodeAddress, timeoutMs: Millis): RepairPeer;
   /** Reads one page of another node's recent events. Never rejects. */
   readEvents(node: NodeAddress, query: EventQuery, timeoutMs: Millis): Promise<EventPage | Failure>;
 }

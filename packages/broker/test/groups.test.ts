@@ -219,7 +219,7 @@ test("groups recover once their log is readable again", async () => {
   expect(await outcome(cluster, client.committed("flights"))).toBe(7);
 });
 
-test("a coordinator with a corrupt log hands over, and can lead again after repair", async () => {
+test("a coordinator with a corrupt batch loads its log once that is repaired", async () => {
   const { cluster, client } = await startWithGroup();
   for (const offset of [5, 6, 7]) {
     expect(await outcome(cluster, client.commit("flights", offset))).toBeNull();
@@ -230,13 +230,8 @@ test("a coordinator with a corrupt log hands over, and can lead again after repa
   const led = () => cluster.state(ref).leader;
   await cluster.time.until(() => led() === next);
   expect(await outcome(cluster, client.committed("flights"))).toBe(7);
-  const third = client.coordinator;
-  expect(third).not.toBe(next);
-
-  await cluster.time.until(() => cluster.state(ref).isr.length === 2, 20_000);
+  expect(client.coordinator).toBe(next);
   expect(await outcome(cluster, client.commit("flights", 8))).toBeNull();
-  cluster.killAndFence(third);
-  await cluster.time.until(() => led() === next);
   expect(await outcome(cluster, client.committed("flights"))).toBe(8);
 });
 

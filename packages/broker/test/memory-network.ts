@@ -98,6 +98,11 @@ export class MemoryNetwork {
         const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
         return response as Promise<CommandReply | Redirect>;
       },
+      repairPeer: ({ nodeId }) => {
+        const peer = this.#isUp(node, nodeId) ? this.brokers.get(nodeId)?.repairPeer : undefined;
+        const refuse = async () => failure("BROKER_NOT_AVAILABLE", "connection refused");
+        return peer ?? { readRange: refuse, verifyReplica: refuse };
+      },
       readEvents: async ({ nodeId }, query) =>
         this.brokers.get(nodeId)?.events.read(query) ??
         failure("BROKER_NOT_AVAILABLE", "connection refused"),

@@ -83,6 +83,21 @@ export const dynamicSettings = {
     type: double({ min: 1 }),
     doc: "The maximum number of bytes per second that the log cleaner reads and writes.",
   }),
+  "sordini.log.scrubber.bytes.per.second": define("per-broker", {
+    defaultValue: "4194304",
+    type: integer("long", { min: 1 }),
+    doc:
+      "The bytes per second that the scrubber reads to find corrupt batches. The default " +
+      "verifies 1 TB in three days. It reads 16 times as fast while another broker waits to " +
+      "delete its copy.",
+  }),
+  "sordini.log.scrubber.backoff.ms": define("per-broker", {
+    defaultValue: "30000",
+    type: integer("long", { min: 10 }),
+    doc:
+      "How long the scrubber sleeps after the broker starts, and after it has verified " +
+      "all logs.",
+  }),
   "sordini.reassignment.throttled.rate": define("per-broker", {
     defaultValue: "33554432",
     type: integer("long", { min: 1 }),

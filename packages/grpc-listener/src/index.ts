@@ -19,6 +19,7 @@ export { Health } from "./services/health.ts";
 export { inspectionHandlers } from "./services/inspection.ts";
 export { lagHandlers } from "./services/lag.ts";
 export { metricsPeerHandlers } from "./services/metrics-peer.ts";
+export { repairPeerHandlers } from "./services/repair-peer.ts";
 export { moveHandlers } from "./services/moves.ts";
 export { nodeHandlers } from "./services/node.ts";
 export { eventHandlers, eventPeerHandlers } from "./services/events.ts";

@@ -9,6 +9,7 @@ import {
   quorumService,
   raftService,
   type ReceivedRequestOf,
+  repairPeerService,
   replicationService,
   type ServerStream,
   toStatusError,
@@ -56,6 +57,8 @@ const senders = new Map<Method, Sender>([
   row(eventPeerService.readEvents, "broker", namesNoNode),
   row(metricsPeerService.reportGroups, "broker", ({ brokerId }) => brokerId),
   row(metricsPeerService.reportBacklogs, "broker", ({ brokerId }) => brokerId),
+  row(repairPeerService.readRange, "broker", ({ brokerId }) => brokerId),
+  row(repairPeerService.verifyReplica, "broker", ({ brokerId }) => brokerId),
   row(nodeService.identify, null, namesNoNode),
 ]);
 

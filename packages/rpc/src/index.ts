@@ -25,6 +25,7 @@ export { inspectionService } from "./inspection-service.ts";
 export { lagService } from "./lag-service.ts";
 export * from "./limits.ts";
 export { metricsPeerService } from "./metrics-peer-service.ts";
+export { repairPeerService } from "./repair-peer-service.ts";
 export { moveService } from "./move-service.ts";
 export type { SecurityProblem } from "./security-problem.ts";
 export { quotaService } from "./quota-service.ts";

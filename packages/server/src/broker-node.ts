@@ -29,6 +29,7 @@ import {
   nodeHandlers,
   quotaHandlers,
   schemaRegistryHandlers,
+  repairPeerHandlers,
   replicationHandlers,
   transactionHandlers,
   transactionPeerHandlers,
@@ -50,6 +51,7 @@ import {
   nodeService,
   quotaService,
   schemaRegistryService,
+  repairPeerService,
   replicationService,
   transactionPeerService,
   transactionService,
@@ -233,6 +235,7 @@ function addServices(
   server.addForPeers(eventPeerService, eventPeerHandlers(broker.events));
   server.addForPeers(replicationService, replicationHandlers(broker, systemTimers));
   server.addForPeers(transactionPeerService, transactionPeerHandlers(broker, systemTimers));
+  server.addForPeers(repairPeerService, repairPeerHandlers(broker.repairPeer));
   server.addForPeers(metricsPeerService, metricsPeerHandlers(broker.statistics, clusterId));
 }
 

@@ -10,6 +10,7 @@ export {
   LogCorruptError,
   asStorageError,
 } from "./errors.ts";
+export type * from "./integrity-types.ts";
 export { defaultLimits, type StorageLimits } from "./limits.ts";
 export { logDirectoryName, parseLogDirectoryName, parseSegmentName } from "./log/names.ts";
 export { isJournalFileName } from "./journal/journal.ts";

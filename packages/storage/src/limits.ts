@@ -115,3 +115,6 @@ export function limitedConfig(
 ): LogConfig {
   return { ...config, segmentBytesMax: Math.min(config.segmentBytesMax, segmentBytesMax) };
 }
+
+/** A scan stops after this many corrupt ranges in a segment, and continues after their repair. */
+export const corruptRangesPerSegmentMax = 64;

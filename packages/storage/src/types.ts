@@ -9,6 +9,7 @@ import type {
   TopicId,
 } from "@sordini/base";
 import type { BatchHeader, HashSecret } from "@sordini/records";
+import type { LogIntegrity } from "./integrity-types.ts";
 
 // The broker's interface to storage: one LogDirectory per data directory, and one PartitionLog per
 // replica. An append is synchronous and only queues the batches. The directory writes and syncs the
@@ -52,7 +53,7 @@ export interface LogId {
 
 /**
  * One or more complete batches whose base offsets and leader epochs have been assigned. Offsets
- * increase but may have gaps, which compaction leaves and which followers copy from their leader.
+ * increase but may have gaps, if an earlier version compacted the log that a follower copies.
  */
 export interface RecordSet {
   readonly bytes: Uint8Array;
@@ -118,6 +119,7 @@ export interface PartitionLog {
   readonly activeSegmentBase: Offset;
   /** False once the log is corrupt or closing, or its directory is offline (I26). */
   readonly online: boolean;
+  readonly integrity: LogIntegrity;
 
   /**
    * Estimates the size of the batches from `offset` to the log end, without any I/O. It assumes
@@ -137,7 +139,7 @@ export interface PartitionLog {
   /**
    * Reads batches, synchronously if they are in the tail cache and otherwise from the segment
    * files. A file read waits for a running truncation, and is empty if that removes `offset`.
-   * Rejects with LogCorruptError or FileError.
+   * Rejects with FileError, or with LogCorruptError until `integrity` has repaired the segment.
    */
   read(request: ReadRequest): ReadResult | Promise<ReadResult>;
   /**
@@ -324,6 +326,8 @@ export interface LogDirectoryEvents {
    * went offline.
    */
   onProgress(logs: ReadonlySet<PartitionLog>): void;
+  /** Called when a read has met a corrupt batch. The log stays online, and needs a repair. */
+  onCorruptRead?(log: PartitionLog): void;
   /**
    * Called when a write or sync has failed, after which the directory accepts no more appends
    * (I26). It is called once for each change of `outage`, so a second call means that an exhausted

@@ -145,7 +145,7 @@ test.each([
     appendKeyed(log, [["b", "2"]], { timestamp: 1000 });
     await world.directory.flush();
     await log.clean(cleaningUpTo(3));
-    expect(await renderLog(log)).toBe("1-1  1:a=-\n2-2  2:b=2");
+    expect(await renderLog(log)).toBe("0-0  no records\n1-1  1:a=-\n2-2  2:b=2");
   },
 );
 

@@ -84,7 +84,7 @@ describe("bit flips", () => {
     expect(await third.offsetForTimestamp(1015)).toEqual({ offset: 15, timestampMs: 1015 });
   });
 
-  test("in a synced segment are never served, and take the log offline (F15, B41)", async () => {
+  test("in a synced segment are never served, and are reported (F15, B41)", async () => {
     const { files, expected } = await twoSegments();
     const bytes = files.bytesOf(path);
     let refused = 0;
@@ -102,7 +102,7 @@ describe("bit flips", () => {
           /expected offset|ends at offset|CRC|leader epoch|magic/.test(read.message),
           read.message,
         );
-        assert(!log.online, "a corrupt log is still online");
+        assert(log.integrity.hasSuspects, "the failed read was not reported");
         refused += 1;
         continue;
       }
@@ -116,7 +116,7 @@ describe("bit flips", () => {
     ["a truncation", (log: PartitionLog) => log.truncateTo(5)],
     ["a timestamp lookup", (log: PartitionLog) => log.offsetForTimestamp(1010)],
     ["a max timestamp lookup", (log: PartitionLog) => log.offsetOfLargestTimestamp({ end: 9 })],
-  ])("that %s finds take the log offline", async (_, operation) => {
+  ])("that %s finds are reported", async (_, operation) => {
     const { files } = await twoSegments();
     const bytes = files.bytesOf(path).slice();
     const second = batchSizeAt(bytes, 0) + batchLengthAtByte + 3;
@@ -128,7 +128,7 @@ describe("bit flips", () => {
     const opened = await openOn(changed);
     const log = opened.directory.get(logId(0)) as PartitionLog;
     await expect(operation(log)).rejects.toThrow(LogCorruptError);
-    expect([log.online, opened.directory.corruptLogs()]).toMatchObject([false, [{ id: logId(0) }]]);
+    expect([log.online, log.integrity.hasSuspects]).toEqual([true, true]);
   });
 
   describe("in a batch's offsets", () => {
@@ -200,11 +200,14 @@ describe("bit flips", () => {
         return new Promise((resume) => (gate.resume = resume));
       };
     });
-    const findCorruption = () => expect(readAll(log, { from: 0 })).rejects.toThrow(LogCorruptError);
+    const findCorruption = async () => {
+      await expect(readAll(log, { from: 0 })).rejects.toThrow(LogCorruptError);
+      log.integrity.markCorrupt("no other replica has the first batch");
+    };
     return { disk, opened, log, reached, gate, findCorruption };
   }
 
-  test("block all changes, so that the files stay available for a repair", async () => {
+  test("that cannot be repaired block all changes, so that the files can be salvaged", async () => {
     const { disk, log, findCorruption } = await corruptedLog(() => false);
     const before = disk.paths();
     await findCorruption();

@@ -40,6 +40,8 @@ export const eventTypes = {
   "move.cancelled": row("info", 30, "moves were cancelled"),
   "group.rebalancing": row("info", 60, "changes made groups rebalance"),
   "group.rebalanced": row("info", 60, "rebalances completed"),
+  "log.corrupt": row("warn", 30, "corrupt ranges were found"),
+  "log.repaired": row("info", 30, "corrupt ranges were repaired"),
   "log.trimmed": row("info", 5, "logs were trimmed by retention"),
   "log.compacted": row("info", 5, "logs were compacted"),
 } as const;

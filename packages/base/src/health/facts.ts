@@ -60,6 +60,8 @@ export interface BrokerReport {
   readonly directories: readonly DirectoryFacts[];
   /** The replicas whose log is corrupt or could not be opened. */
   readonly offlineReplicas: Sample;
+  /** The replicas in service that have a corrupt range, which has not been repaired yet. */
+  readonly corruptReplicas: Sample;
   /** The partitions that it leads and that a hanging transaction blocks. */
   readonly hangingTransactions: Sample;
 }

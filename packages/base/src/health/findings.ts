@@ -13,6 +13,7 @@ export const severities = {
   "partitions-offline": "critical",
   "partitions-under-min-isr": "critical",
   "replicas-offline": "critical",
+  "replicas-corrupt": "critical",
   "hanging-transactions": "critical",
   "brokers-down": "warning",
   "brokers-unresponsive": "warning",

@@ -51,6 +51,7 @@ export function checkLogs(reports: readonly NodeReport[]): Finding[] {
       .filter(({ directories }) => directories.every(({ state }) => state === "online"))
       .map(({ nodeId, offlineReplicas }) => onBroker(offlineReplicas, nodeId)),
   );
+  const corrupt = merged(reports.map((each) => onBroker(each.corruptReplicas, each.nodeId)));
   const hanging = merged(reports.map(({ hangingTransactions }) => hangingTransactions));
   return [
     ...finding("replicas-offline", offline, {
@@ -58,6 +59,12 @@ export function checkLogs(reports: readonly NodeReport[]): Finding[] {
       advice:
         "The broker's log says why. If no other replica has the records, stop the broker and " +
         "run `sordini log repair DIRECTORY`.",
+    }),
+    ...finding("replicas-corrupt", corrupt, {
+      message: `A log has corrupt records that are not repaired yet: ${listed(corrupt)}`,
+      advice:
+        "Start the partition's other brokers, and check the disk. If no replica has an intact " +
+        "copy, stop the broker and run `sordini log repair DIRECTORY LOG`.",
     }),
     ...finding("hanging-transactions", hanging, {
       message:

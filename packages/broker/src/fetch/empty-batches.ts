@@ -9,8 +9,9 @@ type Log = Pick<ReadableReplica, "read" | "logStart" | "logEnd">;
  * Reads from the log for a consumer, omitting batches without records.
  *
  * Compaction keeps such batches so that other replicas can learn each producer's last sequence
- * numbers and where each leader epoch ended. Consumers do not need them, and kafka-go panics on two
- * in a row. A consumer gets one only if no record follows, so that it can advance its offset.
+ * numbers and where each leader epoch ended, and so that the log has no offset gaps. Consumers do
+ * not need them, and kafka-go panics on two in a row. A consumer gets one only if no record
+ * follows, so that it can advance its offset.
  */
 export function readSkippingEmptyBatches(
   log: Log,
@@ -72,11 +73,23 @@ function hasEmptyBatch(bytes: Uint8Array): boolean {
 
 /** Returns the result without its empty batches, or null if all are empty. */
 function withRecords(read: ReadResult): ReadResult | null {
-  const recordSets = [...batchesOf(read)].filter((batch) => recordCountAt(batch, 0) > 0);
-  const last = recordSets.at(-1);
-  if (last === undefined) return null;
-  const sizeBytes = recordSets.reduce((sum, batch) => sum + batch.length, 0);
-  return { ...read, recordSets, sizeBytes, nextOffset: nextOffsetAt(last, 0) };
+  const recordSets: Uint8Array[] = [];
+  let nextOffset = -1;
+  for (const bytes of read.recordSets) {
+    let start = 0;
+    for (let position = 0; position < bytes.length; position += batchSizeAt(bytes, position)) {
+      if (recordCountAt(bytes, position) > 0) {
+        nextOffset = nextOffsetAt(bytes, position);
+        continue;
+      }
+      if (position > start) recordSets.push(bytes.subarray(start, position));
+      start = position + batchSizeAt(bytes, position);
+    }
+    if (start < bytes.length) recordSets.push(bytes.subarray(start));
+  }
+  if (recordSets.length === 0) return null;
+  const sizeBytes = recordSets.reduce((sum, { length }) => sum + length, 0);
+  return { ...read, recordSets, sizeBytes, nextOffset };
 }
 
 function* batchesOf({ recordSets }: ReadResult): Iterable<Uint8Array> {

@@ -2,6 +2,7 @@ import {
   type EventSink,
   type LogSink,
   type Millis,
+  type Offset,
   quickRetryMs,
   type Rng,
   type Timer,
@@ -51,6 +52,8 @@ export class LogCleaner {
   readonly #tombstones: TombstoneScheduler;
   /** The backoff between two rounds, or null during a round. */
   #backoff: { readonly ms: Millis; readonly timer: Timer } | null = null;
+  /** How far the repairs of other replicas need these logs to be compacted. */
+  readonly #requested = new WeakMap<Partition, Offset>();
   #stopped = false;
 
   constructor(options: LogCleanerOptions) {
@@ -60,8 +63,8 @@ export class LogCleaner {
     this.#tombstones = new TombstoneScheduler({ ...options, backoffMs: () => this.#backoffMs });
   }
 
-  start(): void {
-    const ms = this.#backoffMs;
+  /** Schedules the next round in `ms`. */
+  start(ms = this.#backoffMs): void {
     const timer = this.#options.timers.after(ms, () => {
       this.#backoff = null;
       void this.#round().then(() => {
@@ -76,6 +79,15 @@ export class LogCleaner {
     if (this.#stopped || this.#backoff === null || this.#backoff.ms <= this.#backoffMs) return;
     this.#backoff.timer.cancel();
     this.start();
+  }
+
+  /** Compacts a log below `end` soon, whatever its dirty ratio, for another replica's repair. */
+  request(partition: Partition, end: Offset): void {
+    if (this.#stopped || end <= (partition.log?.cleanedEnd ?? end)) return;
+    this.#requested.set(partition, end);
+    if (this.#backoff === null || this.#backoff.ms <= quickRetryMs) return;
+    this.#backoff.timer.cancel();
+    this.start(quickRetryMs);
   }
 
   /** Stops the cleaner. A pass that is running ends shortly afterwards. */
@@ -109,7 +121,9 @@ export class LogCleaner {
       const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
       if (shouldYield) await yieldToEventLoop(timers);
       const forTombstones = this.#tombstones.poll(partition);
-      const part = except.has(partition) ? null : (partWorthCleaning(partition) ?? forTombstones);
+      if (except.has(partition)) continue;
+      const requested = partBelow(partition, this.#requested.get(partition) ?? 0);
+      const part = requested ?? partWorthCleaning(partition) ?? forTombstones;
       if (part === null) continue;
       if (best === null || urgencyOf(part) > urgencyOf(best.part)) best = { partition, part };
     }
@@ -178,6 +192,16 @@ function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | n
   const part = log.dirtyPart(lastStable);
   if (part === null) return null;
   return part.isOverdue || dirtyRatioOf(part) > compaction.dirtyRatioMin ? part : null;
+}
+
+/** Returns the dirty part, with the highest urgency, unless the log is compacted below `end`. */
+function partBelow({ log, isBusy, producers }: Partition, end: Offset): DirtyPart | null {
+  if (log === null || log.config.compaction === null || end <= log.cleanedEnd) return null;
+  const cleanableEnd = producers?.lastStable ?? 0;
+  if (cleanableEnd < end || isBusy) return null;
+  log.sealBelow(end);
+  const part = log.dirtyPart(cleanableEnd);
+  return part === null ? null : { ...part, isOverdue: true };
 }
 
 /** A log that has exceeded `max.compaction.lag.ms` ranks above all others. */

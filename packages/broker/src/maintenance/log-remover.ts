@@ -1,4 +1,12 @@
-import type { Epoch, LogSink, NodeId } from "@sordini/base";
+import {
+  type Clock,
+  type Epoch,
+  type LogSink,
+  type NodeId,
+  type PartitionKey,
+  partitionKey,
+  type Timers,
+} from "@sordini/base";
 import {
   completeReplicas,
   partitionOf,
@@ -7,9 +15,11 @@ import {
   provenRemovalEpochOf,
   recoveryEpochGap,
 } from "@sordini/metadata";
-import { asStorageError, type LogId } from "@sordini/storage";
+import { asStorageError, type LogId, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import { delay } from "../delay.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import { type OtherReplicas, pollDelayMs } from "./other-replicas.ts";
 import type { ReplicaLogs } from "./replica-logs.ts";
 
 export interface LogRemoverOptions {
@@ -17,6 +27,9 @@ export interface LogRemoverOptions {
   readonly view: ClusterView;
   readonly partitions: PartitionTable;
   readonly logs: ReplicaLogs;
+  readonly otherReplicas: OtherReplicas;
+  readonly clock: Clock;
+  readonly timers: Timers;
   readonly log: LogSink;
 }
 
@@ -30,13 +43,27 @@ interface LogEnd {
  * Disposes of the logs that the metadata no longer assigns to this broker (docs/adr/0050). The
  * absence of an assignment proves nothing: after a quorum recovery, or in a directory from another
  * cluster, such a log may be the only copy. It is deleted only if the metadata records its removal,
- * and is quarantined otherwise.
+ * and is quarantined otherwise. Until the remaining replicas have verified their logs, it is kept
+ * as a source for their repairs (I78).
  */
 export class LogRemover {
   readonly #options: LogRemoverOptions;
+  /** The deletions that wait for the remaining replicas. */
+  readonly #waiting = new Map<PartitionKey, Promise<void>>();
+  #isStopped = false;
 
   constructor(options: LogRemoverOptions) {
     this.#options = options;
+  }
+
+  /** Abandons the waiting deletions. The next start finds their logs again. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** Returns true if the log is kept only until the remaining replicas have verified theirs. */
+  isWaiting(id: LogId): boolean {
+    return this.#waiting.has(partitionKey(id));
   }
 
   /** Disposes of every log that has no replica. Call it once all assigned logs have one. */
@@ -54,19 +81,21 @@ export class LogRemover {
   }
 
   /**
-   * Deletes or quarantines a log. The operation is queued before this method returns, so it never
-   * affects a log that is created later. Rejects on a storage error.
+   * Deletes or quarantines a log. It never affects a log that is created later, because a replica
+   * that returns meanwhile waits for it (`isLeftOver`). Rejects on a storage error.
    */
   async remove(id: LogId): Promise<void> {
     const { logs, view, log } = this.#options;
+    const waiting = this.#waiting.get(partitionKey(id));
+    if (waiting !== undefined) return waiting;
     const state = partitionOf(view.image, id);
     const { endOffset, lastEpoch } = this.#endOf(id);
     const wasRemoved = state !== undefined && this.#wasRemovedAfter(state, lastEpoch);
     if (wasRemoved && !mayBeOnlyCopy(state, lastEpoch)) {
-      const partition = `${view.topicName(id.topicId)}-${id.partition}`;
-      log.info("Deleting a replica that a reassignment has removed", { partition, endOffset });
-      await logs.delete(id);
-      return;
+      if (endOffset <= 0 && logs.corruptionOf(id) === undefined) return this.#delete(id);
+      const deleted = this.#deleteOnceVerified(id);
+      this.#waiting.set(partitionKey(id), deleted);
+      return deleted;
     }
     const path = await logs.quarantine(id, "stray");
     if (path !== null) log.warn("Quarantined a stray log", { ...id, endOffset, path });
@@ -79,6 +108,7 @@ export class LogRemover {
    */
   isLeftOver(state: PartitionState): boolean {
     const { nodeId, logs } = this.#options;
+    if (this.isWaiting(state)) return true;
     const isJoining = state.reassignment?.adding.includes(nodeId) === true;
     if (!isJoining || completeReplicas(state).includes(nodeId)) return false;
     const found = logs.find(state);
@@ -96,6 +126,42 @@ export class LogRemover {
     // A recovery advances both epochs. Without one, that takes thousands of elections and restarts.
     const predatesRecovery = Math.min(leaderEpoch, view.image.lastBrokerEpoch) >= recoveryEpochGap;
     return predatesRecovery && replicas.length > 1 && completeReplicas(state).includes(nodeId);
+  }
+
+  async #deleteOnceVerified(id: LogId): Promise<void> {
+    const { view, nodeId, clock, timers, otherReplicas, log } = this.#options;
+    const sinceMs = clock.monotonicMs();
+    const intact = new Set<NodeId>();
+    log.info("Keeping a removed replica until the remaining ones have verified their logs", {
+      partition: this.#nameOf(id),
+    });
+    await yieldToEventLoop(timers);
+    while (!this.#isStopped) {
+      const state = partitionOf(view.image, id);
+      // An unclean election can make a returning replica the leader, which then needs its log.
+      const isNeeded = state?.isr.includes(nodeId) === true;
+      const unverified = state?.isr.filter((member) => !intact.has(member)) ?? [];
+      if (state === undefined || isNeeded || (state.leader >= 0 && unverified.length === 0)) {
+        this.#waiting.delete(partitionKey(id));
+        return isNeeded ? undefined : this.#delete(id);
+      }
+      for (const member of unverified) {
+        if (await otherReplicas.isIntact(member, state, sinceMs)) intact.add(member);
+      }
+      if (state.leader >= 0 && unverified.every((member) => intact.has(member))) continue;
+      await delay(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
+    }
+  }
+
+  #delete(id: LogId): Promise<void> {
+    const { logs, log } = this.#options;
+    const fields = { partition: this.#nameOf(id), endOffset: this.#endOf(id).endOffset };
+    log.info("Deleting a replica that a reassignment has removed", fields);
+    return logs.delete(id);
+  }
+
+  #nameOf({ topicId, partition }: LogId): string {
+    return `${this.#options.view.topicName(topicId)}-${partition}`;
   }
 
   /** A log with a later epoch belongs to a history that the metadata does not know. */

@@ -19,6 +19,7 @@ import type { ControllerClient } from "../controller/controller-client.ts";
 import { delay } from "../delay.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { LogRemover } from "./log-remover.ts";
 
 /** The latest epochs of a log that a report lists. Elections are decided near the log end. */
 const epochsPerLogMax = numbersPerRequestMax / changesPerPlanMax;
@@ -40,12 +41,14 @@ export interface LogReporterOptions {
  */
 export class LogReporter {
   readonly #options: LogReporterOptions;
+  readonly #remover: Pick<LogRemover, "isWaiting">;
   readonly #leaderless = new Set<Partition>();
   readonly #unsent = new Set<Partition>();
   #isSending = false;
   #stopped = false;
 
-  constructor(options: LogReporterOptions) {
+  constructor(options: LogReporterOptions, remover: Pick<LogRemover, "isWaiting">) {
+    this.#remover = remover;
     this.#options = options;
   }
 
@@ -97,7 +100,9 @@ export class LogReporter {
   /** Returns null while the log can still change. `update` is called again when it cannot. */
   #describe({ ref, log, replica, isBusy }: Partition): ReportedPartition | null {
     const state = partitionOf(this.#options.view.image, ref);
-    if (state?.leader !== -1 || isBusy || replica.role !== "offline") return null;
+    if (state?.leader !== -1 || replica.role !== "offline") return null;
+    // A returning replica gets its new log only under a leader, so the election must not wait.
+    if (isBusy && !this.#remover.isWaiting(ref)) return null;
     const { leaderEpoch } = state;
     if (log?.online !== true) return { ...ref, leaderEpoch, log: null };
     const { logStart, logEnd } = log;

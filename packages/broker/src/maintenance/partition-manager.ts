@@ -1,5 +1,4 @@
 import {
-  type Clock,
   type DirectoryId,
   type Failure,
   failure,
@@ -39,14 +38,14 @@ import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
 import { IsrResignations } from "./isr-resignations.ts";
-import { LogRemover } from "./log-remover.ts";
+import { LogRemover, type LogRemoverOptions } from "./log-remover.ts";
 import { LogReporter, type LogReporterOptions } from "./log-reporter.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
 import { assignmentOf, type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
 import { PartitionSet } from "./partition-set.ts";
 
-export interface PartitionManagerOptions extends LogReporterOptions {
+export interface PartitionManagerOptions extends LogReporterOptions, LogRemoverOptions {
   readonly staticConfigs: ReadonlyMap<string, string>;
   readonly replicaLagMsMax: Millis;
   readonly logs: ReplicaLogs;
@@ -55,7 +54,6 @@ export interface PartitionManagerOptions extends LogReporterOptions {
   readonly isr: Pick<IsrManager, "propose">;
   readonly hosts: ReplicaHosts;
   readonly waits: Pick<LeaderWaits, "onReplicaChanged" | "onMetadata">;
-  readonly clock: Clock;
 }
 
 /** What may have changed for a partition: its role, its followers' brokers or its config. */
@@ -89,7 +87,7 @@ export class PartitionManager {
     const { nodeId: brokerId, staticConfigs, timers } = options;
     this.#configs = new TopicConfigCache({ brokerId, staticConfigs });
     this.#remover = new LogRemover(options);
-    this.#reporter = new LogReporter(options);
+    this.#reporter = new LogReporter(options, this.#remover);
     this.#resignations = new IsrResignations(options);
     this.#scheduler = new FairScheduler({ timers, costPerTick: partitionUpdatesPerTickMax });
   }
@@ -117,6 +115,7 @@ export class PartitionManager {
   stop(): void {
     this.#stopped = true;
     this.#reporter.stop();
+    this.#remover.stop();
     this.#resignations.stop();
   }
 

@@ -357,7 +357,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#partition.exclusively(async () => {
       await this.#producers.whileTruncating(() =>
         action.kind === "truncate"
-          ? log.truncateTo(action.to)
+          ? log.truncateTo(action.to).catch((error: unknown) => this.#partition.awaitRepair(error))
           : log.truncateFullyAndStartAt(action.at, producers),
       );
       if (log.online) fill?.(); // A truncation also completes on a log that is being closed.

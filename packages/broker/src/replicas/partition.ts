@@ -7,7 +7,12 @@ import {
   type Replica,
   takeOffline,
 } from "@sordini/replication";
-import { LogClosedError, type PartitionLog, asStorageError } from "@sordini/storage";
+import {
+  LogClosedError,
+  LogCorruptError,
+  type PartitionLog,
+  asStorageError,
+} from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { delay } from "../delay.ts";
 import { slowRetryMs } from "../limits.ts";
@@ -158,6 +163,15 @@ export class Partition implements ReplicaView {
         this.#workCount -= 1;
         if (this.#workCount === 0) this.#host.onIdle(this);
       });
+  }
+
+  /**
+   * Handles a truncation that has met a corrupt batch, and has therefore changed nothing. It gives
+   * the repair some time before the follower attaches again. Any other error is rethrown.
+   */
+  async awaitRepair(error: unknown): Promise<void> {
+    if (!(error instanceof LogCorruptError) || this.log?.online !== true) throw error;
+    await delay(this.#host.producerState.timers, slowRetryMs);
   }
 
   /** Reports failed work on the log. Rethrows anything but a storage error, since that is a bug. */

@@ -41,7 +41,7 @@ export function validatePushedBatches(
 
 /**
  * Checks that the batches are complete, have valid CRCs, and ascend from `baseOffset`. Gaps are
- * allowed, because compaction creates them. `pushArrived` detects missing batches from the base
+ * allowed, because older versions left them. `pushArrived` detects missing batches from the base
  * offset of the push.
  */
 function validateRecordSet(

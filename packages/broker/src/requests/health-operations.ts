@@ -97,6 +97,7 @@ export const describeBrokerHealth = operation<
     releaseSlot();
     const directories = (await core.describeDirectories()).map(toDirectoryFacts);
     const offlineReplicas = emptySample();
+    const corruptReplicas = emptySample();
     const hangingTransactions = emptySample();
     const idleMsMax = core.view.setting("transaction.max.timeout.ms") + transactionOverdueMs;
     const idleSinceMs = core.clock.monotonicMs() - idleMsMax;
@@ -104,6 +105,9 @@ export const describeBrokerHealth = operation<
       const { name, topicName, logError } = partition;
       const isNamed = () => mayName?.(topicName) ?? true;
       if (logError !== null) addTo(offlineReplicas, name, isNamed);
+      else if (partition.log?.integrity.corruptRanges[0] !== undefined) {
+        addTo(corruptReplicas, name, isNamed);
+      }
       const start = hangingTransactionStart(partition, idleSinceMs);
       if (start !== null) addTo(hangingTransactions, `${name} (start offset ${start})`, isNamed);
     });
@@ -112,6 +116,7 @@ export const describeBrokerHealth = operation<
       wrongClocks: core.clock.wrongClocks,
       directories,
       offlineReplicas,
+      corruptReplicas,
       hangingTransactions,
     };
   },

@@ -5,6 +5,7 @@ import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
 import type { Groups } from "../groups/groups.ts";
+import type { ScrubCounts } from "../meter.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
@@ -18,6 +19,7 @@ export interface BrokerStatisticsOptions {
   readonly partitions: PartitionTable;
   readonly groups: Groups;
   readonly backlogs: BacklogReader;
+  readonly scrubCounts: ScrubCounts;
   readonly moves: MoveReporter;
   readonly hasSession: () => boolean;
 }
@@ -65,6 +67,10 @@ export class BrokerStatistics {
 
   get hasControllerSession(): boolean {
     return this.#options.hasSession();
+  }
+
+  get scrubCounts(): Readonly<ScrubCounts> {
+    return this.#options.scrubCounts;
   }
 
   /** An estimate of what the moves of the partitions that this broker leads have yet to copy. */

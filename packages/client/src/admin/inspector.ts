@@ -125,6 +125,7 @@ export class Inspector {
       directories: directories.map(({ path, state, totalBytes, usableBytes }) => {
         return { path, state: state as DirectoryFacts["state"], totalBytes, usableBytes };
       }),
+      corruptReplicas: report.value.corruptReplicas ?? emptySample,
       offlineReplicas: offlineReplicas ?? emptySample,
       hangingTransactions: hangingTransactions ?? emptySample,
     };

@@ -18,6 +18,7 @@ import {
   isStatusError,
   type Method,
   quorumService,
+  repairPeerService,
   type RequestOf,
   toCallError,
 } from "@sordini/rpc";
@@ -68,6 +69,14 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
         toQuorumDescription,
         toRedirect,
       ),
+    repairPeer: (node, timeoutMs) => {
+      const target = { client: bulk.to(node), timeoutMs };
+      const { readRange, verifyReplica } = repairPeerService;
+      return {
+        readRange: (request) => call(target, readRange, request).catch(toRedirect),
+        verifyReplica: (request) => call(target, verifyReplica, request).catch(toRedirect),
+      };
+    },
     readEvents: (node, query, timeoutMs) => {
       const client = (node.role === "controller" ? control : transactions).to(node);
       return call({ client, timeoutMs }, eventPeerService.readEvents, query).then(

@@ -35,6 +35,7 @@ export function inspectionHandlers(
         hasSession: report.hasSession,
         wrongClocks: [...(report.wrongClocks ?? [])],
         directories: [...report.directories],
+        corruptReplicas: toSample(report.corruptReplicas),
         offlineReplicas: toSample(report.offlineReplicas),
         hangingTransactions: toSample(report.hangingTransactions),
       };

@@ -14232,6 +14232,9 @@ export namespace sordini {
                 /** InspectBrokerResponse wrongClocks. */
                 wrongClocks: sordini.operations.v1.WrongClock.$Properties[];
 
+                /** InspectBrokerResponse corruptReplicas. */
+                corruptReplicas?: (sordini.operations.v1.Sample.$Properties|null);
+
                 /**
                  * Creates a new InspectBrokerResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -14278,6 +14281,9 @@ export namespace sordini {
 
                     /** InspectBrokerResponse wrongClocks */
                     wrongClocks?: (sordini.operations.v1.WrongClock.$Properties[]|null);
+
+                    /** InspectBrokerResponse corruptReplicas */
+                    corruptReplicas?: (sordini.operations.v1.Sample.$Properties|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -21920,6 +21926,332 @@ export namespace sordini {
 
                 /** Shape of a ReportedBacklog. */
                 type $Shape = sordini.peer.v1.ReportedBacklog.$Properties;
+            }
+
+            /**
+             * Properties of a ReadRangeRequest.
+             * @deprecated Use sordini.peer.v1.ReadRangeRequest.$Properties instead.
+             */
+            interface IReadRangeRequest extends sordini.peer.v1.ReadRangeRequest.$Properties {
+            }
+
+            /** Represents a ReadRangeRequest. */
+            class ReadRangeRequest {
+
+                /**
+                 * Constructs a new ReadRangeRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReadRangeRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReadRangeRequest brokerId. */
+                brokerId: number;
+
+                /** ReadRangeRequest topicId. */
+                topicId: string;
+
+                /** ReadRangeRequest partition. */
+                partition: number;
+
+                /** ReadRangeRequest from. */
+                from: number;
+
+                /** ReadRangeRequest to. */
+                to: number;
+
+                /** ReadRangeRequest epoch. */
+                epoch: number;
+
+                /** ReadRangeRequest cleanedEndMin. */
+                cleanedEndMin: number;
+
+                /**
+                 * Creates a new ReadRangeRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReadRangeRequest instance
+                 */
+                static create(properties: sordini.peer.v1.ReadRangeRequest.$Shape): sordini.peer.v1.ReadRangeRequest & sordini.peer.v1.ReadRangeRequest.$Shape;
+                static create(properties?: sordini.peer.v1.ReadRangeRequest.$Properties): sordini.peer.v1.ReadRangeRequest;
+
+                /**
+                 * Encodes the specified ReadRangeRequest message. Does not implicitly {@link sordini.peer.v1.ReadRangeRequest.verify|verify} messages.
+                 * @param message ReadRangeRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReadRangeRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReadRangeRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReadRangeRequest & sordini.peer.v1.ReadRangeRequest.$Shape} ReadRangeRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReadRangeRequest & sordini.peer.v1.ReadRangeRequest.$Shape;
+            }
+
+            namespace ReadRangeRequest {
+
+                /** Properties of a ReadRangeRequest. */
+                interface $Properties {
+
+                    /** ReadRangeRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** ReadRangeRequest topicId */
+                    topicId?: (string|null);
+
+                    /** ReadRangeRequest partition */
+                    partition?: (number|null);
+
+                    /** ReadRangeRequest from */
+                    from?: (number|null);
+
+                    /** ReadRangeRequest to */
+                    to?: (number|null);
+
+                    /** ReadRangeRequest epoch */
+                    epoch?: (number|null);
+
+                    /** ReadRangeRequest cleanedEndMin */
+                    cleanedEndMin?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReadRangeRequest. */
+                type $Shape = sordini.peer.v1.ReadRangeRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ReadRangeResponse.
+             * @deprecated Use sordini.peer.v1.ReadRangeResponse.$Properties instead.
+             */
+            interface IReadRangeResponse extends sordini.peer.v1.ReadRangeResponse.$Properties {
+            }
+
+            /** Represents a ReadRangeResponse. */
+            class ReadRangeResponse {
+
+                /**
+                 * Constructs a new ReadRangeResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReadRangeResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReadRangeResponse batches. */
+                batches: Uint8Array;
+
+                /** ReadRangeResponse cleanedEnd. */
+                cleanedEnd: number;
+
+                /**
+                 * Creates a new ReadRangeResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReadRangeResponse instance
+                 */
+                static create(properties: sordini.peer.v1.ReadRangeResponse.$Shape): sordini.peer.v1.ReadRangeResponse & sordini.peer.v1.ReadRangeResponse.$Shape;
+                static create(properties?: sordini.peer.v1.ReadRangeResponse.$Properties): sordini.peer.v1.ReadRangeResponse;
+
+                /**
+                 * Encodes the specified ReadRangeResponse message. Does not implicitly {@link sordini.peer.v1.ReadRangeResponse.verify|verify} messages.
+                 * @param message ReadRangeResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReadRangeResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReadRangeResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReadRangeResponse & sordini.peer.v1.ReadRangeResponse.$Shape} ReadRangeResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReadRangeResponse & sordini.peer.v1.ReadRangeResponse.$Shape;
+            }
+
+            namespace ReadRangeResponse {
+
+                /** Properties of a ReadRangeResponse. */
+                interface $Properties {
+
+                    /** ReadRangeResponse batches */
+                    batches?: (Uint8Array|null);
+
+                    /** ReadRangeResponse cleanedEnd */
+                    cleanedEnd?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReadRangeResponse. */
+                type $Shape = sordini.peer.v1.ReadRangeResponse.$Properties;
+            }
+
+            /**
+             * Properties of a VerifyReplicaRequest.
+             * @deprecated Use sordini.peer.v1.VerifyReplicaRequest.$Properties instead.
+             */
+            interface IVerifyReplicaRequest extends sordini.peer.v1.VerifyReplicaRequest.$Properties {
+            }
+
+            /** Represents a VerifyReplicaRequest. */
+            class VerifyReplicaRequest {
+
+                /**
+                 * Constructs a new VerifyReplicaRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.VerifyReplicaRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** VerifyReplicaRequest brokerId. */
+                brokerId: number;
+
+                /** VerifyReplicaRequest topicId. */
+                topicId: string;
+
+                /** VerifyReplicaRequest partition. */
+                partition: number;
+
+                /** VerifyReplicaRequest leaderEpoch. */
+                leaderEpoch: number;
+
+                /** VerifyReplicaRequest ageMsMax. */
+                ageMsMax: number;
+
+                /**
+                 * Creates a new VerifyReplicaRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns VerifyReplicaRequest instance
+                 */
+                static create(properties: sordini.peer.v1.VerifyReplicaRequest.$Shape): sordini.peer.v1.VerifyReplicaRequest & sordini.peer.v1.VerifyReplicaRequest.$Shape;
+                static create(properties?: sordini.peer.v1.VerifyReplicaRequest.$Properties): sordini.peer.v1.VerifyReplicaRequest;
+
+                /**
+                 * Encodes the specified VerifyReplicaRequest message. Does not implicitly {@link sordini.peer.v1.VerifyReplicaRequest.verify|verify} messages.
+                 * @param message VerifyReplicaRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.VerifyReplicaRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a VerifyReplicaRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.VerifyReplicaRequest & sordini.peer.v1.VerifyReplicaRequest.$Shape} VerifyReplicaRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.VerifyReplicaRequest & sordini.peer.v1.VerifyReplicaRequest.$Shape;
+            }
+
+            namespace VerifyReplicaRequest {
+
+                /** Properties of a VerifyReplicaRequest. */
+                interface $Properties {
+
+                    /** VerifyReplicaRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** VerifyReplicaRequest topicId */
+                    topicId?: (string|null);
+
+                    /** VerifyReplicaRequest partition */
+                    partition?: (number|null);
+
+                    /** VerifyReplicaRequest leaderEpoch */
+                    leaderEpoch?: (number|null);
+
+                    /** VerifyReplicaRequest ageMsMax */
+                    ageMsMax?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a VerifyReplicaRequest. */
+                type $Shape = sordini.peer.v1.VerifyReplicaRequest.$Properties;
+            }
+
+            /**
+             * Properties of a VerifyReplicaResponse.
+             * @deprecated Use sordini.peer.v1.VerifyReplicaResponse.$Properties instead.
+             */
+            interface IVerifyReplicaResponse extends sordini.peer.v1.VerifyReplicaResponse.$Properties {
+            }
+
+            /** Represents a VerifyReplicaResponse. */
+            class VerifyReplicaResponse {
+
+                /**
+                 * Constructs a new VerifyReplicaResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.VerifyReplicaResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** VerifyReplicaResponse isIntact. */
+                isIntact: boolean;
+
+                /**
+                 * Creates a new VerifyReplicaResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns VerifyReplicaResponse instance
+                 */
+                static create(properties: sordini.peer.v1.VerifyReplicaResponse.$Shape): sordini.peer.v1.VerifyReplicaResponse & sordini.peer.v1.VerifyReplicaResponse.$Shape;
+                static create(properties?: sordini.peer.v1.VerifyReplicaResponse.$Properties): sordini.peer.v1.VerifyReplicaResponse;
+
+                /**
+                 * Encodes the specified VerifyReplicaResponse message. Does not implicitly {@link sordini.peer.v1.VerifyReplicaResponse.verify|verify} messages.
+                 * @param message VerifyReplicaResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.VerifyReplicaResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a VerifyReplicaResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.VerifyReplicaResponse & sordini.peer.v1.VerifyReplicaResponse.$Shape} VerifyReplicaResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.VerifyReplicaResponse & sordini.peer.v1.VerifyReplicaResponse.$Shape;
+            }
+
+            namespace VerifyReplicaResponse {
+
+                /** Properties of a VerifyReplicaResponse. */
+                interface $Properties {
+
+                    /** VerifyReplicaResponse isIntact */
+                    isIntact?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a VerifyReplicaResponse. */
+                type $Shape = sordini.peer.v1.VerifyReplicaResponse.$Properties;
             }
         }
     }

@@ -20612,6 +20612,7 @@ export const sordini = $root.sordini = (() => {
                 InspectBrokerResponse.prototype.offlineReplicas = null;
                 InspectBrokerResponse.prototype.hangingTransactions = null;
                 InspectBrokerResponse.prototype.wrongClocks = $util.emptyArray;
+                InspectBrokerResponse.prototype.corruptReplicas = null;
 
                 InspectBrokerResponse.create = function(properties) {
                     return new InspectBrokerResponse(properties);
@@ -20633,6 +20634,8 @@ export const sordini = $root.sordini = (() => {
                         $root.sordini.operations.v1.Sample.encode(message.offlineReplicas, writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.hangingTransactions != null && $Object.hasOwnProperty.call(message, "hangingTransactions"))
                         $root.sordini.operations.v1.Sample.encode(message.hangingTransactions, writer.uint32(34).fork(), _depth + 1).ldelim();
+                    if (message.corruptReplicas != null && $Object.hasOwnProperty.call(message, "corruptReplicas"))
+                        $root.sordini.operations.v1.Sample.encode(message.corruptReplicas, writer.uint32(114).fork(), _depth + 1).ldelim();
                     if (message.wrongClocks != null && message.wrongClocks.length)
                         for (let i = 0; i < message.wrongClocks.length; ++i)
                             $root.sordini.operations.v1.WrongClock.encode(message.wrongClocks[i], writer.uint32(122).fork(), _depth + 1).ldelim();
@@ -20704,6 +20707,12 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.wrongClocks && message.wrongClocks.length))
                                     message.wrongClocks = [];
                                 message.wrongClocks.push($root.sordini.operations.v1.WrongClock.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 14: {
+                                if (wireType !== 2)
+                                    break;
+                                message.corruptReplicas = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.corruptReplicas);
                                 continue;
                             }
                         }
@@ -31868,6 +31877,482 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 return ReportedBacklog;
+            })();
+
+            v1.ReadRangeRequest = (function() {
+
+                const ReadRangeRequest = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                ReadRangeRequest.prototype.brokerId = 0;
+                ReadRangeRequest.prototype.topicId = "";
+                ReadRangeRequest.prototype.partition = 0;
+                ReadRangeRequest.prototype.from = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReadRangeRequest.prototype.to = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReadRangeRequest.prototype.epoch = 0;
+                ReadRangeRequest.prototype.cleanedEndMin = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+
+                ReadRangeRequest.create = function(properties) {
+                    return new ReadRangeRequest(properties);
+                };
+
+                ReadRangeRequest.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.brokerId != null && $Object.hasOwnProperty.call(message, "brokerId") && message.brokerId !== 0)
+                        writer.uint32(8).int32(message.brokerId);
+                    if (message.topicId != null && $Object.hasOwnProperty.call(message, "topicId") && message.topicId !== "")
+                        writer.uint32(18).string(message.topicId);
+                    if (message.partition != null && $Object.hasOwnProperty.call(message, "partition") && message.partition !== 0)
+                        writer.uint32(24).int32(message.partition);
+                    if (message.from != null && $Object.hasOwnProperty.call(message, "from") && (typeof message.from === "object" ? message.from.low || message.from.high : message.from !== 0))
+                        writer.uint32(32).int64(message.from);
+                    if (message.to != null && $Object.hasOwnProperty.call(message, "to") && (typeof message.to === "object" ? message.to.low || message.to.high : message.to !== 0))
+                        writer.uint32(40).int64(message.to);
+                    if (message.epoch != null && $Object.hasOwnProperty.call(message, "epoch") && message.epoch !== 0)
+                        writer.uint32(48).int32(message.epoch);
+                    if (message.cleanedEndMin != null && $Object.hasOwnProperty.call(message, "cleanedEndMin") && (typeof message.cleanedEndMin === "object" ? message.cleanedEndMin.low || message.cleanedEndMin.high : message.cleanedEndMin !== 0))
+                        writer.uint32(56).int64(message.cleanedEndMin);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                ReadRangeRequest.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.peer.v1.ReadRangeRequest();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.brokerId = value;
+                                else
+                                    delete message.brokerId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.topicId = value;
+                                else
+                                    delete message.topicId;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.partition = value;
+                                else
+                                    delete message.partition;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.from = value;
+                                else
+                                    delete message.from;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.to = value;
+                                else
+                                    delete message.to;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.epoch = value;
+                                else
+                                    delete message.epoch;
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.cleanedEndMin = value;
+                                else
+                                    delete message.cleanedEndMin;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ReadRangeRequest;
+            })();
+
+            v1.ReadRangeResponse = (function() {
+
+                const ReadRangeResponse = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                ReadRangeResponse.prototype.batches = $util.newBuffer([]);
+                ReadRangeResponse.prototype.cleanedEnd = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+
+                ReadRangeResponse.create = function(properties) {
+                    return new ReadRangeResponse(properties);
+                };
+
+                ReadRangeResponse.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.batches != null && $Object.hasOwnProperty.call(message, "batches") && message.batches.length)
+                        writer.uint32(10).bytes(message.batches);
+                    if (message.cleanedEnd != null && $Object.hasOwnProperty.call(message, "cleanedEnd") && (typeof message.cleanedEnd === "object" ? message.cleanedEnd.low || message.cleanedEnd.high : message.cleanedEnd !== 0))
+                        writer.uint32(16).int64(message.cleanedEnd);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                ReadRangeResponse.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.peer.v1.ReadRangeResponse();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.batches = value;
+                                else
+                                    delete message.batches;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.cleanedEnd = value;
+                                else
+                                    delete message.cleanedEnd;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ReadRangeResponse;
+            })();
+
+            v1.VerifyReplicaRequest = (function() {
+
+                const VerifyReplicaRequest = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                VerifyReplicaRequest.prototype.brokerId = 0;
+                VerifyReplicaRequest.prototype.topicId = "";
+                VerifyReplicaRequest.prototype.partition = 0;
+                VerifyReplicaRequest.prototype.leaderEpoch = 0;
+                VerifyReplicaRequest.prototype.ageMsMax = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+
+                VerifyReplicaRequest.create = function(properties) {
+                    return new VerifyReplicaRequest(properties);
+                };
+
+                VerifyReplicaRequest.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.brokerId != null && $Object.hasOwnProperty.call(message, "brokerId") && message.brokerId !== 0)
+                        writer.uint32(8).int32(message.brokerId);
+                    if (message.topicId != null && $Object.hasOwnProperty.call(message, "topicId") && message.topicId !== "")
+                        writer.uint32(18).string(message.topicId);
+                    if (message.partition != null && $Object.hasOwnProperty.call(message, "partition") && message.partition !== 0)
+                        writer.uint32(24).int32(message.partition);
+                    if (message.leaderEpoch != null && $Object.hasOwnProperty.call(message, "leaderEpoch") && message.leaderEpoch !== 0)
+                        writer.uint32(32).int32(message.leaderEpoch);
+                    if (message.ageMsMax != null && $Object.hasOwnProperty.call(message, "ageMsMax") && (typeof message.ageMsMax === "object" ? message.ageMsMax.low || message.ageMsMax.high : message.ageMsMax !== 0))
+                        writer.uint32(40).int64(message.ageMsMax);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                VerifyReplicaRequest.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.peer.v1.VerifyReplicaRequest();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.brokerId = value;
+                                else
+                                    delete message.brokerId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.topicId = value;
+                                else
+                                    delete message.topicId;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.partition = value;
+                                else
+                                    delete message.partition;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.leaderEpoch = value;
+                                else
+                                    delete message.leaderEpoch;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.ageMsMax = value;
+                                else
+                                    delete message.ageMsMax;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return VerifyReplicaRequest;
+            })();
+
+            v1.VerifyReplicaResponse = (function() {
+
+                const VerifyReplicaResponse = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                VerifyReplicaResponse.prototype.isIntact = false;
+
+                VerifyReplicaResponse.create = function(properties) {
+                    return new VerifyReplicaResponse(properties);
+                };
+
+                VerifyReplicaResponse.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.isIntact != null && $Object.hasOwnProperty.call(message, "isIntact") && message.isIntact !== false)
+                        writer.uint32(8).bool(message.isIntact);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                VerifyReplicaResponse.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.peer.v1.VerifyReplicaResponse();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.isIntact = value;
+                                else
+                                    delete message.isIntact;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return VerifyReplicaResponse;
             })();
 
             return v1;

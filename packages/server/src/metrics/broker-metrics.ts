@@ -69,6 +69,10 @@ export class BrokerMetrics {
     yield* single("sordini_broker_controller_connected", statistics.hasControllerSession);
     yield* single("kafka_log_logmanager_offlinelogdirectorycount", offlineDirectories.length);
     yield* single("sordini_reassignment_remaining_bytes", statistics.bytesLeftToMove);
+    const { verifiedBytes, corruptRanges, repairedRanges } = statistics.scrubCounts;
+    yield* single("sordini_log_scrubbed_bytes_total", verifiedBytes);
+    yield* single("sordini_log_corrupt_ranges_total", corruptRanges);
+    yield* single("sordini_log_repaired_ranges_total", repairedRanges);
     const replicas = yield* replicaRowsOf(statistics);
     yield* replicaLines(replicas);
     // The controller learns before the broker that a partition has lost its leader.

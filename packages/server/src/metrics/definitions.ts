@@ -180,6 +180,9 @@ const requests = {
 
 const logs = {
   kafka_log_log_size: gauge("The size of this broker's replica, in bytes.", ofPartition),
+  sordini_log_scrubbed_bytes_total: counter("The bytes that the scrubber has read."),
+  sordini_log_corrupt_ranges_total: counter("The corrupt ranges found in this broker's logs."),
+  sordini_log_repaired_ranges_total: counter("The corrupt ranges that this broker has repaired."),
   kafka_log_logmanager_offlinelogdirectorycount: gauge(
     "The number of log directories whose disk is full or has failed.",
   ),

@@ -76,6 +76,7 @@ export class ScriptedBroker {
     const statistics = {
       hasControllerSession: true,
       bytesLeftToMove: 0,
+      scrubCounts: { verifiedBytes: 0, corruptRanges: 0, repairedRanges: 0 },
       image,
       replicas: () => this.#replicas(),
       offsetsOf: (ref: PartitionRef) => this.#offsetsOf(ref),

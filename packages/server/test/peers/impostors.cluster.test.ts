@@ -64,6 +64,8 @@ const peerMethods: readonly PeerMethod[] = [
   },
   { ...onBroker, method: rpc.replicationService.replicate, asNode1: { hello: { followerId: 1 } } },
   { ...onBroker, method: rpc.transactionPeerService.exchange, asNode1: { hello: { brokerId: 1 } } },
+  { ...onBroker, method: rpc.repairPeerService.readRange, asNode1: { brokerId: 1 } },
+  { ...onBroker, method: rpc.repairPeerService.verifyReplica, asNode1: { brokerId: 1 } },
   { ...onBroker, method: rpc.metricsPeerService.reportGroups, asNode1: { brokerId: 1 } },
   { ...onBroker, method: rpc.metricsPeerService.reportBacklogs, asNode1: { brokerId: 1 } },
 ];

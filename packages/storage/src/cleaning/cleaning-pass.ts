@@ -1,4 +1,4 @@
-import { type Crc32c, type Failure, isFailure, type Offset } from "@sordini/base";
+import { type Epoch, type Failure, isFailure, type Offset } from "@sordini/base";
 import {
   type BatchHeader,
   type RecordsQueryResult,
@@ -15,9 +15,8 @@ import {
   withoutTransaction,
 } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
-import { cleaningReadBytes, cleaningFreeBytesMin, segmentOffsetsLimit } from "../limits.ts";
+import { cleaningReadBytes, segmentOffsetsLimit } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
-import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
   CleaningOptions,
@@ -27,8 +26,9 @@ import type {
   PartitionLog,
 } from "../types.ts";
 import { type CleanedSegment, groupedSegments } from "./dirty-part.ts";
+import { isFiller } from "./fillers.ts";
 import { KeyMap } from "./key-map.ts";
-import { SegmentWriter } from "./segment-writer.ts";
+import { checkFreeSpace, SegmentWriter, type WrittenSegment } from "./segment-writer.ts";
 import {
   type CleaningRules,
   expiryOf,
@@ -55,7 +55,7 @@ export interface CleanedLog<Segment extends PassSegment> extends Pick<PartitionL
    * Returns false if the sources are no longer part of the log. If it rejects, the entry may be
    * durable.
    */
-  replace(sources: readonly Segment[], cleaned: SegmentState): Promise<boolean>;
+  replace(sources: readonly Segment[], cleaned: WrittenSegment): Promise<boolean>;
 }
 
 /** All cleaners count as one caller of the RecordInspector. */
@@ -156,12 +156,13 @@ export class CleaningPass<Segment extends PassSegment> {
     const generation = Math.max(...group.map((segment) => segment.generation)) + 1;
     const path = this.#log.pathOf({ baseOffset, generation });
     const segment = { path, baseOffset, createdMs, generation };
-    await this.#checkFreeSpace(group);
-    const writer = await SegmentWriter.begin(this.#ports.files, segment);
+    await checkFreeSpace(this.#ports.files, { path: this.#log.path, sizeBytes: sizeOf(group) });
+    const writer = await SegmentWriter.begin(this.#ports, segment);
     let mayBeInJournal = false;
     try {
       const hasChanged = await this.#write(writer, { from: baseOffset, to, rules });
-      if (this.#isStopped || (!hasChanged && group.length === 1)) return;
+      const isSame = !hasChanged && group.length === 1 && writer.sizeBytes === sizeOf(group);
+      if (this.#isStopped || isSame) return;
       await writer.finish();
       if (!this.#log.online) return this.stop();
       // After an error, only recovery can tell whether the journal refers to the new file, which
@@ -177,41 +178,29 @@ export class CleaningPass<Segment extends PassSegment> {
     }
   }
 
-  /** Throws ENOSPC unless the disk can hold the cleaned segment in addition to its sources. */
-  async #checkFreeSpace(group: readonly Segment[]): Promise<void> {
-    const wanted = sizeOf(group) + cleaningFreeBytesMin;
-    const free = await this.#ports.files.freeBytes(this.#log.path);
-    if (free >= wanted) return;
-    throw new FileError("ENOSPC", `Cleaning ${this.#log.path} requires ${wanted} free bytes`);
-  }
-
   /** Writes the retained records, and returns true if they differ from the source. */
   async #write(
     writer: SegmentWriter,
     { from, to, rules }: { from: Offset; to: Offset; rules: CleaningRules },
   ): Promise<boolean> {
-    const { crc32c } = this.#ports;
     let hasChanged = false;
     let dropped: FoundBatch | null = null;
-    const add = async (bytes: Uint8Array): Promise<void> => {
-      await writer.add(bytes);
-      this.#writtenBytes += bytes.length;
-      await this.#throttle(bytes.length);
-    };
     for await (const found of this.#batches(from, to)) {
-      // A follower derives epoch boundaries from the batches, so each epoch keeps its last one
-      // (I21).
+      // A follower derives epoch boundaries from the batches, so no filler spans two epochs (I21).
       const { leaderEpoch } = found.batch.header;
       if (dropped !== null && dropped.batch.header.leaderEpoch !== leaderEpoch) {
-        await add(placeholderFor(dropped, crc32c));
+        await writer.fillTo(endOf(dropped));
       }
       const kept = await this.#cleanBatch(found, rules);
       dropped = kept === null ? found : null;
-      hasChanged ||= kept?.buffer !== found.bytes.buffer;
-      if (kept !== null) await add(kept);
+      hasChanged ||= kept?.buffer !== found.bytes.buffer && !isFiller(bytesOf(found));
+      if (kept === null) continue;
+      await writer.add(kept);
+      await this.#throttle(kept.length);
     }
     // A segment must end exactly where the next one begins (see LogState).
-    if (dropped !== null) await add(placeholderFor(dropped, crc32c));
+    if (dropped !== null) await writer.fillTo(endOf(dropped));
+    this.#writtenBytes += writer.sizeBytes;
     return hasChanged;
   }
 
@@ -337,9 +326,8 @@ function bytesOf({ bytes, batch: { position, header } }: FoundBatch): Uint8Array
   return bytes.subarray(position, position + header.sizeBytes);
 }
 
-/** Returns a batch that only preserves the offsets and the leader epoch of a dropped one. */
-function placeholderFor({ bytes, batch }: FoundBatch, crc32c: Crc32c): Uint8Array {
-  return withoutProducer(withoutRecords(bytes, batch, crc32c), crc32c);
+function endOf({ batch: { header } }: FoundBatch): { offset: Offset; epoch: Epoch } {
+  return { offset: header.nextOffset, epoch: header.leaderEpoch };
 }
 
 function sizeOf(segments: readonly PassSegment[]): number {

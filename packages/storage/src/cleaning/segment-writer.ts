@@ -1,7 +1,20 @@
-import { chunkBytesMax, type Millis, type Offset } from "@sordini/base";
-import { maxTimestampAt } from "@sordini/records";
+import { chunkBytesMax, type Crc32c, type Epoch, type Millis, type Offset } from "@sordini/base";
+import { baseOffsetAt, leaderEpochAt, maxTimestampAt, nextOffsetAt } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
+import { cleaningFreeBytesMin, segmentOffsetsLimit } from "../limits.ts";
 import { type File, FileError, type Files } from "../ports/files.ts";
+import { fillerBatch } from "./fillers.ts";
+import { SegmentChecksum } from "./segment-checksum.ts";
+
+export interface WrittenSegment extends SegmentState {
+  /** Null if the segment has bytes that were copied unchecked. */
+  readonly checksum: SegmentChecksum | null;
+}
+
+interface WriterPorts {
+  readonly files: Files;
+  readonly crc32c: Crc32c;
+}
 
 /** The identity of the segment to be written. */
 export interface NewSegment {
@@ -16,7 +29,7 @@ export interface NewSegment {
  * in, so after any earlier error it can simply be discarded, which also frees its disk space.
  */
 export class SegmentWriter {
-  readonly #files: Files;
+  readonly #ports: WriterPorts;
   readonly #segment: NewSegment;
   readonly #file: File;
   #buffered: Uint8Array[] = [];
@@ -24,34 +37,71 @@ export class SegmentWriter {
   #writtenBytes = 0;
   #maxTimestamp: Millis = -1;
   #isClosed = false;
+  #checksum: SegmentChecksum | null;
+  /** The offset after the last batch. */
+  nextOffset: Offset;
 
-  private constructor(files: Files, { segment, file }: { segment: NewSegment; file: File }) {
-    this.#files = files;
+  private constructor(ports: WriterPorts, { segment, file }: { segment: NewSegment; file: File }) {
+    this.#ports = ports;
+    this.#checksum = new SegmentChecksum(segment.baseOffset);
+    this.nextOffset = segment.baseOffset;
     this.#segment = segment;
     this.#file = file;
   }
 
   /** Creates the file, overwriting a partial one that a crash may have left. */
-  static async begin(files: Files, segment: NewSegment): Promise<SegmentWriter> {
-    const file = await files.open(segment.path, "replace");
-    return new SegmentWriter(files, { segment, file });
+  static async begin(ports: WriterPorts, segment: NewSegment): Promise<SegmentWriter> {
+    const file = await ports.files.open(segment.path, "replace");
+    return new SegmentWriter(ports, { segment, file });
   }
 
   get sizeBytes(): number {
     return this.#writtenBytes + this.#bufferedBytes;
   }
 
-  get state(): SegmentState {
+  get state(): WrittenSegment {
     const { baseOffset, createdMs, generation } = this.#segment;
     const [sizeBytes, maxTimestamp] = [this.sizeBytes, this.#maxTimestamp];
-    return { baseOffset, sizeBytes, maxTimestamp, createdMs, identity: 0, generation };
+    return {
+      baseOffset,
+      sizeBytes,
+      maxTimestamp,
+      createdMs,
+      identity: 0,
+      generation,
+      checksum: this.#checksum,
+    };
   }
 
+  /** Adds one batch, after a filler if offsets were skipped. */
   async add(batch: Uint8Array): Promise<void> {
-    this.#buffered.push(batch);
-    this.#bufferedBytes += batch.length;
+    const offset = baseOffsetAt(batch, 0);
+    if (offset > this.nextOffset) await this.fillTo({ offset, epoch: leaderEpochAt(batch, 0) });
+    this.nextOffset = nextOffsetAt(batch, 0);
     this.#maxTimestamp = Math.max(this.#maxTimestamp, maxTimestampAt(batch, 0));
-    if (this.#bufferedBytes >= chunkBytesMax) await this.#write();
+    this.#checksum?.add(batch, 0);
+    await this.#buffer(batch);
+  }
+
+  /** Covers the remaining offsets below `offset`, which belong to `epoch`, with a filler. */
+  async fillTo({
+    offset,
+    epoch,
+  }: {
+    readonly offset: Offset;
+    readonly epoch: Epoch;
+  }): Promise<void> {
+    while (this.nextOffset < offset) {
+      const from = this.nextOffset;
+      const to = Math.min(offset, from + segmentOffsetsLimit);
+      await this.add(fillerBatch({ from, to, epoch }, this.#ports.crc32c));
+    }
+  }
+
+  /** Adds bytes that need not be whole batches. Set `nextOffset` before the next `add`. */
+  addUnchecked(bytes: Uint8Array): Promise<void> {
+    this.#checksum = null;
+    return this.#buffer(bytes);
   }
 
   /** Writes, syncs and closes the file. The caller must still sync the directory. */
@@ -65,7 +115,7 @@ export class SegmentWriter {
   async discard(): Promise<void> {
     try {
       await this.#close();
-      await this.#files.remove(this.#segment.path);
+      await this.#ports.files.remove(this.#segment.path);
     } catch (error) {
       // Recovery removes the file at the next start.
       if (!(error instanceof FileError)) throw error;
@@ -79,10 +129,26 @@ export class SegmentWriter {
     await this.#file.close();
   }
 
+  async #buffer(bytes: Uint8Array): Promise<void> {
+    this.#buffered.push(bytes);
+    this.#bufferedBytes += bytes.length;
+    if (this.#bufferedBytes >= chunkBytesMax) await this.#write();
+  }
+
   async #write(): Promise<void> {
     await this.#file.write(this.#buffered, this.#writtenBytes);
     this.#writtenBytes += this.#bufferedBytes;
     this.#bufferedBytes = 0;
     this.#buffered = [];
   }
+}
+
+/** Throws ENOSPC unless the log at `path` has space for a new segment beside its sources. */
+export async function checkFreeSpace(
+  files: Files,
+  { path, sizeBytes }: { readonly path: string; readonly sizeBytes: number },
+): Promise<void> {
+  const wanted = sizeBytes + cleaningFreeBytesMin;
+  if ((await files.freeBytes(path)) >= wanted) return;
+  throw new FileError("ENOSPC", `Rewriting a segment of ${path} requires ${wanted} free bytes`);
 }

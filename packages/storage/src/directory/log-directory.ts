@@ -118,6 +118,7 @@ export class DiskLogDirectory implements LogDirectory {
       nextIdentity: () => salt.high * 2 ** 20 + ++identities,
       noteLogStart: (log) => this.#onProgress(new Set([log])),
       noteDirty: (contents) => this.#checkpointer.noteDirty(contents),
+      noteCorruptRead: (log) => options.events.onCorruptRead?.(log),
       noteCorrupt: (log, reason) => this.#takeOutOfService(log, reason),
     };
     this.#entries = new DirectoryEntries(this.#shared);

@@ -4,6 +4,7 @@ import {
   MalformedError,
   type Millis,
   type Offset,
+  recordBatchBytesMax,
   viewOf,
 } from "@sordini/base";
 import {
@@ -23,7 +24,7 @@ export interface ScannedBatch {
   readonly position: number;
   readonly sizeBytes: number;
   readonly maxTimestamp: Millis;
-  /** The whole batch. The bytes are valid only until the scan continues. */
+  /** The whole batch, which shares its buffer with its neighbours. */
   readonly bytes: Uint8Array;
 }
 
@@ -65,6 +66,7 @@ export async function* scanBatches(
     if (at > 0) continue;
     length = claimedSize(bytes); // Either the batch is larger than the window, or it is invalid.
     if (length <= window.length || position + length > from.end) return;
+    if (length > 2 * recordBatchBytesMax) return; // No topic accepts such a batch.
   }
 }
 

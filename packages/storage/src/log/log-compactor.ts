@@ -1,6 +1,7 @@
 import type { Offset } from "@sordini/base";
 import { type CleanedLog, CleaningPass } from "../cleaning/cleaning-pass.ts";
 import { dirtyPartOf } from "../cleaning/dirty-part.ts";
+import type { WrittenSegment } from "../cleaning/segment-writer.ts";
 import type { SegmentState } from "../journal/log-state.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
@@ -17,12 +18,16 @@ import type { LogLifecycle } from "./log-lifecycle.ts";
 import { segmentPath } from "./names.ts";
 import type { Segment } from "./segment.ts";
 
+interface Stoppable {
+  stop(): void;
+}
+
 /** Runs the cleaner's passes over one log, one at a time, and swaps in the segments they write. */
 export class LogCompactor implements CleanedLog<Segment> {
   readonly #shared: SharedByWriters & StoragePorts;
   readonly #lifecycle: LogLifecycle;
   readonly #contents: LogContents;
-  #running: { readonly pass: CleaningPass<Segment>; readonly done: Promise<unknown> } | null = null;
+  #running: { readonly pass: Stoppable; readonly done: Promise<unknown> } | null = null;
   /** See `PartitionLog.tombstones`. */
   tombstones: TombstoneSummary | null = null;
 
@@ -55,10 +60,15 @@ export class LogCompactor implements CleanedLog<Segment> {
   }
 
   /** Cleans `part`. Resolves to null if the pass was stopped or another one is running. */
-  async clean(part: DirtyPart, options: CleaningOptions): Promise<CleaningReport | null> {
-    if (this.#running !== null) return null;
+  clean(part: DirtyPart, options: CleaningOptions): Promise<CleaningReport | null> {
     const pass = new CleaningPass(this.#shared, this, options);
-    const done = this.#lifecycle.run(() => this.#run(pass, part));
+    return this.runAlone(pass, () => this.#run(pass, part));
+  }
+
+  /** Runs a pass or a repair. Resolves to null if another one is running. */
+  async runAlone<T>(pass: Stoppable, run: () => Promise<T>): Promise<T | null> {
+    if (this.#running !== null) return null;
+    const done = this.#lifecycle.run(run);
     this.#running = { pass, done };
     try {
       return await done;
@@ -113,7 +123,7 @@ export class LogCompactor implements CleanedLog<Segment> {
     return this.#contents.owner.read(request);
   }
 
-  async replace(sources: readonly Segment[], cleaned: SegmentState): Promise<boolean> {
+  async replace(sources: readonly Segment[], cleaned: WrittenSegment): Promise<boolean> {
     let replaced: readonly Segment[] = [];
     await this.#lifecycle.changeWithinJob({
       apply: async () => {
@@ -129,7 +139,7 @@ export class LogCompactor implements CleanedLog<Segment> {
    * file's name, is synced first, because recovery does not replay earlier appends to those
    * segments.
    */
-  async #swap(sources: readonly Segment[], cleaned: SegmentState): Promise<boolean> {
+  async #swap(sources: readonly Segment[], cleaned: WrittenSegment): Promise<boolean> {
     const contents = this.#contents;
     const { id, segments } = contents;
     const start = segments.indexOf(sources);

@@ -113,15 +113,11 @@ const offsetBytes = batchLengthAtByte - baseOffsetAtByte;
 export class LogReader {
   readonly #ports: { readonly crc32c: Crc32c };
   readonly #contents: LogContents;
-  readonly #onCorrupt: (reason: string) => void;
+  readonly #onCorrupt: () => void;
   /** Where recent reads ended. A sequential reader continues there without an index lookup. */
   readonly #readEnds = new Map<Offset, BatchLocation>();
 
-  constructor(
-    ports: { readonly crc32c: Crc32c },
-    contents: LogContents,
-    onCorrupt: (reason: string) => void,
-  ) {
+  constructor(ports: { readonly crc32c: Crc32c }, contents: LogContents, onCorrupt: () => void) {
     this.#ports = ports;
     this.#contents = contents;
     this.#onCorrupt = onCorrupt;
@@ -167,7 +163,7 @@ export class LogReader {
       const location = await this.#startOfSearch(segment, offset);
       const result = await this.#readFrom(view, location, request);
       this.#checkIntact(view, result);
-      // A gap is normal after compaction, but it also appears if a skipped batch has a corrupt
+      // Earlier versions left gaps, but one also appears if a skipped batch has a corrupt
       // header that declares too few offsets. `#walkTo` tells the two apart by checking CRCs.
       const isInGap =
         result.recordSets[0] === undefined || baseOffsetAt(result.recordSets[0], 0) > offset;
@@ -193,7 +189,7 @@ export class LogReader {
   }
 
   /**
-   * Runs `read`, and marks the log as corrupt if it rejects with LogCorruptError. Every segment
+   * Runs `read`, and reports the segment if it rejects with LogCorruptError. Every segment
    * read goes through here, because corruption that is thrown but not reported would never be
    * repaired.
    */
@@ -211,7 +207,10 @@ export class LogReader {
       this.#readEnds.clear();
     }
     // Corruption in a segment that has already been removed from the log is irrelevant.
-    if (this.#contents.segments.all.includes(segment)) this.#onCorrupt(corruption.message);
+    if (this.#contents.segments.all.includes(segment)) {
+      segment.noteFailedRead(corruption.message);
+      this.#onCorrupt();
+    }
     throw corruption;
   }
 
@@ -302,7 +301,7 @@ export class LogReader {
 
   /**
    * Checks that the next batch or segment starts at or after `offset`. No CRC covers a batch's base
-   * offset, and gaps are legal, so a base offset that is too high can be detected only by such an
+   * offset, but the cleaner leaves no gaps, so a base offset that is too high causes such an
    * overlap. `following` holds the bytes after the batch that were already read.
    */
   async #checkOrder(
@@ -333,7 +332,7 @@ export class LogReader {
 
   /**
    * Validates batches from disk before a consumer or follower receives them. If bits have flipped
-   * (F15), this replica is replaced, so that its readers do not all fail on the same batch. The CRC
+   * (F15), the read fails, and the broker repairs the range from another replica. The CRC
    * covers neither the magic byte nor the leader epoch, so the magic must be 2 and the epoch must
    * match the epoch history.
    */

@@ -1,4 +1,5 @@
 import { assert, type Offset } from "@sordini/base";
+import type { WrittenSegment } from "../cleaning/segment-writer.ts";
 import { allEndedOrThrow } from "../journal/concurrency.ts";
 import type { LogState, SegmentState } from "../journal/log-state.ts";
 import { segmentOffsetsLimit } from "../limits.ts";
@@ -147,12 +148,14 @@ export class LogSegments {
     return segments.every(isSame) ? start : -1;
   }
 
-  /** Replaces `sources` with the synced segment that the cleaner has built from them. */
-  replace(sources: readonly Segment[], cleaned: SegmentState): void {
+  /** Replaces `sources` with the synced segment that the cleaner or a repair has built. */
+  replace(sources: readonly Segment[], cleaned: WrittenSegment): void {
     const start = this.indexOf(sources);
     assert(start >= 0, "only segments of the log can be replaced");
     const segment = this.#segmentOf(cleaned, { exists: true });
     segment.isSealed = true;
+    segment.unstoredChecksum = cleaned.checksum;
+    segment.isSuspect = cleaned.checksum === null;
     this.#all = this.#all.toSpliced(start, sources.length, segment);
   }
 
@@ -188,6 +191,9 @@ export class LogSegments {
       await this.#shared.files.syncDirectory(this.path);
     }
     for (const segment of written) if (segment.isSealed) await segment.storeIndex();
+    for (const segment of segments) {
+      if (segment.isSealed && segment.unstoredChecksum !== null) await segment.storeChecksum();
+    }
   }
 
   #add(): Segment {

@@ -1,5 +1,6 @@
 import type { Millis, Offset } from "@sordini/base";
 import { batchSizeAt, maxTimestampAt, nextOffsetAt } from "@sordini/records";
+import { SegmentChecksum } from "../cleaning/segment-checksum.ts";
 import { LogCorruptError } from "../errors.ts";
 import type { SegmentState } from "../journal/log-state.ts";
 import type { CommittedSegment } from "../journal/queued-append.ts";
@@ -8,8 +9,9 @@ import { FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { RecordSet } from "../types.ts";
 import { scanBatches } from "./batch-scan.ts";
-import { type SegmentFileKind, segmentPath } from "./names.ts";
+import { type SegmentFileKind, segmentFileKinds, segmentPath } from "./names.ts";
 import type { SealedIndexes } from "./sealed-indexes.ts";
+import type { CorruptBytes } from "./segment-scan.ts";
 import { type IndexPoint, SparseIndex } from "./sparse-index.ts";
 
 /** The resources that all segments of a directory share. */
@@ -42,6 +44,16 @@ export class Segment implements CommittedSegment {
   /** True if the segment accepts no more appends. */
   isSealed = false;
   isIndexStored = false;
+  /** Null once it is stored, or if this process has not seen every batch of the segment. */
+  unstoredChecksum: SegmentChecksum | null;
+  /** Counts the changes of written bytes, each of which invalidates a running verification. */
+  revision = 0;
+  /** What the latest verification has found, without the ranges that were repaired since. */
+  corruptBytes: readonly CorruptBytes[] = [];
+  /** True if the segment must be verified, because a read has failed or it was repaired. */
+  isSuspect = false;
+  /** True if a read has failed since the segment was last found to be intact. */
+  blocksReads = false;
   /** The path is cached, because every write uses it to look up the open file. */
   #path: string | undefined;
   #identity: number;
@@ -73,6 +85,7 @@ export class Segment implements CommittedSegment {
     this.maxTimestamp = maxTimestamp;
     this.#appendedAtMs = shared.clock.monotonicMs();
     this.exists = options.exists;
+    this.unstoredChecksum = sizeBytes === 0 ? new SegmentChecksum(baseOffset) : null;
     this.#index = this.#newIndex(sizeBytes);
   }
 
@@ -101,6 +114,7 @@ export class Segment implements CommittedSegment {
       const maxTimestamp = maxTimestampAt(recordSet, at);
       this.#index.add({ offset, sizeBytes: batchSizeAt(recordSet, at), maxTimestamp });
       this.maxTimestamp = Math.max(this.maxTimestamp, maxTimestamp);
+      this.unstoredChecksum?.add(recordSet, at);
       offset = nextOffsetAt(recordSet, at);
     }
     this.sizeBytes += recordSet.length;
@@ -137,12 +151,71 @@ export class Segment implements CommittedSegment {
     this.writtenBytes = sizeBytes;
     this.#identity = this.#shared.nextIdentity();
     this.#index = this.#newIndex(sizeBytes);
+    this.unstoredChecksum = null;
+    this.revision += 1;
+    this.isSuspect ||= this.corruptBytes.length > 0;
+    this.corruptBytes = [];
+  }
+
+  /** Restores the original bytes of a corrupt range. The caller must sync the segment. */
+  async overwrite({ position }: CorruptBytes, bytes: Uint8Array): Promise<void> {
+    await this.write([bytes], position);
+    // If another replica has supplied every batch, a checksum that still differs is itself wrong.
+    if (bytes.length === this.sizeBytes) await this.#shared.files.remove(this.#pathOf("checksum"));
+    this.isDirty = true;
+    this.revision += 1;
+    this.corruptBytes = this.corruptBytes.filter((each) => each.position !== position);
+    this.isSuspect ||= this.corruptBytes.length === 0;
+  }
+
+  noteFailedRead(reason: string): void {
+    if (!this.blocksReads) {
+      this.#shared.log.warn("A read has met a corrupt batch", { path: this.path, reason });
+    }
+    this.blocksReads = true;
+    this.isSuspect ||= this.corruptBytes.length === 0;
+  }
+
+  noteVerified(corruptBytes: readonly CorruptBytes[]): void {
+    this.corruptBytes = corruptBytes;
+    this.isSuspect = false;
+    if (corruptBytes.length > 0) return;
+    this.blocksReads = false;
+    this.#distrustsFile = false;
+  }
+
+  /**
+   * Checks the files beside a sealed segment whose batches are valid and have the given checksum,
+   * and replaces those that are corrupt. Returns false if the stored checksum is a different one.
+   */
+  async verifySidecars(checksum: SegmentChecksum): Promise<boolean> {
+    await this.storeChecksum();
+    const comparison = checksum.compare(await this.#readSidecar("checksum"), this.writtenState);
+    if (comparison === "different") return false;
+    if (comparison === "unusable") {
+      this.unstoredChecksum = checksum;
+      await this.storeChecksum();
+    }
+    if ((await this.#loadIndex(this.writtenBytes)) === undefined) {
+      this.isIndexStored = false;
+      await this.#completeIndex();
+      await this.storeIndex();
+    }
+    return true;
+  }
+
+  /** Writes the checksum file. It is not synced: the scrubber replaces a lost one. */
+  async storeChecksum(): Promise<void> {
+    const checksum = this.unstoredChecksum;
+    if (checksum === null || this.writtenBytes !== this.sizeBytes) return;
+    this.unstoredChecksum = null;
+    await this.#writeSidecar("checksum", checksum.encode(this.writtenState));
   }
 
   async remove(): Promise<void> {
     const { cache, files } = this.#shared;
     await cache.forget(this.path);
-    for (const kind of ["log", "index", "timeindex"] as const) {
+    for (const kind of segmentFileKinds) {
       await files.remove(this.#pathOf(kind));
     }
   }
@@ -150,6 +223,14 @@ export class Segment implements CommittedSegment {
   /** Like `lookup`, but uses only the part of the index that is in memory. */
   pointBefore(offset: Offset): IndexPoint {
     return this.#index.lookup(offset);
+  }
+
+  /** Like `lookup`, but never rebuilds the index, which is impossible if a batch is corrupt. */
+  async pointNear(offset: Offset): Promise<IndexPoint> {
+    const known = this.#index.lookup(offset);
+    const { coveredFrom } = this.#index;
+    if (known.position > 0 || coveredFrom === 0) return known;
+    return (await this.#loadIndex(coveredFrom))?.lookup(offset) ?? known;
   }
 
   /** Returns the position from which to scan for the batch that contains `offset`. */
@@ -176,18 +257,8 @@ export class Segment implements CommittedSegment {
     if (this.isSealed) this.#shared.sealedIndexes.touch(this);
     const encoded = this.#index.encode(this.#identity);
     if (encoded === null) return;
-    const { offsets, times } = encoded;
-    try {
-      await this.#replace("index", offsets);
-      await this.#replace("timeindex", times);
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      // The index can be rebuilt (I45). A full or failing disk is detected by the next append.
-      this.#shared.log.warn("Cannot write a segment's index", {
-        path: this.path,
-        reason: error.message,
-      });
-    }
+    await this.#writeSidecar("index", encoded.offsets);
+    await this.#writeSidecar("timeindex", encoded.times);
   }
 
   /**
@@ -211,11 +282,28 @@ export class Segment implements CommittedSegment {
     this.exists = true;
   }
 
-  async #replace(kind: SegmentFileKind, bytes: Uint8Array): Promise<void> {
+  async #writeSidecar(kind: SegmentFileKind, bytes: Uint8Array): Promise<void> {
+    const { files, log } = this.#shared;
     const path = this.#pathOf(kind);
-    await withFile(this.#shared.files, { path, mode: "replace" }, async (file) => {
-      await file.write([bytes], 0);
-    });
+    try {
+      await withFile(files, { path, mode: "replace" }, async (file) => {
+        await file.write([bytes], 0);
+      });
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      // The file can be rebuilt (I45). A full or failing disk is detected by the next append.
+      log.warn("Cannot write a segment's index or checksum", { path, reason: error.message });
+    }
+  }
+
+  /** Returns no bytes if the file is missing or unreadable, so that it is rebuilt (I45). */
+  async #readSidecar(kind: SegmentFileKind): Promise<Uint8Array> {
+    try {
+      return await readWhole(this.#shared.files, this.#pathOf(kind));
+    } catch (error) {
+      if (error instanceof FileError) return new Uint8Array(0);
+      throw error;
+    }
   }
 
   #completeIndex(): Promise<SparseIndex> {
@@ -239,22 +327,22 @@ export class Segment implements CommittedSegment {
   }
 
   async #loadIndex(sizeBytes: number): Promise<SparseIndex | undefined> {
-    const { files } = this.#shared;
-    try {
-      const offsets = await readWhole(files, this.#pathOf("index"));
-      const times = await readWhole(files, this.#pathOf("timeindex"));
-      return SparseIndex.decode(
-        { offsets, times },
-        { ...this.#indexOptions, sizeBytes, identity: this.#identity },
-      );
-    } catch (error) {
-      if (error instanceof FileError) return undefined; // An unreadable index is rebuilt (I45).
-      throw error;
-    }
+    const offsets = await this.#readSidecar("index");
+    if (offsets.length === 0) return undefined;
+    const times = await this.#readSidecar("timeindex");
+    return SparseIndex.decode(
+      { offsets, times },
+      { ...this.#indexOptions, sizeBytes, identity: this.#identity },
+    );
   }
 
   async #rebuildIndex(sizeBytes: number): Promise<SparseIndex> {
     const index = new SparseIndex(this.#indexOptions);
+    // Without this check, every retry of a reader would scan the segment until it is repaired.
+    const known = this.corruptBytes.find(({ position }) => position < sizeBytes);
+    if (known !== undefined) {
+      throw new LogCorruptError(`${this.path} has no valid batch at byte ${known.position}`);
+    }
     const scan = { segment: this, position: 0, offset: this.baseOffset, end: sizeBytes };
     for await (const batch of scanBatches(this.#shared, scan)) {
       index.add(batch);

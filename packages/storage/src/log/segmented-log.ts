@@ -6,6 +6,8 @@ import {
   type Millis,
   type Offset,
 } from "@sordini/base";
+import { withFillerFrom } from "../cleaning/fillers.ts";
+import type { LogIntegrity } from "../integrity-types.ts";
 import { limitedConfig, type StorageLimits } from "../limits.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
@@ -24,6 +26,7 @@ import type {
 } from "../types.ts";
 import { LogCompactor } from "./log-compactor.ts";
 import { LogContents, type LogContentsOptions } from "./log-contents.ts";
+import { SegmentedLogIntegrity } from "./log-integrity.ts";
 import { LogLifecycle } from "./log-lifecycle.ts";
 import { LogReader, readTail } from "./log-reader.ts";
 import { LogRetention, type SharedByRetention } from "./log-retention.ts";
@@ -37,7 +40,9 @@ import { TimeLookup } from "./time-lookup.ts";
 export interface SharedByLogs extends StoragePorts, SharedByRetention {
   readonly directory: string;
   readonly limits: Pick<StorageLimits, "segmentBytesMax" | "indexedBytesMin">;
-  /** Reports, once for each log, that a reader has found its files corrupt. */
+  /** Reports that a read has met a corrupt batch. */
+  noteCorruptRead(log: SegmentedLog): void;
+  /** Reports, once for each log, that it has been marked as corrupt. */
   noteCorrupt(log: SegmentedLog, reason: string): void;
 }
 
@@ -48,6 +53,7 @@ export interface SharedByLogs extends StoragePorts, SharedByRetention {
 export class SegmentedLog implements PartitionLog {
   readonly id: LogId;
   readonly contents: LogContents;
+  readonly integrity: LogIntegrity;
   readonly #shared: SharedByLogs;
   readonly #lifecycle: LogLifecycle;
   readonly #views: LogViews;
@@ -70,7 +76,7 @@ export class SegmentedLog implements PartitionLog {
     });
     const contents = new LogContents(shared, { ...options, owner: this, lifecycle, path, config });
     const views = new LogViews(contents);
-    const reader = new LogReader(shared, contents, (reason) => this.#markCorrupt(reason));
+    const reader = new LogReader(shared, contents, () => shared.noteCorruptRead(this));
     const snapshots = new LogSnapshots(shared, { path, log: contents, reader });
     const compactor = new LogCompactor(shared, { lifecycle, contents });
     const parts = { lifecycle, contents, views, reader, snapshots, compactor };
@@ -84,6 +90,11 @@ export class SegmentedLog implements PartitionLog {
     this.#compactor = compactor;
     this.#retention = new LogRetention(shared, parts);
     this.#truncator = new LogTruncator(shared, parts);
+    this.integrity = new SegmentedLogIntegrity(shared, {
+      ...parts,
+      truncator: this.#truncator,
+      markCorrupt: (reason) => this.#markCorrupt(reason),
+    });
   }
 
   get config(): LogConfig {
@@ -151,7 +162,11 @@ export class SegmentedLog implements PartitionLog {
     assert(offset >= logStart, () => `read at ${offset}, log start ${logStart}`);
     assert(offset <= logEnd, () => `read at ${offset}, log end ${logEnd}`);
     const fromMemory = readTail(this.contents, request);
-    return fromMemory ?? this.#runReader((view) => this.#reader.read(view, request));
+    const { crc32c } = this.#shared;
+    if (fromMemory !== undefined) return withFillerFrom(fromMemory, offset, crc32c);
+    return this.#runReader(async (view) =>
+      withFillerFrom(await this.#reader.read(view, request), offset, crc32c),
+    );
   }
 
   offsetForTimestamp(

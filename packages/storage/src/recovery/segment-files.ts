@@ -1,7 +1,7 @@
 import { chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
 import type { LogState } from "../journal/log-state.ts";
 import { ioBytesMin } from "../limits.ts";
-import { parseSegmentName, segmentPath } from "../log/names.ts";
+import { parseSegmentName, segmentFileKinds, segmentPath } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { File, Files } from "../ports/files.ts";
 
@@ -143,7 +143,7 @@ export class SegmentFiles {
   async remove(baseOffset: Offset): Promise<void> {
     await this.#context.cache.forget(this.pathOf(baseOffset));
     const segment = this.#nameOf(baseOffset);
-    for (const kind of ["log", "index", "timeindex"] as const) {
+    for (const kind of segmentFileKinds) {
       await this.#context.files.remove(segmentPath(this.#path, { ...segment, kind }));
     }
     this.#found = this.#found.filter((found) => found.baseOffset !== baseOffset);

@@ -8,20 +8,16 @@ import {
   viewOf,
 } from "@sordini/base";
 import {
-  attributesAtByte,
   baseOffsetAt,
   batchLengthAtByte,
   batchLengthEndsAtByte,
   batchOverheadBytes,
-  crcAtByte,
   isBatchIntact,
   lastOffsetDeltaAtByte,
   leaderEpochAt,
   magicAt,
   magicAtByte,
-  maxTimestampAtByte,
   nextOffsetAt,
-  producerIdAtByte,
   stampBatch,
 } from "@sordini/records";
 import { segmentOffsetsLimit } from "../limits.ts";
@@ -91,23 +87,6 @@ export async function* salvageBatches(
 function epochBetween(before: Epoch, claimed: Epoch, after: Epoch): Epoch {
   if (before < 0 && after < 0) return claimed; // There is no neighbour to compare with.
   return Math.max(before, Math.min(claimed, after));
-}
-
-/** Builds a batch without records, which covers lost offsets so that consumers skip them. */
-export function emptyBatch(
-  { from, to, epoch }: { readonly from: Offset; readonly to: Offset; readonly epoch: Epoch },
-  crc32c: Crc32c,
-): Uint8Array {
-  const bytes = new Uint8Array(batchOverheadBytes);
-  const view = viewOf(bytes);
-  view.setInt32(batchLengthAtByte, batchOverheadBytes - batchLengthEndsAtByte);
-  bytes[magicAtByte] = 2;
-  view.setInt32(lastOffsetDeltaAtByte, to - from - 1);
-  view.setBigInt64(maxTimestampAtByte, -1n);
-  bytes.fill(0xff, producerIdAtByte, batchOverheadBytes - 4); // The producer fields are all -1.
-  view.setInt32(crcAtByte, crc32c(bytes.subarray(attributesAtByte)) | 0);
-  stampBatch(bytes, 0, { baseOffset: from, leaderEpoch: epoch });
-  return bytes;
 }
 
 class BatchReader {

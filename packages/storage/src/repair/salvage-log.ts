@@ -13,12 +13,13 @@ import {
   recordCountAtByte,
   stampBatch,
 } from "@sordini/records";
+import { fillerBatch } from "../cleaning/fillers.ts";
 import { type LogState, type SegmentState } from "../journal/log-state.ts";
 import { segmentOffsetsLimit } from "../limits.ts";
 import { parseSegmentName, segmentPath } from "../log/names.ts";
 import { type File, type Files, withFile } from "../ports/files.ts";
 import type { OffsetRange, RepairReport } from "../types.ts";
-import { emptyBatch, type SalvagedBatch, salvageBatches } from "./salvage-batches.ts";
+import { type SalvagedBatch, salvageBatches } from "./salvage-batches.ts";
 
 interface RepairOptions {
   readonly files: Files;
@@ -164,7 +165,7 @@ class Salvage {
       const from = this.#next;
       const to = Math.min(offset, from + segmentOffsetsLimit, this.#nextEpochStart(from));
       const epoch = Math.max(this.#epochs.lastEpoch, 0);
-      const bytes = emptyBatch({ from, to, epoch }, this.#options.crc32c);
+      const bytes = fillerBatch({ from, to, epoch }, this.#options.crc32c);
       await this.#write(bytes, { from, to }, { out, target });
       this.#addLostRange({ from, to });
     }
@@ -181,7 +182,8 @@ class Salvage {
   }
 
   /**
-   * Keeps a batch. An empty one is reported as lost, because an earlier repair may have written it.
+   * Keeps a batch. An empty one is reported as lost, because an earlier repair may have written it,
+   * unless it lies in the compacted part of the log.
    */
   async #keep(
     { bytes, baseOffset, nextOffset }: SalvagedBatch,
@@ -191,7 +193,7 @@ class Salvage {
     const range = { from: baseOffset, to: nextOffset };
     await this.#write(bytes, range, { out, target });
     if (viewOf(bytes).getInt32(recordCountAtByte) === 0) {
-      this.#addLostRange(range);
+      if (baseOffset >= this.#options.state.cleanedEnd) this.#addLostRange(range);
       return;
     }
     this.#keptBatches += 1;

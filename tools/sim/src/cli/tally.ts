@@ -41,6 +41,7 @@ const activities: Readonly<Record<string, string>> = {
   "ISRs grown": "ISR grown",
   "partition logs truncated": "Truncating the log to match the leader",
   "corrupt replicas replaced": "Replacing a corrupt replica with a copy from the leader",
+  "corrupt ranges repaired": "log.repaired",
   "topics created": "topic created",
   "topics deleted": "topic deleted",
   "exits after a disk failure": "disk failure",

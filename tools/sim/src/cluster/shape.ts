@@ -361,6 +361,7 @@ export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
     ["compression.type", shape.compression],
     ["log.message.timestamp.before.max.ms", `${timestampMsMax.before}`],
     ["log.message.timestamp.after.max.ms", `${timestampMsMax.after}`],
+    ["sordini.log.scrubber.backoff.ms", "2000"],
     ["log.cleaner.backoff.ms", `${shape.cleanerBackoffMs || dayMs}`],
     ["sordini.producer.state.max.entries", `${shape.producerEntriesMax || 1_000_000}`],
     ...(shape.expiresProducers ? shortExpirations : []),

@@ -35,6 +35,7 @@ export class TouchedLogs {
 
   events(events: LogDirectoryEvents): LogDirectoryEvents {
     return withMembers(events, {
+      onCorruptRead: (log) => events.onCorruptRead?.(this.#watch(log)),
       onProgress: (logs) => events.onProgress(new Set(Array.from(logs, (log) => this.#watch(log)))),
     });
   }

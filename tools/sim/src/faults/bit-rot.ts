@@ -1,12 +1,14 @@
-import { type Millis, shuffled } from "@sordini/base";
-import { defaultLimits, type PartitionLog, asStorageError } from "@sordini/storage";
+import { shuffled } from "@sordini/base";
+import { partitionsOf, topicsOf } from "@sordini/metadata";
+import { defaultLimits, logDirectoryName } from "@sordini/storage";
 import type { FileOperation } from "@sordini/storage-testing";
 import { readCheckpoint, type ScannedGroup, scanJournal } from "@sordini/storage/journal-readers";
 import type { Chance } from "../chance.ts";
+import { inspectSegments, type StoredBatch } from "../checkers/segment-files.ts";
 import { logDirectory, type SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
-import { type BitFlip, drawBitFlip, logPathOf } from "./segment-bits.ts";
+import { type BitFlip, drawBitFlip, drawBitFlipIn, logPathOf } from "./segment-bits.ts";
 
 /**
  * Cuts the power of up to three machines and flips a bit in a durable journal group, whose records
@@ -35,7 +37,7 @@ export const journalRot: Fault = {
 
 /**
  * Flips a bit of a segment while the process is down (F15). Recovery does not read that segment, so
- * the replica stays in sync and may lead until the batch is read, at the latest by `readAllLogs`.
+ * the replica stays in sync and may lead before a read or the scrubber finds the batch.
  */
 export const silentRot: Fault = {
   name: "silent rot",
@@ -50,23 +52,66 @@ export const silentRot: Fault = {
     const downMs = nemesis.pickDownMs(chance);
     cluster.kill(node);
     nemesis.startLater(node, downMs);
-    return corrupt(nemesis, node, { flip, readAfterMs: downMs + chance.pick([50, 300, 1_500]) });
+    return corrupt(nemesis, node, flip);
   },
 };
 
 /** Flips a bit of a segment while the broker runs and may be reading or cleaning it (F15). */
-export const liveRot: Fault = {
-  name: "live rot",
-  weight: 3,
-  inject(nemesis, chance) {
+export const liveRot: Fault = { name: "live rot", weight: 3, inject: flipWhileRunning(corrupt) };
+
+/** Like `liveRot`, but the broker has to replace the whole log. */
+export const unrepairableRot: Fault = {
+  name: "unrepairable rot",
+  weight: 2,
+  inject: flipWhileRunning(corruptBeyondRepair),
+};
+
+function flipWhileRunning(apply: typeof corrupt): Fault["inject"] {
+  return (nemesis, chance) => {
     const nodes = nemesis.cluster.nodes().filter((node) => nemesis.budget.allowsLogs(node));
     if (nodes.length === 0) return null;
     const node = chance.pick(nodes);
     const flip = drawBitFlip(node, chance);
-    if (flip === null) return null;
-    return corrupt(nemesis, node, { flip, readAfterMs: chance.pick([0, 50, 300, 1_500]) });
+    return flip === null ? null : apply(nemesis, node, flip);
+  };
+}
+
+/**
+ * Flips a bit on every in-sync replica of a partition, each in a different committed batch (F15).
+ * No log is then intact, but every record still has an intact copy.
+ */
+export const scatteredRot: Fault = {
+  name: "scattered rot",
+  weight: 3,
+  inject(nemesis, chance) {
+    const { cluster, budget } = nemesis;
+    const states = topicsOf(cluster.image).flatMap((topic) => partitionsOf(topic));
+    if (states.length === 0) return null;
+    const state = chance.pick(states);
+    const chosen = new Map<SimNode, StoredBatch>();
+    for (const node of state.isr.map((nodeId) => cluster.node(nodeId))) {
+      const log = node.logDirectory?.get(state);
+      const replica = [...(node.broker?.replicas ?? [])].find((each) => each.log === log)?.replica;
+      if (log === undefined || replica === undefined || !budget.allowsLogs(node)) return null;
+      const { batches, problems } = inspectSegments(node.disk.files, log);
+      const candidates = batches.filter(
+        (batch) =>
+          batch.nextOffset <= replica.highWatermark &&
+          [...chosen.values()].every((other) => !overlaps(batch, other)),
+      );
+      if (problems.length > 0 || candidates.length === 0) return null;
+      chosen.set(node, chance.pick(candidates));
+    }
+    if (chosen.size < 2) return null;
+    return [...chosen]
+      .map(([node, batch]) => corrupt(nemesis, node, drawBitFlipIn(node, chance, batch)))
+      .join("; ");
   },
 };
+
+function overlaps(a: StoredBatch, b: StoredBatch): boolean {
+  return a.baseOffset < b.nextOffset && b.baseOffset < a.nextOffset;
+}
 
 /**
  * Delays one file operation of a log's job and corrupts that log in the meantime (F10, F15). The
@@ -84,12 +129,10 @@ export const slowJobAndRot: Fault = {
       if (!node.isRunning || !nemesis.budget.allowsLogs(node)) return;
       const flip = drawBitFlip(node, chance, logPathOf(path));
       if (flip === null) return;
-      nemesis.cluster.world.note(`ROT ${corrupt(nemesis, node, { flip, readAfterMs: 0 })}`);
+      nemesis.cluster.world.note(`ROT ${corruptBeyondRepair(nemesis, node, flip)}`);
     };
     const onHeld = (held: FileOperation) => nemesis.later(0, "rot", () => corruptLogOf(held));
     node.disk.holdNext({ matches: belongsToJob, forMs, onHeld });
-    // Other jobs are rare in most clusters, so this often starts a read for the fault to delay.
-    if (chance.isHit(0.5)) node.process?.run(() => void readAllLogs(node));
     return `n${node.nodeId} for ${forMs} ms`;
   },
 };
@@ -101,36 +144,23 @@ function belongsToJob({ kind, path }: FileOperation): boolean {
   return !isAppendedTo || kind === "read" || kind === "remove" || kind === "truncate";
 }
 
-/** Flips the bit, schedules a read of the node's logs, and returns a description. */
-function corrupt(
-  nemesis: Nemesis,
-  node: SimNode,
-  { flip, readAfterMs }: { readonly flip: BitFlip; readonly readAfterMs: Millis },
-): string {
+/** Flips the bit, and returns a description. */
+function corrupt(nemesis: Nemesis, node: SimNode, flip: BitFlip): string {
   const { path, position, value } = flip;
   node.disk.files.corrupt(path, flip);
-  nemesis.budget.spendByte(node, { path, at: position, wrong: value });
-  nemesis.later(readAfterMs, `n${node.nodeId} reads all its logs`, () => {
-    node.process?.run(() => void readAllLogs(node));
-  });
+  // The other files can be rebuilt from their segment, so they put no record at risk.
+  if (path.endsWith(".log")) nemesis.budget.spendByte(node, { path, at: position, wrong: value });
   return `n${node.nodeId}, ${path}, byte ${position}`;
 }
 
-/** Reads each of the node's logs up to its end or its first corrupt batch. */
-export async function readAllLogs({ broker }: SimNode): Promise<void> {
-  for (const { log } of [...(broker?.replicas ?? [])]) {
-    if (log !== null) await readLog(log).catch((error: unknown) => asStorageError(error));
-  }
-}
-
-async function readLog(log: PartitionLog): Promise<void> {
-  let offset = log.logStart;
-  while (log.online && offset < log.logEnd) {
-    const { nextOffset } = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
-    const next = Math.max(nextOffset, log.logStart);
-    if (next <= offset) return; // The log was truncated meanwhile.
-    offset = next;
-  }
+/** A repair rarely fails, so this makes the broker give up on the segment's log right away. */
+function corruptBeyondRepair(nemesis: Nemesis, node: SimNode, flip: BitFlip): string {
+  const description = corrupt(nemesis, node, flip);
+  if (!flip.path.endsWith(".log")) return description;
+  const logs = [...(node.logDirectory?.logs() ?? [])];
+  const log = logs.find(({ id }) => flip.path.includes(`/${logDirectoryName(id)}/`));
+  node.process?.run(() => log?.integrity.markCorrupt(`${flip.path} cannot be repaired`));
+  return description;
 }
 
 /** Spares the last group, because corruption there is indistinguishable from a torn write. */

@@ -5,7 +5,14 @@ import type { SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 import { loseAllPower, losePower } from "./process-faults.ts";
-import { liveRot, journalRot, silentRot, slowJobAndRot } from "./bit-rot.ts";
+import {
+  liveRot,
+  journalRot,
+  scatteredRot,
+  silentRot,
+  slowJobAndRot,
+  unrepairableRot,
+} from "./bit-rot.ts";
 
 /** Fails the next operation of one kind, and sometimes cuts the power soon afterwards (F12). */
 const deviceError: Fault = {
@@ -280,6 +287,8 @@ export const diskFaults: readonly Fault[] = [
   journalRot,
   silentRot,
   liveRot,
+  scatteredRot,
+  unrepairableRot,
   slowJobAndRot,
   storeDataLoss,
   refusal,

@@ -18,6 +18,7 @@ import type {
   Peers,
   ReceiverEvents,
   ReceiverStream,
+  RepairPeer,
   ReplicaPush,
   ReplicationHello,
   SenderEvents,
@@ -202,6 +203,20 @@ export class NodePeers implements Peers {
     const handle = (target: Controller) => target.describeQuorum();
     const call = { what: "describeQuorum", timeoutMs, handle };
     return this.#call(controller, call);
+  }
+
+  repairPeer({ nodeId: to }: NodeAddress, timeoutMs: Millis): RepairPeer {
+    const { network, process: from, listeners } = this.#options;
+    const server = () => listeners.brokerAt(to)?.repairPeer;
+    const send = async <T>(what: string, handle: (peer: RepairPeer) => Promise<T>) => {
+      const route = { network, from, to, listenerRole: "broker" } as const;
+      const result = await call({ ...route, what, timeoutMs, server, handle });
+      return result.outcome === "responded" ? result.reply : failureOf(result);
+    };
+    return {
+      readRange: (request) => send("readRange", (peer) => peer.readRange(request)),
+      verifyReplica: (request) => send("verifyReplica", (peer) => peer.verifyReplica(request)),
+    };
   }
 
   async readEvents(

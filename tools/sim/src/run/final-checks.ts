@@ -6,15 +6,15 @@ import {
   topicByName,
   topicsOf,
 } from "@sordini/metadata";
-import { LogCorruptError } from "@sordini/storage";
+import type { PartitionLog } from "@sordini/storage";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
 import { checkHistory } from "../checkers/log-history.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
+import { inspectSegments, inspectSidecars } from "../checkers/segment-files.ts";
 import { isAppTopic } from "../checkers/streams/app.ts";
 import { checkAbortedIndexes } from "../checkers/transactions/aborted-index.ts";
 import { hasManyPartitions, rackOf } from "../cluster/shape.ts";
-import { readAllLogs } from "../faults/bit-rot.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { expiringTopic } from "../workload/expiring-producers.ts";
 import { keyedTopic } from "../workload/keyed-load.ts";
@@ -51,7 +51,7 @@ export class FinalChecks {
   async run(): Promise<void> {
     // Comparing a thousand partitions after every event would take longer than the rest of the run.
     if (!hasManyPartitions(this.#simulation.scenario.shape)) {
-      await this.#detectCorruption();
+      await this.#awaitRepairs();
       await this.#checkTransactions();
       await this.#checkRegistry();
       await this.#checkConvergence();
@@ -62,13 +62,33 @@ export class FinalChecks {
     this.#checkHistories();
   }
 
-  /** Reads every log, so that flipped bits that no client has read are detected and repaired. */
-  async #detectCorruption(): Promise<void> {
-    const { cluster } = this.#simulation;
-    const readAll = () => Promise.all(cluster.nodes().map(readAllLogs));
-    const isComplete = await this.#readLogs(readAll, "the logs cannot be read");
-    await this.#recovery.awaitInSync();
-    if (!isComplete) await this.#detectCorruption();
+  /** Waits until the scrubbers have repaired every file. No read helps them to find one (I77). */
+  async #awaitRepairs(): Promise<void> {
+    const { world, mayFlipBits } = this.#simulation;
+    const { invariant, msMax } = deadlines.scrubbing;
+    const deadlineMs = world.nowMs + msMax;
+    const intact = new Set<PartitionLog>();
+    for (;;) {
+      const [problem] = mayFlipBits ? this.#inspectLogs(intact) : [];
+      if (problem === undefined) return this.#recovery.awaitInSync();
+      if (world.nowMs > deadlineMs) throw new InvariantViolation(invariant, problem);
+      await world.run(world.nowMs + 500, () => false);
+    }
+  }
+
+  /** Describes the corrupt files, and adds the logs that have none to `intact`. */
+  #inspectLogs(intact: Set<PartitionLog>): string[] {
+    const { cluster, exemptions } = this.#simulation;
+    return cluster.nodes().flatMap(({ nodeId, broker, disk: { files } }) =>
+      [...(broker?.replicas ?? [])].flatMap(({ ref, log }) => {
+        const state = partitionOf(cluster.image, ref);
+        if (log?.online !== true || intact.has(log) || state === undefined) return [];
+        if (exemptions.isUnavailable(state)) return [];
+        const problems = [...inspectSegments(files, log).problems, ...inspectSidecars(files, log)];
+        if (problems.length === 0) intact.add(log);
+        return problems.map((problem) => `on broker ${nodeId}, ${problem}`);
+      }),
+    );
   }
 
   /** Checks that all nodes agree on logs, epoch histories and metadata (L2, L3, L8, L9, I20). */
@@ -92,27 +112,23 @@ export class FinalChecks {
 
   /**
    * Runs `read`, which reads the nodes' logs directly. Returns false if it must be repeated once
-   * the cluster has recovered, for one of two reasons:
-   * - A batch that had been cached was read from disk for the first time, and was corrupt (seed
-   *   14189).
-   * - A node exited, so its reads never finish. The delayed registration of a broker's previous
-   *   process can replace it even after the faults have ended (seed 87001343).
+   * the cluster has recovered, because a node has exited and its reads never finish. The delayed
+   * registration of a broker's previous process can replace it even after the faults have ended.
    */
   async #readLogs(read: () => Promise<unknown>, failure: string): Promise<boolean> {
-    const { world, cluster, mayFlipBits } = this.#simulation;
+    const { world, cluster } = this.#simulation;
     const running = cluster.nodes().map((node) => ({ node, process: node.process }));
     const hasNodeExited = () => running.some(({ node, process }) => node.process !== process);
-    let outcome: "complete" | "corrupt" | null = null;
+    let isComplete = false;
     void read().then(
-      () => (outcome = "complete"),
+      () => (isComplete = true),
       (error: unknown) => {
-        if (error instanceof LogCorruptError && mayFlipBits) outcome = "corrupt";
-        else if (!hasNodeExited()) world.fail(error);
+        if (!hasNodeExited()) world.fail(error);
       },
     );
-    const hasEnded = () => outcome !== null || hasNodeExited();
+    const hasEnded = () => isComplete || hasNodeExited();
     await this.#simulation.runUntil(deadlines.operations, hasEnded, () => failure);
-    return outcome === "complete";
+    return isComplete;
   }
 
   /** Waits until no transaction is open (L6), and checks the transactional history. */

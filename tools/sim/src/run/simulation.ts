@@ -17,6 +17,7 @@ import { ClusterSecurity } from "../workload/security/cluster-security.ts";
 import { Topics } from "../workload/topics.ts";
 import { World } from "../world/world.ts";
 import { Exemptions } from "./exemptions.ts";
+import { IntegrityChecker } from "./integrity-checker.ts";
 import type { Scenario } from "./scenario.ts";
 import { watchUnpromisedElections } from "./unpromised-elections.ts";
 import { Workloads } from "./workloads.ts";
@@ -50,6 +51,7 @@ export const deadlines = {
   balancing: { invariant: "L13", msMax: 120_000 },
   voters: { invariant: "L9", msMax: 30_000 },
   throttled: { invariant: "I56", msMax: 60_000 },
+  scrubbing: { invariant: "I77", msMax: 60_000 },
   producerExpiry: { invariant: "I30", msMax: 30_000 },
 } as const satisfies Record<string, Deadline>;
 
@@ -90,6 +92,7 @@ export class Simulation {
       security,
       checkers: (view) => [
         new RaftChecker(view),
+        new IntegrityChecker(() => this.cluster),
         hasManyPartitions(shape) ? this.#newTickChecker() : this.replication,
         ...(shape.transactionalWriters > 0 ? [new LastStableOffsetChecker()] : []),
         ...(hasMoves(shape) ? [new MoveChecker(shape)] : []),

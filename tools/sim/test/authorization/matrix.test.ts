@@ -295,6 +295,7 @@ test("the matrix has every gRPC method that calls the broker for a client", () =
   const { controllerService, quorumService, raftService } = rpc;
   const betweenBrokers = [
     rpc.eventPeerService,
+    rpc.repairPeerService,
     rpc.replicationService,
     rpc.transactionPeerService,
     rpc.metricsPeerService,

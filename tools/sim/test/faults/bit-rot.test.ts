@@ -1,7 +1,13 @@
 import { expect, test } from "vitest";
 import { Chance } from "../../src/chance.ts";
 import { Nemesis } from "../../src/faults/nemesis.ts";
-import { liveRot, journalRot, silentRot } from "../../src/faults/bit-rot.ts";
+import {
+  liveRot,
+  journalRot,
+  scatteredRot,
+  silentRot,
+  unrepairableRot,
+} from "../../src/faults/bit-rot.ts";
 import { ClusterClient } from "../../src/workload/cluster-client.ts";
 import { LoadProducer } from "../../src/workload/load-producer.ts";
 import { Recorder } from "../../src/workload/recorder.ts";
@@ -25,7 +31,7 @@ test("a corrupt journal is detected, and the replica is copied from the leader",
   expect(replaced()).toBeGreaterThan(0);
 });
 
-test("a corrupt segment is detected when it is read, and the replica is replaced", async () => {
+test.each([silentRot, liveRot, scatteredRot])("$name is repaired without a read", async (fault) => {
   const small = await SmallCluster.started();
   const { cluster, world } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
@@ -33,24 +39,21 @@ test("a corrupt segment is detected when it is read, and the replica is replaced
     client: new ClusterClient(cluster),
     recorder: new Recorder(world),
     partitions: () => [{ topic: permanentTopic, partition: 0 }],
-    thinkMs: 5,
+    thinkMs: 20,
     recordsPerBatchMax: 3,
   });
   load.start();
   await small.pass(500);
   load.stop();
-  const replaced = () =>
-    cluster.counts.of("Replacing a corrupt replica with a copy from the leader");
   // Recovery repairs bytes that are still in the journal, so this may take several attempts.
-  for (let seed = 1; seed <= 30 && replaced() === 0; seed++) {
-    expect(silentRot.inject(nemesis, new Chance(seed))).toMatch(/^n\d, .*\.log, byte \d+$/);
-    await small.pass(5_000);
+  for (let seed = 1; seed <= 30 && cluster.counts.of("log.repaired") === 0; seed++) {
+    if (fault.inject(nemesis, new Chance(seed)) !== null) await small.pass(8_000);
   }
-  await small.until(() => small.isr().length === 3);
-  expect(replaced()).toBe(1);
+  expect(cluster.counts.of("log.repaired")).toBe(fault === scatteredRot ? 3 : 1);
+  expect(cluster.counts.of("Quarantined a corrupt log")).toBe(0);
 });
 
-test("a log that is corrupted while its broker runs is replaced without a restart", async () => {
+test("a log that cannot be repaired is replaced without a restart", async () => {
   const small = await SmallCluster.started({ storage: { tailBytesMax: 0, ...smallJournal } });
   const { cluster, world } = small;
   const nemesis = new Nemesis(cluster, new Topics(cluster));
@@ -64,7 +67,7 @@ test("a log that is corrupted while its broker runs is replaced without a restar
   load.start();
   await small.pass(300);
   load.stop();
-  expect(liveRot.inject(nemesis, new Chance(1))).toMatch(/^n\d, .*\.log, byte \d+$/);
+  expect(unrepairableRot.inject(nemesis, new Chance(1))).toMatch(/^n\d, .*\.log, byte \d+$/);
   await small.until(() => cluster.counts.of("Quarantined a corrupt log") === 1);
   await small.until(() => small.isr().length === 3);
   expect(cluster.nodes().filter(({ incarnation }) => incarnation > 1)).toEqual([]);

@@ -15,7 +15,7 @@ export default {
       thinkMs: 20,
       storage: { tailBytesMax: 500, checkpointBytes: 4 << 10 },
     },
-    faults: ["live rot", "late messages"],
+    faults: ["unrepairable rot", "late messages"],
     intervalMs: 40,
   },
   breaks: ["I16", "I17", "I18"],

@@ -27,6 +27,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "disk-full": brokers,
   "partitions-offline": topics,
   "partitions-under-min-isr": topics,
+  "replicas-corrupt": brokers,
   "replicas-offline": brokers,
   "hanging-transactions": { label: "Show transactions", href: link("transactions") },
   "brokers-down": brokers,

@@ -1,0 +1,62 @@
+import type { Clock, Millis, NodeId } from "@sordini/base";
+import type { PartitionState } from "@sordini/metadata";
+import type { RangeCopy } from "@sordini/storage";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import type { Peers } from "../ports.ts";
+import type { ReadRangeRequest, RepairPeer } from "../repair-ports.ts";
+
+const timeoutMs = 5_000;
+
+export interface OtherReplicasOptions {
+  readonly nodeId: NodeId;
+  /** The name of the inter-broker listener. */
+  readonly listener: string;
+  readonly view: ClusterView;
+  readonly peers: Pick<Peers, "repairPeer">;
+  readonly clock: Clock;
+}
+
+/** Calls the other brokers that hold a partition, to repair a log or before giving one up. */
+export class OtherReplicas {
+  readonly #options: OtherReplicasOptions;
+
+  constructor(options: OtherReplicasOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves to null if the broker cannot be reached, or cannot read its disk. */
+  async readRange(
+    nodeId: NodeId,
+    request: Omit<ReadRangeRequest, "brokerId">,
+  ): Promise<RangeCopy | null> {
+    const brokerId = this.#options.nodeId;
+    const response = await this.#peer(nodeId)?.readRange({ ...request, brokerId });
+    return response === undefined || "error" in response ? null : response;
+  }
+
+  /**
+   * Resolves to true if the broker's replica has passed a verification that began after `sinceMs`,
+   * by this broker's monotonic clock. During a rolling upgrade, a broker that is too old to verify
+   * its log is trusted, as it was before the upgrade.
+   */
+  async isIntact(nodeId: NodeId, state: PartitionState, sinceMs: Millis): Promise<boolean> {
+    const { nodeId: brokerId, clock } = this.#options;
+    const { topicId, partition, leaderEpoch } = state;
+    const ageMsMax = Math.ceil(clock.monotonicMs() - sinceMs);
+    const request = { brokerId, topicId, partition, leaderEpoch, ageMsMax };
+    const response = await this.#peer(nodeId)?.verifyReplica(request);
+    if (response === undefined) return false;
+    return "error" in response ? response.error === "UNSUPPORTED_VERSION" : response.isIntact;
+  }
+
+  #peer(nodeId: NodeId): RepairPeer | undefined {
+    const { view, listener, peers } = this.#options;
+    const endpoint = view.endpointOf(nodeId, listener);
+    return endpoint && peers.repairPeer({ ...endpoint, nodeId, role: "broker" }, timeoutMs);
+  }
+}
+
+/** Returns the pause before the next call, which grows with the time already spent waiting. */
+export function pollDelayMs(waitedMs: Millis): Millis {
+  return Math.min(Math.max(waitedMs / 2, 20), 5_000);
+}

@@ -1,0 +1,119 @@
+import type { NodeId } from "@sordini/base";
+import { expect, test } from "vitest";
+import { callFrom } from "./client.ts";
+import { TestCluster } from "./cluster.ts";
+import { Mover } from "./moving-cluster.ts";
+import { TransactionalTopic } from "./transactional-topic.ts";
+
+const values = ["a", "b", "c", "d", "e"];
+const batchBytes = 69;
+const roundMs = 31_000;
+
+/** Flips a bit in the first segment on a broker. */
+function flip(cluster: TestCluster, id: NodeId, position: number): void {
+  const files = cluster.disks.get(id)!;
+  const path = files.paths().find((each) => each.endsWith(".log"))!;
+  files.corrupt(path, { position, value: files.bytesOf(path)[position]! ^ 1 });
+}
+
+function countsOn(cluster: TestCluster, id: NodeId) {
+  return cluster.broker(id).statistics.scrubCounts;
+}
+
+async function start(replicas: readonly NodeId[]) {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const ref = await cluster.topic("flights", { replicas });
+  for (const value of values) await cluster.at(1).produce(ref, [value]);
+  const corrupt = (id: NodeId, offset: number) => flip(cluster, id, offset * batchBytes + 65);
+  const findingsOn = async (id: NodeId) => {
+    const report = cluster.broker(id).api.describeBrokerHealth({}, callFrom("test"));
+    await cluster.time.advance(10);
+    return report;
+  };
+  return { cluster, ref, mover: new Mover(cluster), corrupt, findingsOn };
+}
+
+test("replicas that are all corrupt in different batches repair each other unasked", async () => {
+  const { cluster, ref, corrupt } = await start([1, 2, 3]);
+  const before = cluster.state(ref);
+  for (const id of [1, 2, 3]) corrupt(id, id);
+  await cluster.time.advance(2 * roundMs);
+  for (const id of [1, 2, 3]) {
+    expect(countsOn(cluster, id)).toMatchObject({ corruptRanges: 1, repairedRanges: 1 });
+  }
+  expect(cluster.state(ref)).toEqual(before);
+});
+
+test("a range is reported, and the log stays writable, until a copy is available", async () => {
+  const { cluster, ref, corrupt, findingsOn } = await start([1, 2]);
+  await cluster.shutdown(2);
+  corrupt(1, 2);
+  await cluster.time.advance(2 * roundMs);
+  expect(await findingsOn(1)).toMatchObject({ corruptReplicas: { examples: ["flights-0"] } });
+  expect(await cluster.at(1).produce(ref, ["f"], { acks: 1 })).toHaveProperty("baseOffset", 5);
+  await cluster.startBroker(2);
+  await cluster.time.advance(6_000);
+  expect(await findingsOn(1)).toMatchObject({ corruptReplicas: { count: 0 } });
+});
+
+test("no replica gives up its log while all have lost the same batch", async () => {
+  const { cluster, ref, mover, corrupt } = await start([1, 2]);
+  for (const id of [1, 2]) corrupt(id, 2);
+  await cluster.time.advance(2 * roundMs);
+  expect([1, 2].map((id) => mover.logOn(id, ref)?.integrity.corruptRanges)).toMatchObject([
+    [{ from: 2, to: 3 }],
+    [{ from: 2, to: 3 }],
+  ]);
+  expect(cluster.state(ref).isr).toEqual([1, 2]);
+});
+
+test("a diverged follower whose corrupt batch exists nowhere else is replaced", async () => {
+  const { cluster, ref, mover, corrupt } = await start([1, 2]);
+  cluster.network.cut(1, 2);
+  await cluster.at(1).produce(ref, ["x"], { acks: 1 });
+  cluster.controller.fence(1);
+  await cluster.time.advance(50);
+  corrupt(1, 5);
+  cluster.network.heal();
+  await cluster.time.until(() => cluster.state(ref).isr.length === 2, 20_000);
+  expect(mover.filesOn(1, ref)).toContainEqual(expect.stringContaining("-damaged/"));
+});
+
+test("a removed replica keeps its log until it has repaired the remaining one (I78)", async () => {
+  const { cluster, ref, mover, corrupt } = await start([1, 2]);
+  corrupt(1, 2);
+  cluster.network.cut(1, 2);
+  await mover.move(ref, [1]);
+  await cluster.shutdown(2);
+  await cluster.startBroker(2);
+  await cluster.time.advance(5_000);
+  expect(mover.filesOn(2, ref)).not.toEqual([]);
+  cluster.network.heal();
+  await cluster.time.until(() => mover.filesOn(2, ref).length === 0, 20_000);
+  expect(countsOn(cluster, 1).repairedRanges).toBe(1);
+});
+
+test("a less compacted replica cleans its log, so that no aborted record returns", async () => {
+  const topic = await TransactionalTopic.start([1, 2], { "cleanup.policy": "compact" });
+  const { cluster, ref } = topic;
+  await topic.write(7, "a=aborted");
+  await topic.end(7, "abort");
+  await topic.write(null, "b=1");
+  const mover = new Mover(cluster);
+  mover.logOn(1, ref)!.sealBelow(3);
+  await cluster.time.until(() => mover.logOn(1, ref)!.cleanedEnd === 3, 20_000);
+  expect(mover.logOn(2, ref)!.cleanedEnd).toBe(0);
+  flip(cluster, 1, 30);
+  expect(await cluster.at(1).fetch(ref)).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
+  await cluster.time.until(() => countsOn(cluster, 1).repairedRanges === 1, 500);
+  expect(mover.logOn(2, ref)!.cleanedEnd).toBe(3);
+});
+
+test("the scrubber keeps to its rate", async () => {
+  const { cluster, ref, mover } = await start([1]);
+  await mover.fill(ref, 4096);
+  mover.set("sordini.log.scrubber.bytes.per.second", 100 << 10);
+  mover.set("sordini.log.scrubber.backoff.ms", 10);
+  await cluster.time.advance(15_000);
+  expect(countsOn(cluster, 1).verifiedBytes).toBe(2 << 20);
+});

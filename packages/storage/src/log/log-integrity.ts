@@ -1,0 +1,61 @@
+import type {
+  CorruptRange,
+  LogIntegrity,
+  RangeCopy,
+  RangeRequest,
+  RangeSource,
+  VerifyOptions,
+} from "../integrity-types.ts";
+import type { SharedByWriters } from "./log-contents.ts";
+import { LogVerifier } from "./log-verifier.ts";
+import { RangeRepair, type RepairedLog } from "./range-repair.ts";
+
+interface LogParts extends RepairedLog {
+  readonly truncator: { readonly isTruncating: boolean };
+  readonly markCorrupt: (reason: string) => void;
+}
+
+/** Implements LogIntegrity. Each segment holds its own findings, so they end when it does. */
+export class SegmentedLogIntegrity implements LogIntegrity {
+  readonly #shared: SharedByWriters;
+  readonly #log: LogParts;
+  readonly #verifier: LogVerifier;
+
+  constructor(shared: SharedByWriters, log: LogParts) {
+    this.#shared = shared;
+    this.#log = log;
+    this.#verifier = new LogVerifier(shared, log);
+  }
+
+  get corruptRanges(): readonly CorruptRange[] {
+    return this.#log.contents.segments.all.flatMap(({ corruptBytes, path, blocksReads }) =>
+      corruptBytes.map(({ from, to, position }) => ({ from, to, path, position, blocksReads })),
+    );
+  }
+
+  get hasSuspects(): boolean {
+    return this.#log.contents.segments.all.some(({ isSuspect }) => isSuspect);
+  }
+
+  verify(options: VerifyOptions): Promise<boolean> {
+    return this.#verifier.verify(options);
+  }
+
+  readRange(request: RangeRequest): Promise<RangeCopy> {
+    return this.#verifier.readRange(request);
+  }
+
+  async repair({ path, from }: CorruptRange, sources: readonly RangeSource[]): Promise<boolean> {
+    const { compactor, contents, truncator } = this.#log;
+    await compactor.stop();
+    const segment = contents.segments.all.find((each) => each.path === path);
+    const range = segment?.corruptBytes.find((each) => each.from === from);
+    if (segment === undefined || range === undefined || truncator.isTruncating) return false;
+    const repair = new RangeRepair(this.#shared, this.#log, { segment, range, sources });
+    return (await compactor.runAlone(repair, () => repair.run())) ?? false;
+  }
+
+  markCorrupt(reason: string): void {
+    if (this.#log.contents.owner.online) this.#log.markCorrupt(reason);
+  }
+}

@@ -1,0 +1,130 @@
+import { chunkBytesMax, joinBytes } from "@sordini/base";
+import { SegmentChecksum } from "../cleaning/segment-checksum.ts";
+import type { RangeCopy, RangeRequest, VerifyOptions } from "../integrity-types.ts";
+import { corruptRangesPerSegmentMax } from "../limits.ts";
+import type { ScannedFile } from "./batch-scan.ts";
+import type { LogContents, SharedByWriters } from "./log-contents.ts";
+import type { LogLifecycle } from "./log-lifecycle.ts";
+import type { LogViews } from "./log-views.ts";
+import type { Segment } from "./segment.ts";
+import { type CorruptBytes, type ExpectedSegment, scanSegment } from "./segment-scan.ts";
+
+/** The parts of a log that a verification involves. */
+export interface VerifiedLog {
+  readonly lifecycle: LogLifecycle;
+  readonly contents: LogContents;
+  readonly views: LogViews;
+}
+
+/** Ends a scan whose segment was truncated or replaced, or whose caller has stopped. */
+class ScanInterrupted extends Error {}
+
+/**
+ * Verifies the segments of one log. A throttled scan takes minutes, so it pins the log only for
+ * each read. It never delays a truncation or a deletion, and starts again if its segment changes.
+ */
+export class LogVerifier {
+  readonly #shared: SharedByWriters;
+  readonly #log: VerifiedLog;
+
+  constructor(shared: SharedByWriters, log: VerifiedLog) {
+    this.#shared = shared;
+    this.#log = log;
+  }
+
+  /** See `LogIntegrity.verify`. Segments that are rolled meanwhile are left for the next call. */
+  async verify({ segments: which, pace, onCorrupt }: VerifyOptions): Promise<boolean> {
+    const { contents } = this.#log;
+    const lastBase = contents.segments.active.baseOffset;
+    let verifiedBase = -1;
+    const isNext = ({ baseOffset, isSuspect }: Segment) =>
+      baseOffset > verifiedBase && baseOffset <= lastBase && (which === "all" || isSuspect);
+    while (await pace(0)) {
+      const segment = contents.segments.all.find(isNext);
+      if (segment === undefined) return true;
+      if (!(await this.#pinned(async () => this.#hasReliableFiles))) break;
+      try {
+        await this.#verifySegment(segment, pace);
+        verifiedBase = segment.baseOffset;
+        if (segment.corruptBytes.length > 0) onCorrupt?.();
+      } catch (error) {
+        if (!(error instanceof ScanInterrupted)) throw error;
+      }
+    }
+    return false;
+  }
+
+  /** See `LogIntegrity.readRange`. */
+  readRange({ from, to, epoch }: RangeRequest): Promise<RangeCopy> {
+    return this.#pinned(async () => {
+      const { cleanedEnd, logStart, writtenEnd, epochs, segments } = this.#log.contents;
+      const segment = segments.all.findLast(({ baseOffset }) => baseOffset <= from);
+      const hasRange = logStart <= from && from < to && to <= writtenEnd;
+      if (segment === undefined || !hasRange || epochs.epochOf(to - 1) !== epoch) {
+        return { batches: new Uint8Array(0), cleanedEnd };
+      }
+      const batches: Uint8Array[] = [];
+      let sizeBytes = 0;
+      const expected = this.#expected(segment, segment);
+      for await (const found of scanSegment(expected, await segment.pointNear(from))) {
+        if (("bytes" in found ? found.nextOffset : found.to) <= from) continue;
+        if (!("bytes" in found)) break;
+        sizeBytes += found.sizeBytes;
+        if (sizeBytes > chunkBytesMax && batches.length > 0) break;
+        batches.push(found.bytes);
+        if (found.nextOffset >= to) break;
+      }
+      return { batches: joinBytes(batches), cleanedEnd };
+    });
+  }
+
+  /** After a failed sync or truncation, only recovery can tell what the files should hold. */
+  get #hasReliableFiles(): boolean {
+    const { pendingTruncation } = this.#log.contents;
+    return this.#shared.commits.outage !== "failed" && pendingTruncation === null;
+  }
+
+  async #verifySegment(segment: Segment, pace: VerifyOptions["pace"]): Promise<void> {
+    const { contents } = this.#log;
+    const { revision, baseOffset } = segment;
+    const whileUnchanged = <T>(job: () => Promise<T>): Promise<T> =>
+      this.#pinned(async () => {
+        const isSame = segment.revision === revision && contents.segments.all.includes(segment);
+        if (!isSame || !this.#hasReliableFiles) throw new ScanInterrupted();
+        return job();
+      });
+    const read: ScannedFile["read"] = async (range) => {
+      if (!(await pace(range.length))) throw new ScanInterrupted();
+      return whileUnchanged(() => segment.read(range));
+    };
+    const expected = await whileUnchanged(async () => this.#expected(segment, { read }));
+    const { offset: to, position: sizeBytes } = expected.end;
+    const checksum = new SegmentChecksum(baseOffset);
+    const corrupt: CorruptBytes[] = [];
+    for await (const found of scanSegment(expected, { offset: baseOffset, position: 0 })) {
+      if ("bytes" in found) checksum.add(found.bytes, 0);
+      else if (corrupt.push(found) === corruptRangesPerSegmentMax) break;
+    }
+    await whileUnchanged(async () => {
+      const isComplete = segment.isSealed && segment.sizeBytes === sizeBytes;
+      if (corrupt.length === 0 && isComplete && contents.owner.online) {
+        // Each batch is valid by itself, so a different checksum does not say which one is wrong.
+        const isSame = await segment.verifySidecars(checksum);
+        if (!isSame) corrupt.push({ from: baseOffset, to, position: 0, sizeBytes });
+      }
+      if (segment.revision === revision) segment.noteVerified(corrupt);
+    });
+  }
+
+  #expected(segment: Segment, file: ScannedFile): ExpectedSegment {
+    const { segments, writtenEnd, epochs, logStart } = this.#log.contents;
+    const next = segments.all[segments.all.indexOf(segment) + 1];
+    const offset = Math.min(next?.baseOffset ?? writtenEnd, writtenEnd);
+    const end = { offset, position: segment.writtenBytes };
+    return { file, crc32c: this.#shared.crc32c, end, epochs, logStart };
+  }
+
+  #pinned<T>(job: () => Promise<T>): Promise<T> {
+    return this.#log.lifecycle.run(() => this.#log.views.pin(job));
+  }
+}

@@ -1,0 +1,223 @@
+import { chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
+import {
+  attributesAtByte,
+  baseOffsetAt,
+  crcAtByte,
+  isBatchIntact,
+  leaderEpochAt,
+  magicAt,
+  nextOffsetAt,
+  readBatchHeader,
+} from "@sordini/records";
+import { fillerWithin, isFiller } from "../cleaning/fillers.ts";
+import { checkFreeSpace, SegmentWriter } from "../cleaning/segment-writer.ts";
+import type { RangeSource } from "../integrity-types.ts";
+import { batchAt } from "./batch-scan.ts";
+import type { LogCompactor } from "./log-compactor.ts";
+import type { SharedByWriters } from "./log-contents.ts";
+import type { VerifiedLog } from "./log-verifier.ts";
+import type { Segment } from "./segment.ts";
+import type { CorruptBytes } from "./segment-scan.ts";
+
+/** The parts of a log that a repair involves. */
+export interface RepairedLog extends VerifiedLog {
+  readonly compactor: LogCompactor;
+}
+
+interface RepairTask {
+  readonly segment: Segment;
+  readonly range: CorruptBytes;
+  readonly sources: readonly RangeSource[];
+}
+
+/** Consecutive batches from another replica. */
+interface Copy {
+  readonly batches: readonly Uint8Array[];
+  readonly nextOffset: Offset;
+  /** True if these are all of the bytes that the range held before it became corrupt. */
+  readonly isOriginal: boolean;
+}
+
+/**
+ * Replaces one corrupt range with batches from other replicas. Usually they have the original
+ * bytes, which are written in place. Otherwise the segment is written again and swapped in like a
+ * cleaned one. A repair runs instead of a cleaning pass, so a truncation or a close stops it too.
+ */
+export class RangeRepair {
+  readonly #shared: SharedByWriters;
+  readonly #log: RepairedLog;
+  readonly #task: RepairTask;
+  #isStopped = false;
+  /** Ends the current wait for a source. */
+  #interrupt: (() => void) | undefined;
+
+  constructor(shared: SharedByWriters, log: RepairedLog, task: RepairTask) {
+    this.#shared = shared;
+    this.#log = log;
+    this.#task = task;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#interrupt?.();
+  }
+
+  /** Resolves to true once the repair is durable. */
+  async run(): Promise<boolean> {
+    const first = await this.#fetch(this.#task.range.from);
+    if (first === null || !this.#mayContinue) return false;
+    return first.isOriginal ? this.#overwrite(joinBytes(first.batches)) : this.#rewrite(first);
+  }
+
+  get #mayContinue(): boolean {
+    const { owner, segments } = this.#log.contents;
+    return !this.#isStopped && owner.online && segments.all.includes(this.#task.segment);
+  }
+
+  async #overwrite(bytes: Uint8Array): Promise<boolean> {
+    const { segment, range } = this.#task;
+    let isRepaired = false;
+    const apply = async () => {
+      if (!this.#mayContinue) return;
+      await segment.overwrite(range, bytes);
+      await this.#log.contents.sync();
+      isRepaired = true;
+    };
+    await this.#log.lifecycle.changeWithinJob({ apply });
+    return isRepaired;
+  }
+
+  async #rewrite(first: Copy): Promise<boolean> {
+    const { contents, compactor } = this.#log;
+    const { segment } = this.#task;
+    if (!segment.isSealed) contents.segments.roll();
+    await this.#shared.commits.commit(null); // Appends to the segment may still be queued.
+    const { baseOffset, createdMs, maxTimestamp, sizeBytes } = segment;
+    await checkFreeSpace(this.#shared.files, { path: compactor.path, sizeBytes });
+    if (!this.#mayContinue) return false;
+    const name = { baseOffset, createdMs, generation: segment.generation + 1 };
+    const path = compactor.pathOf(name);
+    const writer = await SegmentWriter.begin(this.#shared, { ...name, path });
+    let mayBeInJournal = false;
+    try {
+      if (!(await this.#write(writer, first))) return false;
+      await writer.finish();
+      if (!this.#mayContinue) return false;
+      mayBeInJournal = true; // After an error, only recovery can tell.
+      mayBeInJournal = await compactor.replace([segment], { ...writer.state, maxTimestamp });
+      return mayBeInJournal;
+    } finally {
+      if (!mayBeInJournal) await writer.discard();
+    }
+  }
+
+  async #write(writer: SegmentWriter, first: Copy): Promise<boolean> {
+    const { segment, range } = this.#task;
+    if (!(await this.#copyBytes(writer, { from: 0, to: range.position }))) return false;
+    writer.nextOffset = range.from;
+    for (let copy: Copy | null = first; ; copy = await this.#fetch(copy.nextOffset)) {
+      if (copy === null) return false;
+      for (const batch of copy.batches) await writer.add(batch);
+      if (copy.nextOffset === range.to) break;
+    }
+    const epoch = Math.max(this.#log.contents.epochs.epochOf(range.to - 1), 0);
+    await writer.fillTo({ offset: range.to, epoch });
+    const from = range.position + range.sizeBytes;
+    return this.#copyBytes(writer, { from, to: segment.sizeBytes });
+  }
+
+  /** Copies the bytes between two file positions unchanged, including any other corrupt range. */
+  async #copyBytes(writer: SegmentWriter, { from, to }: { from: number; to: number }) {
+    for (let position = from; position < to; position += chunkBytesMax) {
+      const bytes = await this.#read({ position, length: Math.min(chunkBytesMax, to - position) });
+      if (bytes === null) return false;
+      await writer.addUnchecked(bytes);
+    }
+    return true;
+  }
+
+  async #read(range: { position: number; length: number }): Promise<Uint8Array | null> {
+    if (!this.#mayContinue) return null;
+    return this.#log.contents.segments.pin(() => this.#task.segment.read(range));
+  }
+
+  /** Returns the next batches of the range, or null if no source has a usable copy. */
+  async #fetch(offset: Offset): Promise<Copy | null> {
+    const { contents } = this.#log;
+    const { to } = this.#task.range;
+    const from = Math.max(offset, contents.logStart);
+    if (from >= to) return { batches: [], nextOffset: to, isOriginal: false };
+    const request = { from, to, epoch: contents.epochs.epochOf(to - 1) };
+    for (const source of this.#task.sources) {
+      if (!this.#mayContinue) break;
+      const interrupted = new Promise<null>((resolve) => {
+        this.#interrupt = () => resolve(null);
+      });
+      const response = await Promise.race([source.read(request), interrupted]);
+      const copy = response === null ? null : await this.#validate(response.batches, offset);
+      if (response === null || copy === null) continue;
+      const cleanedEnd = this.#requiredCleanedEnd(copy, from);
+      if (response.cleanedEnd >= cleanedEnd) return copy;
+      source.needsCleaning(cleanedEnd);
+    }
+    return null;
+  }
+
+  /** Returns null unless the batches are intact, and fit this log's offsets and epochs. */
+  async #validate(bytes: Uint8Array, from: Offset): Promise<Copy | null> {
+    const { crc32c } = this.#shared;
+    const { epochs } = this.#log.contents;
+    const { to } = this.#task.range;
+    const batches: Uint8Array[] = [];
+    let nextOffset = from;
+    for (let at = 0; at < bytes.length && nextOffset < to; ) {
+      let batch = batchAt(bytes, { at, offset: 0 })?.bytes;
+      if (batch === undefined || magicAt(batch, 0) !== 2) return null;
+      if (!isBatchIntact(batch, 0, crc32c) || nextOffsetAt(batch, 0) <= nextOffset) return null;
+      // A source that an earlier version has compacted has a gap instead of a filler.
+      if (baseOffsetAt(batch, 0) >= to) return { batches, nextOffset: to, isOriginal: false };
+      if (isFiller(batch)) batch = fillerWithin(batch, { from: nextOffset, to }, crc32c);
+      if (baseOffsetAt(batch, 0) < nextOffset) return null;
+      nextOffset = nextOffsetAt(batch, 0);
+      if (nextOffset > to) return null;
+      if (leaderEpochAt(batch, 0) !== epochs.epochOf(nextOffset - 1)) return null;
+      batches.push(batch);
+      at += batch.length;
+    }
+    if (batches.length === 0) return null;
+    const isOriginal = nextOffset === to && (await this.#isOriginal(batches));
+    return { batches, nextOffset, isOriginal };
+  }
+
+  async #isOriginal(batches: readonly Uint8Array[]): Promise<boolean> {
+    const { from, position, sizeBytes } = this.#task.range;
+    const copy = joinBytes(batches);
+    if (copy.length !== sizeBytes || baseOffsetAt(copy, 0) !== from) return false;
+    if (!this.#mayBeCompacted) return true;
+    // Each cleaner rewrites batches at its own time, so the CRC or all that it covers must match.
+    const local = batches.length === 1 ? await this.#read({ position, length: sizeBytes }) : null;
+    const isEqual = (start: number, end: number) =>
+      copy.subarray(start, end).every((byte, i) => byte === local?.[start + i]);
+    return isEqual(crcAtByte, attributesAtByte) || isEqual(attributesAtByte, sizeBytes);
+  }
+
+  get #mayBeCompacted(): boolean {
+    const { config, cleanedEnd } = this.#log.contents;
+    return config.compaction !== null || cleanedEnd > this.#task.range.from;
+  }
+
+  /**
+   * Returns how far a source must have compacted its log. A less compacted copy could bring back a
+   * value whose tombstone the other replicas are about to remove (docs/adr/0029), or an aborted
+   * batch that this replica does not know to be aborted (docs/adr/0040).
+   */
+  #requiredCleanedEnd({ batches, nextOffset, isOriginal }: Copy, from: Offset): Offset {
+    if (isOriginal || !this.#mayBeCompacted || batches.every(isFiller)) return 0;
+    const { cleanedEnd } = this.#log.contents;
+    const hasUnresolved = batches.some((batch) => {
+      const { isTransactional, isControl } = readBatchHeader(batch, 0);
+      return isTransactional && !isControl;
+    });
+    return Math.max(from < cleanedEnd ? cleanedEnd : 0, hasUnresolved ? nextOffset : 0);
+  }
+}

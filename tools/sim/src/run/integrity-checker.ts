@@ -1,0 +1,86 @@
+import type { NodeId } from "@sordini/base";
+import { partitionOf, type PartitionState, partitionsOf, topicsOf } from "@sordini/metadata";
+import type { LogDirectory } from "@sordini/storage";
+import { InvariantViolation, type StateChecker } from "../checkers/cluster-view.ts";
+import { inspectSegments } from "../checkers/segment-files.ts";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
+
+/** A replica that a move removed while the remaining ones had corrupt batches. */
+interface Removal {
+  readonly nodeId: NodeId;
+  readonly directory: LogDirectory;
+  readonly state: PartitionState;
+  readonly problems: readonly string[];
+}
+
+const corruptionReports = ["log.corrupt", "A read has met a corrupt batch"];
+
+/**
+ * Checks that a removed replica outlasts the corruption of the remaining ones (I78). It also checks
+ * that no broker finds corruption before a fault has caused some (I13), since a repair would
+ * otherwise hide a bug that loses written bytes.
+ */
+export class IntegrityChecker implements StateChecker {
+  readonly name = "Integrity";
+  readonly #cluster: () => SimCluster;
+  readonly #removals = new Set<Removal>();
+  /** The metadata after the previous event, or null until a disk has been corrupted. */
+  #image: SimCluster["image"] | null = null;
+
+  constructor(cluster: () => SimCluster) {
+    this.#cluster = cluster;
+  }
+
+  onDiskCorrupted(): void {
+    this.#image ??= this.#cluster().image;
+  }
+
+  afterEvent(): void {
+    const { image, counts } = this.#cluster();
+    if (this.#image === null) {
+      if (corruptionReports.every((report) => counts.of(report) === 0)) return;
+      throw new InvariantViolation("I13", "a log is corrupt, although no disk was corrupted");
+    }
+    if (image.topics !== this.#image.topics) {
+      for (const state of topicsOf(image).flatMap((topic) => partitionsOf(topic))) {
+        const before = partitionOf(this.#image, state)?.replicas ?? [];
+        for (const id of before) if (!state.replicas.includes(id)) this.#noteRemoval(id, state);
+      }
+    }
+    this.#image = image;
+    for (const removal of this.#removals) this.#check(removal);
+  }
+
+  #noteRemoval(nodeId: NodeId, state: PartitionState): void {
+    const directory = this.#cluster().node(nodeId).logDirectory;
+    if (
+      directory === null ||
+      (directory.get(state)?.logStart ?? 0) === (directory.get(state)?.logEnd ?? 0)
+    )
+      return;
+    const problems = this.#problemsOf(state);
+    if (problems.length > 0) this.#removals.add({ nodeId, directory, state, problems });
+  }
+
+  #check(removal: Removal): void {
+    const { nodeId, directory, state, problems } = removal;
+    if (directory.online && directory.get(state) !== undefined) return;
+    this.#removals.delete(removal);
+    // After a later change, the broker may rightly have asked other replicas.
+    const now = partitionOf(this.#cluster().image, state);
+    if (!directory.online || now?.partitionEpoch !== state.partitionEpoch) return;
+    if (directory.corruptLogs().length > 0) return;
+    const problem = this.#problemsOf(state).find((each) => problems.includes(each));
+    if (problem === undefined) return;
+    throw new InvariantViolation("I78", `broker ${nodeId} deleted its log, although ${problem}`);
+  }
+
+  #problemsOf(state: PartitionState): string[] {
+    return state.isr.flatMap((nodeId) => {
+      const { disk, logDirectory } = this.#cluster().node(nodeId);
+      const log = logDirectory?.get(state);
+      const problems = log === undefined ? [] : inspectSegments(disk.files, log).problems;
+      return problems.map((problem) => `on broker ${nodeId}, ${problem}`);
+    });
+  }
+}
