@@ -67,6 +67,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Move replicas": "operations/moving-replicas",
     "Back up and restore": "operations/backup",
     "Disk failures": "operations/disk-failures",
+    "Quarantined records": "operations/quarantined-records",
     "Replace a controller": "operations/replace-a-controller",
     "Recover a lost quorum": "recover-a-quorum",
     Events: "operations/events",

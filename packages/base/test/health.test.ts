@@ -20,8 +20,10 @@ function broker(nodeId: number, more: Partial<BrokerFacts> = {}): BrokerFacts {
 function reporting(report: Partial<BrokerReport>): Pick<BrokerFacts, "probe"> {
   const fine = {
     directories: [disk],
-    offlineReplicas: nothing,
     corruptReplicas: nothing,
+    quarantinedCommitted: nothing,
+    quarantinedUnconfirmed: nothing,
+    offlineReplicas: nothing,
     hangingTransactions: nothing,
   };
   return { probe: { kind: "report", ...fine, ...report } };
@@ -97,11 +99,19 @@ describe("assessHealth", () => {
       withBroker3(reporting({ directories: [{ ...disk, state: "full", usableBytes: 0 }] })),
     ],
     ["disk-nearly-full", withBroker3(reporting({ directories: [{ ...disk, usableBytes: 9 }] }))],
+    ["committed-records-quarantined", withBroker3(reporting({ quarantinedCommitted: oneLog }))],
     ["replicas-offline", withBroker3(reporting({ offlineReplicas: oneLog }))],
     ["replicas-corrupt", withBroker3(reporting({ corruptReplicas: oneLog }))],
     ["hanging-transactions", withBroker3(reporting({ hangingTransactions: oneLog }))],
   ])("reports only %s", (code, changed) => {
     expect(assess(changed)).toMatchObject({ status: "unhealthy", findings: [{ code }] });
+  });
+
+  test("notes quarantined records that are not known to be committed", () => {
+    expect(assess(withBroker3(reporting({ quarantinedUnconfirmed: oneLog })))).toMatchObject({
+      status: "healthy",
+      findings: [{ code: "unconfirmed-records-quarantined" }],
+    });
   });
 
   test("a broker's mode is a note, not a problem", () => {

@@ -365,6 +365,7 @@ export class Broker {
       follower: {
         crc32c,
         log,
+        timers,
         follow: (follower) => receivers.follow(follower),
         unfollow: (follower) => receivers.unfollow(follower),
         report: (follower) => receivers.report(follower),

@@ -23,7 +23,9 @@ async function reporterAmong(brokerCount: number) {
     nodeId: 1,
     brokerEpoch: () => 1,
     view: { image },
-    describeDirectories: async () => [{ path: "/", isOnline: true, outage: null, space, logs }],
+    describeDirectories: async () => [
+      { path: "/", isOnline: true, outage: null, space, logs, quarantined: [] },
+    ],
     client: {
       reportDiskUsage: async (report) => {
         reports.push(report);

@@ -46,6 +46,27 @@ export function truncationPoint(followerLog: LogView, leaderEnd: EpochEnd): Offs
 }
 
 /**
+ * Returns the records that may have been committed and that a truncation or a restart at `at` would
+ * remove, or null if there are none (I80). A restart also removes the records below `at`, but the
+ * leader has deleted those offsets on purpose.
+ *
+ * `committedEnd` is only a lower bound, so it cannot prove that a record was not committed. The
+ * proof is that the leader lacks it, although every election since the record's epoch has handed
+ * over to a process in the ISR.
+ */
+export function recordsAtRisk(
+  log: LogView & { readonly committedEnd: Offset },
+  { at, recoveryEpoch }: { readonly at: Offset; readonly recoveryEpoch: Epoch },
+): { readonly from: Offset; readonly status: "committed" | "unconfirmed" } | null {
+  const from = Math.max(at, log.logStart);
+  if (from >= log.logEnd) return null;
+  if (from < log.committedEnd) return { from, status: "committed" };
+  // An offset that compaction has removed may precede the first epoch.
+  const epoch = Math.max(log.epochs.epochOf(from), log.epochs.entries[0]?.epoch ?? -1);
+  return epoch < recoveryEpoch ? { from, status: "unconfirmed" } : null;
+}
+
+/**
  * Tells a consumer where `epoch` ends (KIP-320): the log's largest epoch that does not exceed it,
  * with its end offset. An epoch whose records have all been deleted ends where the log's history
  * begins, as in Kafka.

@@ -31,6 +31,7 @@ export function newFollower(
     nodeId,
     leader: assignment.leader,
     leaderEpoch: assignment.leaderEpoch,
+    recoveryEpoch: assignment.recoveryEpoch ?? 0,
     partitionEpoch: assignment.partitionEpoch,
     phase: "detached",
     attachId: 0,
@@ -90,14 +91,14 @@ export function attachResponseArrived(
     case "diverging": {
       const to = truncationPoint(log, result);
       follower.phase = "truncating";
-      return { kind: "truncate", to, belowHighWatermark: to < follower.highWatermark };
+      return { kind: "truncate", to };
     }
   }
 }
 
 function restart(follower: Follower, at: Offset): FollowerAction {
   follower.phase = "truncating";
-  return { kind: "restart", at, belowHighWatermark: at < follower.highWatermark };
+  return { kind: "restart", at };
 }
 
 /** Call this when the requested truncation is durable. The follower must then attach again. */

@@ -1,6 +1,6 @@
 export * from "./aborted-batches.ts";
 export type { OffsetSpan } from "./aborted-index.ts";
-export { epochEndForConsumer } from "./divergence.ts";
+export { epochEndForConsumer, recordsAtRisk } from "./divergence.ts";
 export * from "./push.ts";
 export * from "./follower.ts";
 export { effectiveMinIsr } from "./high-watermark.ts";

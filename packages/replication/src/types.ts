@@ -42,6 +42,8 @@ export interface PartitionAssignment {
   readonly adding?: readonly NodeId[];
   /** The number of replicas before a running reassignment. It defaults to that of `replicas`. */
   readonly replicationFactor?: number;
+  /** The latest epoch whose leader may have lacked committed records. Absent if there is none. */
+  readonly recoveryEpoch?: Epoch;
 }
 
 /** A broker's registration, which decides whether it may join an ISR (I18; KIP-841, KIP-903). */
@@ -173,6 +175,8 @@ export interface Follower {
   readonly nodeId: NodeId;
   readonly leader: NodeId;
   readonly leaderEpoch: Epoch;
+  /** See `PartitionAssignment.recoveryEpoch`. */
+  readonly recoveryEpoch: Epoch;
   partitionEpoch: number;
   phase: FollowerPhase;
   /** Increases with each attach in this leader epoch, to identify stale responses (B30). */
@@ -311,9 +315,9 @@ export type FollowerAction =
   | { readonly kind: "ignore" }
   | { readonly kind: "replicate" }
   /** Call `log.truncateTo(to)` and `truncated`, then attach again. */
-  | { readonly kind: "truncate"; readonly to: Offset; readonly belowHighWatermark: boolean }
+  | { readonly kind: "truncate"; readonly to: Offset }
   /** Call `log.truncateFullyAndStartAt(at)` and `truncated`, then attach again. */
-  | { readonly kind: "restart"; readonly at: Offset; readonly belowHighWatermark: boolean }
+  | { readonly kind: "restart"; readonly at: Offset }
   /** Attach again after a backoff, or when the metadata has a new leader epoch. */
   | { readonly kind: "retry"; readonly failure: Failure };
 

@@ -30,7 +30,7 @@ test("a follower ignores a high watermark that arrives before its truncation (B3
   const result = { kind: "diverging", epoch: 1, end: 6 } as const;
   const response = { leaderEpoch: 2, attachId: 1, result };
   const action = attachResponseArrived(follower, { response, log });
-  expect(action).toEqual({ kind: "truncate", to: 6, belowHighWatermark: false });
+  expect(action).toEqual({ kind: "truncate", to: 6 });
   expect(pushArrived(follower, push)).toBe("ignore");
   expect(pushArrived(follower, { ...push, nextOffset: 10 })).toBe("ignore");
   expect(follower).toMatchObject({ phase: "truncating", highWatermark: 4, logEnd: 10 });

@@ -341,12 +341,12 @@ export class SimulatedPartition {
     const action = replication.attachResponseArrived(follower, { response, log });
     switch (action.kind) {
       case "truncate":
-        this.record(`${node.id} truncates to ${action.to}${warning(action)}`);
+        this.record(`${node.id} truncates to ${action.to}${warning(follower, action.to)}`);
         log.truncateTo(action.to);
         replication.truncated(follower, log);
         break;
       case "restart":
-        this.record(`${node.id} restarts its log at ${action.at}${warning(action)}`);
+        this.record(`${node.id} restarts its log at ${action.at}${warning(follower, action.at)}`);
         log.truncateFullyAndStartAt(action.at);
         replication.truncated(follower, log);
         break;
@@ -437,6 +437,6 @@ function describeResponse({ result }: AttachResponse): string {
   }
 }
 
-function warning(action: { readonly belowHighWatermark: boolean }): string {
-  return action.belowHighWatermark ? ", BELOW ITS HIGH WATERMARK" : "";
+function warning(follower: Follower, at: number): string {
+  return at < follower.highWatermark ? ", BELOW ITS HIGH WATERMARK" : "";
 }

@@ -118,3 +118,6 @@ export function limitedConfig(
 
 /** A scan stops after this many corrupt ranges in a segment, and continues after their repair. */
 export const corruptRangesPerSegmentMax = 64;
+
+/** The shortest time between two writes of a directory's high watermarks. */
+export const highWatermarkDelayMsMin = 1_000;

@@ -113,6 +113,11 @@ export interface PartitionLog {
   readonly writtenEnd: Offset;
   /** The end of the records that are durable under `config.durability`, as `acks=all` requires. */
   readonly durableEnd: Offset;
+  /**
+   * The highest offset that was passed to `noteCommitted`, unless a truncation has lowered it.
+   * After a crash it is an earlier value, so later records may have been committed too.
+   */
+  readonly committedEnd: Offset;
   readonly epochs: EpochHistory;
   readonly sizeBytes: number;
   /** The base offset of the segment that is being appended to. It rises with each roll. */
@@ -153,6 +158,14 @@ export interface PartitionLog {
   ): Promise<TimedOffset | null | Failure>;
   /** Like `offsetForTimestamp`, but returns the record with the largest timestamp. */
   offsetOfLargestTimestamp(below: { readonly end: Offset }): Promise<TimedOffset | null | Failure>;
+  /** Records the replica's high watermark. It is stored in the background. */
+  noteCommitted(highWatermark: Offset): void;
+  /**
+   * Durably copies the end of the log into the directory's quarantine, and returns the path of the
+   * copy. The caller must not append until it resolves. Rejects with FileError. If the copy does
+   * not fit on the disk, the log stays online.
+   */
+  quarantineRecords(request: QuarantineRequest): Promise<string>;
   /**
    * Durably removes the records at or after `offset`, including the whole batch that contains it.
    * If the log start has passed `offset` by then, the log becomes empty. It first stops the cleaner
@@ -319,6 +332,19 @@ export interface RepairReport {
 /** The reason for a quarantine. It becomes the suffix of the directory's name. */
 export type QuarantineReason = "stray" | "damaged";
 
+export interface QuarantineRequest {
+  /** The copy starts with the batch that contains this offset, which must be below the log end. */
+  readonly from: Offset;
+  /** "committed" if some of the records are known to be, and "unconfirmed" if they may be. */
+  readonly status: "committed" | "unconfirmed";
+}
+
+/** A directory of segment files that `PartitionLog.quarantineRecords` has written. */
+export interface QuarantinedRecords extends Pick<QuarantineRequest, "status"> {
+  readonly id: LogId;
+  readonly path: string;
+}
+
 export interface LogDirectoryEvents {
   /**
    * Called when the writtenEnd or durableEnd of these logs has advanced (in group order), when
@@ -402,6 +428,8 @@ export interface LogDirectory {
    * nothing if the log does not exist. Rejects with DirectoryOfflineError.
    */
   quarantine(id: LogId, reason: QuarantineReason): Promise<string>;
+  /** Lists the copies that an operator has not removed. It logs an error from the disk. */
+  quarantinedRecords(): Promise<readonly QuarantinedRecords[]>;
   /** Reports what a repair of the log would keep and lose, without changing anything. */
   previewRepair(id: LogId): Promise<RepairReport | Failure>;
   /**

@@ -3,7 +3,7 @@ import { type Finding, severities } from "./findings.ts";
 import { checkClocks } from "./clock-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
-import { checkDisks, checkLogs } from "./storage-rules.ts";
+import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
 import { nodes, sentence } from "./wording.ts";
 
 export interface HealthThresholds {
@@ -52,6 +52,7 @@ export function assessHealth(
     ...checkClocks(reports),
     ...checkDisks(reports, diskUsedPercentMax),
     ...checkLogs(reports),
+    ...checkQuarantines(reports),
   ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));
   const skipped = [...skippedForSource(source), ...skippedOnBrokers(brokers)];
   if (findings.some(({ severity }) => severity !== "info")) {

@@ -58,6 +58,9 @@ export interface BrokerReport {
   /** Its own clock and the active controller's, if they disagree with those of the other nodes. */
   readonly wrongClocks?: readonly WrongClock[];
   readonly directories: readonly DirectoryFacts[];
+  /** The copies of truncated records that were committed, and of those that may have been. */
+  readonly quarantinedCommitted: Sample;
+  readonly quarantinedUnconfirmed: Sample;
   /** The replicas whose log is corrupt or could not be opened. */
   readonly offlineReplicas: Sample;
   /** The replicas in service that have a corrupt range, which has not been repaired yet. */

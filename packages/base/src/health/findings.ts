@@ -26,6 +26,8 @@ export const severities = {
   "replicas-share-hosts": "warning",
   "disk-nearly-full": "warning",
   "clocks-wrong": "warning",
+  "committed-records-quarantined": "warning",
+  "unconfirmed-records-quarantined": "info",
   "brokers-in-maintenance": "info",
   "brokers-draining": "info",
 } as const satisfies Record<string, Severity>;

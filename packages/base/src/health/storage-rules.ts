@@ -78,6 +78,27 @@ export function checkLogs(reports: readonly NodeReport[]): Finding[] {
   ];
 }
 
+/** Finds the records that replicas have truncated although they may have been committed. */
+export function checkQuarantines(reports: readonly NodeReport[]): Finding[] {
+  const committed = merged(reports.map((each) => onBroker(each.quarantinedCommitted, each.nodeId)));
+  const unconfirmed = merged(
+    reports.map((each) => onBroker(each.quarantinedUnconfirmed, each.nodeId)),
+  );
+  const advice =
+    "Read the files with `sordini log dump FILE --records`, produce the records that you need " +
+    "again, and then remove the directory.";
+  return [
+    ...finding("committed-records-quarantined", committed, {
+      message: `A leader lacks committed records, which were quarantined: ${listed(committed)}`,
+      advice,
+    }),
+    ...finding("unconfirmed-records-quarantined", unconfirmed, {
+      message: `Records that may have been committed were quarantined: ${listed(unconfirmed)}`,
+      advice: `They were in flight, unless a disk lost data or an election was unclean. ${advice}`,
+    }),
+  ];
+}
+
 function onBroker({ count, examples }: Sample, nodeId: NodeId): Sample {
   return { count, examples: examples.map((name) => `${name} on broker ${nodeId}`) };
 }

@@ -81,7 +81,15 @@ export class ReplicaLogs {
         if (++count % entriesPerStepMax === 0) await yieldToEventLoop(timers);
       }
       const { path, online, outage } = directory;
-      described.push({ path, isOnline: online, outage, space: spaces[index] ?? null, logs });
+      const quarantined = await directory.quarantinedRecords();
+      described.push({
+        path,
+        isOnline: online,
+        outage,
+        space: spaces[index] ?? null,
+        logs,
+        quarantined,
+      });
     }
     return described;
   }

@@ -1,5 +1,5 @@
 import { unreachable } from "@sordini/base";
-import { originalReplicas, type PartitionState } from "@sordini/metadata";
+import { originalReplicas, type PartitionState, recoveryEpochGap } from "@sordini/metadata";
 import type { PartitionAssignment, RoleChange } from "@sordini/replication";
 import type { PartitionFailure } from "../api.ts";
 import { FollowerReplica, type FollowerHost, followerReplicaOf } from "./follower-replica.ts";
@@ -50,6 +50,8 @@ export function switchRole(
 /** Translates a partition's metadata for `@sordini/replication`. */
 export function assignmentOf(state: PartitionState): PartitionAssignment {
   const { leader, leaderEpoch, partitionEpoch, replicas, isr } = state;
+  // A quorum recovery may restore an outdated ISR. It moves the epoch past a multiple of the gap.
+  const quorumRecoveryEpoch = leaderEpoch - (leaderEpoch % recoveryEpochGap);
   return {
     leader: leader < 0 ? null : leader,
     leaderEpoch,
@@ -59,5 +61,6 @@ export function assignmentOf(state: PartitionState): PartitionAssignment {
     elr: state.elr,
     adding: state.reassignment?.adding ?? [],
     replicationFactor: originalReplicas(state).length,
+    recoveryEpoch: Math.max(state.recoveryEpoch ?? 0, quorumRecoveryEpoch),
   };
 }

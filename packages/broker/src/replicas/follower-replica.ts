@@ -10,6 +10,7 @@ import {
   type LogSink,
   type NodeId,
   type Offset,
+  type Timers,
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
@@ -42,12 +43,14 @@ import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replic
 import { readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
+import { prepareTruncation } from "./quarantine.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** The services that a follower replica needs from the broker, mainly the replication stream. */
 export interface FollowerHost {
   readonly crc32c: Crc32c;
   readonly log: LogSink;
+  readonly timers: Timers;
   /** Attaches the replica to its current leader, even if it is already attached. */
   follow(follower: FollowerReplica): void;
   unfollow(follower: FollowerReplica): void;
@@ -246,7 +249,6 @@ export class FollowerReplica implements Role, ReadableReplica {
     if (action.kind === "retry") return action.failure;
     if (action.kind === "replicate") this.#notifyObservers();
     if (action.kind === "truncate" || action.kind === "restart") {
-      this.#logTruncation(action);
       this.#truncate(action, { producers: push.producers });
     }
     if (!this.isReplicating || push.error === "NONE") return null;
@@ -294,6 +296,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     if (action === "reattach") return "reattach";
     if (action === "ignore") return "done";
     if (action === "append") this.#append(push, baseOffset, ends);
+    this.#log.noteCommitted(this.highWatermark);
     if (this.highWatermark > highWatermarkBefore) this.#notifyObservers();
     this.#followLogStart(logStart);
     if (action === "offsetsOnly") return "done";
@@ -335,17 +338,6 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#truncate(action, { fill: () => this.#append(push, at, ends) });
   }
 
-  #logTruncation(action: Truncation): void {
-    const at = action.kind === "truncate" ? action.to : action.at;
-    const fields = { partition: this.name, leader: this.leader, at };
-    const { log } = this.#host;
-    if (action.belowHighWatermark) {
-      log.warn("Truncating committed records to match the leader", fields);
-    } else {
-      log.info("Truncating the log to match the leader", fields);
-    }
-  }
-
   /** Truncates the log. When the partition is idle again, `PartitionManager` calls `follow`. */
   #truncate(
     action: Truncation,
@@ -354,7 +346,10 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.releaseCredit();
     const log = this.#log;
     const follower = this.#state;
+    const at = action.kind === "truncate" ? action.to : action.at;
     this.#partition.exclusively(async () => {
+      const planned = { partition: this.name, log, follower, at };
+      if (!(await prepareTruncation(planned, this.#host))) return truncated(follower, log);
       await this.#producers.whileTruncating(() =>
         action.kind === "truncate"
           ? log.truncateTo(action.to).catch((error: unknown) => this.#partition.awaitRepair(error))

@@ -181,6 +181,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   /** Carries out the result of a state transition. */
   applyOutput(output: LeaderOutput): void {
     if (output.highWatermarkMoved) {
+      this.#log.noteCommitted(this.highWatermark);
       this.#waiters.onCommitted(this.highWatermark, this.logStart);
       for (const observer of this.#observers) observer.onCommitted();
       this.followers.onLeaderChanged();

@@ -95,7 +95,8 @@ export const describeBrokerHealth = operation<
   async handle({ mayName }, { core, pause, releaseSlot }) {
     // A disk that hangs must not block the large requests of other clients.
     releaseSlot();
-    const directories = (await core.describeDirectories()).map(toDirectoryFacts);
+    const described = await core.describeDirectories();
+    const directories = described.map(toDirectoryFacts);
     const offlineReplicas = emptySample();
     const corruptReplicas = emptySample();
     const hangingTransactions = emptySample();
@@ -118,6 +119,7 @@ export const describeBrokerHealth = operation<
       offlineReplicas,
       corruptReplicas,
       hangingTransactions,
+      ...sampleQuarantined(described, core.view.image, mayName),
     };
   },
 });
@@ -222,6 +224,19 @@ async function groupPartitions(
 function hangingTransactionStart({ replica, producers }: Partition, idleSinceMs: number) {
   const oldest = replica.role === "leader" ? producers?.table?.oldestTransaction() : undefined;
   return oldest !== undefined && oldest.lastAppendMs <= idleSinceMs ? oldest.firstOffset : null;
+}
+
+function sampleQuarantined(
+  directories: readonly DirectoryDescription[],
+  image: Image,
+  mayName: InspectionRequest["mayName"],
+): Pick<BrokerReport, "quarantinedCommitted" | "quarantinedUnconfirmed"> {
+  const samples = { committed: emptySample(), unconfirmed: emptySample() };
+  for (const { id, path, status } of directories.flatMap(({ quarantined }) => quarantined)) {
+    const topic = image.topics.get(id.topicId)?.name ?? id.topicId;
+    addTo(samples[status], `${topic}-${id.partition} in ${path}`, () => mayName?.(topic) ?? true);
+  }
+  return { quarantinedCommitted: samples.committed, quarantinedUnconfirmed: samples.unconfirmed };
 }
 
 function toDirectoryFacts({ path, outage, space }: DirectoryDescription): DirectoryFacts {

@@ -126,6 +126,8 @@ export class Inspector {
         return { path, state: state as DirectoryFacts["state"], totalBytes, usableBytes };
       }),
       corruptReplicas: report.value.corruptReplicas ?? emptySample,
+      quarantinedCommitted: report.value.quarantinedCommitted ?? emptySample,
+      quarantinedUnconfirmed: report.value.quarantinedUnconfirmed ?? emptySample,
       offlineReplicas: offlineReplicas ?? emptySample,
       hangingTransactions: hangingTransactions ?? emptySample,
     };

@@ -36,6 +36,8 @@ export function inspectionHandlers(
         wrongClocks: [...(report.wrongClocks ?? [])],
         directories: [...report.directories],
         corruptReplicas: toSample(report.corruptReplicas),
+        quarantinedCommitted: toSample(report.quarantinedCommitted),
+        quarantinedUnconfirmed: toSample(report.quarantinedUnconfirmed),
         offlineReplicas: toSample(report.offlineReplicas),
         hangingTransactions: toSample(report.hangingTransactions),
       };

@@ -14235,6 +14235,12 @@ export namespace sordini {
                 /** InspectBrokerResponse corruptReplicas. */
                 corruptReplicas?: (sordini.operations.v1.Sample.$Properties|null);
 
+                /** InspectBrokerResponse quarantinedCommitted. */
+                quarantinedCommitted?: (sordini.operations.v1.Sample.$Properties|null);
+
+                /** InspectBrokerResponse quarantinedUnconfirmed. */
+                quarantinedUnconfirmed?: (sordini.operations.v1.Sample.$Properties|null);
+
                 /**
                  * Creates a new InspectBrokerResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -14284,6 +14290,12 @@ export namespace sordini {
 
                     /** InspectBrokerResponse corruptReplicas */
                     corruptReplicas?: (sordini.operations.v1.Sample.$Properties|null);
+
+                    /** InspectBrokerResponse quarantinedCommitted */
+                    quarantinedCommitted?: (sordini.operations.v1.Sample.$Properties|null);
+
+                    /** InspectBrokerResponse quarantinedUnconfirmed */
+                    quarantinedUnconfirmed?: (sordini.operations.v1.Sample.$Properties|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -20613,6 +20613,8 @@ export const sordini = $root.sordini = (() => {
                 InspectBrokerResponse.prototype.hangingTransactions = null;
                 InspectBrokerResponse.prototype.wrongClocks = $util.emptyArray;
                 InspectBrokerResponse.prototype.corruptReplicas = null;
+                InspectBrokerResponse.prototype.quarantinedCommitted = null;
+                InspectBrokerResponse.prototype.quarantinedUnconfirmed = null;
 
                 InspectBrokerResponse.create = function(properties) {
                     return new InspectBrokerResponse(properties);
@@ -20634,6 +20636,10 @@ export const sordini = $root.sordini = (() => {
                         $root.sordini.operations.v1.Sample.encode(message.offlineReplicas, writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.hangingTransactions != null && $Object.hasOwnProperty.call(message, "hangingTransactions"))
                         $root.sordini.operations.v1.Sample.encode(message.hangingTransactions, writer.uint32(34).fork(), _depth + 1).ldelim();
+                    if (message.quarantinedCommitted != null && $Object.hasOwnProperty.call(message, "quarantinedCommitted"))
+                        $root.sordini.operations.v1.Sample.encode(message.quarantinedCommitted, writer.uint32(98).fork(), _depth + 1).ldelim();
+                    if (message.quarantinedUnconfirmed != null && $Object.hasOwnProperty.call(message, "quarantinedUnconfirmed"))
+                        $root.sordini.operations.v1.Sample.encode(message.quarantinedUnconfirmed, writer.uint32(106).fork(), _depth + 1).ldelim();
                     if (message.corruptReplicas != null && $Object.hasOwnProperty.call(message, "corruptReplicas"))
                         $root.sordini.operations.v1.Sample.encode(message.corruptReplicas, writer.uint32(114).fork(), _depth + 1).ldelim();
                     if (message.wrongClocks != null && message.wrongClocks.length)
@@ -20713,6 +20719,18 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.corruptReplicas = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.corruptReplicas);
+                                continue;
+                            }
+                        case 12: {
+                                if (wireType !== 2)
+                                    break;
+                                message.quarantinedCommitted = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.quarantinedCommitted);
+                                continue;
+                            }
+                        case 13: {
+                                if (wireType !== 2)
+                                    break;
+                                message.quarantinedUnconfirmed = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.quarantinedUnconfirmed);
                                 continue;
                             }
                         }

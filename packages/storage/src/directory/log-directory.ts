@@ -19,6 +19,7 @@ import { emptyLogState, type LogState } from "../journal/log-state.ts";
 import { lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
 import type { LogContents } from "../log/log-contents.ts";
 import { logDirectoryName } from "../log/names.ts";
+import { listQuarantinedRecords } from "../log/quarantined-records.ts";
 import {
   quarantineName,
   deletedName,
@@ -31,6 +32,7 @@ import { TailCache } from "../log/tail-cache.ts";
 import { FileError, type FileLock } from "../ports/files.ts";
 import type { RecoveredLog } from "../recovery/log-recovery.ts";
 import type {
+  QuarantinedRecords,
   QuarantineReason,
   CorruptLog,
   DiskSpace,
@@ -45,6 +47,7 @@ import type {
 import { LogOperations } from "./log-operations.ts";
 import { DirectoryEntries } from "./directory-entries.ts";
 import { diskSpaceOf } from "./disk-space.ts";
+import { HighWatermarkFile } from "./high-watermarks.ts";
 import { formatVoters, MetaPropertiesWriter } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
 import type { StartOptions } from "./start-options.ts";
@@ -77,6 +80,7 @@ export class DiskLogDirectory implements LogDirectory {
   readonly #openCorruptLogs = new Map<PartitionKey, SegmentedLog>();
   readonly #operations = new LogOperations();
   readonly #entries: DirectoryEntries;
+  readonly #highWatermarks: HighWatermarkFile;
   readonly #meta: MetaPropertiesWriter;
   /**
    * The directory is closed only once. A second, concurrent final checkpoint would find no dirty
@@ -116,12 +120,14 @@ export class DiskLogDirectory implements LogDirectory {
       commits,
       sealedIndexes,
       nextIdentity: () => salt.high * 2 ** 20 + ++identities,
+      noteCommitted: () => this.#highWatermarks.noteChanged(),
       noteLogStart: (log) => this.#onProgress(new Set([log])),
       noteDirty: (contents) => this.#checkpointer.noteDirty(contents),
       noteCorruptRead: (log) => options.events.onCorruptRead?.(log),
       noteCorrupt: (log, reason) => this.#takeOutOfService(log, reason),
     };
     this.#entries = new DirectoryEntries(this.#shared);
+    this.#highWatermarks = new HighWatermarkFile(this.#shared, this.#logs);
     this.#meta = new MetaPropertiesWriter(this.#shared, options.meta);
     for (const log of logs) this.#adopt(log, options.config);
   }
@@ -151,7 +157,9 @@ export class DiskLogDirectory implements LogDirectory {
       fileBytes: limits.journalFileBytes,
       lastNumber: bounds.durableGroup,
     });
-    return new DiskLogDirectory(options, { journal, commits, tail });
+    const started = new DiskLogDirectory(options, { journal, commits, tail });
+    if (options.hasHighWatermarks) await started.#highWatermarks.load();
+    return started;
   }
 
   get online(): boolean {
@@ -286,6 +294,10 @@ export class DiskLogDirectory implements LogDirectory {
     return `${this.path}/${name}`;
   }
 
+  async quarantinedRecords(): Promise<readonly QuarantinedRecords[]> {
+    return this.outage === "failed" ? [] : listQuarantinedRecords(this.#shared);
+  }
+
   async previewRepair(id: LogId): Promise<RepairReport | Failure> {
     const state = this.#stateOf(id);
     if (isFailure<LogState>(state)) return state;
@@ -402,6 +414,7 @@ export class DiskLogDirectory implements LogDirectory {
       await this.#operations.allEnded();
       const logs = [...this.#logs.values(), ...this.#openCorruptLogs.values()];
       await Promise.all(logs.map((log) => log.close()));
+      await this.#highWatermarks.close();
       if (this.online) await this.#closeCleanly();
     } finally {
       await this.#operations.allEnded(); // Nothing may change the directory once it is unlocked.

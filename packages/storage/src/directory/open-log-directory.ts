@@ -7,6 +7,7 @@ import { scanJournal, syncLastGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, encodeLogState, type LogState } from "../journal/log-state.ts";
 import { defaultLimits, concurrentLogJobsMax, type StorageLimits } from "../limits.ts";
 import { logDirectoryName, parseLogDirectoryName, segmentPath } from "../log/names.ts";
+import { quarantineDirectoryName, removeIncompleteCopies } from "../log/quarantined-records.ts";
 import {
   clearLeftovers,
   deletedByName,
@@ -32,6 +33,7 @@ import {
 import { planRecovery } from "../recovery/recovery-plan.ts";
 import { journalUnsyncedTails, removeOldTailJournals } from "../recovery/unsynced-tails.ts";
 import type { LogConfig, LogDirectory, LogDirectoryEvents, LogId } from "../types.ts";
+import { highWatermarksFileName } from "./high-watermarks.ts";
 import { findKafkaLogs, kafkaLogsMessage } from "./kafka-logs.ts";
 import { DiskLogDirectory } from "./log-directory.ts";
 import {
@@ -173,6 +175,7 @@ async function openLocked(
   const remaining = logIdsOf(await ports.files.list(directory));
   const unknownLogs = remaining.filter((id) => !known.has(logDirectoryName(id)));
   await clearLeftovers({ ...ports, directory }, unknownLogs, leftoversOf(ports));
+  if (subdirectories.has(quarantineDirectoryName)) await removeIncompleteCopies(context);
   const reserve = await allocateReserve(options, limits);
   return DiskLogDirectory.start({
     ports,
@@ -183,6 +186,7 @@ async function openLocked(
     bounds,
     lock,
     wasClean,
+    hasHighWatermarks: entries.some(({ name }) => name === highWatermarksFileName),
     marksCleanShutdown: wasClean || options.keepsShutdownState !== true,
     // Omitting `unsyncedTail` lets its bytes be garbage-collected.
     logs: logs.map(({ state, synced }) => ({ state, synced })),

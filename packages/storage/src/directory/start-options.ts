@@ -19,6 +19,8 @@ export interface StartOptions {
   readonly bounds: JournalBounds;
   readonly lock: FileLock;
   readonly wasClean: boolean;
+  /** Whether the file with the stored high watermarks exists. */
+  readonly hasHighWatermarks: boolean;
   /** Whether `close` writes the clean-shutdown marker. */
   readonly marksCleanShutdown: boolean;
   /** The recovered logs. Each is synced and checkpointed, except for a journaled tail. */

@@ -51,6 +51,7 @@ export class LogContents implements TailedLog {
   writtenEnd: Offset;
   durableEnd: Offset;
   cleanedEnd: Offset;
+  committedEnd: Offset = 0;
   epochs: EpochHistory;
   isJournaled = true;
   /** A truncation that the journal has announced and that is not finished yet. */
@@ -118,6 +119,7 @@ export class LogContents implements TailedLog {
   setEnd(offset: Offset, epochs: EpochHistory): void {
     this.#shared.tail.drop(this.tail);
     this.cleanedEnd = Math.min(this.cleanedEnd, offset);
+    this.committedEnd = Math.min(this.committedEnd, offset);
     this.logEnd = offset;
     this.writtenEnd = offset;
     this.durableEnd = offset;

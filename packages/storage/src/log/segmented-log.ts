@@ -9,6 +9,7 @@ import {
 import { withFillerFrom } from "../cleaning/fillers.ts";
 import type { LogIntegrity } from "../integrity-types.ts";
 import { limitedConfig, type StorageLimits } from "../limits.ts";
+import { FileError, isExhaustion } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
   RecordSet,
@@ -19,6 +20,7 @@ import type {
   LogId,
   LogSnapshot,
   PartitionLog,
+  QuarantineRequest,
   ReadRequest,
   ReadResult,
   TimedOffset,
@@ -34,11 +36,14 @@ import { LogSnapshots } from "./log-snapshots.ts";
 import { LogTruncator } from "./log-truncator.ts";
 import { type LogView, LogViews } from "./log-views.ts";
 import { logDirectoryName } from "./names.ts";
+import { quarantineRecords } from "./quarantined-records.ts";
 import { TimeLookup } from "./time-lookup.ts";
 
 /** The resources that all logs of a directory share. */
 export interface SharedByLogs extends StoragePorts, SharedByRetention {
   readonly directory: string;
+  /** Reports that the `committedEnd` of a log has advanced. */
+  noteCommitted(): void;
   readonly limits: Pick<StorageLimits, "segmentBytesMax" | "indexedBytesMin">;
   /** Reports that a read has met a corrupt batch. */
   noteCorruptRead(log: SegmentedLog): void;
@@ -117,6 +122,10 @@ export class SegmentedLog implements PartitionLog {
     return this.contents.durableEnd;
   }
 
+  get committedEnd(): Offset {
+    return this.contents.committedEnd;
+  }
+
   get cleanedEnd(): Offset {
     return this.contents.cleanedEnd;
   }
@@ -178,6 +187,30 @@ export class SegmentedLog implements PartitionLog {
 
   offsetOfLargestTimestamp(below: { readonly end: Offset }): Promise<TimedOffset | null | Failure> {
     return this.#runReader((view) => this.#timeLookup(view).findLargest(below.end));
+  }
+
+  noteCommitted(highWatermark: Offset): void {
+    if (highWatermark <= this.contents.committedEnd) return;
+    this.contents.committedEnd = highWatermark;
+    this.#shared.noteCommitted();
+  }
+
+  async quarantineRecords(request: QuarantineRequest): Promise<string> {
+    const { commits } = this.#shared;
+    const log = {
+      name: logDirectoryName(this.id),
+      reader: this.#reader,
+      lifecycle: this.#lifecycle,
+    };
+    await commits.commit(null);
+    try {
+      return await this.#runReader((view) =>
+        quarantineRecords(this.#shared, { ...log, view }, request),
+      );
+    } catch (error) {
+      if (error instanceof FileError && !isExhaustion(error)) commits.goOffline(error);
+      throw error;
+    }
   }
 
   truncateTo(offset: Offset): Promise<void> {

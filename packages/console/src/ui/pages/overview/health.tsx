@@ -40,6 +40,8 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "replicas-on-unregistered-brokers": moves,
   "disk-nearly-full": brokers,
   "clocks-wrong": brokers,
+  "committed-records-quarantined": brokers,
+  "unconfirmed-records-quarantined": brokers,
   "brokers-in-maintenance": brokers,
   "replicas-share-hosts": moves,
   "brokers-draining": moves,
