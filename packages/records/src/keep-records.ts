@@ -120,7 +120,7 @@ export function withKeptRecords(
   batch.set(block, batchOverheadBytes);
   const view = viewOf(batch);
   let attributes = view.getInt16(attributesAtByte);
-  if (count === 0) attributes &= ~(compressionBits | deleteHorizonBit);
+  if (count === 0) attributes &= ~compressionBits;
   else if (deleteHorizonMs !== null) {
     attributes |= deleteHorizonBit;
     writeInt64(view, baseTimestampAtByte, deleteHorizonMs);

@@ -303,6 +303,7 @@ export class PartitionManager {
       const isReadOnlyLeader = kind === "exhausted" && state.leader === this.#options.nodeId;
       if (!isReadOnlyLeader) return;
     }
+    if (state.isr.includes(this.#options.nodeId)) partition.mayBeRolledBack = false;
     const isLeader = state.leader === this.#options.nodeId;
     const start = Math.min(state.recoveryLogStart ?? 0, log.logEnd);
     if (isLeader && !partition.prepareToLead(start)) return;

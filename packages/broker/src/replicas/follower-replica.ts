@@ -38,7 +38,7 @@ import {
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { attachResponseOf } from "./attach-responses.ts";
-import { firstBatchOffset, validatePushedBatches } from "./pushed-batches.ts";
+import { firstBatchOffset, hasDeleteHorizon, validatePushedBatches } from "./pushed-batches.ts";
 import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replication-stream.ts";
 import { readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
@@ -277,8 +277,14 @@ export class FollowerReplica implements Role, ReadableReplica {
       });
       return this.#detach(ends);
     }
+    // A batch gets a delete horizon only after every replica has had it. If this log lacks one, it
+    // may hold a value whose tombstone is gone, so it is copied again (docs/adr/0029).
+    if (this.#partition.mayBeRolledBack && hasDeleteHorizon(recordSets)) {
+      this.#restart(push, 0, { isOutdated: true });
+      return "done";
+    }
     if (base < baseOffset) {
-      this.#restartWith(push, base, ends);
+      this.#restart(push, base, { fill: () => this.#append(push, base, ends) });
       return "done";
     }
     const nextOffset = ends.at(-1) ?? baseOffset;
@@ -329,32 +335,30 @@ export class FollowerReplica implements Role, ReadableReplica {
     }
   }
 
-  /** Moves the start of an empty log back to the first pushed batch, then appends the batches. */
-  #restartWith(push: ReplicaPush, at: Offset, ends: Offset[]): void {
+  /** Empties the log because of what a push contains, and starts it again at `at`. */
+  #restart(push: ReplicaPush, at: Offset, options: TruncationOptions): void {
     const { leaderEpoch, attachId } = push;
     const response = { leaderEpoch, attachId, result: { kind: "restart", at } } as const;
     const action = attachResponseArrived(this.#state, { response, log: this.#log });
     assert(action.kind === "restart", "a replicating follower must be able to restart");
-    this.#truncate(action, { fill: () => this.#append(push, at, ends) });
+    this.#truncate(action, options);
   }
 
   /** Truncates the log. When the partition is idle again, `PartitionManager` calls `follow`. */
-  #truncate(
-    action: Truncation,
-    { producers, fill }: { readonly producers?: LogSnapshot | null; readonly fill?: () => void },
-  ): void {
+  #truncate(action: Truncation, { producers, fill, isOutdated = false }: TruncationOptions): void {
     this.releaseCredit();
     const log = this.#log;
     const follower = this.#state;
     const at = action.kind === "truncate" ? action.to : action.at;
     this.#partition.exclusively(async () => {
-      const planned = { partition: this.name, log, follower, at };
+      const planned = { partition: this.name, log, follower, at, isOutdated };
       if (!(await prepareTruncation(planned, this.#host))) return truncated(follower, log);
       await this.#producers.whileTruncating(() =>
         action.kind === "truncate"
           ? log.truncateTo(action.to).catch((error: unknown) => this.#partition.awaitRepair(error))
           : log.truncateFullyAndStartAt(action.at, producers),
       );
+      if (action.kind === "restart") this.#partition.mayBeRolledBack = false;
       if (log.online) fill?.(); // A truncation also completes on a log that is being closed.
       truncated(follower, log);
     });
@@ -439,6 +443,13 @@ export class FollowerReplica implements Role, ReadableReplica {
   #notifyObservers(): void {
     for (const observer of this.#observers) observer.onCommitted();
   }
+}
+
+interface TruncationOptions {
+  readonly producers?: LogSnapshot | null;
+  /** Appends batches right after the truncation. */
+  readonly fill?: () => void;
+  readonly isOutdated?: boolean;
 }
 
 type Truncation = Extract<FollowerAction, { readonly kind: "truncate" | "restart" }>;

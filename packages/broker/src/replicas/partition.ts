@@ -80,6 +80,8 @@ export class Partition implements ReplicaView {
   leaveProposedEpoch = -1;
   /** The latest leader epoch in which this broker has seen that it is one of the replicas. */
   assignedEpoch = -1;
+  /** True if the log has records from before this process, and has not been in the ISR since. */
+  mayBeRolledBack = false;
   /** True while a follower loads its producer state, or waits to retry a failed load. */
   #isFollowerLoadPending = false;
   #workCount = 0;
@@ -124,6 +126,7 @@ export class Partition implements ReplicaView {
     assert(this.log === null, "the replica already has a log");
     this.log = log;
     this.logError = null;
+    this.mayBeRolledBack = log.logEnd > log.logStart;
     this.role = new IdleRole(newReplica(log.logStart));
     this.producers = new ProducerStateManager(log, this, this.#host.producerState);
   }

@@ -6,7 +6,13 @@ import {
   MalformedError,
   type Offset,
 } from "@sordini/base";
-import { isBatchIntact, iterateBatches, readBatchHeader, readMarker } from "@sordini/records";
+import {
+  deleteHorizonOf,
+  isBatchIntact,
+  iterateBatches,
+  readBatchHeader,
+  readMarker,
+} from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import type { ReplicaPush } from "../replication-stream.ts";
 
@@ -98,6 +104,13 @@ export function firstBatchOffset(
     if (error instanceof MalformedError) return baseOffset; // Validation reports this.
     throw error;
   }
+}
+
+/** Returns true if a batch of the valid record sets has a delete horizon (KIP-534). */
+export function hasDeleteHorizon(recordSets: readonly Uint8Array[]): boolean {
+  return recordSets.some((bytes) =>
+    [...iterateBatches(bytes)].some(({ header }) => deleteHorizonOf(header) !== null),
+  );
 }
 
 function corrupt(message: string): Failure {

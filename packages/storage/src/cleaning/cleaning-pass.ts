@@ -1,6 +1,7 @@
 import { type Epoch, type Failure, isFailure, type Offset } from "@sordini/base";
 import {
   type BatchHeader,
+  deleteHorizonOf,
   type RecordsQueryResult,
   opaqueBatch,
   withoutRecords,
@@ -194,7 +195,11 @@ export class CleaningPass<Segment extends PassSegment> {
       const kept = await this.#cleanBatch(found, rules);
       dropped = kept === null ? found : null;
       hasChanged ||= kept?.buffer !== found.bytes.buffer && !isFiller(bytesOf(found));
-      if (kept === null) continue;
+      if (kept === null) {
+        const { header } = found.batch;
+        if (deleteHorizonOf(header) !== null) writer.deleteHorizonEnd = header.nextOffset;
+        continue;
+      }
       await writer.add(kept);
       await this.#throttle(kept.length);
     }

@@ -7,6 +7,7 @@ import {
   batchOverheadBytes,
   batchSizeAt,
   crcAtByte,
+  deleteHorizonBit,
   lastOffsetDeltaAtByte,
   leaderEpochAt,
   magicAtByte,
@@ -21,15 +22,22 @@ import type { OffsetRange, ReadResult } from "../types.ts";
 // No CRC covers a batch's base offset, but one does cover its number of offsets. In a log without
 // gaps, a batch with a wrong base offset therefore overlaps a neighbour (docs/adr/0078).
 
+interface Filler extends OffsetRange {
+  readonly epoch: Epoch;
+  /** True if it replaces a batch with a delete horizon, so a tombstone or a marker may be gone. */
+  readonly hasDeleteHorizon?: boolean;
+}
+
 /** Builds a filler for at most `segmentOffsetsLimit` offsets of one leader epoch. */
 export function fillerBatch(
-  { from, to, epoch }: OffsetRange & { readonly epoch: Epoch },
+  { from, to, epoch, hasDeleteHorizon = false }: Filler,
   crc32c: Crc32c,
 ): Uint8Array {
   const bytes = new Uint8Array(batchOverheadBytes);
   const view = viewOf(bytes);
   view.setInt32(batchLengthAtByte, batchOverheadBytes - batchLengthEndsAtByte);
   bytes[magicAtByte] = 2;
+  if (hasDeleteHorizon) view.setInt16(attributesAtByte, deleteHorizonBit);
   view.setInt32(lastOffsetDeltaAtByte, to - from - 1);
   view.setBigInt64(maxTimestampAtByte, -1n);
   bytes.fill(0xff, producerIdAtByte, batchOverheadBytes - 4); // The producer fields are all -1.
@@ -48,7 +56,8 @@ export function isFiller(bytes: Uint8Array): boolean {
 export function fillerWithin(bytes: Uint8Array, range: OffsetRange, crc32c: Crc32c): Uint8Array {
   const from = Math.max(baseOffsetAt(bytes, 0), range.from);
   const to = Math.min(nextOffsetAt(bytes, 0), range.to);
-  return fillerBatch({ from, to, epoch: leaderEpochAt(bytes, 0) }, crc32c);
+  const hasDeleteHorizon = (viewOf(bytes).getInt16(attributesAtByte) & deleteHorizonBit) !== 0;
+  return fillerBatch({ from, to, epoch: leaderEpochAt(bytes, 0), hasDeleteHorizon }, crc32c);
 }
 
 /**

@@ -40,6 +40,8 @@ export class SegmentWriter {
   #checksum: SegmentChecksum | null;
   /** The offset after the last batch. */
   nextOffset: Offset;
+  /** The end of the last dropped batch that had a delete horizon. Its filler inherits that flag. */
+  deleteHorizonEnd: Offset = 0;
 
   private constructor(ports: WriterPorts, { segment, file }: { segment: NewSegment; file: File }) {
     this.#ports = ports;
@@ -93,8 +95,10 @@ export class SegmentWriter {
   }): Promise<void> {
     while (this.nextOffset < offset) {
       const from = this.nextOffset;
-      const to = Math.min(offset, from + segmentOffsetsLimit);
-      await this.add(fillerBatch({ from, to, epoch }, this.#ports.crc32c));
+      const hasDeleteHorizon = from < this.deleteHorizonEnd;
+      const end = hasDeleteHorizon ? this.deleteHorizonEnd : offset;
+      const to = Math.min(end, from + segmentOffsetsLimit);
+      await this.add(fillerBatch({ from, to, epoch, hasDeleteHorizon }, this.#ports.crc32c));
     }
   }
 

@@ -199,9 +199,13 @@ export class KeyedLoad {
     }
   }
 
-  /** Retention is measured on the brokers' wall clocks, so a wrong clock may shorten it. */
+  /**
+   * A wrong clock may shorten a consumer's time to reach a tombstone. So may a disk that is rolled
+   * back to before a compaction, because it serves the value again (docs/adr/0029).
+   */
   #failRetention(violation: string | null): void {
     if (violation === null || this.#cluster.world.hasClockFaults) return;
+    if (this.#cluster.hadStaleDisk) return;
     throw new InvariantViolation("I44", `${keyedTopic}: ${violation}`);
   }
 

@@ -1,5 +1,6 @@
 import type { NodeId } from "@sordini/base";
 import { type AdminCommand, type PartitionState, topicByName } from "@sordini/metadata";
+import { iterateBatches } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import type { Shape } from "../../src/cluster/shape.ts";
 import { restoreLogs } from "../../src/faults/stale-disk-faults.ts";
@@ -72,6 +73,24 @@ test.each(["request", "setting"])("an unclean election by %s picks the best log"
   if (by === "setting") await partition.configure("unclean.leader.election.enable", "true");
   else await partition.submit({ kind: "electLeaders", election: "unclean", partitions: null });
   await partition.expectRecords(6, [first, second]);
+});
+
+test("a rolled-back disk that leads while the others are away destroys nothing", async () => {
+  const partition = await Partition.start();
+  await partition.write(5);
+  const backup = partition.node(3).disk.files.image();
+  await partition.write(5);
+  await partition.fail(1, 2, 3);
+  restoreLogs(partition.node(3), backup);
+  partition.restart(3);
+  await partition.awaitIsr([3]);
+  partition.restart(1, 2);
+  await partition.expectRecords(5, [1, 2, 3]);
+  for (const { files } of [partition.node(1).disk, partition.node(2).disk]) {
+    const copies = files.paths().filter((path) => /quarantine.*\.log$/.test(path));
+    const batches = copies.flatMap((path) => [...iterateBatches(files.bytesOf(path))]);
+    expect([batches[0]?.header.baseOffset, batches.at(-1)?.header.nextOffset]).toEqual([5, 10]);
+  }
 });
 
 test("page-cache replicas are not eligible after a crash, so all of them must return", async () => {
@@ -154,9 +173,14 @@ class Partition {
     expect(this.state.leader).toBe(-1);
   }
 
+  awaitIsr(isr: readonly NodeId[]): Promise<void> {
+    const isLive = (id: NodeId) => this.state.leader !== -1 && this.state.isr.includes(id);
+    return this.#small.until(() => isr.every(isLive));
+  }
+
   /** Waits for the ISR, and expects that a new record follows `count` earlier ones. */
   async expectRecords(count: number, isr: readonly NodeId[]): Promise<void> {
-    await this.#small.until(() => isr.every((id) => this.state.isr.includes(id)));
+    await this.awaitIsr(isr);
     expect(await this.write(1)).toBe(count);
   }
 
