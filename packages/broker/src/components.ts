@@ -18,7 +18,6 @@ import type { MayDescribe } from "./groups/member-permissions.ts";
 import { AclAuthorizer } from "./requests/acl-authorizer.ts";
 import { offsetsTopic } from "./groups/offsets-topic.ts";
 import {
-  controllerShortTimeoutMs,
   costPerTickMax,
   offsetsDelayForReadersMsMax,
   offsetsDelayMsMax,
@@ -107,9 +106,9 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     options.config;
   const { view, client, sync, timers } = shared;
   const producerIds = new ProducerIds({
-    allocate: () => {
+    allocate: (timeoutMs) => {
       const sender = { brokerId: nodeId, brokerEpoch: state.brokerEpoch(), incarnationId };
-      return client.submit({ kind: "allocateProducerIds", ...sender }, controllerShortTimeoutMs);
+      return client.submit({ kind: "allocateProducerIds", ...sender }, timeoutMs);
     },
     nextProducerId: () => view.image.nextProducerId,
   });

@@ -43,6 +43,8 @@ export const requestTimeoutMsMax = 300_000;
 export const internalTimeoutMs = 5_000;
 /** The timeout of controller requests that are repeated anyway, such as ISR changes (I19). */
 export const controllerShortTimeoutMs = 2_000;
+/** The timeout of a request for producer ids doubles with each failure, up to this limit. */
+export const producerIdsTimeoutMsMax = 16_000;
 /** How long a client's request waits for the broker's metadata to catch up. */
 export const metadataCatchUpMsMax = 1_000;
 /** The delay before retrying or rechecking something slow to change, such as a full disk. */
@@ -127,7 +129,7 @@ export const pendingUpdatesMax = 64;
 export const reconnectDelayMsMin = 20;
 export const reconnectDelayMsMax = 250;
 /** How long the broker waits for a controller to accept or reject its session. */
-export const sessionAcceptMsMax = 1000;
+export const sessionAcceptMs = { first: 1_000, max: 2_000, leaderMax: 16_000 } as const;
 /**
  * How long the broker retries while another process holds its id. This exceeds the session timeout,
  * so that a restarted broker outlasts the session of its previous incarnation.

@@ -48,6 +48,8 @@ export interface ActiveControllerOptions {
   readonly metadata: MetadataState;
   readonly peerLevels: PeerLevels;
   readonly probe: BrokerProbe;
+  /** Called when no broker on another node is heard from, although this process runs well. */
+  readonly onIsolated: () => void;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly rng: Rng;
@@ -115,6 +117,7 @@ export class ActiveController {
       log,
       config,
       probe,
+      onIsolated: options.onIsolated,
       committed: () => ({ log: node.entries, applied: metadata.applied, image: metadata.image }),
       voters: () => voterAddresses(node.core),
       submit: (command) => this.#planner.submit(command),

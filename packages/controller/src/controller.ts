@@ -49,6 +49,7 @@ import type { BrokerProbe } from "./sessions/absent-brokers.ts";
 import type { SessionHandle, SessionSink } from "./sessions/broker-session.ts";
 import { ActiveController } from "./active-controller.ts";
 import type { ControllerConfig } from "./config.ts";
+import { isolatedResignationIntervalMs } from "./limits.ts";
 import { MetadataState } from "./metadata-state.ts";
 import { AddressBook } from "./quorum/address-book.ts";
 import { AutoJoin } from "./quorum/auto-join.ts";
@@ -111,6 +112,7 @@ export class Controller {
   readonly #metadata: MetadataState;
   #active: ActiveController | null = null;
   #uncleanElectionCount = 0;
+  #resignedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ControllerOptions) {
     this.#options = options;
@@ -408,17 +410,28 @@ export class Controller {
       node: this.#node,
       metadata: this.#metadata,
       peerLevels: this.#peerLevels,
+      onIsolated: () => this.#onIsolated(),
       events: { record: (event) => this.#recordEvent(event) },
     });
     this.#active = active;
     active.initializeNewCluster();
     active.initialUsers.start();
     this.#recordEndpoints();
-    active.sessions.start();
+    const { role } = this.#node.core;
+    active.sessions.start(role.kind === "leader" ? role.electionMs : 0);
     this.#waiting.releaseAll((registration, sink) => active.sessions.open(registration, sink));
     active.scheduleRebalance();
     active.updateBalancer();
     if (this.#options.config.autoJoin) this.#autoJoin.start();
+  }
+
+  /** Another controller may reach the brokers. If none does, the interval ends the handovers. */
+  #onIsolated(): void {
+    const now = this.#options.clock.monotonicMs();
+    if (now < this.#resignedAtMs + isolatedResignationIntervalMs) return;
+    if (currentVoters(this.#node.core).length === 1) return;
+    this.#resignedAtMs = now;
+    this.#node.resign("it receives no heartbeats from the brokers");
   }
 
   #recordEvent(event: ClusterEvent): void {

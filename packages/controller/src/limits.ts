@@ -69,3 +69,11 @@ export const plannedMovesListedMax = 1_000;
 export const dryRunsMax = 16;
 /** The longest that an election by log comparison waits for replicas that are away. */
 export const logElectionWaitMsMax = 5_000;
+/** The Raft messages that may wait for a sync. Further ones are dropped, as a transport may do. */
+export const gatedMessagesMax = 1_000;
+/** While most brokers are silent, a lease is extended this often by a third of its timeout. */
+export const leaseExtensionsMax = 12;
+/** The least time between two resignations of a controller that hears from no broker. */
+export const isolatedResignationIntervalMs = 60_000;
+/** The round trips that a broker may need to find a new active controller and register. */
+export const reconnectRoundTrips = 3;

@@ -7,6 +7,8 @@ function setUp() {
   const start = time.monotonicMs();
   const expired: string[] = [];
   const leases = new BrokerLeases({
+    nodeId: 100,
+    onIsolated: () => undefined,
     clock: time,
     timers: time.process(),
     sessionTimeoutMs: 3_000,
@@ -50,13 +52,30 @@ describe("broker leases", () => {
 
   test("the time during which the controller was stalled does not count (B40)", async () => {
     const { time, leases, expired } = setUp();
-    for (const id of [1, 2, 3]) leases.renew(id, id);
+    leases.renew(1, 10);
     await time.runFor(1_000);
     time.stall(60_000);
     await time.runFor(1_900);
     expect(expired).toEqual([]);
     await time.runFor(400);
-    expect(expired).toHaveLength(3);
+    expect(expired).toHaveLength(1);
+  });
+
+  test("leases are extended for a limited time while most brokers are silent (I76)", async () => {
+    const { time, leases, expired } = setUp();
+    for (const id of [1, 2]) leases.renew(id, id);
+    await time.runFor(20_000);
+    expect(expired).toEqual(["1 silent at 15000", "2 silent at 15000"]);
+  });
+
+  test("the time that a broker waits for its registration does not count (I76)", async () => {
+    const { time, leases, expired } = setUp();
+    leases.renew(1, 10);
+    leases.onRegistering(1);
+    await time.runFor(8_000);
+    leases.disconnected(1);
+    await time.runFor(8_000);
+    expect(expired).toEqual(["1 silent at 11000"]);
   });
 
   test("a stall does not count towards the grace period either", async () => {

@@ -24,6 +24,7 @@ const raft: RaftOptions = {
   heartbeatMs: 20,
   campaignStaggerMs: 20,
   electionTimeoutMs: { min: 100, max: 200 },
+  restartWaitMs: 0,
   appendEntriesMax: 64,
   appendsInFlightMax: 8,
   committedEntriesMax: 100,

@@ -17,7 +17,7 @@ export function becomeCandidate(
   context.setHardState({ term, vote: state.self });
   const votes = requestVotes(context, { kind: "vote", term, last: state.log.last, transfer });
   const electionAt = now + randomElectionTimeout(state);
-  const role: Candidate = { kind: "candidate", votes, electionAt };
+  const role: Candidate = { kind: "candidate", startedAt: now, votes, electionAt };
   state.role = role;
   context.events.push({ kind: "role", role: "candidate", term, leader: null, reason });
 }

@@ -1,8 +1,9 @@
-import { assert } from "@sordini/base";
+import { assert, type Millis } from "@sordini/base";
 import type { HardState, Index } from "./types.ts";
 
 interface Pending {
   readonly sequence: number;
+  readonly issuedAt: Millis;
   /** The last log index when the write was issued. A later truncation lowers it. */
   lastIndex: Index;
 }
@@ -36,6 +37,11 @@ export class Disk {
     return this.#hardStateSequence > this.#confirmed ? this.#hardStateSequence : 0;
   }
 
+  /** The oldest write that is not synced yet. */
+  get oldestPending(): Readonly<Pending> | undefined {
+    return this.#pending[0];
+  }
+
   setHardState(next: HardState): void {
     const { term, vote } = this.#hardState;
     assert(next.term >= term, `I2: the term went back from ${term} to ${next.term}`);
@@ -44,9 +50,12 @@ export class Disk {
   }
 
   /** Registers a write after which the log ends at `lastIndex`. Returns its sequence number. */
-  issueWrite({ lastIndex, hardState }: { lastIndex: Index; hardState: boolean }): number {
+  issueWrite(
+    { lastIndex, hardState }: { lastIndex: Index; hardState: boolean },
+    issuedAt: Millis,
+  ): number {
     this.#sequence += 1;
-    this.#pending.push({ sequence: this.#sequence, lastIndex });
+    this.#pending.push({ sequence: this.#sequence, issuedAt, lastIndex });
     if (hardState) this.#hardStateSequence = this.#sequence;
     return this.#sequence;
   }

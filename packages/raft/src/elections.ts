@@ -1,5 +1,7 @@
-import { assert } from "@sordini/base";
+import { assert, type Millis } from "@sordini/base";
 import { becomeFollower } from "./follower.ts";
+import { electionBackoffMax } from "./limits.ts";
+import { maySupport } from "./restart.ts";
 import type { Votes } from "./roles.ts";
 import { isQuorum } from "./quorum.ts";
 import {
@@ -49,12 +51,13 @@ export function handlePreVote(context: StepContext, from: Peer, message: PreVote
     state.canVote &&
     message.term > term &&
     !hasLiveLeader(context, from) &&
-    state.log.isUpToDate(message.last);
+    state.log.isUpToDate(message.last) &&
+    maySupport(context, message);
   context.send(from, { kind: "preVoteReply", term: granted ? message.term : term, granted });
   if (granted && state.role.kind === "prospective" && from.nodeId < state.self.nodeId) {
     const reason = `yielded to node ${from.nodeId}`;
     const waiting = becomeFollower(context, { term, leader: null, reason });
-    waiting.electionAt = context.now + randomRetryDelay(state);
+    waiting.electionAt = context.now + randomRetryDelay(state) + backoffMs(context, message);
   }
   assert(currentTerm(state) === term, "I11: a pre-vote changed the term");
 }
@@ -78,13 +81,25 @@ export function handleVote(context: StepContext, from: Peer, message: VoteMessag
     message.term === term &&
     (vote === null || isSame(vote, from)) &&
     knownLeader(state) === null &&
-    state.log.isUpToDate(message.last);
+    state.log.isUpToDate(message.last) &&
+    maySupport(context, message);
   if (granted && vote === null) {
     // Granting a vote restarts the election timer.
-    becomeFollower(context, { term, leader: null, reason: `voted for ${from.nodeId}` });
+    const reason = `voted for ${from.nodeId}`;
+    const waiting = becomeFollower(context, { term, leader: null, reason });
+    waiting.electionAt += backoffMs(context, message);
     context.setHardState({ term, vote: from });
   }
   context.send(from, { kind: "voteReply", term, granted });
+}
+
+/**
+ * Returns how much longer than usual to wait for another node's campaign. It doubles with each
+ * preceding term that had no leader, until an election is no longer interrupted (I76).
+ */
+function backoffMs({ state }: StepContext, { term, last }: PreVoteMessage | VoteMessage): Millis {
+  const failedTerms = Math.max(0, term - last.term - 1);
+  return (Math.min(2 ** failedTerms, electionBackoffMax) - 1) * state.options.electionTimeoutMs.min;
 }
 
 /**

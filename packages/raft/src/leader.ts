@@ -1,7 +1,8 @@
-import { assert, type Millis, type NodeId } from "@sordini/base";
-import { directoriesPerNodeMax, proposalEntriesMax } from "./limits.ts";
+import { assert, isMuchSlower, type Millis, type NodeId } from "@sordini/base";
+import { directoriesPerNodeMax, electionBackoffMax, proposalEntriesMax } from "./limits.ts";
 import { hasLeft } from "./membership.ts";
 import { createProgress, flushProgress } from "./follower-progress.ts";
+import { candidacyOf } from "./prospective.ts";
 import { isQuorum, quorumValue } from "./quorum.ts";
 import { completeReads, startRound } from "./reads.ts";
 import type { Leader, Progress, Transition } from "./roles.ts";
@@ -17,7 +18,8 @@ import type { StepContext } from "./step-context.ts";
  */
 export function becomeLeader(context: StepContext, electors: readonly Peer[]): void {
   const { state, now } = context;
-  assert(state.role.kind === "candidate", "I1: only a candidate can win");
+  const candidacy = candidacyOf(state.role);
+  assert(candidacy !== null, "I1: only a candidate can win");
   assert(state.canVote, "I13: a node with an unverified log leads");
   const term = currentTerm(state);
   const voters = currentVoters(state);
@@ -33,12 +35,18 @@ export function becomeLeader(context: StepContext, electors: readonly Peer[]): v
     kind: "leader",
     termStart,
     electedAt: now,
+    electionMs: Math.min(
+      now - candidacy.startedAt,
+      electionBackoffMax * state.options.electionTimeoutMs.min,
+    ),
     followers: new Map(followers.map((progress) => [peerKey(progress.peer), progress])),
     round: 0,
     reads: [],
     transfer: null,
     ready: false,
+    overtaken: null,
   };
+  state.survey = null;
   context.events.push({
     kind: "role",
     role: "leader",
@@ -71,6 +79,7 @@ export function leaderPropose(
 /** Advances the commit index after an acknowledgement or a sync, and completes waiting reads. */
 export function leaderAdvance(context: StepContext, role: Leader): void {
   leaderCommit(context, role);
+  noteOvertaken(context, role);
   startRound(context, role);
   completeReads(context, role);
 }
@@ -96,24 +105,38 @@ function leaderCommit(context: StepContext, role: Leader): void {
   context.events.push({ kind: "leaderReady", term: currentTerm(state), index });
 }
 
+/** Records how long the other voters took to commit this node's oldest pending write. */
+function noteOvertaken({ state, now }: StepContext, role: Leader): void {
+  const write = state.disk.oldestPending;
+  if (write === undefined || write.lastIndex > state.commit) role.overtaken = null;
+  else if (role.overtaken?.sequence !== write.sequence) {
+    role.overtaken = { sequence: write.sequence, quorumMs: now - write.issuedAt };
+  }
+}
+
+/** Returns true if a write is overdue here, although a quorum has synced it much faster (I76). */
+export function hasSlowDisk({ state, now }: StepContext, { overtaken }: Leader): boolean {
+  const pendingMs = now - (state.disk.oldestPending?.issuedAt ?? now);
+  if (overtaken === null || pendingMs < state.options.electionTimeoutMs.max) return false;
+  return isMuchSlower(pendingMs, [overtaken.quorumMs]);
+}
+
 /**
- * Steps down after its own removal or a failed check-quorum, aborts a transfer that has timed out,
- * and drops unresponsive observers.
+ * Steps down after its own removal, on a slow disk or after a failed check-quorum. Also aborts a
+ * transfer that has timed out, and drops unresponsive observers.
  */
 export function leaderTick(context: StepContext, role: Leader): Transition | null {
   const { state, now } = context;
   const { electionTimeoutMs } = state.options;
   if (hasLeft(state)) return leaderResign(context, role, "removed from the voter set");
+  if (hasSlowDisk(context, role)) {
+    return leaderResign(context, role, "its disk is much slower than those of the other voters");
+  }
   if (now >= quorumContactAt(state, role) + electionTimeoutMs.max) {
     // A leader without contact to a quorum may already have a successor (I11, B19). It waits for
     // the maximum election timeout, because if the nodes are merely overloaded, an election would
-    // make things worse.
-    return {
-      to: "follower",
-      term: currentTerm(state),
-      leader: null,
-      reason: "lost contact with the quorum",
-    };
+    // make things worse. If only its incoming links are cut, TimeoutNow saves another timeout.
+    return leaderResign(context, role, "lost contact with the quorum");
   }
   if (role.transfer !== null && now >= role.transfer.deadline) {
     const to = role.transfer.to.nodeId;
@@ -134,11 +157,12 @@ function expiresAt(state: RaftState, { peer, contactAt }: Progress): Millis {
 
 /** Returns the latest time at which a quorum of voters was in contact with this leader (B12). */
 function quorumContactAt(state: RaftState, role: Leader): Millis {
-  return quorumValue(currentVoters(state), (voter) =>
+  const contactAt = quorumValue(currentVoters(state), (voter) =>
     isSame(voter, state.self)
       ? Number.POSITIVE_INFINITY
       : (role.followers.get(peerKey(voter))?.contactAt ?? role.electedAt),
   );
+  return Math.max(contactAt, role.electedAt + role.electionMs);
 }
 
 export function leaderWakeAt(state: RaftState, role: Leader): Millis {

@@ -8,12 +8,15 @@ export const termMax = 2 ** 48;
 export const directoriesPerNodeMax = 3;
 /** The maximum number of entries in one proposal. */
 export const proposalEntriesMax = 1_000;
+/** The largest factor by which failed elections lengthen a voter's election timeout. */
+export const electionBackoffMax = 8;
 
 /** Defaults for a local network. The controller overrides the timings from its settings. */
 export const defaultRaftOptions: RaftOptions = {
   heartbeatMs: 50,
   campaignStaggerMs: 50,
   electionTimeoutMs: { min: 150, max: 300 },
+  restartWaitMs: 3_000,
   appendEntriesMax: 64,
   appendsInFlightMax: 16,
   committedEntriesMax: 1_000,

@@ -1,6 +1,7 @@
 import { requestVotes, countVote, hasWon } from "./elections.ts";
 import { requestToObserve } from "./observing.ts";
-import type { Prospective, Transition } from "./roles.ts";
+import { maySupport } from "./restart.ts";
+import type { Candidate, Prospective, Role, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout } from "./state.ts";
 import type { Peer, PreVoteReply } from "./types.ts";
 import type { StepContext } from "./step-context.ts";
@@ -11,10 +12,20 @@ export function becomeProspective(context: StepContext, reason: string): Transit
   const term = currentTerm(state);
   const votes = requestVotes(context, { kind: "preVote", term: term + 1, last: state.log.last });
   const electionAt = now + randomElectionTimeout(state);
-  const role: Prospective = { kind: "prospective", votes, electionAt };
+  const candidacy = candidacyOf(state.role);
+  const role: Prospective = { kind: "prospective", votes, electionAt, candidacy };
   state.role = role;
   context.events.push({ kind: "role", role: "prospective", term, leader: null, reason });
   return prospectiveOutcome(context, role);
+}
+
+/**
+ * Returns this node's election in the current term. It outlasts its timeout, because a voter must
+ * sync its vote before it responds, and no timeout is long enough for every disk.
+ */
+export function candidacyOf(role: Role): Candidate | null {
+  if (role.kind === "prospective") return role.candidacy;
+  return role.kind === "candidate" ? role : null;
 }
 
 /**
@@ -39,5 +50,7 @@ export function prospectiveReply(
 
 function prospectiveOutcome(context: StepContext, role: Prospective): Transition | null {
   if (!hasWon(context, role.votes)) return null;
+  const { state } = context;
+  if (!maySupport(context, { term: currentTerm(state) + 1, last: state.log.last })) return null;
   return { to: "candidate", transfer: false, reason: "won the pre-vote" };
 }

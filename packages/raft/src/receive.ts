@@ -5,7 +5,8 @@ import { becomeFollower, followerAppend, followLeader } from "./follower.ts";
 import { leaderAdvance, leaderObserve } from "./leader.ts";
 import { progressAccepted, progressChunkReply, progressRejected } from "./follower-progress.ts";
 import { noteLeaderHint, redirectObserver } from "./observing.ts";
-import { prospectiveReply } from "./prospective.ts";
+import { candidacyOf, prospectiveReply } from "./prospective.ts";
+import { surveyAppend, surveyPreVote } from "./restart.ts";
 import type { Transition } from "./roles.ts";
 import { isValidVoteTarget, checkEnvelope, checkContent } from "./envelope.ts";
 import { followerChunk } from "./snapshots.ts";
@@ -47,6 +48,7 @@ export function receive(context: StepContext, received: Received): Transition | 
       return null;
     case "preVote":
     case "vote":
+      if (message.kind === "preVote") surveyPreVote(context, from, message);
       if (isValidVoteTarget(state, to)) handleVoteRequest(context, from, message);
       else rejectVoteRequest(context, from, message);
       return null;
@@ -101,12 +103,13 @@ function receiveFromLeader(
   switch (message.kind) {
     case "append":
       followerAppend(context, role, message);
+      surveyAppend(context, message, role.verified);
       return null;
     case "snapshotChunk":
       followerChunk(context, role, message);
       return null;
     case "timeoutNow":
-      if (!isEligible(state))
+      if (!isEligible(state) || state.survey !== null)
         return refuse(context, from, "TimeoutNow for a node that cannot campaign");
       return { to: "candidate", transfer: true, reason: `leadership transfer from ${from.nodeId}` };
   }
@@ -190,10 +193,10 @@ function receiveReply(context: StepContext, from: Peer, message: Reply): Transit
       return role.kind === "prospective"
         ? prospectiveReply(context, role, { from, reply: message })
         : null;
-    case "voteReply":
-      return role.kind === "candidate"
-        ? candidateReply(context, role, { from, reply: message })
-        : null;
+    case "voteReply": {
+      const candidacy = candidacyOf(role);
+      return candidacy && candidateReply(context, candidacy, { from, reply: message });
+    }
     default:
       receiveProgress(context, from, message);
       return null;

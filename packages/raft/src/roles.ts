@@ -32,15 +32,26 @@ export interface Prospective {
   readonly kind: "prospective";
   readonly votes: Votes;
   /** When to retry the pre-vote. */
-  readonly electionAt: Millis;
+  electionAt: Millis;
+  /** This node's timed-out election in the current term, which late votes can still win. */
+  readonly candidacy: Candidate | null;
 }
 
 /** Requests votes in its own term (5.2). */
 export interface Candidate {
   readonly kind: "candidate";
+  readonly startedAt: Millis;
   readonly votes: Votes;
   /** When to become prospective again if the election has no winner. */
   electionAt: Millis;
+}
+
+/** What a restarted node has learned about the other voters (restart.ts). */
+export interface Survey {
+  /** The latest pre-vote request of each voter. */
+  readonly campaigns: Map<NodeId, { readonly term: Term; readonly last: LogId }>;
+  /** When this node first withheld its vote, or null if it has not. */
+  startedAt: Millis | null;
 }
 
 /** The peers that granted their vote, by node id. */
@@ -52,6 +63,8 @@ export interface Leader {
   /** The first index of this term. Earlier entries are never committed by counting (5.4.2, B1). */
   readonly termStart: Index;
   readonly electedAt: Millis;
+  /** How long the election took. The first responses to this leader may be that much later too. */
+  readonly electionMs: Millis;
   /** The other voters and the observers, by `peerKey`. */
   readonly followers: Map<string, Progress>;
   /** The latest read round that was started. */
@@ -60,6 +73,8 @@ export interface Leader {
   transfer: Transfer | null;
   /** True once an entry of this term is committed, so the commit index is current (I12). */
   ready: boolean;
+  /** A write of this node that the others have committed without it, and how long they took. */
+  overtaken: { readonly sequence: number; readonly quorumMs: Millis } | null;
 }
 
 /** A read that waits until a quorum has acknowledged `round`. */

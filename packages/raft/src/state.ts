@@ -1,7 +1,7 @@
 import { assert, EpochHistory, type Millis, randomBelow, type Rng } from "@sordini/base";
 import { Disk } from "./disk.ts";
 import { LogView } from "./log-view.ts";
-import type { Role } from "./roles.ts";
+import type { Role, Survey } from "./roles.ts";
 import { isMember, isPinned, VoterHistory } from "./voters.ts";
 import type { Index, Peer, RaftOptions, RaftStart, Snapshot, Term, Voter } from "./types.ts";
 
@@ -10,6 +10,8 @@ export interface RaftState {
   readonly self: Peer;
   /** False if the log could not be verified at startup and has not been repaired yet (I13). */
   canVote: boolean;
+  /** It is set from a restart until this node has caught up with a leader (restart.ts). */
+  survey: Survey | null;
   /** The configured controllers. A non-voter sends observe requests to them too. */
   readonly bootstrapVoters: readonly Voter[];
   /** The leader that a follower has reported since this node's last observe request. */
@@ -38,7 +40,9 @@ export function createRaft(start: RaftStart): RaftState {
   assert(options.electionTimeoutMs.min < options.electionTimeoutMs.max, "elections need jitter");
   const log = createRaftLog(start);
   assert(recovered.hardState.term >= log.last.term, "I2: the log is ahead of the stored term");
+  const surveys = recovered.hardState.term > 0 && options.restartWaitMs > 0;
   return {
+    survey: surveys ? { campaigns: new Map(), startedAt: null } : null,
     self: start.self,
     canVote: start.canVote,
     bootstrapVoters: start.bootstrapVoters,

@@ -115,10 +115,13 @@ export class StepContext {
     const changedLog =
       this.#entries.length > 0 || this.#truncateFrom !== null || this.#restartAfter !== null;
     if (!changedLog && !this.#hardStateChanged) return null;
-    const sequence = disk.issueWrite({
-      lastIndex: log.last.index,
-      hardState: this.#hardStateChanged,
-    });
+    const sequence = disk.issueWrite(
+      {
+        lastIndex: log.last.index,
+        hardState: this.#hardStateChanged,
+      },
+      this.now,
+    );
     return {
       sequence,
       hardState: this.#hardStateChanged ? disk.hardState : null,

@@ -4,6 +4,7 @@ import { becomeFollower, followerLostPeer, followerPersisted, followerTick } fro
 import { checkInvariants, milestonesOf } from "./invariants.ts";
 import {
   becomeLeader,
+  hasSlowDisk,
   leaderAdvance,
   leaderFlush,
   leaderPropose,
@@ -12,6 +13,7 @@ import {
   leaderTransfer,
   leaderWakeAt,
 } from "./leader.ts";
+import { electionBackoffMax } from "./limits.ts";
 import { hasLeft, leaderChangeVoters, leaderUpdateEndpoints } from "./membership.ts";
 import { becomeProspective, prospectiveTick } from "./prospective.ts";
 import { requestRead } from "./reads.ts";
@@ -85,7 +87,9 @@ function handle(context: StepContext, input: Input): Transition | null {
     case "transferLeadership":
       return transfer(context, input.to);
     case "resign":
-      return role.kind === "leader" ? leaderResign(context, role, "resigned") : null;
+      return role.kind === "leader"
+        ? leaderResign(context, role, input.reason ?? "resigned")
+        : null;
     case "addVoter":
     case "removeVoter":
     case "updateEndpoints":
@@ -112,7 +116,13 @@ function changeVoters(
 }
 
 function tick(context: StepContext): Transition | null {
-  const { role } = context.state;
+  const { state, now } = context;
+  const { role } = state;
+  if (role.kind !== "leader" && isSyncingElection(state)) {
+    // This node's messages are still waiting for its disk, so no response can be overdue.
+    if (now >= role.electionAt) role.electionAt = now + state.options.electionTimeoutMs.min;
+    return null;
+  }
   switch (role.kind) {
     case "follower":
       return followerTick(context, role);
@@ -127,8 +137,18 @@ function tick(context: StepContext): Transition | null {
   }
 }
 
+function isSyncingElection(state: RaftState): boolean {
+  return state.disk.hardStateGate !== 0 && knownLeader(state) === null;
+}
+
 function persisted(context: StepContext, sequence: number): Transition | null {
-  const { state } = context;
+  const { state, now } = context;
+  if (state.role.kind === "follower" && isSyncingElection(state)) {
+    // The other voters may need as long for their votes as this node did.
+    const writeMs = now - (state.disk.oldestPending?.issuedAt ?? now);
+    const waitMs = Math.min(writeMs, electionBackoffMax * state.options.electionTimeoutMs.min);
+    state.role.electionAt = Math.max(state.role.electionAt, now + waitMs);
+  }
   const synced = state.disk.confirm(sequence);
   if (synced === null) return null;
   state.log.syncTo(synced);
@@ -175,8 +195,10 @@ function nextPage(state: RaftState): IndexRange | null {
   return { from, to };
 }
 
-function wakeAt({ state, now }: StepContext): Millis {
+function wakeAt(context: StepContext): Millis {
+  const { state, now } = context;
   if (state.deliveredIndex < state.commit) return now;
   if (state.role.kind === "leader" && hasLeft(state)) return now;
+  if (state.role.kind === "leader" && hasSlowDisk(context, state.role)) return now;
   return state.role.kind === "leader" ? leaderWakeAt(state, state.role) : state.role.electionAt;
 }

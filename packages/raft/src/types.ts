@@ -246,8 +246,8 @@ export type Input =
   | { readonly kind: "readIndex"; readonly id: number }
   /** Transfers leadership to that voter. Success appears as a role change. */
   | { readonly kind: "transferLeadership"; readonly to: NodeId }
-  /** Steps down before a shutdown and tells the most up-to-date voter to campaign. */
-  | { readonly kind: "resign" }
+  /** Steps down, for example before a shutdown, and tells the most up-to-date voter to campaign. */
+  | { readonly kind: "resign"; readonly reason?: string | undefined }
   /** The result of these two inputs is in `output.changed`. */
   | VoterChange
   | EndpointUpdate;
@@ -428,6 +428,8 @@ export interface RaftOptions {
    * leader steps down after `max` without responses from a quorum (check-quorum, I11).
    */
   readonly electionTimeoutMs: { readonly min: Millis; readonly max: Millis };
+  /** How long a restarted node waits to hear from all voters before it votes (restart.ts). */
+  readonly restartWaitMs: Millis;
   /** The maximum number of entries in one append. */
   readonly appendEntriesMax: number;
   /** The maximum number of appends in flight to one follower. */

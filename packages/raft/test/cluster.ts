@@ -44,7 +44,7 @@ export class Cluster {
     const host = new Host({
       peer: { nodeId, directoryId },
       bootstrapVoters: this.#bootstrapVoters,
-      raft: { ...defaultRaftOptions, ...this.#options.raft },
+      raft: { ...defaultRaftOptions, restartWaitMs: 0, ...this.#options.raft },
       chunkBytes: this.#options.chunkBytes ?? 8,
     });
     this.hosts.set(nodeId, host);

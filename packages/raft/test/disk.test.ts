@@ -9,17 +9,17 @@ const peer = (nodeId: number): { nodeId: number; directoryId: string } => ({
 describe("Disk", () => {
   test("a confirmation does not cover entries that were truncated in the meantime (B9)", () => {
     const disk = new Disk({ term: 1, vote: null });
-    const old = disk.issueWrite({ lastIndex: 10, hardState: false });
+    const old = disk.issueWrite({ lastIndex: 10, hardState: false }, 0);
     disk.truncateTo(7);
-    const next = disk.issueWrite({ lastIndex: 8, hardState: false });
+    const next = disk.issueWrite({ lastIndex: 8, hardState: false }, 0);
     expect(disk.confirm(old)).toBe(7);
     expect(disk.confirm(next)).toBe(8);
   });
 
   test("a confirmation covers all earlier writes, and a repeated one is ignored", () => {
     const disk = new Disk({ term: 1, vote: null });
-    disk.issueWrite({ lastIndex: 3, hardState: false });
-    const second = disk.issueWrite({ lastIndex: 5, hardState: false });
+    disk.issueWrite({ lastIndex: 3, hardState: false }, 0);
+    const second = disk.issueWrite({ lastIndex: 5, hardState: false }, 0);
     expect(disk.confirm(second)).toBe(5);
     expect(disk.confirm(1)).toBeNull();
     expect(() => disk.confirm(3)).toThrow(/never issued/);
@@ -29,8 +29,8 @@ describe("Disk", () => {
     const disk = new Disk({ term: 1, vote: null });
     expect(disk.hardStateGate).toBe(0);
     disk.setHardState({ term: 2, vote: peer(1) });
-    const gate = disk.issueWrite({ lastIndex: 0, hardState: true });
-    disk.issueWrite({ lastIndex: 1, hardState: false });
+    const gate = disk.issueWrite({ lastIndex: 0, hardState: true }, 0);
+    disk.issueWrite({ lastIndex: 1, hardState: false }, 0);
     expect(disk.hardStateGate).toBe(gate);
     disk.confirm(gate);
     expect(disk.hardStateGate).toBe(0);

@@ -53,6 +53,11 @@ export class ActiveController {
     return this.#known ?? (next as ControllerAddress);
   }
 
+  /** True if `candidate` was reported to be the leader, or is the only voter. */
+  get isCandidateLeader(): boolean {
+    return this.#known !== undefined || this.#candidates.length === 1;
+  }
+
   /**
    * Sets the voters from the Raft log. The configured addresses remain as a fallback, because an
    * operator who moves the whole quorum at once can announce that only in the configuration.
@@ -85,6 +90,7 @@ export class ActiveController {
     if (this.#known === undefined || isSameEndpoint(this.#known, address)) {
       this.#known = undefined;
       this.#rotation += 1;
+      if (isSameEndpoint(this.candidate, address)) this.#rotation += 1;
     }
     return false;
   }

@@ -127,7 +127,7 @@ export class ControllerClient {
 
   async #send<R extends object>(request: SendOptions<R>): Promise<R | Failure> {
     const { timeoutMs, repeatable } = request;
-    const { attemptMsMax = repeatable ? internalTimeoutMs : timeoutMs } = request;
+    let { attemptMsMax = repeatable ? internalTimeoutMs : timeoutMs } = request;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const backoff = new Backoff({
       minMs: reconnectDelayMsMin,
@@ -144,6 +144,7 @@ export class ControllerClient {
       }
       const unsent = unsentErrors.has(response.error);
       if (!unsent && !(repeatable && unknownOutcomeErrors.has(response.error))) return response;
+      if (response.error === "REQUEST_TIMED_OUT") attemptMsMax *= 2;
       const hint = "controllerId" in response ? response : {};
       const pauseMs = this.#active.markInactive(node, hint) ? 0 : backoff.next();
       if (this.#clock.monotonicMs() + pauseMs >= deadlineMs) return timeoutError(response, request);
@@ -165,8 +166,8 @@ interface SendOptions<R> {
   readonly repeatable: boolean;
   /**
    * How long to wait for one controller. By default, a repeatable request tries the next one after
-   * `internalTimeoutMs`. Any other request waits for its whole timeout, because it cannot be resent
-   * and a busy controller may still complete it.
+   * `internalTimeoutMs`, which doubles with each timeout. Any other request waits for its whole
+   * timeout, because it cannot be resent and a busy controller may still complete it.
    */
   readonly attemptMsMax?: Millis;
   readonly attempt: (node: ControllerAddress, attemptMs: Millis) => Promise<R | Redirect>;

@@ -3,6 +3,7 @@ import {
   type ControllerAddress,
   type DirectoryId,
   formatEndpoint,
+  livenessCheckMs,
   PersistentProblemLogger,
   type LogSink,
   MalformedError,
@@ -22,13 +23,13 @@ import type {
   SessionHeartbeat,
 } from "@sordini/metadata";
 import type { ClusterClock } from "./cluster-clock.ts";
+import { AcceptTimeouts } from "./accept-timeouts.ts";
 import type { ActiveController } from "./active-controller.ts";
 import { Backoff } from "./backoff.ts";
 import {
   duplicateWaitMsMax,
   reconnectDelayMsMax,
   reconnectDelayMsMin,
-  sessionAcceptMsMax,
   shutdownNoControllerMsMax,
 } from "../limits.ts";
 import type { MetadataFeed } from "./metadata-feed.ts";
@@ -82,6 +83,7 @@ export interface ControllerSessionOptions {
 export class ControllerSession {
   readonly #options: ControllerSessionOptions;
   readonly #backoff: Backoff;
+  readonly #acceptTimeouts = new AcceptTimeouts();
   readonly #waiting: PersistentProblemLogger;
   /** The last error from each controller that was tried since the last session. */
   readonly #refusals = new Map<string, string>();
@@ -186,16 +188,18 @@ export class ControllerSession {
 
   #connect(): void {
     this.#retry = undefined;
-    const node = this.#options.active.candidate;
+    const { candidate: node, isCandidateLeader: isLeader } = this.#options.active;
     const attempt = new Attempt(node, this.#options, {
       buildHeartbeat: () => this.#heartbeat(attempt),
       onAccepted: (accepted) => this.#accepted(node, accepted),
       onRejected: (redirect) => this.#rejected(attempt, redirect),
+      onTimeout: () => this.#acceptTimeouts.onTimeout(node),
       onCaughtUp: () => this.#caughtUp(),
       onReply: (reply) => this.#replied(reply),
       onEnd: (reason, wasAccepted) => this.#ended(attempt, reason, wasAccepted),
     });
     this.#current = attempt;
+    attempt.expireAfter(this.#acceptTimeouts.of(node, { isLeader }));
     attempt.open(this.#brokerEpoch);
   }
 
@@ -214,6 +218,7 @@ export class ControllerSession {
     this.#options.active.confirm(node);
     this.#options.active.setSession(node);
     this.#refusals.clear();
+    this.#acceptTimeouts.reset();
     this.#noControllerTimer?.cancel();
     this.#noControllerTimer = undefined;
     const isNew = this.#brokerEpoch !== brokerEpoch;
@@ -303,6 +308,7 @@ interface AttemptOwner {
   readonly buildHeartbeat: () => SessionHeartbeat;
   readonly onAccepted: (accepted: SessionAccepted) => void;
   readonly onRejected: (redirect: Redirect) => void;
+  readonly onTimeout: () => void;
   readonly onCaughtUp: () => void;
   readonly onReply: (reply: HeartbeatReply) => void;
   /** The stream closed or timed out. At most one of `onRejected` and `onEnd` is called. */
@@ -331,10 +337,18 @@ class Attempt {
     this.#lastReceivedMs = options.clock.monotonicMs();
   }
 
+  /** Limits the wait for acceptance. A stall of this process uses up only one of its steps. */
+  expireAfter(leftMs: Millis): void {
+    this.#timer = this.#options.timers.after(livenessCheckMs, () => {
+      if (leftMs > livenessCheckMs) return this.expireAfter(leftMs - livenessCheckMs);
+      this.#owner.onTimeout();
+      this.#fail("no response");
+    });
+  }
+
   open(previousBrokerEpoch: BrokerEpoch): void {
-    const { identity, feed, peers, timers } = this.#options;
+    const { identity, feed, peers } = this.#options;
     const recordedBrokerEpoch = this.#options.recordedBrokerEpoch();
-    this.#timer = timers.after(sessionAcceptMsMax, () => this.#fail("no response"));
     feed.beginSession();
     this.#stream = peers.openSession(
       this.node,
@@ -434,7 +448,8 @@ class Attempt {
     if (lateMs > stallToleratedMs)
       this.#lastReceivedMs = Math.min(now, this.#lastReceivedMs + lateMs);
     const silentMs = now - this.#lastReceivedMs;
-    if (silentMs >= sessionTimeoutMs) {
+    // Rounding to the nearest tick leaves time to reach a new controller before the lease expires.
+    if (silentMs >= sessionTimeoutMs - heartbeatIntervalMs / 2) {
       this.#fail(`no message received for ${Math.round(silentMs)} ms`);
       return;
     }

@@ -2,14 +2,16 @@ import {
   type Failure,
   failure,
   isFailure,
+  type Millis,
   producerEpochMax,
   type ProducerIdentity,
 } from "@sordini/base";
 import { type AllocateProducerIdsReply, producerIdsPerBlock } from "@sordini/metadata";
+import { controllerShortTimeoutMs, producerIdsTimeoutMsMax } from "../limits.ts";
 
 export interface ProducerIdsOptions {
   /** Requests a new block of ids from the active controller. */
-  readonly allocate: () => Promise<AllocateProducerIdsReply | Failure>;
+  readonly allocate: (timeoutMs: Millis) => Promise<AllocateProducerIdsReply | Failure>;
   /** The first id that has not been allocated, according to this broker's metadata. */
   readonly nextProducerId: () => number;
 }
@@ -24,6 +26,8 @@ export class ProducerIds {
   /** The blocks in order of use. None is empty. */
   readonly #blocks: { next: number; readonly end: number }[] = [];
   #allocation: Promise<Failure | null> | null = null;
+  /** It backs off, because a block whose response comes too late is lost. */
+  #timeoutMs: Millis = controllerShortTimeoutMs;
 
   constructor(options: ProducerIdsOptions) {
     this.#options = options;
@@ -82,9 +86,13 @@ export class ProducerIds {
 
   /** Requests a block. Concurrent callers share one request. */
   #allocateBlock(): Promise<Failure | null> {
-    this.#allocation ??= this.#options.allocate().then((reply) => {
+    this.#allocation ??= this.#options.allocate(this.#timeoutMs).then((reply) => {
       this.#allocation = null;
-      if (isFailure<AllocateProducerIdsReply>(reply)) return reply;
+      if (isFailure<AllocateProducerIdsReply>(reply)) {
+        this.#timeoutMs = Math.min(2 * this.#timeoutMs, producerIdsTimeoutMsMax);
+        return reply;
+      }
+      this.#timeoutMs = controllerShortTimeoutMs;
       const { firstProducerId, count } = reply;
       this.#blocks.push({ next: firstProducerId, end: firstProducerId + count });
       return null;

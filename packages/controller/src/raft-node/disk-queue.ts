@@ -1,4 +1,5 @@
 import type { Index, Persist } from "@sordini/raft";
+import { gatedMessagesMax } from "../limits.ts";
 import type { RaftStore } from "../raft-store/raft-store.ts";
 
 /**
@@ -9,6 +10,8 @@ export class DiskQueue {
   readonly #store: RaftStore;
   readonly #events: DiskQueueEvents;
   #units: Persist[] = [];
+  #persisted = 0;
+  #gated: { readonly after: number; readonly send: () => void }[] = [];
   #compactTo: Index = 0;
   #repaired = false;
   #writing = false;
@@ -23,6 +26,12 @@ export class DiskQueue {
   persist(unit: Persist): void {
     this.#units.push(unit);
     this.#start();
+  }
+
+  /** Sends a message once the write with the sequence number `after` is synced. */
+  sendAfter(after: number, send: () => void): void {
+    if (after <= this.#persisted) send();
+    else if (this.#gated.length < gatedMessagesMax) this.#gated.push({ after, send });
   }
 
   /** Queues a compaction, which runs after all writes that were queued before it. */
@@ -61,6 +70,14 @@ export class DiskQueue {
     this.#idle = [];
   }
 
+  #onPersisted(sequence: number): void {
+    this.#persisted = sequence;
+    const released = this.#gated.filter(({ after }) => after <= sequence);
+    this.#gated = this.#gated.filter(({ after }) => after > sequence);
+    for (const { send } of released) send();
+    this.#events.onPersisted(sequence);
+  }
+
   async #drain(): Promise<void> {
     while (!this.#stopped) {
       const last = this.#units.at(-1);
@@ -68,7 +85,7 @@ export class DiskQueue {
         const units = this.#units;
         this.#units = [];
         await this.#store.persist(units);
-        if (!this.#stopped) this.#events.onPersisted(last.sequence);
+        if (!this.#stopped) this.#onPersisted(last.sequence);
       } else if (this.#compactTo > 0) {
         const index = this.#compactTo;
         this.#compactTo = 0;

@@ -125,8 +125,6 @@ export class RaftNode {
   #applied: Index;
   #appliedTerm: Term;
   #isCaughtUp = false;
-  #persisted = 0;
-  #gated: { readonly after: number; readonly send: Transmission }[] = [];
   #proposals: Proposal[] = [];
   /** The state machine's `onLeading` is called once this entry has been applied. */
   #leadFrom: Index | null = null;
@@ -144,7 +142,7 @@ export class RaftNode {
     this.#appliedTerm = snapshot?.term ?? 0;
     this.#snapshots = new SnapshotSchedule(options.snapshotInterval, this.#applied);
     this.#disk = new DiskQueue(opened.store, {
-      onPersisted: (sequence) => this.#onPersisted(sequence),
+      onPersisted: (sequence) => this.#handle({ kind: "persisted", sequence }),
       onRepaired: () => this.#onRepaired(),
       onFailure: (error) => this.#fail(error),
     });
@@ -179,9 +177,14 @@ export class RaftNode {
 
   /** Resigns if this node is the leader, stops, and closes the store once the disk is idle. */
   async stop(): Promise<void> {
-    if (!this.#stopped) this.#handle({ kind: "resign" });
+    this.resign();
     await this.#halt();
     await this.#store.close();
+  }
+
+  /** Hands over to another voter if this node is the leader. `reason` appears in the log. */
+  resign(reason?: string): void {
+    if (!this.#stopped) this.#handle({ kind: "resign", reason });
   }
 
   get applied(): Index {
@@ -322,9 +325,7 @@ export class RaftNode {
 
   /** Reads the entries now, because the log may be truncated while the message waits for a sync. */
   #dispatch({ to, after, message }: Send): void {
-    const send = this.#prepare(to, message);
-    if (after > this.#persisted) this.#gated.push({ after, send });
-    else send();
+    this.#disk.sendAfter(after, this.#prepare(to, message));
   }
 
   #prepare(to: Voter, message: Outgoing): Transmission {
@@ -361,16 +362,6 @@ export class RaftNode {
       this.#outgoing = { id, file };
       whenLoaded();
     }, this.#failLater);
-  }
-
-  // ------------------------------------------------------------------------------------------ disk
-
-  #onPersisted(sequence: number): void {
-    this.#persisted = sequence;
-    const released = this.#gated.filter(({ after }) => after <= sequence);
-    this.#gated = this.#gated.filter(({ after }) => after > sequence);
-    for (const { send } of released) send();
-    this.#handle({ kind: "persisted", sequence });
   }
 
   // ---------------------------------------------------------------------------------- applied log

@@ -58,6 +58,7 @@ export interface SessionHost {
   submit<C extends BrokerCommand>(command: C): Promise<ReplyTo<C> | Redirect>;
   /** Fences the previous process of this broker, if it is still unfenced. */
   supersede(registration: Registration): Promise<void>;
+  onAccepted(session: BrokerSession, brokerEpoch: BrokerEpoch): void;
   onContact(session: BrokerSession, brokerEpoch: BrokerEpoch): void;
   onEnded(session: BrokerSession): void;
 }
@@ -115,7 +116,7 @@ export class BrokerSession implements SessionHandle {
     this.#state = "open";
     this.#brokerEpoch = reply.brokerEpoch;
     this.#registeredAt = this.#host.committed().applied;
-    this.#host.onContact(this, reply.brokerEpoch);
+    this.#host.onAccepted(this, reply.brokerEpoch);
     const { sessionTimeoutMs, heartbeatIntervalMs } = this.#host;
     this.#sink.accepted({ brokerEpoch: reply.brokerEpoch, sessionTimeoutMs, heartbeatIntervalMs });
     this.pump();
@@ -130,11 +131,15 @@ export class BrokerSession implements SessionHandle {
     if (this.#state === "open") this.#feed.onDrain();
   }
 
-  /** Heartbeats that arrive while another is being processed share one response. */
+  /**
+   * Of the heartbeats that arrive while another waits for a commit, only the last is processed. The
+   * others get the current state, so that the broker does not mistake a slow commit for silence.
+   */
   heartbeat(heartbeat: SessionHeartbeat): void {
     if (this.#state !== "open") return;
     this.#host.onContact(this, this.#brokerEpoch);
     if (heartbeat.wallMs !== undefined) this.#onWallClock(heartbeat.wallMs);
+    if (this.#pendingHeartbeat !== null) this.#sink.heartbeatReply(this.#reply(false));
     this.#pendingHeartbeat = heartbeat;
     if (this.#isResponding) return;
     this.#isResponding = true;

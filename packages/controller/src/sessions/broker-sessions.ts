@@ -31,6 +31,7 @@ import {
 } from "./broker-session.ts";
 import { ClockSurvey } from "./clock-survey.ts";
 import type { ControllerConfig } from "../config.ts";
+import { reconnectRoundTrips } from "../limits.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
 import { submitUntilDone } from "../plan/submit-until-done.ts";
 import type { CommittedLog } from "./session-feed.ts";
@@ -43,6 +44,8 @@ export interface BrokerSessionsOptions {
   readonly log: LogSink;
   readonly config: ControllerConfig;
   readonly probe: BrokerProbe;
+  /** Called when no broker on another node is heard from, although this process runs well. */
+  readonly onIsolated: () => void;
   readonly committed: () => CommittedLog;
   /** The voters whose endpoints are in the Raft log. */
   readonly voters: () => readonly ControllerAddress[];
@@ -71,8 +74,7 @@ export class BrokerSessions implements SessionHost {
       image: () => options.committed().image,
     });
     this.#leases = new BrokerLeases({
-      clock: options.clock,
-      timers: options.timers,
+      ...options,
       ...options.config,
       onExpired: (brokerId, expired) => this.#expire(brokerId, expired),
     });
@@ -101,13 +103,14 @@ export class BrokerSessions implements SessionHost {
   /**
    * A new active controller has no sessions, so each unfenced broker gets one session timeout to
    * reconnect, unless a probe finds it dead. Fenced brokers are fenced again, which completes any
-   * fencing that the previous controller left unfinished.
+   * fencing that the previous controller left unfinished. A broker needs several round trips to
+   * find this controller, so it gets more time if the election (`electionMs`) was slow.
    */
-  start(): void {
+  start(electionMs: Millis): void {
     for (const { brokerId, brokerEpoch, fenced } of brokersOf(this.committed().image)) {
       if (fenced) this.#fence(brokerId, brokerEpoch);
       else {
-        this.#leases.renew(brokerId, brokerEpoch);
+        this.#leases.inherit({ brokerId, brokerEpoch }, reconnectRoundTrips * electionMs);
         this.#absent.watch(brokerId);
       }
     }
@@ -129,6 +132,7 @@ export class BrokerSessions implements SessionHost {
       return session;
     }
     this.#replace(registration.brokerId, session);
+    this.#leases.onRegistering(registration.brokerId);
     void session.register();
     return session;
   }
@@ -186,6 +190,10 @@ export class BrokerSessions implements SessionHost {
     this.#leases.drop(brokerId);
     const { brokerEpoch } = known;
     await this.submit({ kind: "fenceBroker", brokerId, brokerEpoch, reason: "restarted" });
+  }
+
+  onAccepted({ registration }: BrokerSession, brokerEpoch: BrokerEpoch): void {
+    this.#leases.onAccepted(registration.brokerId, brokerEpoch);
   }
 
   onContact({ registration }: BrokerSession, brokerEpoch: BrokerEpoch): void {

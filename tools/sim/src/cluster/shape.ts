@@ -422,6 +422,8 @@ function drawRaft(
     ...defaultRaftOptions,
     heartbeatMs,
     campaignStaggerMs: heartbeatMs,
+    // The wait outlasts many fault phases, so half of the runs omit it and have more elections.
+    restartWaitMs: heartbeatMs === 50 ? defaultRaftOptions.restartWaitMs : 0,
     electionTimeoutMs: { min: electionMs, max: 2 * electionMs },
     appendEntriesMax: chance.pick([1, 2, 64]),
     appendsInFlightMax: chance.pick([1, 2, 16]),

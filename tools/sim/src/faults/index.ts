@@ -5,6 +5,7 @@ import type { Action, Fault } from "./fault.ts";
 import { leaderFaults } from "./leader-faults.ts";
 import { networkFaults } from "./network-faults.ts";
 import { otherFaults } from "./other-faults.ts";
+import { overloadFaults } from "./overload-faults.ts";
 import { processFaults } from "./process-faults.ts";
 import { quorumFaults } from "./quorum-faults.ts";
 import { staleDiskFaults } from "./stale-disk-faults.ts";
@@ -17,6 +18,7 @@ export const faults: readonly Fault[] = [
   ...diskFaults,
   ...staleDiskFaults,
   ...otherFaults,
+  ...overloadFaults,
   ...quorumFaults,
   ...forgeryFaults,
 ];

@@ -16,6 +16,7 @@ export class Nemesis {
   readonly topics: Topics;
   readonly budget: CorruptionBudget;
   readonly #retired = new Set<SimNode>();
+  readonly #lastSteps: (() => void)[] = [];
   #isOver = false;
 
   constructor(cluster: SimCluster, topics: Topics) {
@@ -43,6 +44,11 @@ export class Nemesis {
     this.cluster.world.after(delayMs, what, () => {
       if (!this.#isOver) step();
     });
+  }
+
+  /** Schedules a step for the moment just before all faults are ended. */
+  onEnd(step: () => void): void {
+    this.#lastSteps.push(step);
   }
 
   /** Reports new Raft leaders to the listener for `forMs`, or until all faults have been ended. */
@@ -109,6 +115,7 @@ export class Nemesis {
    * those with an offline log directory, as an operator would.
    */
   end(): void {
+    for (const step of this.#lastSteps.splice(0)) step();
     this.#isOver = true;
     const { network, shape } = this.cluster;
     network.unblockAll();

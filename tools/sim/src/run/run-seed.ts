@@ -3,6 +3,7 @@ import { Chance } from "../chance.ts";
 import { faults } from "../faults/index.ts";
 import { withoutRealWorld } from "../world/forbidden.ts";
 import { raiseProducerBound } from "../workload/producer-bound.ts";
+import { checkControlPlane } from "./control-plane.ts";
 import { FinalChecks } from "./final-checks.ts";
 import { Recovery } from "./recovery.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
@@ -59,6 +60,7 @@ async function findViolation(simulation: Simulation): Promise<FoundViolation | n
     const recovery = new Recovery(simulation);
     await recovery.run();
     await new FinalChecks(simulation, recovery).run();
+    await checkControlPlane(simulation.cluster);
     return null;
   } catch (error) {
     const isEnd = error instanceof StepLimitReached || error instanceof PromiseExceeded;

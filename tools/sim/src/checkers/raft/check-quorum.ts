@@ -52,6 +52,9 @@ export class CheckQuorum implements RaftRule {
     recordContacts(contact, role);
     const silentMs = contact.awakeMs - quorumContactAt(contact, { core, self: peer });
     if (silentMs <= core.options.electionTimeoutMs.max * silenceMax) return;
+    // After a slow election, a leader waits that much longer for its first responses.
+    if (contact.awakeMs <= (core.options.electionTimeoutMs.max + role.electionMs) * silenceMax)
+      return;
     const text = `${name} leads term ${term} without contact to a majority for`;
     throw new InvariantViolation("I11", `${text} ${Math.round(silentMs)} ms`);
   }

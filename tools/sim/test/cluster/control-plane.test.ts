@@ -1,0 +1,95 @@
+import { defaultControllerConfig } from "@sordini/controller";
+import { defaultRaftOptions } from "@sordini/raft";
+import { describe, expect, test } from "vitest";
+import { Chance } from "../../src/chance.ts";
+import type { SimNode } from "../../src/cluster/sim-node.ts";
+import { defaultNetwork } from "../../src/network/network.ts";
+import { ControlPlaneChecks } from "../../src/run/control-plane.ts";
+import { SmallCluster } from "./small-cluster.ts";
+
+/** Starts a cluster with the timeouts of a real server. `fenced` collects every fenced broker. */
+async function start(shape: { readonly combined: boolean; readonly controllers?: number }) {
+  const small = await SmallCluster.started({
+    ...shape,
+    minInsync: 2,
+    replicaLagMs: 30_000,
+    controller: defaultControllerConfig,
+    raft: { ...defaultRaftOptions, heartbeatMs: 100, electionTimeoutMs: { min: 500, max: 1_000 } },
+    network: { ...defaultNetwork, abortMs: { min: 10_000, max: 15_000 } },
+  });
+  await small.pass(1_000);
+  const { cluster } = small;
+  const fenced = new Set<number>();
+  cluster.onImage(() => {
+    for (const each of cluster.image.brokers.values()) if (each.fenced) fenced.add(each.brokerId);
+  });
+  const first = cluster.active as SimNode;
+  const others = cluster.nodes().filter((node) => node !== first);
+  return { small, cluster, first, others, fenced, checks: new ControlPlaneChecks(cluster) };
+}
+
+describe.each([true, false])("the control plane (I76), combined roles: %s", (combined) => {
+  test.each([700, 2_000])("fails over when all syncs take %i ms", async (syncMs) => {
+    const { checks } = await start({ combined });
+    await expect(checks.slowDisks(syncMs)).resolves.toBeUndefined();
+  });
+
+  test.each([500, 5_000])("fences no broker when all nodes pause for %i ms", async (ms) => {
+    const { checks } = await start({ combined });
+    await expect(checks.starvation(new Chance(ms), ms)).resolves.toBeUndefined();
+  });
+
+  test.each([2_000, "hung"] as const)("replaces a leader with a sick disk (%s)", async (syncMs) => {
+    const { checks } = await start({ combined });
+    await expect(checks.sickDisk(syncMs)).resolves.toBeUndefined();
+  });
+
+  test.each(["send", "receive"])("replaces a leader that cannot %s within 5 s", async (what) => {
+    const { small, cluster, first, others, fenced } = await start({ combined });
+    for (const { nodeId } of others) {
+      if (what === "send") cluster.network.block(first.nodeId, nodeId);
+      else cluster.network.block(nodeId, first.nodeId);
+    }
+    for (const forMs of [4_500, 5_000]) {
+      await small.pass(forMs);
+      expect(others).toContain(cluster.active);
+      expect([...fenced]).toEqual(combined ? [first.nodeId] : []);
+    }
+  });
+
+  test("keeps working when every message takes up to a second", async () => {
+    const { small, cluster, first, fenced } = await start({ combined });
+    cluster.network.config = { ...cluster.network.config, latencyMs: { min: 600, max: 900 } };
+    await small.pass(5_000);
+    cluster.kill(first);
+    await small.pass(30_000);
+    expect(cluster.active).toBeDefined();
+    expect([...fenced]).toEqual(combined ? [first.nodeId] : []);
+  });
+});
+
+test.each([3, 5])("%i voters elect a leader although a slow one is needed", async (controllers) => {
+  const { small, cluster, first, others } = await start({ combined: false, controllers });
+  const voters = others.filter(({ roles }) => roles.controller);
+  voters.at(-1)?.disk.slowDown(2_000);
+  cluster.kill(first);
+  if (controllers === 5) cluster.kill(voters[0] as SimNode);
+  await small.until(() => cluster.active !== undefined);
+  expect(cluster.nowMs).toBeLessThan(40_000);
+});
+
+test("a controller that no broker reaches resigns instead of fencing them", async () => {
+  const { small, cluster, first, others, fenced } = await start({ combined: false });
+  for (const brokerId of cluster.brokerIds) cluster.network.block(brokerId, first.nodeId);
+  await small.pass(3_500);
+  expect(others).toContain(cluster.active);
+  await small.pass(15_000);
+  expect([...fenced]).toEqual([]);
+});
+
+test("a broker that does not receive the controller's responses is fenced", async () => {
+  const { small, cluster, first, fenced } = await start({ combined: false });
+  cluster.network.block(first.nodeId, 1);
+  await small.pass(7_000);
+  expect([...fenced]).toEqual([1]);
+});
