@@ -103,7 +103,7 @@ test("a less compacted replica cleans its log, so that no aborted record returns
   mover.logOn(1, ref)!.sealBelow(3);
   await cluster.time.until(() => mover.logOn(1, ref)!.cleanedEnd === 3, 20_000);
   expect(mover.logOn(2, ref)!.cleanedEnd).toBe(0);
-  flip(cluster, 1, 30);
+  for (const position of [18, 30]) flip(cluster, 1, position);
   expect(await cluster.at(1).fetch(ref)).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
   await cluster.time.until(() => countsOn(cluster, 1).repairedRanges === 1, 500);
   expect(mover.logOn(2, ref)!.cleanedEnd).toBe(3);

@@ -95,7 +95,10 @@ test("a less compacted replica must clean before it supplies different batches",
   await clean(own);
   own.flip(65);
   await repair(own, other); // Both have the same first batch.
-  own.flip(batchSizeAt(own.files.bytesOf(own.first()), 0) + 30);
+  const filler = batchSizeAt(own.files.bytesOf(own.first()), 0);
+  own.flip(filler + 30);
+  await repair(own, other); // The CRC shows that this was a filler.
+  for (const position of [18, 30]) own.flip(filler + position);
   const [range] = await verify(own.log);
   const cleanings: number[] = [];
   expect(await own.log.integrity.repair(range!, [sourceOf(other, cleanings)])).toBe(false);
@@ -147,7 +150,8 @@ test.each(["index", "timeindex", "checksum"])("a corrupt .%s file is rewritten",
 test("a crash at any point of rewriting the active segment leaves a repairable log", async () => {
   const other = await replicaWith(150, keys);
   await clean(other);
-  for (let crashAt = 0, isDone = false; !isDone; crashAt++) {
+  for (let crashAt = 0; ; crashAt++) {
+    let isDone = false;
     const own = await replicaWith(4000, keys);
     own.flip(300);
     const [range] = await verify(own.log);
@@ -164,6 +168,7 @@ test("a crash at any point of rewriting the active segment leaves a repairable l
     const log = (await openUntailed(files, new TestClock())).directory.get(logId(0))!;
     if (!isDone && (await verify(log)).length > 0) await repair({ ...own, log }, other);
     expect(await recordsIn(log)).toEqual(expect.arrayContaining(await recordsIn(other.log)));
+    if (isDone) break;
   }
 });
 

@@ -9,7 +9,7 @@ import {
   nextOffsetAt,
   readBatchHeader,
 } from "@sordini/records";
-import { fillerWithin, isFiller } from "../cleaning/fillers.ts";
+import { fillerBatch, fillerWithin, isFiller } from "../cleaning/fillers.ts";
 import { checkFreeSpace, SegmentWriter } from "../cleaning/segment-writer.ts";
 import type { RangeSource } from "../integrity-types.ts";
 import { batchAt } from "./batch-scan.ts";
@@ -64,7 +64,12 @@ export class RangeRepair {
 
   /** Resolves to true once the repair is durable. */
   async run(): Promise<boolean> {
-    const first = await this.#fetch(this.#task.range.from);
+    const { from, to } = this.#task.range;
+    // A filler follows from its offsets and its epoch, so it needs no other replica.
+    const epoch = this.#log.contents.epochs.epochOf(to - 1);
+    const filler = fillerBatch({ from, to, epoch }, this.#shared.crc32c);
+    if (epoch >= 0 && (await this.#matchesRemains(filler))) return this.#overwrite(filler);
+    const first = await this.#fetch(from);
     if (first === null || !this.#mayContinue) return false;
     return first.isOriginal ? this.#overwrite(joinBytes(first.batches)) : this.#rewrite(first);
   }
@@ -190,14 +195,20 @@ export class RangeRepair {
   }
 
   async #isOriginal(batches: readonly Uint8Array[]): Promise<boolean> {
-    const { from, position, sizeBytes } = this.#task.range;
+    const { from, sizeBytes } = this.#task.range;
     const copy = joinBytes(batches);
     if (copy.length !== sizeBytes || baseOffsetAt(copy, 0) !== from) return false;
-    if (!this.#mayBeCompacted) return true;
-    // Each cleaner rewrites batches at its own time, so the CRC or all that it covers must match.
-    const local = batches.length === 1 ? await this.#read({ position, length: sizeBytes }) : null;
+    // Each cleaner rewrites batches at its own time, so in a compacted log the size is no proof.
+    return !this.#mayBeCompacted || (batches.length === 1 && (await this.#matchesRemains(copy)));
+  }
+
+  /** Returns true if the corrupt bytes still have this batch's CRC, or all that the CRC covers. */
+  async #matchesRemains(batch: Uint8Array): Promise<boolean> {
+    const { position, sizeBytes } = this.#task.range;
+    if (batch.length !== sizeBytes) return false;
+    const local = await this.#read({ position, length: sizeBytes });
     const isEqual = (start: number, end: number) =>
-      copy.subarray(start, end).every((byte, i) => byte === local?.[start + i]);
+      batch.subarray(start, end).every((byte, i) => byte === local?.[start + i]);
     return isEqual(crcAtByte, attributesAtByte) || isEqual(attributesAtByte, sizeBytes);
   }
 
