@@ -1,86 +1,101 @@
 import { devNull } from "node:os";
+import { join } from "node:path";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
+import { SimulatorFirstSequencer } from "./scripts/tiers/sequencer.ts";
 
-/** `npm test` runs the quick tier, and `npm run test:full` runs the full one. */
-export type Tier = "quick" | "full";
+/** The tests of `npm test`, `npm run test:full` and `npm run test:nightly` (docs/adr/0075). */
+export type Tier = "quick" | "full" | "nightly";
 
 declare module "vitest" {
   export interface ProvidedContext {
-    /** Tests that scale with the tier read it with `inject("tier")`. */
+    /** Tests that have more cases at night read the tier with `inject("tier")`. */
     tier: Tier;
     /** Expensive property tests multiply their number of runs by this factor. */
     runsFactor: number;
+    /** The seed of all fast-check properties and of other randomized tests. */
+    seed: number;
   }
 }
+
+// Workers and the processes that they start inherit this variable, and so share the results of type
+// stripping and compilation.
+process.env["NODE_COMPILE_CACHE"] ||= join(import.meta.dirname, "node_modules/.cache/compile");
+
+const testDirectories = "{packages,tools,examples}/*/test/**";
+
+/** A file's name decides which project runs it. */
+const projects = [
+  // These tests run cores, ports and single components in the test's own process.
+  {
+    name: "unit",
+    include: [`${testDirectories}/*.test.ts`],
+    exclude: ["tools/sim/**", "**/*.{cluster,docker,packed,timers}.test.ts"],
+  },
+  // These unit tests count all fake timers. Each file has its own process, because a connection
+  // that an earlier file has closed may still start a timer.
+  { name: "timers", include: ["packages/*/test/**/*.timers.test.ts"], isolate: true },
+  // The simulator forbids real clocks and timers, so it cannot share a worker with other tests.
+  { name: "sim", include: ["tools/sim/test/**/*.test.ts"] },
+  // These tests check the repository itself.
+  { name: "tidy", include: ["scripts/*.test.ts"] },
+  // These tests start real server processes.
+  {
+    name: "cluster",
+    include: [`${testDirectories}/*.cluster.test.ts`, "scripts/docs/*.cluster.test.ts"],
+  },
+  // These tests install the packages as users do, and need the npm registry.
+  { name: "packed", include: ["tools/*/test/**/*.packed.test.ts"], hookTimeout: 600_000 },
+];
 
 export default configOf("quick");
 
 /**
- * Returns the Vitest configuration of one tier. A file's name decides which project runs it:
- *
- * - `*.test.ts` (unit): cores, ports and single components, in the test's own process.
- * - `*.timers.test.ts` (timers): unit tests that count all fake timers. Each file has its own
- *   process, because a connection that an earlier file has closed may still start a timer.
- * - `tools/sim/test` (sim): the simulator. It forbids real clocks and timers while it runs, so
- *   it cannot share a worker with tests that use them.
- * - `*.cluster.test.ts` (cluster): real server processes.
- * - `scripts/*.test.ts` (tidy): rules about the repository itself.
- *
- * Only the full tier runs files with `.full.` in their name. `*.docker.test.ts` and
- * `*.packed.test.ts` need a container engine or the npm registry, and have their own commands.
+ * Returns the Vitest configuration of one tier. The quick tier leaves out the files with `.full.`
+ * or `.nightly.` in their name, the full tier runs only those with `.full.`, and the nightly tier
+ * runs all files. `seed` is a whole number that is fixed except at night.
  */
-export function configOf(tier: Tier): ViteUserConfig {
-  const otherTier = tier === "quick" ? ["**/*.full.*"] : [];
+export function configOf(tier: Tier, seed = 1): ViteUserConfig {
   const shared = {
-    provide: { tier, runsFactor: tier === "quick" ? 1 : 5 },
+    provide: { tier, seed, runsFactor: tier === "nightly" ? 10 : 1 },
     // Node runs the sources itself, as in production, and each worker loads them only once. Tests
     // must therefore leave no global state behind.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     isolate: false,
+    setupFiles: ["./scripts/tiers/setup.ts"],
     // The CLI must neither use nor change the profiles of the developer who runs the tests.
     env: { XDG_CONFIG_HOME: devNull, SORDINI_PROFILE: "" },
     restoreMocks: true,
     unstubEnvs: true,
+    retry: tier === "full" ? 1 : 0,
     // The timeouts are generous because they only have to end tests that hang.
-    testTimeout: tier === "quick" ? 120_000 : 600_000,
+    testTimeout: { quick: 120_000, full: 300_000, nightly: 600_000 }[tier],
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
-  };
-  const unit = {
-    name: "unit",
-    include: ["{packages,tools,examples}/*/test/**/*.test.ts"],
-    exclude: ["tools/sim/**", "**/*.{cluster,docker,packed,timers}.test.ts", ...otherTier],
-  };
-  const timers = {
-    name: "timers",
-    include: ["packages/*/test/**/*.timers.test.ts"],
-    isolate: true,
-  };
-  const sim = { name: "sim", include: ["tools/sim/test/**/*.test.ts"], exclude: otherTier };
-  const tidy = { name: "tidy", include: ["scripts/*.test.ts"] };
-  const cluster = {
-    name: "cluster",
-    include: [
-      "{packages,tools,examples}/*/test/**/*.cluster.test.ts",
-      "scripts/docs/*.cluster.test.ts",
-    ],
-    exclude: otherTier,
-    // Clusters run last and two at a time, so that a failover does not compete for the CPU with
-    // the simulator or with many other clusters.
-    sequence: { groupOrder: 1 },
-    maxWorkers: 2,
   };
   return defineConfig({
     test: {
       maxWorkers: 3,
+      sequence: { sequencer: SimulatorFirstSequencer },
       reporters: [
         "default",
         "./scripts/slowest-files-reporter.ts",
         "./scripts/passed-failed-reporter.ts",
       ],
-      projects: [unit, timers, sim, tidy, cluster].map((project) => ({
-        test: { ...shared, ...project },
+      projects: projects.map((project) => ({
+        test: { ...shared, ...project, ...filesOf(tier, project) },
       })),
     },
   });
+}
+
+/** Narrows the file patterns of a project to one tier. */
+function filesOf(tier: Tier, { include, exclude = [] }: (typeof projects)[number]) {
+  switch (tier) {
+    case "quick":
+      return { include, exclude: [...exclude, "**/*.{full,nightly}.*"] };
+    case "full":
+      return { include: include.map((glob) => glob.replace("/*.", "/*.full.")), exclude };
+    case "nightly":
+      return { include, exclude };
+  }
 }

@@ -110,11 +110,11 @@ test("source files that the contributor documentation mentions exist", () => {
     "{packages,tools}/*/README.md",
   ];
   const list = ["ls-files", "--cached", "--others", "--exclude-standard"];
-  const files = execFileSync("git", list, { cwd: root, encoding: "utf8" }).split("\n");
+  const files = execFileSync("git", list, { cwd: root, encoding: "utf8" }).replaceAll(/^/gm, "/");
   // A mention needs a directory, because a bare file name may be an example. It may leave out the
   // leading directories.
   const sourcePath = /^[\w-]+(?:\/[\w.-]+)+\.(?:ts|js|proto|txt|md)$/;
-  const exists = (path: string): boolean => files.some((file) => `/${file}`.endsWith(`/${path}`));
+  const exists = (path: string): boolean => files.includes(`/${path}\n`);
   const missing = globSync(documents, { cwd: root }).flatMap((document) =>
     readPage(document)
       .inlineCode.filter((text) => sourcePath.test(text) && !exists(text))

@@ -9,22 +9,34 @@ interface Tally {
 /**
  * Prints `N passed, N failed` as the last line of a test run, so that scripts need not parse
  * Vitest's summary. A file that fails to load, a hook that throws and an uncaught error each count
- * as one failure.
+ * as one failure. The lines before it name the tests that were skipped or needed a retry.
  */
 export default class PassedFailedReporter implements Reporter {
-  #line: string | undefined;
+  #report: string | undefined;
 
-  // Vitest may still print after the run has ended (slow shutdown, open handles), so the line is
+  // Vitest may still print after the run has ended (slow shutdown, open handles), so the report is
   // written when the process exits. Writes to files, pipes and terminals are synchronous then.
   onInit(): void {
     process.once("exit", () => {
-      if (this.#line !== undefined) process.stdout.write(`${this.#line}\n`);
+      if (this.#report !== undefined) process.stdout.write(`${this.#report}\n`);
     });
   }
 
   onTestRunEnd(modules: readonly TestModule[], uncaught: readonly SerializedError[]): void {
-    this.#line = summary(tallyOf(modules, uncaught));
+    this.#report = [...modules.flatMap(warningsOf), summary(tallyOf(modules, uncaught))].join("\n");
   }
+}
+
+function warningsOf({ children, relativeModuleId: file }: TestModule): string[] {
+  const warnings = [...children.allTests("passed")]
+    .filter((test) => test.diagnostic()?.flaky === true)
+    .map((test) => {
+      const reason = test.result().errors?.[0]?.message.split("\n")[0];
+      return `FLAKY: ${file} > ${test.fullName} passed only when retried, after: ${reason}`;
+    });
+  const skipped = [...children.allTests("skipped")].length;
+  if (skipped > 0) warnings.push(`SKIPPED: ${skipped} of the tests in ${file}`);
+  return warnings;
 }
 
 function summary({ passed, failed, skipped }: Tally): string {

@@ -1,9 +1,8 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { configOf } from "../vitest.config.ts";
 import dockerConfig from "../vitest.docker.config.ts";
-import fullConfig from "../vitest.full.config.ts";
 import monitoringConfig from "../vitest.monitoring.config.ts";
-import packedConfig from "../vitest.packed.config.ts";
 import { wordsAreStandard } from "./tidy/dialect.ts";
 import * as imports from "./tidy/imports.ts";
 import { readRepository } from "./tidy/repository.ts";
@@ -70,7 +69,7 @@ describe("text", () => {
   test("nothing is unfinished", () => check(text.nothingIsUnfinished(repository)));
   test("every package has a README", () => check(text.packagesHaveReadmes(repository)));
   test("every test file is run by one vitest project", () => {
-    const configs = [fullConfig, dockerConfig, monitoringConfig, packedConfig];
+    const configs = [configOf("nightly"), dockerConfig, monitoringConfig];
     const projects = configs.flatMap((config) => config.test?.projects ?? []);
     check(text.testsAreRun(repository, projects.map(testProject)));
   });

@@ -32,7 +32,9 @@ jobs:
         with: { node-version: 24, cache: npm }
       - run: .ci/run
 
+  # A release repeats the nightly tests of what it publishes.
   test-artifacts:
+    if: github.ref_type == 'tag'
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -42,7 +44,6 @@ jobs:
       - uses: azure/setup-helm@v4
       - run: npm ci
       - name: Check that the tag names the version of the packages
-        if: github.ref_type == 'tag'
         run: |
           version=$(npx sordini --version)
           if [ "$GITHUB_REF_NAME" != "v$version" ]; then

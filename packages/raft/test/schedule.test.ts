@@ -53,7 +53,7 @@ describe.each([3, 5])("random schedules over %i nodes", (voters) => {
         for (const name of names) (actions[name] as Weighted).act(world);
         converge(world);
       }),
-      { numRuns: runs, seed: 20_260_101 },
+      { numRuns: runs },
     );
   });
 });

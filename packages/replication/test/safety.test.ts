@@ -23,7 +23,7 @@ test("no schedule loses an acknowledged record", () => {
       for (let step = 0; step < stepCount; step++) schedule.step();
       schedule.tally(coverage);
     }),
-    { numRuns: 400 * inject("runsFactor"), seed: 20261121 },
+    { numRuns: 400 * inject("runsFactor") },
   );
   // The test is meaningful only if the schedules exercised these paths.
   expect(coverage.acknowledged).toBeGreaterThan(3_000);

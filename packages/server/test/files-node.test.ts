@@ -65,7 +65,7 @@ test("NodeFiles and MemoryFiles give the same results for random operations", as
       );
       expect(results).toEqual(await memoryResults({ seed, steps }));
     }),
-    { seed: 4, numRuns: 150 },
+    { numRuns: 150 },
   );
 }, 60_000);
 

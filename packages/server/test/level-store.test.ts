@@ -46,7 +46,7 @@ describe("LevelStoreLocation passes the contract tests", () => {
         const candidate = new LevelCandidate(join(root, `history-${histories}`));
         await runRandomKeyValueOperations(candidate, { seed, steps });
       }),
-      { seed: 4, numRuns: 12 },
+      { numRuns: 12 },
     );
   }, 300_000); // Each round syncs many times.
 });
@@ -141,7 +141,7 @@ describe("a corrupt Raft store on LevelDB", () => {
     const positions = Array.from({ length: size }, (_, i) => i);
     const lastWrite = size - 320;
     const selected = positions.filter((at) => at >= lastWrite || at % 97 === 0);
-    const step = inject("tier") === "full" ? 1 : 8;
+    const step = inject("tier") === "nightly" ? 1 : 8;
     for (const position of selected.filter((_, index) => index % step === 0)) {
       const copy = await copyOf(original);
       await truncate(join(copy, log), position);
@@ -155,7 +155,7 @@ describe("a corrupt Raft store on LevelDB", () => {
     const rng = new Prng(4);
     const names = await filesOf(original);
     let refused = 0;
-    for (let round = 0; round < (inject("tier") === "full" ? 80 : 30); round++) {
+    for (let round = 0; round < (inject("tier") === "nightly" ? 80 : 30); round++) {
       const copy = await copyOf(original);
       const name = names[round % names.length] as string;
       const path = join(copy, name);

@@ -25,7 +25,7 @@ describe("MemoryKeyValueStoreLocation passes the contract tests", () => {
         };
         await runRandomKeyValueOperations({ location, kill }, { seed, steps });
       }),
-      { seed: 4, numRuns: 200 },
+      { numRuns: 200 },
     );
   });
 });

@@ -53,7 +53,7 @@ const exits = [
 ] as const;
 
 // Each case starts a cluster, so the quick tier runs only one normal exit and one kill.
-test.each(inject("tier") === "full" ? exits : exits.slice(0, 2))(
+test.each(inject("tier") === "nightly" ? exits : exits.slice(0, 2))(
   "cleans up after %s without changing how the program exits",
   async (_, lastStatement, expected) => {
     const { temporary, end } = await abandon(lastStatement);

@@ -14,7 +14,7 @@ const quickCases: Case[] = [
 ];
 const fullCases: Case[] = [...quickCases, { client: "sordini", target: "controller" }];
 
-test.each(inject("tier") === "full" ? fullCases : quickCases)(
+test.each(inject("tier") === "nightly" ? fullCases : quickCases)(
   "kill -9 with client $client and target $target loses and duplicates no record",
   async ({ client, target }) => {
     const report = await runChaos(

@@ -83,7 +83,7 @@ const nodes = {
 };
 
 const files = Object.entries(nodes).filter(
-  ([file]) => file === "docker-compose.yml" || inject("tier") === "full",
+  ([file]) => file === "docker-compose.yml" || inject("tier") === "nightly",
 );
 
 test.each(files)("%s survives the loss of one broker", async (file, services) => {

@@ -200,7 +200,7 @@ describe("properties", () => {
         verdicts[expected]++;
         expect(linearizable(registerModel, history).verdict).toBe(expected);
       }),
-      { numRuns: 2_000, seed: 20261121 },
+      { numRuns: 2_000 },
     );
     expect(Math.min(verdicts.yes, verdicts.no)).toBeGreaterThan(300);
   });

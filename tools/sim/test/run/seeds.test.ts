@@ -4,7 +4,7 @@ import { runMany } from "../../src/cli/run-many.ts";
 import type { SimReport } from "../../src/cli/tally.ts";
 
 const minuteMs = 60_000;
-const isFullTier = inject("tier") === "full";
+const isFullTier = inject("tier") === "nightly";
 
 interface Seeds {
   readonly from: number;

@@ -1,0 +1,40 @@
+# Runs the nightly test tier. scripts/tiers/nightly.ts defines its parts.
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  nightly:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [tests, simulator, planted-bugs, chaos, containers, clients]
+    # This image includes Chromium, Docker, Go, Helm, Java, Maven and Python.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 350
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24, cache: npm }
+      - if: matrix.part == 'tests' || matrix.part == 'clients'
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends fish kcat prometheus zsh
+      - if: matrix.part == 'planted-bugs'
+        uses: actions/cache@v4
+        with:
+          path: tools/sim/mutant-seeds.json
+          key: mutant-seeds-${{ github.run_id }}
+          restore-keys: mutant-seeds-
+      - run: npm ci
+      - run: npm run test:nightly -- ${{ matrix.part }}

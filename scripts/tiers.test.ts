@@ -1,0 +1,46 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import * as fc from "fast-check";
+import { expect, inject, test } from "vitest";
+import { runSteps } from "./tiers/steps.ts";
+
+test("properties use the seed of the tier", () => {
+  expect(fc.check(fc.property(fc.nat(), () => true)).seed).toBe(inject("seed"));
+});
+
+const passes = "echo 5 passed, 0 failed, 1 skipped";
+const fails = "echo 3 passed, 2 failed; echo npm error; exit 1";
+
+test.each([
+  { quick: passes, full: passes, lastLine: "10 passed, 0 failed", status: 0 },
+  { quick: fails, full: passes, lastLine: "8 passed, 2 failed", status: 1 },
+  { quick: passes, full: `${passes}; exit 1`, lastLine: "10 passed, 1 failed", status: 1 },
+  { quick: passes, full: "exit 0", lastLine: "5 passed, 1 failed", status: 1 },
+  { quick: "exit 1", full: passes, lastLine: "0 passed, 1 failed", status: 1 },
+])(".ci/run sums both tiers to $lastLine", ({ quick, full, lastLine, status }) => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-ci-"));
+  const npm = `#!/bin/sh\ncase $1 in test) ${quick};; run) ${full};; esac\n`;
+  writeFileSync(join(directory.path, "npm"), npm, { mode: 0o755 });
+  const env = { PATH: [directory.path, process.env["PATH"]].join(delimiter) };
+  const result = spawnSync(join(import.meta.dirname, "../.ci/run"), { env, encoding: "utf8" });
+  expect([result.stdout.trimEnd().split("\n").at(-1), result.status]).toEqual([lastLine, status]);
+});
+
+test("the nightly tier continues after a failure, and lists what it has skipped", async () => {
+  const steps = [
+    { command: "exit 1" },
+    { command: "exit 2", needs: "false" },
+    { command: "echo SKIPPED: Go >&2", needs: "true" },
+  ];
+  const lines: string[] = [];
+  expect(await runSteps(steps, (line) => lines.push(line))).toBe(false);
+  expect(lines.slice(-5)).toEqual([
+    "FAILED: exit 1",
+    "SKIPPED: exit 2, because `false` fails on this machine.",
+    "passed: echo SKIPPED: Go >&2",
+    "  SKIPPED: Go",
+    "1 passed, 1 failed, 1 skipped",
+  ]);
+});

@@ -1,0 +1,57 @@
+// `npm run test:nightly [-- PART...]` runs the nightly tier, or the named parts of it. The tests,
+// the simulator and the chaos runs choose fresh seeds and print them.
+
+import { runSteps, type Step } from "./steps.ts";
+
+const docker = "docker info";
+const java = "javac -version && mvn --version";
+
+/** `.github/workflows/nightly.yml` runs each part on its own machine. */
+const parts: Readonly<Record<string, readonly Step[]>> = {
+  tests: [
+    { command: "npx vitest run --config vitest.nightly.config.ts" },
+    { command: "npm run fuzz -- --runs 1000000" },
+    { command: "npm run test:monitoring" },
+  ],
+  simulator: [
+    { command: "npm run sim -- --minutes 60" },
+    { command: "npm run sim -- --minutes 10 --streams" },
+  ],
+  "planted-bugs": [{ command: "npm run sim:mutants" }],
+  chaos: [
+    { command: "npm run chaos -- --minutes 30 --faults all" },
+    { command: "npm run chaos -- --minutes 10 --secure" },
+    { command: "npm run chaos -- --workload groups", needs: "python3 -m ensurepip --version" },
+    { command: "npm run chaos -- --workload transactions --minutes 10" },
+    { command: "npm run chaos -- --workload scale" },
+    { command: "npm run chaos -- --workload streams" },
+    { command: "npm run chaos:security" },
+  ],
+  containers: [
+    { command: "npm run chaos:docker", needs: docker },
+    { command: "npm run compat:testcontainers", needs: docker },
+    { command: "npm run chaos:kubernetes", needs: "helm version" },
+  ],
+  clients: [
+    { command: "npm run compat" },
+    { command: "npm run compat:exactly-once" },
+    { command: "npm run compat:schemas" },
+    { command: "npm run compat:diff", needs: java },
+    { command: "npm run compat:scripts", needs: java },
+    { command: "npm run compat:streams", needs: java },
+    { command: "npm run compat:integrations" },
+  ],
+};
+
+process.exitCode = await main(process.argv.slice(2));
+
+async function main(args: readonly string[]): Promise<number> {
+  const names = Object.keys(parts);
+  const unknown = args.find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    process.stderr.write(`Unknown part "${unknown}". Choose among: ${names.join(", ")}.\n`);
+    return 2;
+  }
+  const steps = (args.length === 0 ? names : args).flatMap((name) => parts[name] ?? []);
+  return (await runSteps(steps, (line) => process.stdout.write(`${line}\n`))) ? 0 : 1;
+}
