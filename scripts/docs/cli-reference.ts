@@ -12,6 +12,8 @@ import { code, generatedNote, prose, table } from "./markdown.ts";
 
 type Command = ReturnType<typeof createProgram>;
 
+const rootCommand = createProgram(processContext());
+
 const intro = `# Command line
 
 Run it as \`npx sordini\` in the checkout, or in a project where you have
@@ -149,7 +151,7 @@ export function unknownWordsIn(line: string): string[] {
   return [...unquoted.matchAll(/(?:^|npx |[|&] )sordini ([^|&#]*)/g)].flatMap(([, rest = ""]) => {
     const tool = toolsByName.get(`sordini ${rest.split(/\s+/, 2).join(" ")}`);
     if (tool !== undefined) return unknownFlagsOf(tool, rest.split(/\s+/).slice(2));
-    let command = createProgram(processContext());
+    let command = rootCommand;
     return rest.split(/\s+/).filter((word) => {
       if (/^--?[a-z]/i.test(word)) {
         const options = [...command.options, ...command.createHelp().visibleOptions(command)];

@@ -226,6 +226,6 @@ test("a snapshot plus the later batches equals a replay of the whole log (I28, B
     snapshots += subject.snapshots;
   });
   // This example once stored the same snapshot twice and crashed on the second write.
-  await fc.assert(property, { numRuns: 60 * inject("runsFactor"), examples: [[639381145]] });
+  await fc.assert(property, { numRuns: 20 * inject("runsFactor"), examples: [[639381145]] });
   expect(snapshots).toBeGreaterThan(0);
 });

@@ -1,6 +1,7 @@
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Finished, sordini } from "./support/binary.ts";
+import type { Finished } from "./support/binary.ts";
+import { runInProcess } from "./support/console.ts";
 
 let cluster: Cluster;
 
@@ -11,7 +12,7 @@ beforeAll(async () => {
 afterAll(() => cluster?.close());
 
 function run(...commandLine: string[]): Promise<Finished> {
-  return sordini(commandLine, { bootstrap: cluster.bootstrap });
+  return runInProcess(commandLine, { bootstrap: cluster.bootstrap });
 }
 
 test("a setting takes effect without a restart, and each broker reports its own", async () => {

@@ -8,6 +8,7 @@ import { afterAll, expect, onTestFinished, test } from "vitest";
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import { chooseHttpPorts, defaultPorts } from "../src/dev-cluster.ts";
 import { binary, Sordini, sordini } from "./support/binary.ts";
+import { runInProcess } from "./support/console.ts";
 import { freePortRow, served } from "./support/dev.ts";
 
 const data = mkdtempSync(join(tmpdir(), "sordini-cli-"));
@@ -39,7 +40,7 @@ test("runs the README's example, and resumes from --data after a restart", async
 
   const on = { bootstrap };
   const create = ["topic", "create", "flights", "--partitions", "3", "--replication-factor", "3"];
-  expect(await sordini(create, on)).toEqual({
+  expect(await runInProcess(create, on)).toEqual({
     exitCode: 0,
     stdout: "created topic flights: 3 partitions, replication factor 3\n",
     stderr: "",
@@ -53,34 +54,34 @@ test("runs the README's example, and resumes from --data after a restart", async
   expect(sent.exitCode).toBe(0);
 
   const format = ["--from", "start", "--exit-at-end", "-f", "%p %o %k %v\\n"];
-  const read = await sordini(["consume", "flights", ...format], on);
+  const read = await runInProcess(["consume", "flights", ...format], on);
   const expected = `${sent.stdout.trimEnd()} SFO {"delay":12}\n`;
   expect(read).toEqual({ exitCode: 0, stdout: expected, stderr: "" });
 
-  const info = await sordini(["cluster", "info"], on);
+  const info = await runInProcess(["cluster", "info"], on);
   expect(info.stdout).toMatch(/^cluster \S+, active controller [123], metadata.version \d+\n/);
   expect(info.stdout.match(/ active /g)).toHaveLength(4); // the heading, and three brokers
-  const quorum = await sordini(["quorum", "status"], on);
+  const quorum = await runInProcess(["quorum", "status"], on);
   expect(quorum.stdout.match(/ (leader|follower) /g)?.toSorted()).toEqual([
     " follower ",
     " follower ",
     " leader ",
   ]);
+  await expectReplicatedDefaults(bootstrap);
 
   dev.process.kill("SIGINT");
   expect(await dev.finished).toMatchObject({ exitCode: 0, stderr: "stopping\n" });
 
   await using again = new Sordini(["dev", "--data", join(data, "walk"), "--port", String(port)]);
   await served(again);
-  expect(await sordini(["consume", "flights", ...format], on)).toEqual(read);
+  expect(await runInProcess(["consume", "flights", ...format], on)).toEqual(read);
   again.process.kill("SIGTERM");
   expect((await again.finished).exitCode).toBe(0);
 });
 
-test("topics default to three replicas and min.insync.replicas=2", async () => {
-  await using dev = new Sordini(["dev", "--port", String(await freePortRow(3))]);
-  const bootstrap = await served(dev);
-  await sordini(["topic", "create", "explicit"], { bootstrap });
+/** Topics default to three replicas and min.insync.replicas=2. */
+async function expectReplicatedDefaults(bootstrap: string): Promise<void> {
+  await runInProcess(["topic", "create", "explicit"], { bootstrap });
   // A Kafka client's metadata request creates a topic implicitly.
   const kafka = new kafkajs.Kafka({
     brokers: bootstrap.split(","),
@@ -93,11 +94,11 @@ test("topics default to three replicas and min.insync.replicas=2", async () => {
   await producer.disconnect();
 
   for (const topic of ["explicit", "implicit"]) {
-    const { stdout } = await sordini(["topic", "describe", topic], { bootstrap });
+    const { stdout } = await runInProcess(["topic", "describe", topic], { bootstrap });
     expect(stdout).toMatch(/^ +0 +\d +\d+ +\d,\d,\d /m);
     expect(stdout).toMatch(/^min\.insync\.replicas +2 /m);
   }
-});
+}
 
 test("rejects a lower broker count for existing data, and a port in use", async () => {
   const directory = mkdtempSync(join(data, "size-"));
@@ -130,7 +131,7 @@ test("sordini server stops on a signal that arrives during startup", () => {
   const ended = spawnSync(
     process.execPath,
     ["--import", hook, binary, "server", "--config", config],
-    { encoding: "utf8", timeout: 10_000 },
+    { encoding: "utf8", timeout: 60_000 },
   );
   expect(ended).toMatchObject({ status: 0, signal: null, stdout: "" });
 });

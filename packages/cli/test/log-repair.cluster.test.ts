@@ -2,7 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Finished, sordini } from "./support/binary.ts";
+import type { Finished } from "./support/binary.ts";
+import { runInProcess } from "./support/console.ts";
 
 let cluster: Cluster;
 
@@ -13,7 +14,7 @@ beforeAll(async () => {
 afterAll(() => cluster?.close());
 
 function run(...commandLine: string[]): Promise<Finished> {
-  return sordini(commandLine, { bootstrap: cluster.bootstrap });
+  return runInProcess(commandLine, { bootstrap: cluster.bootstrap });
 }
 
 /** Returns the path of the topic's only segment. */
@@ -31,7 +32,7 @@ async function values(): Promise<string[]> {
 test("repairing the only replica keeps the intact batches and allows new writes", async () => {
   await run("topic", "create", "t", "--partitions", "1", "--replication-factor", "1");
   for (const value of ["a", "b", "c"]) {
-    await sordini(["produce", "t"], { bootstrap: cluster.bootstrap, stdin: `${value}\n` });
+    await runInProcess(["produce", "t"], { bootstrap: cluster.bootstrap, stdin: `${value}\n` });
   }
   const node = cluster.node(1);
   await node.stop();
@@ -57,7 +58,7 @@ test("repairing the only replica keeps the intact batches and allows new writes"
 
   await node.start();
   expect(await values()).toEqual(["a", "c"]);
-  await sordini(["produce", "t"], { bootstrap: cluster.bootstrap, stdin: "d\n" });
+  await runInProcess(["produce", "t"], { bootstrap: cluster.bootstrap, stdin: "d\n" });
   expect(await values()).toEqual(["a", "c", "d"]);
 });
 

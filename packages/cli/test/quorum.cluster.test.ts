@@ -2,7 +2,8 @@ import { rmSync } from "node:fs";
 import type { QuorumDescription } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Finished, sordini } from "./support/binary.ts";
+import type { Finished } from "./support/binary.ts";
+import { runInProcess } from "./support/console.ts";
 
 let cluster: Cluster;
 
@@ -14,7 +15,7 @@ afterAll(() => cluster?.close());
 
 /** Runs a command against the cluster. */
 function run(...commandLine: string[]): Promise<Finished> {
-  return sordini(commandLine, { bootstrap: cluster.bootstrap });
+  return runInProcess(commandLine, { bootstrap: cluster.bootstrap });
 }
 
 async function quorum(): Promise<QuorumDescription> {

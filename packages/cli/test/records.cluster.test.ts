@@ -2,7 +2,7 @@ import { appendFileSync, readdirSync, readFileSync, truncateSync } from "node:fs
 import { join } from "node:path";
 import { type Cluster, freePorts, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
-import { type Finished, Sordini, sordini } from "./support/binary.ts";
+import { type Finished, Sordini } from "./support/binary.ts";
 import { runAt, runInProcess } from "./support/console.ts";
 
 /** The number of lines in the file that is produced with each codec. */
@@ -268,18 +268,18 @@ describe("after the cluster has stopped", () => {
       .filter((name) => name.endsWith("00000000000000000000.log"))
       .map((name) => join(cluster.directory, name))
       .toSorted((a, b) => readFileSync(b).length - readFileSync(a).length);
-    const whole = await sordini(["log", "dump", segment, "-o", "json"]);
+    const whole = await run("log", "dump", segment, "-o", "json");
     const batches = JSON.parse(whole.stdout) as { recordCount: number; crcValid: boolean }[];
     expect(batches.reduce((sum, { recordCount }) => sum + recordCount, 0)).toBe(count);
     expect(batches.every(({ crcValid }) => crcValid)).toBe(true);
     expect([whole.stderr, whole.exitCode]).toEqual(["", 0]);
 
     truncateSync(segment, readFileSync(segment).length - 1);
-    const truncated = await sordini(["log", "dump", segment]);
+    const truncated = await run("log", "dump", segment);
     expect(truncated.exitCode).toBe(1);
     expect(truncated.stderr).toMatch(/the last \d+ bytes are not a whole batch\n$/);
     appendFileSync(segment, Buffer.alloc(1, 0x55));
-    const flipped = await sordini(["log", "dump", segment]);
+    const flipped = await run("log", "dump", segment);
     expect(flipped.exitCode).toBe(1);
     expect(flipped.stderr).toMatch(/1 batch with a bad CRC, the first at byte \d+\n$/);
   });
@@ -289,7 +289,7 @@ describe("after the cluster has stopped", () => {
     [".", /^sordini: \. is not a file/],
     [process.execPath, /no record batch at byte 0/],
   ])("log dump %s", async (file, message) => {
-    const { exitCode, stderr } = await sordini(["log", "dump", file]);
+    const { exitCode, stderr } = await run("log", "dump", file);
     expect(exitCode).toBe(1);
     expect(stderr).toMatch(message);
   });

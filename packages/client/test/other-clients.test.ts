@@ -13,7 +13,7 @@ import {
   validateRecords,
 } from "@sordini/records";
 import * as fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { nodeCompression } from "@sordini/compression";
 
 // Checks that we and other JavaScript clients can read each other's batches. Those clients do not
@@ -39,7 +39,7 @@ const plainRecords: fc.Arbitrary<PlainRecord[]> = fc.array(
   { minLength: 1, maxLength: 20 },
 );
 
-const propertyOptions = { numRuns: 40 };
+const propertyOptions = { numRuns: 15 * inject("runsFactor") };
 
 function ours(records: readonly PlainRecord[], codec: CompressionCodec): Uint8Array {
   const builder = new BatchBuilder({ bytesMax: 1 << 20 });

@@ -9,7 +9,7 @@ import {
   type RecordsQuery,
 } from "@sordini/records";
 import * as fc from "fast-check";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, inject, test } from "vitest";
 import { nodeCompression } from "../src/node-compression.ts";
 import { ThreadedInspector } from "../src/threaded-inspector.ts";
 
@@ -87,6 +87,6 @@ describe.each(compressionCodecs)("%s", (codec) => {
         expect(await inspector.inspect(batch, query, "test")).toBeTypeOf("object");
       }
     });
-    await fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
   });
 });

@@ -2,7 +2,7 @@ import { MalformedError } from "@sordini/base";
 import { snappyCompress as rawSnappy } from "@platformatic/wasm-utils";
 import { type CompressionCodec, compressionCodecs } from "@sordini/records";
 import * as fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { nodeCompression } from "../src/node-compression.ts";
 
 const codecs = compressionCodecs.filter((codec) => codec !== "none");
@@ -83,7 +83,7 @@ describe.each(codecs)("%s", (codec) => {
         expect(outcome(() => decompress(codec, flipped), bytes)).not.toMatch(/Error/);
         expect(outcome(() => decompress(codec, noise), bytes)).not.toMatch(/Error/);
       }),
-      { numRuns: 300 },
+      { numRuns: 100 * inject("runsFactor") },
     );
   });
 });

@@ -1,6 +1,6 @@
 import { Prng, randomBelow } from "@sordini/base";
 import type { Command } from "@sordini/metadata";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { entryKey } from "../src/raft-store/keys.ts";
 import { type Node, World } from "./world.ts";
 
@@ -105,7 +105,8 @@ function isUnrepaired({ logLines }: Node): boolean {
 }
 
 describe("crashes, power loss, corruption and partitions lose no acknowledged change (B41)", () => {
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let index = 0; index < 4 * inject("runsFactor"); index++) {
+    const seed = inject("seed") + index;
     test(`seed ${seed}`, async () => {
       const { acknowledged } = await run(seed);
       expect(acknowledged).toBeGreaterThan(5);

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { assignmentOf } from "../src/assignment.ts";
 import type { AssignorInput, AssignorMember, Targets } from "../src/assignors/assignor.ts";
 import { copartitioned } from "../src/assignors/copartitioned.ts";
@@ -109,7 +109,7 @@ test("every subscribed partition has exactly one owner, which subscribes to it",
       expect([heldBy(subscribers), heldBy(input.members)]).toEqual([all, all]);
     }
   });
-  fc.assert(property, { numRuns: 200 });
+  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
 test("topics with equal counts stay together if any member subscribes to all of them", () => {
@@ -122,7 +122,7 @@ test("topics with equal counts stay together if any member subscribes to all of 
       }
     }
   });
-  fc.assert(property, { numRuns: 200 });
+  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
 test("a second run moves nothing, whatever the members prefer by then", () => {
@@ -134,7 +134,7 @@ test("a second run moves nothing, whatever the members prefer by then", () => {
     expect(copartitioned(input)).toEqual(targets);
     expect(copartitioned(after(targets, { ...input, members }))).toEqual(targets);
   });
-  fc.assert(property, { numRuns: 200 });
+  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
 test("no balanced assignment moves fewer units, or as few and follows more preferences", () => {
@@ -157,7 +157,7 @@ test("no balanced assignment moves fewer units, or as few and follows more prefe
     }
     expect(costOf(units, owners)).toBe(best);
   });
-  fc.assert(property, { numRuns: 200 });
+  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
 });
 
 test("one more member in a group of 500 takes only its share of 5,000 units", () => {

@@ -1,6 +1,6 @@
 import { isFailure, MalformedError, Prng, utf8Encode } from "@sordini/base";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import {
   type Command,
   decodeRecords,
@@ -151,7 +151,7 @@ test("the records of any planned command can be decoded and replayed (B23)", () 
         expect(decodeRecords(snapshot).reduce(replay, emptyImage)).toEqual(image);
       }
     }),
-    { numRuns: 200 },
+    { numRuns: 65 * inject("runsFactor") },
   );
 });
 
@@ -170,7 +170,7 @@ test("error messages stay short for any command", () => {
       const messages = isFailure(planned) ? [planned.message] : messagesOf(planned.reply);
       for (const message of messages) expect(message.length).toBeLessThan(1_000);
     }),
-    { numRuns: 500 },
+    { numRuns: 165 * inject("runsFactor") },
   );
 });
 
@@ -186,7 +186,7 @@ const unexpectedError = (bytes: Uint8Array): unknown => {
 test("arbitrary bytes either decode or throw MalformedError", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => unexpectedError(bytes) === null),
-    { numRuns: 300 },
+    { numRuns: 100 * inject("runsFactor") },
   );
 });
 
@@ -199,7 +199,7 @@ test("arbitrary JSON either decodes or throws MalformedError", () => {
     fc.property(fc.oneof(fc.array(record), fc.jsonValue()), (value) => {
       expect(unexpectedError(utf8Encode(JSON.stringify(value)))).toBeNull();
     }),
-    { numRuns: 300 },
+    { numRuns: 100 * inject("runsFactor") },
   );
 });
 

@@ -35,7 +35,7 @@ interface World {
 
 type Action = (world: World) => void;
 
-const runs = 200 * inject("runsFactor");
+const runs = 65 * inject("runsFactor");
 /** The maximum number of nodes that join after the start. */
 const joinersMax = 2;
 

@@ -16,4 +16,4 @@ test("the committed code matches what `npm run gen` generates from proto/", () =
   } finally {
     rmSync(directory, { recursive: true });
   }
-}, 60_000);
+});

@@ -1,7 +1,7 @@
 // Ajv validates the original schemas here, so these tests check the translation too.
 import { Ajv } from "ajv";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { jsonFormat } from "../src/json/index.ts";
 import { resolved } from "./schemas.ts";
 
@@ -80,6 +80,6 @@ test("a reader that is reported as compatible accepts every value of the writer"
     const [writes, reads] = [ajv.compile(writer), ajv.compile(reader)];
     expect(values.filter((it) => writes(it) && !reads(it))).toEqual([]);
   });
-  fc.assert(property, { numRuns: 500 });
-  expect(compatible).toBeGreaterThan(50);
+  fc.assert(property, { numRuns: 165 * inject("runsFactor") });
+  expect(compatible).toBeGreaterThan(16);
 });

@@ -42,7 +42,7 @@ test("a start that is cancelled still writes the pending counts of the audit log
   expect(await started).toBeNull();
   const lastLine = readFileSync(auditFile, "utf8").trim().split("\n").at(-1) ?? "";
   expect(JSON.parse(lastLine)).toMatchObject({ result: "failure", count: 1 });
-}, 20_000);
+});
 
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, "127.0.0.1");

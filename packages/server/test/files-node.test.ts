@@ -6,7 +6,7 @@ import path from "node:path";
 import type { File } from "@sordini/storage";
 import { runRandomFileOperations, filesContractTests, MemoryFiles } from "@sordini/storage-testing";
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, inject, test } from "vitest";
 import { NodeFiles } from "../src/files-node.ts";
 
 const root = await fs.mkdtemp(path.join(os.tmpdir(), "sordini-files-"));
@@ -65,9 +65,9 @@ test("NodeFiles and MemoryFiles give the same results for random operations", as
       );
       expect(results).toEqual(await memoryResults({ seed, steps }));
     }),
-    { numRuns: 150 },
+    { numRuns: 50 * inject("runsFactor") },
   );
-}, 60_000);
+});
 
 async function memoryResults(scenario: { seed: number; steps: number }): Promise<string[]> {
   let files = new MemoryFiles();

@@ -2,7 +2,7 @@ import { connect } from "node:net";
 import { Client } from "@sordini/client";
 import { type Cluster, createCluster, freePorts } from "@sordini/testing";
 import kafkajs from "kafkajs";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 
 // Each of the two nodes has an internal listener and an external one with another host name.
 
@@ -10,7 +10,7 @@ let cluster: Cluster;
 let inside: readonly number[];
 let outside: readonly number[];
 
-beforeEach(async () => {
+beforeAll(async () => {
   const ports = await freePorts(6);
   inside = ports.slice(0, 2);
   outside = ports.slice(2, 4);
@@ -35,7 +35,7 @@ beforeEach(async () => {
   });
   await Promise.all(cluster.nodes.map((node) => node.start()));
 });
-afterEach(() => cluster.close());
+afterAll(() => cluster.close());
 
 async function brokersSeenBy(bootstrap: string): Promise<string[]> {
   await using client = new Client({ bootstrap });
@@ -79,6 +79,7 @@ test("the inter-broker listener serves Kafka clients", async () => {
   expect(new Set(brokers.map(({ port }) => port))).toEqual(new Set(inside));
 });
 
+// This test comes last, because it leaves node 1 refusing clients.
 test("a follower can connect when clients have reached max.connections", async () => {
   await using client = new Client({ bootstrap: `127.0.0.1:${outside[0]}` });
   const admin = client.admin();
@@ -91,8 +92,10 @@ test("a follower can connect when clients have reached max.connections", async (
   await expect.poll(() => isRefused(inside[0] as number)).toBe(true);
 
   const assignments = [{ partition: 0, replicas: [1, 2] }];
-  await admin.createTopics([{ name: "t", assignments, config: { "min.insync.replicas": "2" } }]);
-  await expect(producer.send("t", { value: "replicated" })).resolves.toMatchObject({ offset: 0 });
+  await admin.createTopics([{ name: "both", assignments, config: { "min.insync.replicas": "2" } }]);
+  await expect(producer.send("both", { value: "replicated" })).resolves.toMatchObject({
+    offset: 0,
+  });
 });
 
 /** Whether the broker closes a new connection instead of answering its ApiVersions request. */

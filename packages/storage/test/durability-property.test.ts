@@ -1,13 +1,13 @@
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { CrashScenario } from "./durability-model.ts";
 
-const seedCount = 60;
+const seeds = Array.from({ length: 30 * inject("runsFactor") }, (_, i) => inject("seed") + i);
 /** In seed 4128, a checkpoint's in-flight sync marked a concurrent truncation as durable. */
 const seedsOfFoundBugs = [4128];
 
 test("after any crash, each log is a prefix that contains all durable records", async () => {
   const seen = new Set<string>();
-  for (const seed of [...Array(seedCount).keys(), ...seedsOfFoundBugs]) {
+  for (const seed of [...seeds, ...seedsOfFoundBugs]) {
     const scenario = new CrashScenario(seed, {
       hasGaps: seed % 2 === 1,
       isCleaned: seed % 3 === 2,
@@ -36,4 +36,4 @@ test("after any crash, each log is a prefix that contains all durable records", 
     "reset",
     "truncation",
   ]);
-}, 60_000);
+});

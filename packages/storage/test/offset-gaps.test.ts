@@ -2,7 +2,7 @@ import { isFailure } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, nextOffsetAt } from "@sordini/records";
 import { MemoryFiles } from "@sordini/storage-testing";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import type { PartitionLog, RepairReport } from "../src/index.ts";
 import {
   batchAt,
@@ -105,7 +105,7 @@ test("a read at any offset starts with the first batch that ends after it", asyn
       }
     }
   };
-  await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 60 });
+  await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 20 * inject("runsFactor") });
 });
 
 // A follower with records of epoch 1 in the gap has uncommitted records. A leader that copied the
@@ -133,7 +133,7 @@ test("a timestamp lookup finds each batch", async () => {
       }
     }
   };
-  await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 20 });
+  await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 5 * inject("runsFactor") });
 });
 
 test("a truncation keeps the batches that end at or before its offset", async () => {
@@ -152,7 +152,9 @@ test("a truncation keeps the batches that end at or before its offset", async ()
     }
   };
   const share = fc.double({ min: 0, max: 0.999, noNaN: true });
-  await fc.assert(fc.asyncProperty(sparseLog, share, check), { numRuns: 100 });
+  await fc.assert(fc.asyncProperty(sparseLog, share, check), {
+    numRuns: 35 * inject("runsFactor"),
+  });
 });
 
 test("a repair does not report a gap as a loss", async () => {
@@ -166,7 +168,7 @@ test("a repair does not report a gap as a loss", async () => {
     expect(await readAll(repairedLog)).toEqual(concatenated(batches));
     expect(repairedLog.epochs.entries).toEqual(log.epochs.entries);
   };
-  await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 40 });
+  await fc.assert(fc.asyncProperty(sparseLog, check), { numRuns: 15 * inject("runsFactor") });
 });
 
 test("a repair of a log with gaps loses only the corrupt batch", async () => {
@@ -190,7 +192,9 @@ test("a repair of a log with gaps loses only the corrupt batch", async () => {
     expect(report).toMatchObject({ keptBatches: batches.length - 1, lostRanges: [{ from }] });
     expect(report.lostRanges[0]?.to).toBeGreaterThanOrEqual(nextOffsetAt(corrupted, 0));
   };
-  await fc.assert(fc.asyncProperty(sparseLog, fc.nat(), check), { numRuns: 40 });
+  await fc.assert(fc.asyncProperty(sparseLog, fc.nat(), check), {
+    numRuns: 15 * inject("runsFactor"),
+  });
 });
 
 function indexIn(bytes: Uint8Array, part: Uint8Array): number {

@@ -1,47 +1,6 @@
-import { rmSync } from "node:fs";
-import { dirname } from "node:path";
-import { expect, inject, test } from "vitest";
-import { type ChaosOptions, LiveView, runChaos } from "../src/index.ts";
+import { test } from "vitest";
+import { expectNoLossAfterKill } from "./one-kill.ts";
 
-const silent = new LiveView({ write: () => undefined });
-
-type Case = Pick<ChaosOptions, "client" | "target">;
-
-const quickCases: Case[] = [
-  { client: "sordini", target: "leader" },
-  { client: "kafkajs", target: "leader" },
-  { client: "sordini", target: "all" },
-];
-const fullCases: Case[] = [...quickCases, { client: "sordini", target: "controller" }];
-
-test.each(inject("tier") === "nightly" ? fullCases : quickCases)(
-  "kill -9 with client $client and target $target loses and duplicates no record",
-  async ({ client, target }) => {
-    const report = await runChaos(
-      {
-        client,
-        kills: 1,
-        target,
-        recordsPerSecond: 500,
-        seed: 1,
-        durability: "fsync",
-        historyPath: null,
-      },
-      silent,
-    );
-    expect(report).toMatchObject({
-      violations: [],
-      lost: 0,
-      reordered: 0,
-      duplicated: 0,
-      failed: 0,
-      kills: 1,
-      target,
-    });
-    expect(report.acknowledged).toBe(report.sent);
-    expect(report.read).toBe(report.sent);
-    expect(report.sent).toBeGreaterThan(100);
-    expect(report.failoverP99Ms).toBeGreaterThan(0);
-    rmSync(dirname(report.historyPath), { recursive: true });
-  },
-);
+test("kill -9 of a leader loses and duplicates no record", async () => {
+  await expectNoLossAfterKill({ client: "sordini", target: "leader" });
+});

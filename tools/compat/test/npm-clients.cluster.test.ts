@@ -7,14 +7,14 @@ import { groupChecks } from "../src/checks/groups.ts";
 import { brokerSettings, checks, runChecks } from "../src/checks/run-checks.ts";
 import { transactionChecks, transactionFailoverChecks } from "../src/checks/transactions.ts";
 
-// Checks that wait for a rebalance or a failover take seconds each. The quick tier leaves them to
+// Checks that wait for a rebalance or a failover take seconds each. The full tier leaves them to
 // the cluster tests of the Kafka listener and of the chaos package. `npm run compat` runs them all.
 const basicGroupChecks = ["Consumer group rebalance", "Resume from committed offsets"];
 const slowChecks = [...groupChecks, ...failoverChecks, ...transactionChecks];
 const selected = checks.filter((check) => {
   if (transactionFailoverChecks.includes(check)) return false;
   if (check.name === "Transaction commit and abort") return true;
-  if (inject("tier") === "quick") return !slowChecks.includes(check);
+  if (inject("tier") !== "nightly") return !slowChecks.includes(check);
   return !groupChecks.includes(check) || basicGroupChecks.includes(check.name);
 });
 
@@ -34,5 +34,5 @@ test.each([kafkajs, platformatic])("$name passes the compatibility checks", asyn
   });
   expect(results.filter(({ outcome }) => outcome === "failed")).toEqual([]);
   const passed = results.filter(({ outcome }) => outcome === "passed");
-  expect(passed.length).toBeGreaterThan(inject("tier") === "quick" ? 9 : 10);
+  expect(passed.length).toBeGreaterThan(inject("tier") === "nightly" ? 10 : 9);
 });

@@ -58,7 +58,12 @@ export async function sordini(
   const timer = setTimeout(() => command.process.kill("SIGTERM"), runMsMax);
   const finished = await command.finished;
   clearTimeout(timer);
-  return finished;
+  return { ...finished, stderr: withoutSlowResponses(finished.stderr) };
+}
+
+/** Removes the progress lines that any command prints if a busy machine delays a response. */
+export function withoutSlowResponses(stderr: string): string {
+  return stderr.replaceAll(/^sordini: waiting for .*: no response yet\n/gm, "");
 }
 
 /** A command that takes longer is stopped, and its exit code then fails the test. */

@@ -3,6 +3,7 @@ import { Readable, Writable } from "node:stream";
 import { Client, type ClientApi } from "@sordini/client";
 import { type Context, processContext } from "../../src/context.ts";
 import { run } from "../../src/run.ts";
+import { withoutSlowResponses } from "./binary.ts";
 
 /** A stream that records its output, and can simulate a write error such as a closed pipe. */
 export class Recorder extends Writable {
@@ -78,10 +79,14 @@ export function runAt(bootstrap: string, line: string, fixture: Fixture = {}): P
  */
 export async function runInProcess(
   commandLine: readonly string[],
-  { bootstrap, stdin }: { readonly bootstrap: string; readonly stdin: string | Uint8Array },
+  { bootstrap, stdin = "" }: { readonly bootstrap: string; readonly stdin?: string | Uint8Array },
 ): Promise<Omit<RunResult, "connected">> {
   const context = contextOf({ stdin: [stdin], environment: { SORDINI_BOOTSTRAP: bootstrap } });
   const { connect, now } = processContext();
   const exitCode = await run(commandLine, { ...context, connect, now });
-  return { exitCode, stdout: context.stdout.text, stderr: context.stderr.text };
+  return {
+    exitCode,
+    stdout: context.stdout.text,
+    stderr: withoutSlowResponses(context.stderr.text),
+  };
 }

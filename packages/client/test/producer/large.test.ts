@@ -38,7 +38,7 @@ test("batches never exceed 32 MiB, regardless of batchBytes", async () => {
   const consumer = w.client.consumer({ from: "earliest", stopAtEnd: true });
   for await (const batch of consumer.batches(["t"])) count += [...batch].length;
   expect(count).toBe(40);
-}, 20_000);
+});
 
 test("a record above 128 MiB is rejected without being sent", async () => {
   await using w = await setUp();
@@ -68,7 +68,7 @@ test("a rejected 30 MiB batch is split, and only the oversized record fails", as
   const failed = outcomes.filter(({ status }) => status === "rejected");
   expect(failed).toMatchObject([{ reason: { code: "MESSAGE_TOO_LARGE" } }]);
   expect(producer.bufferedBytes).toBe(0);
-}, 20_000);
+});
 
 // The queue of waiting sends was once quadratic, at 20 times the cost of sendMany. A promise per
 // record should cost 1.6 to 2 times as much. The best thread CPU time of several rounds is stable
@@ -91,4 +91,4 @@ test("many concurrent sends cost about as much as sendMany", async () => {
     each.push(await cpuOf(sendAll));
   }
   expect(Math.min(...each)).toBeLessThan(3 * Math.min(...many));
-}, 60_000);
+});

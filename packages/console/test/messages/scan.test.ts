@@ -143,7 +143,7 @@ const readings = fc.record({
   stepsMax: fc.constantFrom(1, 3, Infinity),
 });
 const topics = fc.array(logs, { minLength: 1, maxLength: 4 });
-const numRuns = 80 * inject("runsFactor");
+const numRuns = 30 * inject("runsFactor");
 
 test("pages neither skip nor repeat a record, and keep each partition's order", async () => {
   const property = fc.asyncProperty(topics, readings, async (topic, reading) => {

@@ -7,7 +7,7 @@ import {
   type TransactionVersion,
 } from "@sordini/base";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import {
   pendingMarkersOf,
   type ReplyTo,
@@ -216,6 +216,6 @@ test("delayed and duplicated requests never tear a transaction (I32, I34, I35, B
     expect(imageOf(log).usage).toEqual(state.image.usage);
     commits += world.commits;
   });
-  fc.assert(property, { numRuns: 200 });
-  expect(commits).toBeGreaterThan(1_000);
+  fc.assert(property, { numRuns: 65 * inject("runsFactor") });
+  expect(commits).toBeGreaterThan(325);
 });

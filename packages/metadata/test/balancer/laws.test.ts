@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import {
   applied,
   brokers,
@@ -12,7 +12,7 @@ import {
   usedOn,
 } from "./clusters.ts";
 
-const runs = { numRuns: 100 };
+const runs = { numRuns: 35 * inject("runsFactor") };
 
 /** Topics of mixed sizes and replication factors, placed at random on the first brokers. */
 function topicsOn(brokerCount: number): fc.Arbitrary<TestPartition[][]> {
@@ -244,6 +244,6 @@ test("a second broker on every host gets half of the replicas of that host", () 
       expect(spread(replicaCounts(after, after.topics.flat()))).toBe(0);
       expect(spread(leaderCounts(after))).toBe(0);
     }),
-    { numRuns: 20 },
+    { numRuns: 5 * inject("runsFactor") },
   );
 });

@@ -49,7 +49,7 @@ import {
 } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import * as fc from "fast-check";
-import { afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterEach, beforeAll, describe, expect, inject, test } from "vitest";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
@@ -295,7 +295,7 @@ const isrChange = fc.record({
 async function fuzz<Service extends Record<string, Method>>(
   target: () => Target<Service>,
   calls: Readonly<Record<string, fc.Arbitrary<unknown>>>,
-  { numRuns } = { numRuns: 60 },
+  { numRuns } = { numRuns: 20 * inject("runsFactor") },
 ): Promise<void> {
   const { service } = target();
   const unary = Object.keys(service).filter((each) => service[each]?.responseStream === false);
@@ -393,7 +393,7 @@ describe("a node responds to any request", () => {
     };
     // One method serves twenty operations, so it needs more runs than the others.
     const execute = executeRequest({ text, int32, timeoutMs });
-    await fuzz(target, { findRegistry: nothing, execute }, { numRuns: 600 });
+    await fuzz(target, { findRegistry: nothing, execute }, { numRuns: 200 * inject("runsFactor") });
   });
 
   test("for an offset by timestamp in a log with malformed batches", async () => {
@@ -415,7 +415,7 @@ describe("a node responds to any request", () => {
       const { requestSerialize } = clientService.listOffsets;
       await invoke(clientsOf(node), "listOffsets", requestSerialize(request));
     });
-    await fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 20 * inject("runsFactor") });
   });
 
   test("from a producer or consumer to a broker", async () => {

@@ -22,7 +22,7 @@ import {
 } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import * as fc from "fast-check";
-import { afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterEach, beforeAll, describe, expect, inject, test } from "vitest";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
@@ -135,7 +135,7 @@ const partitionFields = {
   leaderEpoch: small32,
 };
 
-const recordSets = { numRuns: 60 };
+const recordSets = { numRuns: 20 * inject("runsFactor") };
 
 /** Generates sequences of random bytes and encoded messages. */
 function streams(method: Method, message: fc.Arbitrary<unknown>): fc.Arbitrary<Uint8Array[]> {
@@ -270,7 +270,7 @@ describe("no stream input crashes a node", () => {
     const sent = streams(clientService.produce, message);
     await fc.assert(
       fc.asyncProperty(sent, (messages) => serve(client(), "produce", messages)),
-      { numRuns: 60 },
+      { numRuns: 20 * inject("runsFactor") },
     );
   });
 
@@ -332,7 +332,7 @@ test("no sequence of group session messages crashes a node", async () => {
     }
     wire.fire("cancelled");
   });
-  await fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
   expect(node.isRunning).toBe(true);
 });
 
@@ -349,7 +349,7 @@ test("no sequence of producer session messages crashes a node", async () => {
   const sent = streams(transactionService.session, message);
   await fc.assert(
     fc.asyncProperty(sent, (messages) => serve(target, "session", messages)),
-    { numRuns: 200 },
+    { numRuns: 65 * inject("runsFactor") },
   );
   expect(small.cluster.node(node).isRunning).toBe(true);
 });

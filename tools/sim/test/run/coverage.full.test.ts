@@ -1,23 +1,92 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { runMany } from "../../src/cli/run-many.ts";
-import { missingFrom } from "../../src/cli/tally.ts";
+import { missingFrom, Tally } from "../../src/cli/tally.ts";
+import { hasMoves } from "../../src/cluster/move-shape.ts";
+import type { Shape } from "../../src/cluster/shape.ts";
+import { drawScenario, type Scenario } from "../../src/run/scenario.ts";
+import { runSeeds } from "../../src/threads/seed-pool.ts";
 
-const jobs = 2;
+/** The quick tier runs earlier seeds. */
+const firstSeed = inject("seed") + 100;
+const seedsMin = 60;
+const seedsMax = 250 * inject("runsFactor");
+const candidatesMax = 100_000;
 
-// Each seed has its own check for hangs, so this timeout need not be tight.
-describe("the simulated cluster", { timeout: 60 * 60_000 }, () => {
-  test("keeps its invariants in seeds 1..300, which cover every fault and workload", async () => {
-    const seeds = { from: 1, to: 300, twice: false, jobs, minutes: null };
-    const report = await runMany(seeds, { onProgress: () => undefined });
+/** What a shape needs for the rarer faults and activities. Every matching row applies. */
+const preconditions: readonly (readonly [name: RegExp, isMet: (shape: Shape) => boolean])[] = [
+  [/Streams|changelog|repartition/, (shape) => shape.streamsHosts > 0],
+  [/schema|foreign record/, (shape) => shape.registryWriters > 0],
+  [/foreign record/, (shape) => shape.hasForeignRegistry],
+  [/decoded/, (shape) => shape.usesSerdes],
+  [
+    /(?<!Streams )transaction|Txn|zombies|markers|last epoch|exactly once|^aborted|^committed/,
+    (shape) => shape.transactionalWriters > 0,
+  ],
+  [/SDK (transactions|producers)/, (shape) => shape.hasSdkWriter],
+  [/(requests|verifications) delayed/, (shape) => shape.delayedCallShare > 0],
+  [/last epoch/, (shape) => shape.exhaustsEpochs],
+  [/transactional id had expired/, (shape) => shape.expiresTransactionalIds],
+  [/TxnOffsetCommit|exactly once with Kafka/, (shape) => shape.copier === "kafka"],
+  [/exactly once with the SDK/, (shape) => shape.copier === "sdk"],
+  [/their producer expired/, (shape) => shape.expiresProducers],
+  [/group config/, (shape) => shape.groups > 0],
+  [/SCRAM|accesses|denied|restricted|throttled user/, (shape) => shape.isSecure],
+  [/\bmove|drains|balancing|brokers (added|replaced)/, hasMoves],
+  [/automatic balancing|dead brokers/, (shape) => shape.balancesAutomatically],
+];
+
+// Each seed has its own check for hangs, so this timeout need not be tight. A retry would repeat
+// exactly the same runs.
+describe("the simulated cluster", { timeout: 60 * 60_000, retry: 0 }, () => {
+  test("keeps its invariants in seeds that cover every fault and activity", async () => {
+    const tally = new Tally(firstSeed);
+    // With one thread, the choice of each seed depends only on the results before it.
+    await runSeeds(coveringSeeds(tally), { jobs: 1, onResult: (result) => tally.add(result) });
+    const report = tally.report(0);
+    process.stdout.write(`The simulator's coverage test ran ${report.seeds} seeds.\n`);
     expect(report.violations).toEqual([]);
-    expect(report.seeds).toBe(300);
     expect(missingFrom(report)).toEqual([]);
+  });
+
+  test("repeats runs exactly in another order", async () => {
+    expect(await differingRuns(3 * inject("runsFactor"))).toEqual([]);
   });
 
   test("reports a planted nondeterminism", async () => {
     const runnerUrl = new URL("./fixtures/nondeterministic-runner.ts", import.meta.url);
-    const seeds = { from: 1, to: 4, twice: true, jobs, minutes: null };
-    const { violations } = await runMany(seeds, { runnerUrl, onProgress: () => undefined });
-    expect(violations.filter(({ invariant }) => invariant === "determinism")).toHaveLength(4);
+    expect(await differingRuns(1, { runnerUrl })).toHaveLength(1);
   });
 });
+
+/**
+ * Yields ascending seeds, and passes over those that cannot reach what is still missing. A fixed
+ * list would lose its coverage whenever a change to the code shifts the schedules.
+ */
+function* coveringSeeds(tally: Tally): Generator<number> {
+  for (let count = 0, seed = firstSeed; count < seedsMax; count++, seed++) {
+    const missing = missingFrom(tally.report(0));
+    const target = missing[count % missing.length];
+    if (target !== undefined) seed = nextSeedFor(target, seed);
+    else if (count >= seedsMin) return;
+    yield seed;
+  }
+}
+
+function nextSeedFor(target: string, from: number): number {
+  for (let seed = from; seed < from + candidatesMax; seed++) {
+    if (canReach(drawScenario(seed), target)) return seed;
+  }
+  throw new Error(`None of ${candidatesMax} scenarios meets the preconditions of "${target}".`);
+}
+
+function canReach({ shape, actions }: Scenario, target: string): boolean {
+  const isScheduled = actions.some(({ fault }) => `fault ${fault}` === target);
+  if (target.startsWith("fault ") && !isScheduled) return false;
+  return preconditions.every(([name, isMet]) => !name.test(target) || isMet(shape));
+}
+
+async function differingRuns(count: number, runner: { runnerUrl?: URL } = {}) {
+  const seeds = { from: firstSeed, to: firstSeed + count - 1, twice: true, jobs: 1, minutes: null };
+  const { violations } = await runMany(seeds, { ...runner, onProgress: () => undefined });
+  return violations.filter(({ invariant }) => invariant === "determinism");
+}
