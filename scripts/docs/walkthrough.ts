@@ -18,7 +18,7 @@ export interface CommandStep {
   readonly text: string;
   /** Whether the command keeps running during the following steps, as if in another terminal. */
   readonly background: boolean;
-  /** What the step needs besides Node and bash. `npm run test:full` skips steps that need more. */
+  /** What the step needs besides Node and bash. The Vitest file skips steps that need more. */
   readonly needs: string | null;
   /** The lines that the command must print, in order. `...` matches any text. */
   readonly output: readonly string[];

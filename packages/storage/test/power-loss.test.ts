@@ -169,6 +169,6 @@ test("a power loss keeps all synced data and invents none", async () => {
       await workload.run(steps);
       await workload.assertPossible(workload.files.losePower(new Prng(seed)));
     }),
-    { numRuns: 250 * inject("runsFactor") },
+    { numRuns: 750 * inject("runsFactor") },
   );
 });

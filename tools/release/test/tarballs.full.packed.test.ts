@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { checkPackage, createPackageFromTarballData } from "@arethetypeswrong/core";
 import { publint } from "publint";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { installedDirectory, readManifest } from "../src/checkout.ts";
 import { oldestNode } from "../src/node-version.ts";
 import { client, type Product, products, streams, testing } from "../src/products.ts";
@@ -52,7 +52,10 @@ test.each([client, streams, testing])(
   },
 );
 
-describe.each([oldestNode, "24"])("on Node %s", (version) => {
+// All other tests run on Node 24, so the oldest supported version finds the most.
+const versions = inject("tier") === "nightly" ? [oldestNode, "24"] : [oldestNode];
+
+describe.each(versions)("on Node %s", (version) => {
   let shell: UserShell;
   beforeAll(() => {
     shell = newProject(`user-${version}`, { version });

@@ -19,7 +19,7 @@ export async function hasEngineFor(what: string): Promise<boolean> {
   } catch (error) {
     process.stderr.write(
       `SKIPPED: ${what}: this needs a container engine and \`docker compose\`. ` +
-        `compose.full.cluster.test.ts runs the same services as processes. ${String(error)}\n`,
+        `compose.nightly.cluster.test.ts runs the same services as processes. ${String(error)}\n`,
     );
     return false;
   }

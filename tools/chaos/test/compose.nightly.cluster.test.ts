@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
-import { afterEach, expect, inject, test } from "vitest";
+import { afterEach, expect, test } from "vitest";
 
 // Tests the compose files without a container engine. The services run as processes, and the
 // clients connect through the published ports.
@@ -82,9 +82,7 @@ const nodes = {
   ],
 };
 
-const files = Object.entries(nodes).filter(
-  ([file]) => file === "docker-compose.yml" || inject("tier") === "nightly",
-);
+const files = Object.entries(nodes);
 
 test.each(files)("%s survives the loss of one broker", async (file, services) => {
   const { process: script, bootstrap, directory, pids } = await up(file);
