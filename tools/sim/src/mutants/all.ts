@@ -1,7 +1,8 @@
 import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import type { Mutant } from "./mutant.ts";
 
-const directory = new URL("planted/", import.meta.url);
+const directory = join(import.meta.dirname, "planted");
 
 /** All planted bugs: the default export of each file in `planted/`, ordered by file name. */
 export const mutants: readonly Mutant[] = await Promise.all(
@@ -12,6 +13,6 @@ export const mutants: readonly Mutant[] = await Promise.all(
 );
 
 async function load(file: string): Promise<Mutant> {
-  const module = (await import(new URL(file, directory).href)) as { readonly default: Mutant };
+  const module = (await import(`./planted/${file}`)) as { readonly default: Mutant };
   return module.default;
 }
