@@ -13,6 +13,7 @@ export { storedClusterId } from "./raft-store/slots.ts";
 export { decodeState } from "./raft-store/store-state.ts";
 export * from "./raft-store/open.ts";
 export * from "./raft-store/raft-files.ts";
+export * from "./quorum-recovery/rebuilt-partitions.ts";
 export * from "./quorum-recovery/recovered-metadata.ts";
 export * from "./quorum-recovery/salvaged-state.ts";
 export * from "./quorum-recovery/write-recovered.ts";

@@ -57,6 +57,7 @@ export { replicaDefaultsOf } from "./replica-settings.ts";
 export * from "./scram.ts";
 export * from "./session.ts";
 export * from "./snapshot.ts";
+export * from "./coordinator-topics.ts";
 export * from "./topic-configs.ts";
 export * from "./topic-names.ts";
 export type { CommandOrigin } from "./events/committed-change.ts";

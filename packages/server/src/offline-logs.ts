@@ -28,12 +28,13 @@ const config: LogConfig = {
 /**
  * Locks and opens the logs of a stopped node for offline tools, running the same recovery as a
  * start. Returns a failure, and creates nothing, if `directory` is not a log directory. Pass
- * `isLocked` if the caller holds the directory's lock and will release it.
+ * `isLocked` if the caller holds the directory's lock and will release it. `directoryCount` is the
+ * number of directories that are open at once, and share the file descriptors.
  */
 export async function openLogsOffline(
   directory: string,
   log: LogSink,
-  { isLocked = false } = {},
+  { isLocked = false, directoryCount = 1 } = {},
 ): Promise<LogDirectory | Failure> {
   const files = new NodeFiles();
   const kafkaLogs = await findKafkaLogs(files, directory);
@@ -62,6 +63,6 @@ export async function openLogsOffline(
     config,
     keepsShutdownState: true,
     ...(isLocked ? { lock: { release: async () => undefined } } : {}),
-    limits: { openFilesMax: descriptorShares().openFilesMax },
+    limits: { openFilesMax: Math.ceil(descriptorShares().openFilesMax / directoryCount) },
   });
 }

@@ -1,12 +1,11 @@
+import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
 import {
-  coordinatorBatchBytesMax,
-  type Failure,
-  failure,
-  isFailure,
-  type Millis,
-  type NodeId,
-} from "@sordini/base";
-import { type CreateTopics, type PartitionState, topicByName } from "@sordini/metadata";
+  coordinatorTopicConfigs,
+  type CoordinatorTopicSettings,
+  type CreateTopics,
+  type PartitionState,
+  topicByName,
+} from "@sordini/metadata";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
@@ -19,13 +18,7 @@ export interface InternalTopicSpec {
   /** The broker setting behind `replicationFactor`, which an error message refers to. */
   readonly replicationFactorSetting: string;
   /** Returns the settings with which the topic would be created now. */
-  settings(): {
-    readonly partitions: number;
-    readonly replicationFactor: number;
-    /** Without it, the cluster's `min.insync.replicas` applies. */
-    readonly minIsr?: number;
-    readonly segmentBytes: number;
-  };
+  settings(): CoordinatorTopicSettings & { readonly partitions: number };
 }
 
 export interface InternalTopicOptions {
@@ -89,22 +82,11 @@ export class InternalTopic {
   }
 }
 
-/** Sets all relevant configs explicitly, so that no cluster default can cause data loss. */
+/** Returns the command that creates the topic. */
 export function createCommandOf(spec: InternalTopicSpec): CreateTopics {
-  const { partitions, replicationFactor, minIsr, segmentBytes } = spec.settings();
-  const configs = {
-    "cleanup.policy": "compact",
-    "compression.type": "producer",
-    "segment.bytes": String(segmentBytes),
-    // One record can describe a whole group, so the limit for clients' batches is too small.
-    "max.message.bytes": String(coordinatorBatchBytesMax),
-    // The latest value of a key must stay, however old it is.
-    "retention.ms": "-1",
-    "retention.bytes": "-1",
-    ...(minIsr !== undefined && {
-      "min.insync.replicas": String(Math.min(minIsr, replicationFactor)),
-    }),
-  };
+  const settings = spec.settings();
+  const { partitions, replicationFactor } = settings;
+  const configs = coordinatorTopicConfigs(settings);
   const topic = {
     name: spec.name,
     partitions,

@@ -1,6 +1,7 @@
-import { coordinatorBatchBytesMax, MalformedError, type NodeId, type TopicId } from "@sordini/base";
+import { MalformedError, type NodeId, type TopicId } from "@sordini/base";
 import { schemasTopic } from "@sordini/base/schemas";
 import {
+  coordinatorTopicConfigs,
   decodeRecords,
   emptyImage,
   type Image,
@@ -10,6 +11,7 @@ import {
   NewerRecordError,
   recoveryEpochGap,
   replayAll,
+  serverConfigValue,
 } from "@sordini/metadata";
 import { recoveryProducerIdGap } from "../limits.ts";
 import type { SalvagedState } from "./salvaged-state.ts";
@@ -83,7 +85,7 @@ export function recoveredRecords(
     ...imageToRecords(image).map((record) => withEpochGap(record, epochGap)),
     ...found.topics
       .filter(({ topicId }) => image.topics.get(topicId) === undefined)
-      .flatMap((topic) => [topicRecord(topic), ...configRecords(topic)]),
+      .flatMap((topic) => [topicRecord(topic), ...configRecords(image, topic)]),
     ...found.topics.flatMap((topic) => partitionRecords(topic, lastBrokerEpoch)),
     { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch },
     { kind: "producerIdsGiven", v: 1, nextProducerId },
@@ -108,21 +110,28 @@ function topicRecord({ topicId, name }: FoundTopic): MetadataRecord {
 /**
  * Returns the configs of a rebuilt topic. Its own configs are lost, and the cluster's defaults
  * could delete its records before an operator restores them, so retention is turned off. A topic
- * that stores a coordinator's state must also be compacted and accept large batches.
+ * that stores a coordinator's state gets the configs with which a broker would create it.
  */
-function configRecords({ name, partitions }: FoundTopic): MetadataRecord[] {
-  const isCoordinatorTopic = isInternalTopic(name) || name === schemasTopic;
-  // This is the default of `transaction.state.log.min.isr`, unless there are too few replicas.
-  const minIsr = partitions.every(({ replicas }) => replicas.length >= 2) ? "2" : "1";
-  const configs = {
-    "cleanup.policy": isCoordinatorTopic ? "compact" : "delete",
-    "retention.ms": "-1",
-    "retention.bytes": "-1",
-    ...(isCoordinatorTopic && { "max.message.bytes": String(coordinatorBatchBytesMax) }),
-    ...(name === "__transaction_state" && { "min.insync.replicas": minIsr }),
-  };
-  const resource = { type: "topic", name } as const;
-  return Object.entries(configs).map(([key, value]) => ({
+function rebuiltConfigs(image: Image, { name, partitions }: FoundTopic): Record<string, string> {
+  if (!isInternalTopic(name) && name !== schemasTopic) {
+    return { "cleanup.policy": "delete", "retention.ms": "-1", "retention.bytes": "-1" };
+  }
+  const defaults = { staticConfigs: new Map<string, string>() };
+  const replicationFactor = Math.min(...partitions.map(({ replicas }) => replicas.length));
+  if (name !== "__transaction_state") {
+    const segmentBytes = serverConfigValue(image, "offsets.topic.segment.bytes", defaults);
+    return coordinatorTopicConfigs({ replicationFactor, segmentBytes });
+  }
+  return coordinatorTopicConfigs({
+    replicationFactor,
+    segmentBytes: serverConfigValue(image, "transaction.state.log.segment.bytes", defaults),
+    minIsr: serverConfigValue(image, "transaction.state.log.min.isr", defaults),
+  });
+}
+
+function configRecords(image: Image, topic: FoundTopic): MetadataRecord[] {
+  const resource = { type: "topic", name: topic.name } as const;
+  return Object.entries(rebuiltConfigs(image, topic)).map(([key, value]) => ({
     kind: "configSet",
     v: 1,
     resource,

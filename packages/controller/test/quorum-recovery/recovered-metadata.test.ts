@@ -8,6 +8,7 @@ import {
   partitionOf,
   possibleRemovalEpochOf,
   provenRemovalEpochOf,
+  serverConfigValue,
   topicConfig,
 } from "@sordini/metadata";
 import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
@@ -175,12 +176,19 @@ test.each([
 test.each([
   { replicas: [1, 2, 3], minInsyncReplicas: 2 },
   { replicas: [1], minInsyncReplicas: 1 },
-])("a rebuilt transaction log on $replicas has a safe minimum ISR", ({ replicas, ...expected }) => {
+])("a rebuilt transaction log on $replicas has its usual configs", ({ replicas, ...expected }) => {
   const name = "__transaction_state";
   const partitions = [{ partition: 0, replicas, best: 1, leaderEpoch: 0 }];
   const found = { brokerEpoch: 0, topics: [{ topicId, name, partitions }] };
   const { image } = applyBatch(emptyImage, recoveredRecords(emptyImage, found));
-  expect(topicConfig(image, name, { staticConfigs: new Map() })).toMatchObject(expected);
+  const staticConfigs = new Map([["compression.type", "gzip"]]);
+  expect(topicConfig(image, name, { staticConfigs })).toMatchObject({
+    ...expected,
+    compression: "producer",
+    segmentBytes: serverConfigValue(image, "transaction.state.log.segment.bytes", {
+      staticConfigs,
+    }),
+  });
 });
 
 test("a second rebuild of a topic exceeds the epochs of the first, even without batches", () => {

@@ -1,7 +1,7 @@
 import type { NodeId, TopicId } from "@sordini/base";
 import type { ReadMetadata } from "@sordini/controller";
 import { partitionOf } from "@sordini/metadata";
-import { parseLogDirectoryName } from "@sordini/storage";
+import { type LogId, parseLogDirectoryName } from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
 
 /** A broker whose log directory was given to the recovery. */
@@ -20,7 +20,7 @@ export interface FoundLog extends FoundBroker {
  * A topic that has partitions on disk that are not in the metadata. They were either lost with the
  * metadata, or their topic was deleted while one of its brokers was down.
  */
-export interface LostTopic<Log extends FoundLog = FoundLog> {
+export interface LostTopic<Log extends LogId = FoundLog> {
   readonly topicId: TopicId;
   readonly name: string;
   /** The first lost partition. It is 0 unless the metadata has the topic with fewer partitions. */
@@ -42,7 +42,7 @@ export async function findLogs({ nodeId, directory }: FoundBroker): Promise<Foun
  * Groups the logs that are not in the metadata by topic. The logs do not store topic names, so an
  * unknown name comes from `names` or is generated.
  */
-export function lostTopicsOf<Log extends FoundLog>(
+export function lostTopicsOf<Log extends LogId>(
   logs: readonly Log[],
   { image }: ReadMetadata,
   names: ReadonlyMap<TopicId, string>,

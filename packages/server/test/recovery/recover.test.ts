@@ -164,7 +164,7 @@ test("finds the logs of additional brokers once, whether or not they are listed"
   fs.mkdirSync(join(listed, "__cluster_metadata-0"));
   const locked = await examineDirectories([listed, root]);
   await locked.release();
-  const [topic] = planRecovery(locked.directories, choices).lostTopics;
+  const [topic] = planRecovery(locked.directories, choices).logEndpics;
   expect(topic?.logs.map(({ nodeId }) => nodeId)).toEqual([2001, 1, 1001]);
 });
 
@@ -236,36 +236,11 @@ test("a corrupt replica that may be ahead must be repaired first", async () => {
   await withLogs(path, (opened) => opened.repair({ topicId, partition: 0 }));
   const warn = vi.fn();
   expect(await rebuiltPartition({ ...silent, warn })).toMatchObject({ best: 1001 });
-  expect(warn).toHaveBeenCalledWith("Backed up records that the new leader may lack", {
-    path: backupsIn(root)[0],
-    leader: 1001,
-    fromOffset: 0,
-    toOffset: 2,
-  });
-});
-
-test("backs up only the segments in which a replica diverges from the leader", async () => {
-  await appendSegments(1, [5, 6]);
-  const diverged = await appendSegments(1001, [5, 5, 5]);
-  const behind = await appendSegments(2001, [5]);
-  expect(await rebuiltPartition()).toMatchObject({ best: 1 });
-  expect([...backupsIn(root), ...backupsIn(behind)]).toEqual([]);
-
-  const original = segmentsIn(join(diverged, `${topicId}-0`));
-  expect(original).toHaveLength(3);
-  await withLogs(diverged, async (opened) => opened.get({ topicId, partition: 0 })?.truncateTo(1));
-  expect(backupsIn(diverged).map(segmentsIn)).toEqual([original.slice(1)]);
-});
-
-test("stops and removes its backups if one of them cannot be written", async () => {
-  await appendSegments(1, [5, 6]);
-  const paths = [await appendSegments(1001, [5, 5]), await appendSegments(2001, [5, 5])];
-  const { copyFile } = fs.promises;
-  vi.spyOn(fs.promises, "copyFile")
-    .mockImplementationOnce(copyFile)
-    .mockRejectedValueOnce(Object.assign(new Error("no space left"), { code: "ENOSPC" }));
-  await expect(rebuiltPartition()).rejects.toThrow(/backup.*no space left/);
-  expect(paths.flatMap(backupsIn)).toEqual([]);
+  expect(warn).toHaveBeenCalledWith(
+    "Quarantined a copy of a replica whose leader was once corrupt",
+    { path: copiesIn(root)[0], leader: 1001, logEnd: 2 },
+  );
+  expect(copiesIn(root).map(segmentsIn)).toEqual([segmentsIn(join(root, `${topicId}-0`))]);
 });
 
 test("reports a diverged replica that is corrupt, but does not copy it", async () => {
@@ -274,29 +249,16 @@ test("reports a diverged replica that is corrupt, but does not copy it", async (
   fs.truncateSync(join(path, firstSegment));
   const warn = vi.fn();
   await rebuiltPartition({ ...silent, warn });
-  expect(warn).toHaveBeenCalledWith("A corrupt replica may have records that the leader lacks", {
+  expect(warn).toHaveBeenCalledWith("An unreadable replica had records that the leader lacks", {
     path: join(path, `${topicId}-0`),
     leader: 1,
-    fromOffset: 1,
-    toOffset: 3,
+    logEnd: 3,
   });
-  expect(backupsIn(path)).toEqual([]);
+  expect(copiesIn(path)).toEqual([]);
 });
 
-test("replaces the incomplete backup of a recovery that was killed", async () => {
-  await appendSegments(1, [5, 6]);
-  const path = await appendSegments(1001, [5, 5]);
-  const incomplete = join(path, `${topicId}-0.backup.tmp`);
-  fs.mkdirSync(incomplete);
-  fs.writeFileSync(join(incomplete, "partial.log"), "");
-  await rebuiltPartition();
-  const original = segmentsIn(join(path, `${topicId}-0`));
-  expect(backupsIn(path).map(segmentsIn)).toEqual([original.slice(1)]);
-});
-
-function backupsIn(directory: string): string[] {
-  const names = fs.readdirSync(directory).filter((name) => name.includes("backup"));
-  return names.map((name) => join(directory, name));
+function copiesIn(directory: string): string[] {
+  return fs.globSync(join(directory, "quarantine", "*"));
 }
 
 function segmentsIn(directory: string) {
@@ -310,7 +272,7 @@ test("a replica whose records have all been deleted is ahead of an outdated one"
     await opened.get({ topicId, partition: 0 })?.raiseLogStart(3);
   });
   expect(await rebuiltPartition()).toMatchObject({ best: 1001 });
-  expect(backupsIn(root)).toEqual([]);
+  expect(copiesIn(root)).toEqual([]);
 });
 
 test("an intact replica leads instead of a repaired one of the same length", async () => {
@@ -347,9 +309,9 @@ test("warns if the files of the most advanced replica are gone", async () => {
   fs.writeFileSync(join(path, firstSegment.replace(".log", ".producers")), "");
   const warn = vi.fn();
   expect(await rebuiltPartition({ ...silent, warn })).toMatchObject({ best: 1 });
-  expect(warn).toHaveBeenCalledWith("The files of the most advanced replica are missing", {
+  expect(warn).toHaveBeenCalledWith("An unreadable replica had records that the leader lacks", {
     path: join(path, `${topicId}-0`),
-    lostFrom: 2,
+    leader: 1,
     lostTo: 3,
   });
 });

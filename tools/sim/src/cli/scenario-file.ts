@@ -11,7 +11,8 @@ export class ScenarioError extends Error {
 export function parseScenario(text: string): Scenario {
   const value = parseJson(text);
   const template = drawScenario(1);
-  check(value, { ...template, actions: [] }, "scenario");
+  const optional = (value as Scenario | null)?.hasDisasters === true && { hasDisasters: true };
+  check(value, { ...template, ...optional, actions: [] }, "scenario");
   for (const [i, action] of (value as Scenario).actions.entries()) {
     const path = `scenario.actions[${i}]`;
     check(action, { atMs: 0, fault: "", seed: 0 } satisfies Action, path);

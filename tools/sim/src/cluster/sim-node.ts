@@ -86,7 +86,7 @@ export interface NodeRoles {
 /** The name of the brokers' only listener. A node's port is its id. */
 export const listenerName = "SIM";
 const replicationPort = (node: NodeId): number => node;
-const metadataDirectory = "/metadata";
+export const metadataDirectory = "/metadata";
 export const logDirectory = "/logs";
 
 /** One machine, with its disk and at most one process that runs the production code. */

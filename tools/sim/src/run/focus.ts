@@ -3,13 +3,18 @@ import { Chance } from "../chance.ts";
 import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
 import { drawActionsOf } from "../faults/index.ts";
 import { World } from "../world/world.ts";
-import { drawManyPartitionsScenario, drawScenario, type Scenario } from "./scenario.ts";
+import {
+  drawDisasterScenario,
+  drawFaultScenario,
+  drawManyPartitionsScenario,
+  type Scenario,
+} from "./scenario.ts";
 
 /**
  * The ingredients that a rare bug needs. Ordinary seeds combine them only by chance, so a search
  * that fixes them needs far fewer seeds. Use only values that ordinary seeds can draw too.
  */
-export type Focus = FaultFocus | typeof manyPartitionsFocus;
+export type Focus = FaultFocus | typeof manyPartitionsFocus | "disasters";
 
 interface FaultFocus {
   /** The fixed parts of the shape. Optional workloads are off unless they are listed here. */
@@ -62,12 +67,13 @@ export function drawStreamsScenario(seed: number): Scenario {
   const streams = new World({ seed });
   const load = { producers: 1, readers: 1, thinkMs: 300, streamsHosts: 2 + (seed % 2) };
   const shape = drawShape(new Chance(streams.stream("shape")), { ...noClients, ...load });
-  const { faultsMs: durationMs, actions } = drawScenario(seed);
+  const { faultsMs: durationMs, actions } = drawFaultScenario(seed);
   return { seed, shape, faultsMs: durationMs, actions };
 }
 
 /** Returns a scenario with the ingredients of `focus`. The seed decides everything else. */
 export function drawFocusedScenario(seed: number, focus: Focus): Scenario {
+  if (focus === "disasters") return drawDisasterScenario(seed);
   if (focus === manyPartitionsFocus) return drawManyPartitionsScenario(seed);
   const streams = new World({ seed });
   const shape = drawShape(new Chance(streams.stream("shape")), { ...defaults, ...focus.shape });

@@ -1,7 +1,10 @@
 import { assert, type Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
+import { SimCluster } from "../cluster/sim-cluster.ts";
+import { runDisasters } from "../disasters/run-disasters.ts";
 import { faults } from "../faults/index.ts";
 import { withoutRealWorld } from "../world/forbidden.ts";
+import { World } from "../world/world.ts";
 import { raiseProducerBound } from "../workload/producer-bound.ts";
 import { checkControlPlane } from "./control-plane.ts";
 import { FinalChecks } from "./final-checks.ts";
@@ -33,12 +36,14 @@ export async function runScenario(
   options: RunOptions = {},
 ): Promise<SeedResult> {
   return withoutRealWorld(async () => {
-    const simulation = new Simulation(scenario, options);
-    const { world, cluster, recorder } = simulation;
-    const violation = await findViolation(simulation);
+    const simulation = scenario.hasDisasters ? null : new Simulation(scenario, options);
+    const cluster = simulation?.cluster ?? uncheckedCluster(scenario, options);
+    const { world } = cluster;
+    const run = () => (simulation === null ? runDisasters(cluster) : runPhases(simulation));
+    const violation = await findViolation(world, run);
     if (violation !== null) world.note(`VIOLATION ${violation.invariant}: ${violation.text}`);
-    cluster.counts.add("records acknowledged", recorder.acknowledged);
-    cluster.counts.add("records read", recorder.read);
+    cluster.counts.add("records acknowledged", simulation?.recorder.acknowledged ?? 0);
+    cluster.counts.add("records read", simulation?.recorder.read ?? 0);
     return {
       seed: scenario.seed,
       hash: world.hash.digest,
@@ -50,17 +55,26 @@ export async function runScenario(
   });
 }
 
-async function findViolation(simulation: Simulation): Promise<FoundViolation | null> {
+function uncheckedCluster({ seed, shape }: Scenario, options: RunOptions): SimCluster {
+  const { steps = Infinity, trace } = options;
+  const afterEvent = (): void => {
+    cluster.afterEvent();
+    if (world.events >= steps) world.fail(new StepLimitReached());
+  };
+  const world = new World({ seed, trace, afterEvent });
+  const cluster = new SimCluster({ world, shape, checkers: () => [], trace: trace !== undefined });
+  return cluster;
+}
+
+async function findViolation(
+  world: World,
+  run: () => Promise<void>,
+): Promise<FoundViolation | null> {
   // An unhandled rejection would end a real process, so it fails the run.
-  const failed = (error: unknown): void => simulation.world.fail(error);
+  const failed = (error: unknown): void => world.fail(error);
   process.on("unhandledRejection", failed);
   try {
-    await start(simulation);
-    await injectFaults(simulation);
-    const recovery = new Recovery(simulation);
-    await recovery.run();
-    await new FinalChecks(simulation, recovery).run();
-    await checkControlPlane(simulation.cluster);
+    await run();
     return null;
   } catch (error) {
     const isEnd = error instanceof StepLimitReached || error instanceof PromiseExceeded;
@@ -68,6 +82,15 @@ async function findViolation(simulation: Simulation): Promise<FoundViolation | n
   } finally {
     process.off("unhandledRejection", failed);
   }
+}
+
+async function runPhases(simulation: Simulation): Promise<void> {
+  await start(simulation);
+  await injectFaults(simulation);
+  const recovery = new Recovery(simulation);
+  await recovery.run();
+  await new FinalChecks(simulation, recovery).run();
+  await checkControlPlane(simulation.cluster);
 }
 
 /** Starts without faults, because all initial voters must learn each other's directory ids. */

@@ -12,13 +12,43 @@ export interface Scenario {
   /** The duration of the fault phase. */
   readonly faultsMs: Millis;
   readonly actions: readonly Action[];
+  /** If true, the seed draws disasters, and the usual workloads and checkers do not run. */
+  readonly hasDisasters?: boolean;
 }
 
 /** One in this many seeds has a thousand partitions. */
 const manyPartitionsEvery = 250;
 
+/** One in this many seeds goes beyond the fault model. */
+const disastersEvery = 20;
+
 /** Returns the scenario of a seed. */
 export function drawScenario(seed: number): Scenario {
+  const hasDisasters = seed % disastersEvery === disastersEvery - 2;
+  return hasDisasters ? drawDisasterScenario(seed) : drawFaultScenario(seed);
+}
+
+/** Returns a scenario with unclean elections, double disk faults and rebuilds of the metadata. */
+export function drawDisasterScenario(seed: number): Scenario {
+  const chance = new Chance(new World({ seed }).stream("shape"));
+  const shape = drawShape(chance, {
+    controllers: 1,
+    spareControllers: 0,
+    combined: false,
+    brokers: 3,
+    replicationFactor: 3,
+    minInsync: chance.pick([1, 2]),
+    partitions: 1,
+    durability: "fsync",
+    retention: { retentionMs: -1, retentionBytes: -1 },
+    deleters: chance.pick([0, 1]),
+    moveIntervalMs: 0,
+  });
+  return { seed, shape, faultsMs: 0, actions: [], hasDisasters: true };
+}
+
+/** Returns a scenario within the fault model. */
+export function drawFaultScenario(seed: number): Scenario {
   const hasManyPartitions = seed % manyPartitionsEvery === manyPartitionsEvery - 1;
   if (hasManyPartitions) return drawManyPartitionsScenario(seed);
   const streams = new World({ seed });

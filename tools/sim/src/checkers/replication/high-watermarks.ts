@@ -26,6 +26,11 @@ export class HighWatermarks implements ReplicaRule {
       const text = `${model.name} on ${nodeId}: high watermark ${highWatermark}`;
       throw new InvariantViolation("I15", `${text}, but only ${model.highWatermark} is committed`);
     }
+    const { committedEnd } = observation.log;
+    if (committedEnd > model.highWatermark) {
+      const text = `${model.name} on ${nodeId}: stored high watermark ${committedEnd}`;
+      throw new InvariantViolation("I80", `${text}, but only ${model.highWatermark} is committed`);
+    }
     this.#checkVisibleOffset(observation);
   }
 

@@ -1,14 +1,11 @@
 import { EpochHistory } from "@sordini/base";
+import type { LogDirectory } from "@sordini/storage";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import {
-  type Candidate,
-  chooseLeader,
-  firstOffsetAtRisk,
-} from "../../src/recovery/choose-leader.ts";
+import { type FoundPartition, type FoundReplica, rebuildPartition } from "../../src/index.ts";
 
 /** A replica in a model of a partition. Each record is represented by its leader epoch. */
-interface Replica extends Candidate {
+interface Replica extends FoundReplica {
   readonly records: readonly number[];
 }
 
@@ -16,45 +13,51 @@ function replicaOf(nodeId: number, records: readonly number[], ledEpoch?: number
   let epochs = EpochHistory.empty;
   for (const [start, epoch] of records.entries()) epochs = epochs.assign({ epoch, start });
   if (ledEpoch !== undefined) epochs = epochs.assign({ epoch: ledEpoch, start: records.length });
-  return {
-    nodeId,
-    condition: "intact",
-    records,
-    logStart: 0,
-    logEnd: records.length,
-    epochs,
-    sizeBytes: 1,
-  };
+  const summary = { brokerId: nodeId, logStart: 0, logEnd: records.length, epochs: epochs.entries };
+  const id = { topicId: "topic", partition: 0 };
+  return { ...id, ...summary, condition: "intact", records, directory: directoryWith(1) };
 }
 
-test("a leader that wrote nothing wins over a deposed leader that wrote later", () => {
+function directoryWith(sizeBytes: number): LogDirectory {
+  const log = { sizeBytes, quarantineRecords: async () => "copy" };
+  return { get: () => log } as unknown as LogDirectory;
+}
+
+async function leaderOf(replicas: readonly Replica[]): Promise<Replica | undefined> {
+  const ignore = (): void => undefined;
+  const silent = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+  const { best } = (await rebuildPartition(replicas, silent)) as FoundPartition;
+  return replicas.find(({ brokerId }) => brokerId === best);
+}
+
+test("a leader that wrote nothing wins over a deposed leader that wrote later", async () => {
   const deposed = replicaOf(1, [5, 6]);
   const last = replicaOf(2, [5, 5, 5], 7);
-  expect(chooseLeader([deposed, last])?.leader).toBe(last);
+  expect(await leaderOf([deposed, last])).toBe(last);
 });
 
-test("a corrupt former leader yields to an intact replica with the same records", () => {
+test("a corrupt former leader yields to an intact replica with the same records", async () => {
   const corrupt: Replica = { ...replicaOf(1, [5, 5], 7), condition: "corrupt" };
   const intact = replicaOf(2, [5, 5]);
-  expect(chooseLeader([corrupt, intact])?.leader).toBe(intact);
+  expect(await leaderOf([corrupt, intact])).toBe(intact);
 });
 
-test("a log that continues the last leader's log is not truncated", () => {
+test("a log that continues the last leader's log is not truncated", async () => {
   const longer = replicaOf(2, [5, 5, 5]);
-  expect(chooseLeader([replicaOf(1, [5], 6), longer])?.leader).toBe(longer);
+  expect(await leaderOf([replicaOf(1, [5], 6), longer])).toBe(longer);
 });
 
-test("a missing log still shows which replica has diverged", () => {
+test("a missing log still shows which replica has diverged", async () => {
   const latest: Replica = { ...replicaOf(3, [5, 5, 5], 7), condition: "missing" };
   const leader = replicaOf(2, [5, 5]);
   const deposed = replicaOf(1, [5, 6, 6, 6]);
-  expect(chooseLeader([deposed, leader, latest])).toEqual({ latest, leader, commonEnd: 2 });
+  expect(await leaderOf([deposed, leader, latest])).toBe(leader);
 });
 
-test("if two suspect logs have the same end offset, the one with more bytes leads", () => {
+test("if two suspect logs have the same end offset, the one with more bytes leads", async () => {
   const repaired: Replica = { ...replicaOf(1, [5, 5]), condition: "suspect" };
-  const replaced: Replica = { ...repaired, nodeId: 2, sizeBytes: 2 };
-  expect(chooseLeader([repaired, replaced])?.leader).toBe(replaced);
+  const replaced: Replica = { ...repaired, brokerId: 2, directory: directoryWith(2) };
+  expect(await leaderOf([repaired, replaced])).toBe(replaced);
 });
 
 const steps = fc.array(
@@ -65,30 +68,16 @@ const steps = fc.array(
   { maxLength: 60, size: "max" },
 );
 
-test("the chosen replica has every committed record, whatever the history", () => {
-  const property = fc.property(steps, (history) => {
+test("the chosen replica has every committed record, whatever the history", async () => {
+  const property = fc.asyncProperty(steps, async (history) => {
     const partition = new Partition();
     for (const { action, nodeId } of history) {
       partition[action](nodeId);
       const { replicas, committed } = partition;
-      expect(chooseLeader(replicas)?.leader?.records.slice(0, committed.length)).toEqual(committed);
+      expect((await leaderOf(replicas))?.records.slice(0, committed.length)).toEqual(committed);
     }
   });
-  fc.assert(property, { numRuns: 1_000 });
-});
-
-test("whichever replica leads, exactly the records that it lacks are at risk", () => {
-  const property = fc.property(steps, (history) => {
-    const partition = new Partition();
-    for (const { action, nodeId } of history) partition[action](nodeId);
-    for (const leader of partition.replicas) {
-      for (const follower of partition.replicas) {
-        const firstLacking = follower.records.findIndex((each, at) => each !== leader.records[at]);
-        expect(firstOffsetAtRisk(follower, leader) ?? -1).toBe(firstLacking);
-      }
-    }
-  });
-  fc.assert(property, { numRuns: 1_000 });
+  await fc.assert(property, { numRuns: 1_000 });
 });
 
 /** A model of ISR replication with clean elections. */

@@ -1,0 +1,98 @@
+import { assert, recordBatchBytesMax, utf8Decode } from "@sordini/base";
+import { nodeCompression } from "@sordini/compression";
+import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import { InvariantViolation } from "../checkers/cluster-view.ts";
+import type { RecordName } from "../checkers/history.ts";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
+import { DisasterCluster } from "./disaster-cluster.ts";
+import { type Disaster, disasters } from "./disasters.ts";
+
+// These runs go beyond the fault model, so a partition may lose acknowledged records, and the other
+// checkers do not apply. No process may crash, all replicas must be in sync again, and every
+// acknowledged record must be in the partition or in a quarantine (I80).
+
+const disastersPerRun = 3;
+const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
+
+/** Starts the cluster and injects random disasters. Throws InvariantViolation. */
+export async function runDisasters(cluster: SimCluster): Promise<void> {
+  const site = new DisasterCluster(cluster);
+  await site.start();
+  for (let round = 1; round <= disastersPerRun; round++) {
+    await site.recover();
+    await site.writeForAWhile();
+    const disaster = site.chance.pick(disasters);
+    cluster.counts.add(`disaster: ${disaster.name}`);
+    cluster.world.note(`FAULT ${disaster.name}`);
+    const fileCount = quarantinedFiles(cluster).length;
+    await disaster.inject(site, { isLast: round === disastersPerRun });
+    if (site.chance.isHit(0.5)) interruptQuarantines(site);
+    await site.recover();
+    for (const { disk } of cluster.machines.values()) disk.heal();
+    if (disaster.quarantines === "none" && quarantinedFiles(cluster).length > fileCount) {
+      throw new InvariantViolation("I80", `records were quarantined after a ${disaster.name}`);
+    }
+    await checkRecords(site, disaster);
+  }
+}
+
+/** Cuts each broker's power at a random step of its next copy. */
+function interruptQuarantines(site: DisasterCluster): void {
+  const { cluster, chance } = site;
+  for (const id of cluster.brokerIds) {
+    cluster.node(id).disk.holdNext({
+      matches: ({ kind, path }) => kind !== "list" && isQuarantined(path) && chance.isHit(0.2),
+      forMs: 1,
+      onHeld: () => void cluster.world.after(0, `n${id} loses power`, () => site.losePower([id])),
+    });
+  }
+}
+
+/** Ends with a power failure, so that only the durable part of the quarantines counts. */
+async function checkRecords(site: DisasterCluster, disaster: Disaster): Promise<void> {
+  const { cluster, acknowledged } = site;
+  const expected = [...acknowledged];
+  const served = new Set(await site.complete("the leader's log", readLeader(site)));
+  site.losePower(cluster.brokerIds);
+  const quarantined = new Set(quarantinedFiles(cluster).flatMap(namesIn));
+  for (const [name, offset] of expected) {
+    if (offset < site.deletedTo || served.has(name)) continue;
+    const record = `${disaster.name}: the acknowledged record ${name} at offset ${offset}`;
+    if (!quarantined.has(name)) throw new InvariantViolation("I80", `${record} was destroyed`);
+    if (disaster.quarantines !== "any") {
+      throw new InvariantViolation("I16", `${record} is only in the quarantine`);
+    }
+    acknowledged.delete(name);
+    cluster.counts.add("acknowledged records quarantined");
+  }
+}
+
+async function readLeader({ cluster, state }: DisasterCluster): Promise<RecordName[]> {
+  const log = cluster.node(state.leader).logDirectory?.get(state);
+  assert(log !== undefined, "the leader must have a log");
+  const names: RecordName[] = [];
+  for (let offset = log.logStart; offset < log.logEnd; ) {
+    const read = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
+    names.push(...read.recordSets.flatMap(namesIn));
+    offset = Math.max(read.nextOffset, log.logStart);
+  }
+  return names;
+}
+
+function quarantinedFiles({ machines }: SimCluster): Uint8Array[] {
+  return [...machines.values()].flatMap(({ disk: { files } }) => {
+    const paths = files.paths().filter((path) => isQuarantined(path) && !path.includes(".tmp/"));
+    return paths.map((path) => files.bytesOf(path));
+  });
+}
+
+function isQuarantined(path: string): boolean {
+  return path.includes("/quarantine");
+}
+
+function namesIn(bytes: Uint8Array): RecordName[] {
+  return [...iterateBatches(bytes)].flatMap((batch) => {
+    const records = iterateRecords(recordBytesOf(bytes, batch, decompression), batch.header);
+    return Array.from(records, ({ value }) => Number(utf8Decode(value as Uint8Array)));
+  });
+}
