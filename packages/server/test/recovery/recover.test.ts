@@ -164,7 +164,7 @@ test("finds the logs of additional brokers once, whether or not they are listed"
   fs.mkdirSync(join(listed, "__cluster_metadata-0"));
   const locked = await examineDirectories([listed, root]);
   await locked.release();
-  const [topic] = planRecovery(locked.directories, choices).logEndpics;
+  const [topic] = planRecovery(locked.directories, choices).lostTopics;
   expect(topic?.logs.map(({ nodeId }) => nodeId)).toEqual([2001, 1, 1001]);
 });
 
@@ -234,6 +234,9 @@ test("a corrupt replica that may be ahead must be repaired first", async () => {
   fs.rmSync(join(path, "checkpoint"));
   await expect(rebuiltPartition()).rejects.toThrow(/broker-1001.* is corrupt.*log repair/);
   await withLogs(path, (opened) => opened.repair({ topicId, partition: 0 }));
+  const freeBytes = vi.spyOn(NodeFiles.prototype, "freeBytes").mockResolvedValue(1 << 20);
+  await expect(rebuiltPartition()).rejects.toThrow(/quarantine requires \d+ free bytes/);
+  freeBytes.mockRestore();
   const warn = vi.fn();
   expect(await rebuiltPartition({ ...silent, warn })).toMatchObject({ best: 1001 });
   expect(warn).toHaveBeenCalledWith(
@@ -312,7 +315,7 @@ test("warns if the files of the most advanced replica are gone", async () => {
   expect(warn).toHaveBeenCalledWith("An unreadable replica had records that the leader lacks", {
     path: join(path, `${topicId}-0`),
     leader: 1,
-    lostTo: 3,
+    logEnd: 3,
   });
 });
 

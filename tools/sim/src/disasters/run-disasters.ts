@@ -26,6 +26,7 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     cluster.world.note(`FAULT ${disaster.name}`);
     const fileCount = quarantinedFiles(cluster).length;
     await disaster.inject(site, { isLast: round === disastersPerRun });
+    if (site.chance.isHit(0.2)) await startWithLittleSpace(site);
     if (site.chance.isHit(0.5)) interruptQuarantines(site);
     await site.recover();
     for (const { disk } of cluster.machines.values()) disk.heal();
@@ -34,6 +35,17 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     }
     await checkRecords(site, disaster);
   }
+}
+
+/** Starts the stopped nodes on disks that accept appends, but have no space for a copy at first. */
+async function startWithLittleSpace(site: DisasterCluster): Promise<void> {
+  const stopped = [...site.cluster.machines.values()].filter(({ isRunning }) => !isRunning);
+  for (const node of stopped) {
+    node.start();
+    node.disk.files.free = 1 << 20;
+  }
+  await site.pass(2_000);
+  for (const { disk } of stopped) disk.isFull = false;
 }
 
 /** Cuts each broker's power at a random step of its next copy. */

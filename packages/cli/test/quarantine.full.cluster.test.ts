@@ -1,0 +1,39 @@
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { Client, type ClusterHealth } from "@sordini/client";
+import { startCluster } from "@sordini/testing";
+import { expect, onTestFinished, test } from "vitest";
+import { sordini } from "./support/binary.ts";
+import { runAt } from "./support/console.ts";
+
+const patiently = { timeout: 60_000 };
+
+test("health names the records that an unclean election lost, until they are removed", async () => {
+  const settings = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
+  const cluster = await startCluster({ brokers: 3, settings });
+  const client = new Client({ bootstrap: cluster.bootstrap });
+  onTestFinished(() => client.close().finally(() => cluster.close()));
+  const finding = async () => {
+    const { stdout } = await runAt(cluster.bootstrap, "cluster health -o json");
+    const { findings } = JSON.parse(stdout) as ClusterHealth;
+    return findings.find(({ code }) => code === "committed-records-quarantined")?.message;
+  };
+  const assignments = [{ partition: 0, replicas: [2, 3] }];
+  await client.admin().createTopics([{ name: "orders", assignments }]);
+  await client.producer().send("orders", { value: "shared" });
+  await cluster.stop(3);
+  await client.producer().send("orders", { value: "lost" });
+  await cluster.stop(2);
+  await cluster.restart(3);
+  await client.producer().send("orders", { value: "later" });
+  await cluster.restart(2);
+
+  const pattern = /orders-0 in (.+) on broker 2/;
+  await expect.poll(finding, patiently).toMatch(pattern);
+  const [, directory = ""] = pattern.exec((await finding()) ?? "") ?? [];
+  const [file = ""] = readdirSync(directory);
+  const { stdout } = await sordini(["log", "dump", join(directory, file), "--records"]);
+  expect(JSON.parse(stdout)).toMatchObject({ value: "lost" });
+  rmSync(directory, { recursive: true });
+  expect(await finding()).toBeUndefined();
+}, 180_000);

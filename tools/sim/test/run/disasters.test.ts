@@ -1,0 +1,15 @@
+import { expect, test } from "vitest";
+import { parseScenario } from "../../src/cli/scenario-file.ts";
+import { runScenario } from "../../src/run/run-seed.ts";
+import { drawDisasterScenario } from "../../src/run/scenario.ts";
+
+test("no acknowledged record is destroyed beyond the fault model (I80)", async () => {
+  let quarantined = 0;
+  for (const seed of [1, 2, 3, 4]) {
+    const scenario = parseScenario(JSON.stringify(drawDisasterScenario(seed)));
+    const { violation, counts } = await runScenario(scenario);
+    expect(violation).toBeNull();
+    quarantined += counts["acknowledged records quarantined"] ?? 0;
+  }
+  expect(quarantined).toBeGreaterThan(0);
+}, 120_000);
