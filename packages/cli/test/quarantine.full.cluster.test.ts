@@ -21,12 +21,12 @@ test("health names the records that an unclean election lost, until they are rem
   const assignments = [{ partition: 0, replicas: [2, 3] }];
   await client.admin().createTopics([{ name: "orders", assignments }]);
   await client.producer().send("orders", { value: "shared" });
-  await cluster.stop(3);
+  await cluster.node(3).stop();
   await client.producer().send("orders", { value: "lost" });
-  await cluster.stop(2);
-  await cluster.restart(3);
+  await cluster.node(2).stop();
+  await cluster.node(3).start();
   await client.producer().send("orders", { value: "later" });
-  await cluster.restart(2);
+  await cluster.node(2).start();
 
   const pattern = /orders-0 in (.+) on broker 2/;
   await expect.poll(finding, patiently).toMatch(pattern);

@@ -43,7 +43,7 @@ export interface PartitionAssignment {
   /** The number of replicas before a running reassignment. It defaults to that of `replicas`. */
   readonly replicationFactor?: number;
   /** The latest epoch whose leader may have lacked committed records. Absent if there is none. */
-  readonly recoveryEpoch?: Epoch;
+  readonly recoveryEpoch?: Epoch | undefined;
 }
 
 /** A broker's registration, which decides whether it may join an ISR (I18; KIP-841, KIP-903). */

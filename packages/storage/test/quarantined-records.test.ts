@@ -46,7 +46,7 @@ async function quarantineAndTruncate(log: PartitionLog): Promise<boolean> {
   return true;
 }
 
-test("a power loss at any step leaves exactly one copy of the truncated records (I80)", async () => {
+test("a power loss at any step leaves one copy of the truncated records (I80)", async () => {
   for (let step = 0, isDone = false; !isDone; step++) {
     const { files, log } = await withLog();
     const expected = await readAll(log, { from: 7 });
