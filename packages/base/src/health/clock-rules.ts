@@ -24,5 +24,6 @@ export function checkClocks(reports: readonly BrokerReport[]): Finding[] {
 
 function describeError({ nodeId, errorMs }: WrongClock): string {
   const seconds = Math.round((errorMs ?? 0) / 1000);
-  return `the clock of node ${nodeId} is ${Math.abs(seconds)} s ${seconds > 0 ? "ahead" : "behind"}`;
+  const direction = seconds > 0 ? "ahead" : "behind";
+  return `the clock of node ${nodeId} is ${Math.abs(seconds)} s ${direction}`;
 }

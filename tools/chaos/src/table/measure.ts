@@ -42,11 +42,12 @@ export async function measure(product: Product, scenario: Scenario): Promise<Mea
   const leaderError = await errorMessageOf(() => restoreLeader(context));
   let lost: number | null = null;
   let readError: string | null = null;
-  for (let attempt = 0; attempt < 20 && lost === null; attempt++) {
+  for (let attempt = 0; attempt < 20; attempt++) {
     await sleep(1000);
     readError = await errorMessageOf(async () => {
       lost = await probe.countLost();
     });
+    if (readError === null) break;
   }
   return {
     acknowledged: probe.acknowledged.size,
@@ -104,7 +105,7 @@ async function restoreLeader({ probe, leader, follower }: ScenarioContext): Prom
     const { leaderId, isrNodes } = probe.partition;
     if (leaderId === leader.nodeId) return isrNodes.length === 3;
     await probe.electPreferred(follower.nodeId);
-    return await sleep(1000, false);
+    return sleep(1000, false);
   });
   await untilWritten(probe, 1);
 }

@@ -90,9 +90,10 @@ function lostDisk(loss: DiskLoss): Scenario {
 }
 
 function lostDiskInCrash(loss: DiskLoss, { unregisters }: { unregisters: boolean }): Scenario {
+  const whose = unregisters ? "the leader is unregistered and its" : "the leader's";
   return {
     name: `crash-${unregisters ? "unregistered" : loss.replace(" ", "-")}`,
-    title: `All nodes crash, and the leader${unregisters ? " is unregistered and its" : "'s"} disk is ${loss}`,
+    title: `All nodes crash, and ${whose} disk is ${loss}`,
     async run(context) {
       const { leader, follower, probe } = context;
       const apply = await prepareLoss(leader, loss);

@@ -1,3 +1,4 @@
+import { coordinatorPartitionOf } from "@sordini/broker";
 import { topicByName } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import type { Shape } from "../../src/cluster/shape.ts";
@@ -35,6 +36,15 @@ class ClockFixture extends GroupFixture {
     const topicId = topicByName(cluster.image, orders.name)?.topicId;
     const replicas = cluster.nodes().flatMap(({ broker }) => [...(broker?.replicas ?? [])]);
     return replicas.flatMap(({ log }) => (log !== null && log.id.topicId === topicId ? [log] : []));
+  }
+
+  async restartAsLeader(node: SimNode, clockErrorMs: number): Promise<void> {
+    this.small.cluster.kill(node);
+    node.clockErrorMs = clockErrorMs;
+    node.start();
+    await this.process.sleep(checksMs);
+    await this.sdk.admin().electLeaders();
+    await this.process.sleep(checksMs);
   }
 
   async logStartsLater(): Promise<number[]> {
@@ -161,14 +171,48 @@ test.each([monthMs, -monthMs])("a coordinator whose clock is %i ms off keeps off
     await consumer.close();
     expect(await fixture.committed()).toEqual([7]);
     // The next coordinator checks the expiry as soon as it has loaded the group.
-    const { cluster } = fixture.small;
-    cluster.kill(coordinator);
-    coordinator.clockErrorMs = Math.max(errorMs, 0);
-    await fixture.process.sleep(100);
-    coordinator.start();
-    await fixture.process.sleep(checksMs);
-    await fixture.sdk.admin().electLeaders();
-    await fixture.process.sleep(checksMs);
+    await fixture.restartAsLeader(coordinator, Math.max(errorMs, 0));
     expect(await fixture.committed()).toEqual([7]);
   }),
 );
+
+test.each([monthMs, -monthMs])("a cleaner whose clock is %i ms off keeps tombstones", (errorMs) =>
+  run(
+    async (fixture) => {
+      const leader = fixture.controller;
+      await fixture.createOn(leader, {
+        "cleanup.policy": "compact",
+        "segment.ms": "100",
+        "min.cleanable.dirty.ratio": "0.01",
+      });
+      await using producer = fixture.sdk.producer();
+      await producer.sendMany(orders, [{ key: "deleted", value: null }]);
+      // The first passes set the delete horizon, and the later ones compare it with the clock.
+      for (const offsetMs of [Math.min(errorMs, 0), Math.max(errorMs, 0)]) {
+        setClock(leader, offsetMs);
+        for (let pass = 0; pass < 8; pass++) {
+          await fixture.process.sleep(300);
+          await fixture.send(1, () => "other");
+        }
+      }
+      fixture.reader();
+      await fixture.until(() => fixture.seen.includes("15"));
+      expect(fixture.seen).toContain(null);
+      expect(fixture.seen).not.toContain("10");
+    },
+    { cleanerBackoffMs: 100 },
+  ),
+);
+
+test("a coordinator that starts with its clock ahead keeps transactional ids", () =>
+  run(async (fixture) => {
+    const { cluster } = fixture.small;
+    await fixture.createOn(fixture.controller);
+    const producer = fixture.sdk.producer({ transactionalId: "kept" });
+    await producer.transaction((transaction) => transaction.send(orders, { key: "k", value: "v" }));
+    await producer.close();
+    const partitions = topicByName(cluster.image, "__transaction_state")!.partitions;
+    const { leader } = partitions.get(coordinatorPartitionOf("kept", partitions.size))!;
+    await fixture.restartAsLeader(cluster.node(leader), monthMs);
+    expect(JSON.stringify(await fixture.sdk.admin().listTransactions())).toContain("kept");
+  }));
