@@ -54,7 +54,11 @@ class ClockFixture extends GroupFixture {
 }
 
 async function run(body: (fixture: ClockFixture) => Promise<void>, shape: Partial<Shape> = {}) {
-  const small = await SmallCluster.started({ combined: true, ...shape });
+  const small = await SmallCluster.started({
+    combined: true,
+    expiresTransactionalIds: false,
+    ...shape,
+  });
   let isOver = false;
   const finished = body(new ClockFixture(small, 1)).finally(() => (isOver = true));
   await Promise.all([finished, small.until(() => isOver)]);
@@ -209,7 +213,9 @@ test("a coordinator that starts with its clock ahead keeps transactional ids", (
     const { cluster } = fixture.small;
     await fixture.createOn(fixture.controller);
     const producer = fixture.sdk.producer({ transactionalId: "kept" });
-    await producer.transaction((transaction) => transaction.send(orders, { key: "k", value: "v" }));
+    const transaction = await producer.transaction();
+    await transaction.send(orders, { key: "k", value: "v" });
+    await transaction.commit();
     await producer.close();
     const partitions = topicByName(cluster.image, "__transaction_state")!.partitions;
     const { leader } = partitions.get(coordinatorPartitionOf("kept", partitions.size))!;
