@@ -66,28 +66,13 @@ tests:
               summary: Cluster sordini has 0 active controllers instead of 1.
               runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
 
-  - name: partitions that stay unavailable fire
+  - name: partitions that stay stalled fire
     interval: 1m
     input_series:
-      - series: kafka_controller_kafkacontroller_offlinepartitionscount{job="sordini",instance="a"}
-        values: "0 2 0 2x5"
       - series: sordini_broker_stalled_partitions{job="sordini",instance="a"}
         values: "0 3 0 3x5"
-      - series: kafka_server_replicamanager_underminisrpartitioncount{job="sordini",instance="a"}
-        values: "0 1 0 1x5"
-      - series: kafka_server_replicamanager_underminisrpartitioncount{job="sordini",instance="b"}
-        values: "0 3 0 3x5"
     alert_rule_test:
-      - { eval_time: 1m, alertname: SordiniPartitionsOffline, exp_alerts: [] }
       - { eval_time: 1m, alertname: SordiniPartitionsStalled, exp_alerts: [] }
-      - { eval_time: 1m, alertname: SordiniUnderMinIsr, exp_alerts: [] }
-      - eval_time: 5m
-        alertname: SordiniPartitionsOffline
-        exp_alerts:
-          - exp_labels: { severity: critical, job: sordini }
-            exp_annotations:
-              summary: 2 partitions of sordini have no leader.
-              runbook: docs/operations/monitoring.md#sordinipartitionsoffline
       - eval_time: 5m
         alertname: SordiniPartitionsStalled
         exp_alerts:
@@ -95,28 +80,34 @@ tests:
             exp_annotations:
               summary: 3 replicas of sordini wait for a node that is gone.
               runbook: docs/operations/monitoring.md#sordinipartitionsstalled
-      - eval_time: 5m
-        alertname: SordiniUnderMinIsr
-        exp_alerts:
-          - exp_labels: { severity: critical, job: sordini }
-            exp_annotations:
-              summary: 4 partitions of sordini refuse writes with acks=all.
-              runbook: docs/operations/monitoring.md#sordiniunderminisr
 
-  - name: replicas may be out of sync for the length of a restart
+  - name: a critical finding fires soon, a warning only if it outlasts a restart, and a note never
     interval: 1m
     input_series:
-      - series: kafka_server_replicamanager_underreplicatedpartitions{job="sordini",instance="a"}
-        values: "0 5x3 0 5x10"
+      - series: sordini_health_finding{job="sordini",instance="a",code="disk-failed",severity="critical"}
+        values: "0 1x4 0x10"
+      - series: sordini_health_finding{job="sordini",instance="a",code="voters-down",severity="warning"}
+        values: "0 1x3 0 1x10"
+      - series: sordini_health_finding{job="sordini",instance="b",code="voters-down",severity="warning"}
+        values: "0 1x3 0 1x10"
+      - series: sordini_health_finding{job="sordini",instance="a",code="brokers-draining",severity="info"}
+        values: "1x15"
     alert_rule_test:
-      - { eval_time: 4m, alertname: SordiniUnderReplicated, exp_alerts: [] }
-      - eval_time: 12m
-        alertname: SordiniUnderReplicated
+      - { eval_time: 1m, alertname: SordiniUnhealthy, exp_alerts: [] }
+      - eval_time: 4m
+        alertname: SordiniUnhealthy
         exp_alerts:
-          - exp_labels: { severity: warning, job: sordini }
+          - exp_labels: { severity: critical, job: sordini, code: disk-failed }
             exp_annotations:
-              summary: 5 partitions of sordini have an out-of-sync replica.
-              runbook: docs/operations/monitoring.md#sordiniunderreplicated
+              summary: Cluster sordini reports disk-failed.
+              runbook: docs/operations/monitoring.md#sordiniunhealthy
+      - eval_time: 13m
+        alertname: SordiniUnhealthy
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, code: voters-down }
+            exp_annotations:
+              summary: Cluster sordini reports voters-down.
+              runbook: docs/operations/monitoring.md#sordiniunhealthy
 
   - name: a disk fires if it is almost full or fills steadily, but not if it is stable or empty
     interval: 1m
@@ -149,21 +140,6 @@ tests:
             exp_annotations:
               summary: b has 30% of its disk left.
               runbook: docs/operations/monitoring.md#sordinidiskfullsoon
-
-  - name: a failed disk fires
-    interval: 1m
-    input_series:
-      - series: kafka_log_logmanager_offlinelogdirectorycount{job="sordini",instance="a"}
-        values: "0 0 1x5"
-    alert_rule_test:
-      - { eval_time: 1m, alertname: SordiniLogDirectoryOffline, exp_alerts: [] }
-      - eval_time: 4m
-        alertname: SordiniLogDirectoryOffline
-        exp_alerts:
-          - exp_labels: { severity: critical, job: sordini, instance: a }
-            exp_annotations:
-              summary: The disk of a is full or has failed.
-              runbook: docs/operations/monitoring.md#sordinilogdirectoryoffline
 
   - name: a certificate fires with 10 days left, but not with 30
     interval: 1m

@@ -28,17 +28,22 @@ groups:
           summary: Cluster {{ $labels.job }} has {{ $value }} active controllers instead of 1.
           runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
 
-      - alert: SordiniPartitionsOffline
+      # This covers every finding of `sordini cluster health`, with the finding's own severity. A
+      # warning must last about five minutes, so that a restart does not fire.
+      - alert: SordiniUnhealthy
         expr: |
-          sum by (job) (
-            kafka_controller_kafkacontroller_offlinepartitionscount{job=~"sordini.*"}
+          max by (job, code, severity) (
+            sordini_health_finding{job=~"sordini.*", severity="critical"}
+          ) > 0
+          or min_over_time(
+            max by (job, code, severity) (
+              sordini_health_finding{job=~"sordini.*", severity="warning"}
+            )[5m:1m]
           ) > 0
         for: 1m
-        labels: { severity: critical }
         annotations:
-          summary: >-
-            {{ $value }} partitions of {{ $labels.job }} have no leader.
-          runbook: docs/operations/monitoring.md#sordinipartitionsoffline
+          summary: Cluster {{ $labels.job }} reports {{ $labels.code }}.
+          runbook: docs/operations/monitoring.md#sordiniunhealthy
 
       # Without a quorum, leaders and ISRs cannot change, so no other partition alert fires.
       - alert: SordiniPartitionsStalled
@@ -49,26 +54,6 @@ groups:
           summary: >-
             {{ $value }} replicas of {{ $labels.job }} wait for a node that is gone.
           runbook: docs/operations/monitoring.md#sordinipartitionsstalled
-
-      - alert: SordiniUnderMinIsr
-        expr: |
-          sum by (job) (kafka_server_replicamanager_underminisrpartitioncount{job=~"sordini.*"}) > 0
-        for: 1m
-        labels: { severity: critical }
-        annotations:
-          summary: >-
-            {{ $value }} partitions of {{ $labels.job }} refuse writes with acks=all.
-          runbook: docs/operations/monitoring.md#sordiniunderminisr
-
-      - alert: SordiniUnderReplicated
-        expr: |
-          sum by (job) (kafka_server_replicamanager_underreplicatedpartitions{job=~"sordini.*"}) > 0
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: >-
-            {{ $value }} partitions of {{ $labels.job }} have an out-of-sync replica.
-          runbook: docs/operations/monitoring.md#sordiniunderreplicated
 
   - name: sordini-nodes
     rules:
@@ -86,14 +71,6 @@ groups:
           summary: >-
             {{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left.
           runbook: docs/operations/monitoring.md#sordinidiskfullsoon
-
-      - alert: SordiniLogDirectoryOffline
-        expr: kafka_log_logmanager_offlinelogdirectorycount{job=~"sordini.*"} > 0
-        for: 1m
-        labels: { severity: critical }
-        annotations:
-          summary: The disk of {{ $labels.instance }} is full or has failed.
-          runbook: docs/operations/monitoring.md#sordinilogdirectoryoffline
 
       # Lower the threshold if your certificates are valid for less than a month.
       - alert: SordiniCertificateExpiresSoon

@@ -50,16 +50,18 @@ describe.skipIf(!isInstalled)("Prometheus scrapes a secure cluster", () => {
   });
 
   /**
-   * Returns the alerts, without the two that depend on this machine's disk and load. Pending ones
+   * Returns the alerts, without those that depend on this machine's disk and load. Pending ones
    * are marked, so that a test cannot pass just before a wrong alert fires.
    */
   async function firingAlerts(): Promise<string[]> {
     const ofMachine = "SordiniDiskFullSoon|SordiniEventLoopDelay";
-    const alerts = await prometheus.query(`ALERTS{alertname!~"${ofMachine}"}`);
+    const alerts = await prometheus.query(
+      `ALERTS{alertname!~"${ofMachine}",code!="disk-nearly-full"}`,
+    );
     const names = alerts.map(
-      ({ metric: { alertname, alertstate, instance = "-", consumergroup } }) => {
+      ({ metric: { alertname, alertstate, instance = "-", consumergroup, code } }) => {
         const node = cluster.nodes.find(({ httpUrl }) => httpUrl.endsWith(instance));
-        const name = `${alertname} ${consumergroup ?? node?.nodeId ?? ""}`.trim();
+        const name = `${alertname} ${code ?? consumergroup ?? node?.nodeId ?? ""}`.trim();
         return alertstate === "firing" ? name : `${name} (pending)`;
       },
     );
@@ -110,15 +112,16 @@ describe.skipIf(!isInstalled)("Prometheus scrapes a secure cluster", () => {
       .poll(firingAlerts)
       .toEqual([
         "SordiniNodeDown 3",
-        "SordiniPartitionsOffline",
-        "SordiniUnderMinIsr",
-        "SordiniUnderReplicated",
+        "SordiniUnhealthy brokers-down",
+        "SordiniUnhealthy partitions-offline",
+        "SordiniUnhealthy partitions-under-min-isr",
+        "SordiniUnhealthy partitions-under-replicated",
+        "SordiniUnhealthy voters-down",
       ]);
   });
 
   test("killing a second node reports the lost quorum and the stalled partitions", async () => {
     await cluster.node(2).kill();
-    // Only an active controller counts offline partitions, so that alert ends.
     await expect
       .poll(firingAlerts)
       .toEqual([
@@ -126,8 +129,12 @@ describe.skipIf(!isInstalled)("Prometheus scrapes a secure cluster", () => {
         "SordiniNodeDown 2",
         "SordiniNodeDown 3",
         "SordiniPartitionsStalled",
-        "SordiniUnderMinIsr",
-        "SordiniUnderReplicated",
+        "SordiniUnhealthy brokers-down",
+        "SordiniUnhealthy brokers-unresponsive",
+        "SordiniUnhealthy no-active-controller",
+        "SordiniUnhealthy partitions-offline",
+        "SordiniUnhealthy partitions-under-min-isr",
+        "SordiniUnhealthy partitions-under-replicated",
       ]);
   });
 

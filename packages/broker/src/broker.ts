@@ -8,6 +8,7 @@ import {
   type Millis,
   type ScramUsers,
 } from "@sordini/base";
+import type { Finding } from "@sordini/base/health";
 import {
   type Image,
   newestMetadataVersion,
@@ -35,6 +36,7 @@ import type { ReplicaHosts } from "./replicas/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
+import { assessOwnHealth, type ProbeBroker } from "./requests/own-health.ts";
 import { BrokerStatistics } from "./statistics/broker-statistics.ts";
 import type { CalleeEvents, CalleeStream, TransactionHello } from "./transaction-stream.ts";
 import type { TransactionsApi } from "./transactions/api.ts";
@@ -272,6 +274,11 @@ export class Broker {
   /** Serves the repairs of other replicas. Only the inter-broker listener calls it. */
   get repairPeer(): RepairPeer {
     return this.#scrubber;
+  }
+
+  /** Returns the health findings that this broker exports as metrics. It may take seconds. */
+  checkHealth(probe: ProbeBroker): Promise<readonly Finding[]> {
+    return assessOwnHealth(this.#components, { nodeId: this.#options.config.nodeId, probe });
   }
 
   /** The transaction coordinator, bypassing the request pipeline. For tests and the simulator. */

@@ -212,7 +212,8 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     defaultValue: "3000",
     doc:
       "The controller fences a broker that sends no heartbeat for this long. If this is not set, " +
-      "it is at least three times broker.heartbeat.interval.ms.",
+      "it is at least three times broker.heartbeat.interval.ms. While most brokers are silent, " +
+      "the controller waits up to five times as long.",
   },
   {
     key: "sordini.broker.disconnect.grace.ms",

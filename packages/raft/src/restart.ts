@@ -19,6 +19,7 @@ export function surveyPreVote({ state, now }: StepContext, from: Peer, campaign:
   if (survey === null || !otherVoters(state).some(({ nodeId }) => nodeId === from.nodeId)) return;
   const isFirst = !survey.campaigns.has(from.nodeId);
   survey.campaigns.set(from.nodeId, campaign);
+  survey.startedAt ??= now;
   // The sender may have just started, in which case it has missed this node's last request.
   if (isFirst && role.kind === "prospective") role.electionAt = now + hintJitter(state);
 }
@@ -32,7 +33,7 @@ export function surveyAppend({ state }: StepContext, append: AppendMessage, veri
 
 /**
  * Returns true if this node may support the campaign, which may be its own. Call it after all other
- * conditions, because the wait starts with the first campaign that it holds up.
+ * conditions, because it starts the wait if no pre-vote request has done so.
  */
 export function maySupport({ state, now }: StepContext, campaign: Campaign): boolean {
   const { survey, options } = state;

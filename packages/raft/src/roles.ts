@@ -50,7 +50,7 @@ export interface Candidate {
 export interface Survey {
   /** The latest pre-vote request of each voter. */
   readonly campaigns: Map<NodeId, { readonly term: Term; readonly last: LogId }>;
-  /** When this node first withheld its vote, or null if it has not. */
+  /** When the wait began. It is null until this node has heard from another voter. */
   startedAt: Millis | null;
 }
 

@@ -4,6 +4,6 @@
 export * from "./assess-health.ts";
 export * from "./assess-stop.ts";
 export type * from "./facts.ts";
-export type { Finding, FindingCode, Severity } from "./findings.ts";
+export { type Finding, type FindingCode, severities, type Severity } from "./findings.ts";
 export * from "./voters.ts";
 export { examplesMax } from "./wording.ts";

@@ -38,7 +38,9 @@ function checkVoters(quorum: QuorumFacts): Finding[] {
   return [
     ...finding("voters-down", sampleOf(down), {
       message: `${are("controller", down)} down. ${up}, and ${majorityOf(quorum)} are needed.`,
-      advice: `Start ${nodes("node", down)}. \`sordini quorum status\` shows the last contact.`,
+      advice:
+        `Start ${nodes("node", down)}. \`sordini quorum status\` shows the last contact. ` +
+        "A controller whose disk hangs also counts as down.",
     }),
     ...finding("voters-lagging", sampleOf(lagging), {
       message: `${are("controller", lagging)} behind in the metadata log.`,

@@ -1,10 +1,11 @@
 import type { Clock, NodeId, Timers } from "@sordini/base";
-import type { BrokerStatistics, GroupReport } from "@sordini/broker";
+import type { Broker, BrokerStatistics, GroupReport } from "@sordini/broker";
 import type { MetricsPeers } from "@sordini/grpc-listener";
 import { emptyImage, type Image } from "@sordini/metadata";
 import { OffsetExchange } from "./exchange.ts";
 import type { Brokers, Scope } from "./exchange-round.ts";
 import { groupLines } from "./group-lines.ts";
+import { HealthMetrics } from "./health-metrics.ts";
 import { KnownOffsets } from "./known-offsets.ts";
 import {
   clusterLines,
@@ -17,7 +18,7 @@ import { replicaLines, replicaRowsOf } from "./replica-lines.ts";
 import { type Lines, single } from "./text.ts";
 
 /** The part of a `Broker` that metrics read. */
-export interface MeasuredBroker {
+export interface MeasuredBroker extends Pick<Broker, "checkHealth"> {
   readonly statistics: Pick<BrokerStatistics, keyof BrokerStatistics>;
   readonly isFenced: boolean;
   readonly offlineDirectories: readonly string[];
@@ -38,14 +39,18 @@ export interface BrokerMetricsOptions {
 export class BrokerMetrics {
   readonly #options: BrokerMetricsOptions;
   readonly #exchange: OffsetExchange;
+  readonly #health: HealthMetrics;
   #isClosed = false;
 
   constructor(options: BrokerMetricsOptions) {
     const { broker, peers } = options;
     this.#options = options;
+    const brokers = this.#brokers();
+    const probe = async (id: NodeId) => (await brokers.describeBacklogs(id, [], 0)) !== null;
+    this.#health = new HealthMetrics({ ...options, check: () => broker.checkHealth(probe) });
     this.#exchange = new OffsetExchange({
       ...options,
-      brokers: this.#brokers(),
+      brokers,
       image: () => broker.statistics.image,
       onIdle: () => peers.disconnect(),
     });
@@ -65,6 +70,7 @@ export class BrokerMetrics {
     const { statistics, isFenced, offlineDirectories } = broker;
     const image = statistics.image ?? emptyImage;
     const known = this.#knownOffsets(image, "node");
+    yield* this.#health.lines();
     yield* single("sordini_broker_fenced", isFenced);
     yield* single("sordini_broker_controller_connected", statistics.hasControllerSession);
     yield* single("kafka_log_logmanager_offlinelogdirectorycount", offlineDirectories.length);
@@ -107,6 +113,7 @@ export class BrokerMetrics {
   close(): void {
     this.#isClosed = true;
     this.#exchange.close();
+    this.#health.close();
     this.#options.peers.disconnect();
   }
 

@@ -121,6 +121,11 @@ const replication = {
     ofPartition,
   ),
   kafka_cluster_partition_replicascount: gauge("The number of assigned replicas.", ofPartition),
+  sordini_health_finding: gauge(
+    "How many nodes, disks or partitions a finding of `sordini cluster health` affects, or 0. " +
+      "Each broker reports its own disks and logs, and the first three also report the cluster.",
+    ["code", "severity"],
+  ),
   sordini_broker_fenced: gauge("1 if this broker may not lead partitions, and otherwise 0."),
   sordini_broker_controller_connected: gauge(
     "1 if this broker has a session with the active controller, and otherwise 0.",

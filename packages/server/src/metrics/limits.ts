@@ -15,6 +15,8 @@ export const peerTimeoutMs = 3_000;
 
 // Scrapes
 
+/** The pause between two health checks of a broker that is being scraped. */
+export const healthPauseMs = 5_000;
 /** A scrape leaves out the disk space if a file system takes longer than this to report it. */
 export const diskSpaceWaitMsMax = 500;
 /** A slice ends early at this many characters, because a client can choose a very long group id. */

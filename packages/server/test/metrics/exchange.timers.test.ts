@@ -1,6 +1,8 @@
+import { severities } from "@sordini/base/health";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import {
   collectedAgeMsMax,
+  healthPauseMs,
   roundPauseMsMax,
   roundPauseMsMin,
   scrapeIntervalMsMax,
@@ -130,4 +132,17 @@ test("no round starts after the broker has closed its metrics", async () => {
   await finishRound();
   expect(broker.calls).toEqual([]);
   expect(vi.getTimerCount()).toBe(0);
+});
+
+test("every kind of health finding has a series, which follows the background checks", async () => {
+  using broker = coordinator();
+  const counts = () => broker.scrape().values("sordini_health_finding");
+  const codes = Object.keys(severities);
+  expect(counts()).toEqual([]);
+  await finishRound();
+  expect(counts()).toEqual(codes.map(() => 0));
+  const text = { message: "", advice: "", examples: [] };
+  broker.findings = [{ code: "voters-down", severity: "warning", count: 2, ...text }];
+  await vi.advanceTimersByTimeAsync(healthPauseMs);
+  expect(counts()).toEqual(codes.map((code) => (code === "voters-down" ? 2 : 0)));
 });

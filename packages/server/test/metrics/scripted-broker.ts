@@ -1,4 +1,5 @@
 import type { NodeId, Offset, Timers } from "@sordini/base";
+import type { Finding } from "@sordini/base/health";
 import type { BacklogQuery, GroupReport, ReplicaStatistics } from "@sordini/broker";
 import {
   emptyImage,
@@ -63,6 +64,7 @@ export class ScriptedBroker {
   readonly faults = new Map<NodeId, "fails" | "hangs">();
   /** The broker that each call went to. */
   readonly calls: NodeId[] = [];
+  findings: readonly Finding[] = [];
   disconnectCount = 0;
   /** The number of times that the state of a partition was read. */
   readCount = 0;
@@ -86,7 +88,12 @@ export class ScriptedBroker {
     Object.defineProperty(statistics, "image", { get: () => this.image });
     this.metrics = new BrokerMetrics({
       nodeId: 1,
-      broker: { statistics, isFenced: false, offlineDirectories: [] },
+      broker: {
+        statistics,
+        isFenced: false,
+        offlineDirectories: [],
+        checkHealth: async () => this.findings,
+      },
       recorder: this.recorder,
       listener: "INTERNAL",
       peers: {

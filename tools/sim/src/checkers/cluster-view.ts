@@ -70,6 +70,8 @@ export interface StateChecker {
   readonly name: string;
   afterEvent?(node: NodeView): void;
   onRaftSend?(send: RaftSend): void;
+  /** Called when a controller's directory was restored from an earlier copy. */
+  onRaftRolledBack?(peer: Peer): void;
   onMetadataPush?(push: MetadataPush): void;
   onShown?(shown: Shown): void;
   /** Called when a process has crashed or stopped. Its memory is gone, but its disk remains. */

@@ -299,6 +299,14 @@ export class SimCluster implements ClusterView, Listeners {
     this.#notifyCheckers((checker) => checker.onDiskCorrupted?.(nodeId, how));
   }
 
+  /** Notifies the checkers that the node's Raft store was restored from an earlier copy. */
+  onRaftRolledBack(node: SimNode): void {
+    const { peer } = durableRaftOf(node) as DurableRaft;
+    this.world.note(`FAULT the metadata of n${node.nodeId} is restored`);
+    this.counts.add("controller directories restored");
+    this.#notifyCheckers((checker) => checker.onRaftRolledBack?.(peer));
+  }
+
   /** Runs the checkers on the nodes that ran in the last event. */
   afterEvent(): void {
     for (const node of this.#touched) {

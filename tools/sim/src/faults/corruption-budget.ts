@@ -146,7 +146,7 @@ export class CorruptionBudget {
     const isVoter = voters.some(
       ({ nodeId, directoryId }) => nodeId === id && directoryId === raft?.self.directoryId,
     );
-    return isVoter && raft?.core.canVote === true;
+    return isVoter && raft?.core.canVote === true && raft.core.survey === null;
   }
 
   #hasRecovered(id: NodeId): boolean {

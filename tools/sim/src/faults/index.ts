@@ -3,6 +3,7 @@ import type { Chance } from "../chance.ts";
 import { diskFaults } from "./disk-faults.ts";
 import type { Action, Fault } from "./fault.ts";
 import { leaderFaults } from "./leader-faults.ts";
+import { metadataRollback } from "./metadata-rollback.ts";
 import { networkFaults } from "./network-faults.ts";
 import { otherFaults } from "./other-faults.ts";
 import { overloadFaults } from "./overload-faults.ts";
@@ -20,6 +21,7 @@ export const faults: readonly Fault[] = [
   ...otherFaults,
   ...overloadFaults,
   ...quorumFaults,
+  metadataRollback,
   ...forgeryFaults,
 ];
 

@@ -1,8 +1,10 @@
 import { defaultControllerConfig } from "@sordini/controller";
-import { defaultRaftOptions } from "@sordini/raft";
+import { encodeRecords } from "@sordini/metadata";
+import { defaultRaftOptions, type LogId } from "@sordini/raft";
 import { describe, expect, test } from "vitest";
 import { Chance } from "../../src/chance.ts";
 import type { SimNode } from "../../src/cluster/sim-node.ts";
+import { copyMetadata } from "../../src/faults/metadata-rollback.ts";
 import { defaultNetwork } from "../../src/network/network.ts";
 import { ControlPlaneChecks } from "../../src/run/control-plane.ts";
 import { SmallCluster } from "./small-cluster.ts";
@@ -92,4 +94,67 @@ test("a broker that does not receive the controller's responses is fenced", asyn
   cluster.network.block(first.nodeId, 1);
   await small.pass(7_000);
   expect([...fenced]).toEqual([1]);
+});
+
+describe("a controller whose directory is rolled back", () => {
+  /** Commits entries on two of three voters, and then rolls back one of those two. */
+  async function rollBack(which: "leader" | "follower") {
+    const { small, cluster, first, others } = await start({ combined: true });
+    const [second, lagging] = others as [SimNode, SimNode];
+    const [restored, intact] = which === "leader" ? [first, second] : [second, first];
+    const restore = copyMetadata(cluster, restored);
+    cluster.kill(lagging);
+    first.controller?.raft.propose(encodeRecords([]), () => undefined);
+    await small.pass(500);
+    const committed = first.controller?.raft.core.log.last as LogId;
+    cluster.kill(restored);
+    restore();
+    const holdsAll = ({ controller }: SimNode) =>
+      controller?.raft.core.log.holds(committed) === true;
+    return { small, cluster, restored, intact, lagging, holdsAll };
+  }
+
+  test("catches up with a running leader", async () => {
+    const { small, restored, holdsAll } = await rollBack("follower");
+    restored.start();
+    await small.pass(500);
+    expect(holdsAll(restored)).toBe(true);
+  });
+
+  test.each(["leader", "follower"] as const)("waits for the intact copy (%s)", async (which) => {
+    const { small, cluster, restored, intact, lagging, holdsAll } = await rollBack(which);
+    intact.losePower("silent");
+    restored.start();
+    lagging.start();
+    await small.pass(2_500);
+    intact.start();
+    await small.pass(1_500);
+    expect(cluster.nodes().map(holdsAll)).toEqual([true, true, true]);
+  });
+
+  test("continues without a voter that stays away", async () => {
+    const { small, cluster, restored, intact, holdsAll } = await rollBack("follower");
+    intact.losePower("silent");
+    restored.start();
+    intact.start();
+    await small.pass(5_000);
+    expect(cluster.active).toBe(intact);
+    expect(holdsAll(restored)).toBe(true);
+  });
+});
+
+test("the findings that a broker exports show a voter that has lost its disk", async () => {
+  const { small, cluster, first, others } = await start({ combined: true });
+  const check = async () => {
+    const findings = first.broker?.checkHealth(async () => true);
+    await small.pass(1_000);
+    return (await findings)?.map(({ code }) => code);
+  };
+  expect(await check()).toEqual([]);
+  const emptied = others[0] as SimNode;
+  cluster.kill(emptied);
+  emptied.disk.replace();
+  emptied.start();
+  await small.pass(3_000);
+  expect(await check()).toContain("voters-missing");
 });

@@ -70,6 +70,11 @@ export class MemoryKeyValueStoreLocation implements KeyValueStoreLocation {
     return this.#pairs;
   }
 
+  /** Replaces the content of the closed store with an earlier value of `durable`. */
+  restore(pairs: readonly KeyValue[] | null): void {
+    this.#pairs = pairs;
+  }
+
   /** Simulates a power loss, which keeps a random prefix of the unsynced batches. */
   crash(): void {
     this.#open?.crash(this.#options.rng);

@@ -28,6 +28,10 @@ export class Acknowledgements implements RaftRule {
     return this.#last.get(name);
   }
 
+  onRolledBack(peer: Peer): void {
+    this.#last.delete(peerName(peer));
+  }
+
   onSend({ from, to, message }: RaftSend): void {
     if (message.kind !== "appendAccepted") return;
     const { term, match } = message;

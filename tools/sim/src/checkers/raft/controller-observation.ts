@@ -23,6 +23,8 @@ export interface ControllerObservation {
 export interface RaftRule {
   check?(observation: ControllerObservation): void;
   onSend?(send: RaftSend): void;
+  /** The controller has forgotten its latest promises. The rules of the quorum still apply. */
+  onRolledBack?(peer: Peer): void;
 }
 
 export interface ControllerFacts {

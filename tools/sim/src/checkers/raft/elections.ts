@@ -1,4 +1,4 @@
-import { isMember, type Term } from "@sordini/raft";
+import { isMember, type Peer, type Term } from "@sordini/raft";
 import { type ClusterView, InvariantViolation, type RaftSend } from "../cluster-view.ts";
 import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { diskOf, peerName } from "./peer-name.ts";
@@ -32,6 +32,13 @@ export class Elections implements RaftRule {
     const sets = core.log.voters.entries.slice(-2);
     if (!isNew || sets.some(({ voters }) => isMember(voters, peer))) return;
     throw new InvariantViolation("I14", `${name} was elected in ${term} but is not a voter`);
+  }
+
+  onRolledBack(peer: Peer): void {
+    const name = peerName(peer);
+    this.#sentTerm.delete(name);
+    for (const key of this.#votes.keys())
+      if (key.startsWith(`${name} in `)) this.#votes.delete(key);
   }
 
   onSend({ from, to, message }: RaftSend): void {

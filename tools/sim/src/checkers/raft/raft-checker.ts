@@ -1,4 +1,5 @@
 import type { NodeId } from "@sordini/base";
+import type { Peer } from "@sordini/raft";
 import type {
   ClusterView,
   MetadataPush,
@@ -65,6 +66,10 @@ export class RaftChecker implements StateChecker {
 
   onRaftSend(send: RaftSend): void {
     for (const rule of this.#rules) rule.onSend?.(send);
+  }
+
+  onRaftRolledBack(peer: Peer): void {
+    for (const rule of this.#rules) rule.onRolledBack?.(peer);
   }
 
   onMetadataPush(push: MetadataPush): void {
