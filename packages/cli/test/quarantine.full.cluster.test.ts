@@ -12,7 +12,10 @@ test("health names the records that an unclean election lost, until they are rem
   const settings = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
   const cluster = await startCluster({ brokers: 3, settings });
   const client = new Client({ bootstrap: cluster.bootstrap });
-  onTestFinished(() => client.close().finally(() => cluster.close()));
+  onTestFinished(async () => {
+    await client.close();
+    await cluster.close();
+  });
   const finding = async () => {
     const { stdout } = await runAt(cluster.bootstrap, "cluster health -o json");
     const { findings } = JSON.parse(stdout) as ClusterHealth;
