@@ -44,7 +44,13 @@ const projects = [
     include: [`${testDirectories}/*.cluster.test.ts`, "scripts/docs/*.cluster.test.ts"],
   },
   // These tests install the packages as users do, and need the npm registry.
-  { name: "packed", include: ["tools/*/test/**/*.packed.test.ts"], hookTimeout: 600_000 },
+  {
+    name: "packed",
+    include: ["tools/*/test/**/*.packed.test.ts"],
+    hookTimeout: 600_000,
+    // Vitest resolves @arethetypeswrong/core to TypeScript, which Node refuses in node_modules.
+    experimental: { viteModuleRunner: true },
+  },
 ];
 
 export default configOf("quick");
