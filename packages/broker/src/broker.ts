@@ -349,6 +349,7 @@ export class Broker {
       partition: {
         producerState: { clock, timers, replays, budget: producerBudget },
         onIdle: (partition) => this.#manager?.onPartitionIdle(partition),
+        onSuspect: (opened) => this.#scrubber.onCorruptRead(opened),
         onCorrupt: (partition) => this.#onCorrupt(partition),
         failed: (partition, reason) => {
           const fields = { partition: partition.name, reason: String(reason) };

@@ -156,12 +156,16 @@ export class TestCluster {
   }
 
   /** Changes the log of a broker that is down. */
-  async change(id: NodeId, ref: PartitionRef, action: (log: PartitionLog) => void): Promise<void> {
+  async change(
+    id: NodeId,
+    ref: PartitionRef,
+    action: (log: PartitionLog, directory: LogDirectory) => unknown,
+  ): Promise<void> {
     const events = { onProgress: () => undefined, onOffline: () => undefined };
     let isDone = false;
     const changing = this.#openDirectory(id, events).then(async (directory) => {
       if (isFailure(directory)) throw new Error(directory.message);
-      action(directory.get(ref) as PartitionLog);
+      await action(directory.get(ref) as PartitionLog, directory);
       await directory.close();
     });
     void changing.finally(() => (isDone = true));

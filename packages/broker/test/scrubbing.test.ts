@@ -117,3 +117,45 @@ test("the scrubber keeps to its rate", async () => {
   await cluster.time.advance(15_000);
   expect(countsOn(cluster, 1).verifiedBytes).toBe(2 << 20);
 });
+
+test.each(["shutdown", "crash"])("lost sealed segments are copied back after a %s", async (how) => {
+  const cluster = await TestCluster.start([1, 2]);
+  const ref = await cluster.topic("flights", { replicas: [1, 2], configs: { "segment.ms": "1" } });
+  const mover = new Mover(cluster);
+  for (const value of values) {
+    await cluster.at(1).produce(ref, [value]);
+    await cluster.time.advance(5);
+  }
+  for (const id of [1, 2]) {
+    await cluster.shutdown(id, 100);
+    if (how === "crash") {
+      await cluster.startBroker(id);
+      cluster.killAndFence(id);
+    }
+    const path = mover.filesOn(id, ref).filter((each) => each.endsWith(".log"))[id]!;
+    const files = cluster.disks.get(id)!;
+    if (id === 1) files.unlink(path);
+    else files.plant(path, files.bytesOf(path).slice(0, 20));
+  }
+  for (const id of [1, 2]) await cluster.startBroker(id);
+  await cluster.time.advance(10_000);
+  expect([1, 2].map((id) => countsOn(cluster, id).repairedRanges)).toEqual([1, 1]);
+  expect(await cluster.at(cluster.state(ref).leader).read(ref)).toEqual(values);
+});
+
+test.each([
+  [[1], "abde"],
+  [[1, 2], "abcde"],
+])("a salvaged log is used only as a last resort, with replicas %j", async (replicas, expected) => {
+  const { cluster, ref, mover, corrupt } = await start(replicas);
+  await cluster.shutdown(1, 100);
+  corrupt(1, 2);
+  await cluster.change(1, ref, (_, directory) => directory.repair(ref));
+  await cluster.time.advance(10);
+  await cluster.startBroker(1);
+  await cluster.time.until(() => cluster.state(ref).isr.length === replicas.length);
+  await cluster.shutdown(2);
+  await cluster.time.advance(100);
+  expect((await cluster.at(1).read(ref)).join("")).toBe(expected);
+  expect(mover.logOn(1, ref)?.integrity.isSalvaged).toBe(false);
+});

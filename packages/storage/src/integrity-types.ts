@@ -22,6 +22,10 @@ export interface LogIntegrity {
    * to false if none has, or if the log has changed meanwhile. Rejects on a storage error.
    */
   repair(range: CorruptRange, sources: readonly RangeSource[]): Promise<boolean>;
+  /** True if `sordini log repair` has dropped records, until `acceptLosses` is called. */
+  readonly isSalvaged: boolean;
+  /** Durably makes a salvaged log an ordinary one. Rejects on a storage error. */
+  acceptLosses(): Promise<void>;
   /** Durably marks the whole log as corrupt, and takes it offline. */
   markCorrupt(reason: string): void;
 }

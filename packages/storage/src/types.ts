@@ -352,7 +352,10 @@ export interface LogDirectoryEvents {
    * went offline.
    */
   onProgress(logs: ReadonlySet<PartitionLog>): void;
-  /** Called when a read has met a corrupt batch. The log stays online, and needs a repair. */
+  /**
+   * Called when a read has met a corrupt batch. The log stays online, and needs a repair. Without
+   * this callback nothing repairs ranges, so a log with a short sealed segment opens as corrupt.
+   */
   onCorruptRead?(log: PartitionLog): void;
   /**
    * Called when a write or sync has failed, after which the directory accepts no more appends

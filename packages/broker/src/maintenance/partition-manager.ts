@@ -42,6 +42,7 @@ import { LogRemover, type LogRemoverOptions } from "./log-remover.ts";
 import { LogReporter, type LogReporterOptions } from "./log-reporter.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
 import { assignmentOf, type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
+import { hasBetterCopy, settleSalvaged } from "./salvaged-logs.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
 import { PartitionSet } from "./partition-set.ts";
 
@@ -288,9 +289,10 @@ export class PartitionManager {
   #assign(partition: Partition, image: Image): void {
     this.#options.waits.onReplicaChanged(partition.ref);
     this.#reportOutage(partition);
-    if (partition.isBusy) return;
     const state = partitionOf(image, partition.ref);
     if (state === undefined) return;
+    settleSalvaged(partition, state, this.#options.nodeId);
+    if (partition.isBusy) return;
     if (partition.log === null) {
       this.#open(partition, state);
       return;
@@ -386,11 +388,11 @@ export class PartitionManager {
 
   #open(partition: Partition, state: PartitionState): void {
     const { logs, nodeId } = this.#options;
-    if (logs.corruptionOf(partition.ref) !== undefined) {
+    const found = logs.find(partition.ref);
+    if (logs.corruptionOf(partition.ref) !== undefined || hasBetterCopy(found, state, nodeId)) {
       this.#replace(partition, state);
       return;
     }
-    const found = logs.find(partition.ref);
     if (found !== undefined) {
       found.reconfigure(logConfigOf(partition.config));
       partition.open(found);

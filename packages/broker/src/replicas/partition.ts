@@ -25,6 +25,8 @@ export interface PartitionHost {
   onIdle(partition: Partition): void;
   /** Called when the log has gone offline and no error has been recorded for it yet. */
   onCorrupt(partition: Partition): void;
+  /** Called when a log has been opened with segments that need a repair. */
+  onSuspect(log: PartitionLog): void;
   failed(partition: Partition, reason: unknown): void;
 }
 
@@ -129,6 +131,7 @@ export class Partition implements ReplicaView {
     this.mayBeRolledBack = log.logEnd > log.logStart;
     this.role = new IdleRole(newReplica(log.logStart));
     this.producers = new ProducerStateManager(log, this, this.#host.producerState);
+    if (log.integrity.hasSuspects) this.#host.onSuspect(log);
   }
 
   /** Releases the log, so that it can be replaced. */

@@ -6,7 +6,12 @@ import type { Salt } from "../journal/journal-format.ts";
 import { scanJournal, syncLastGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, encodeLogState, type LogState } from "../journal/log-state.ts";
 import { defaultLimits, concurrentLogJobsMax, type StorageLimits } from "../limits.ts";
-import { logDirectoryName, parseLogDirectoryName, segmentPath } from "../log/names.ts";
+import {
+  logDirectoryName,
+  parseLogDirectoryName,
+  salvagedFileName,
+  segmentPath,
+} from "../log/names.ts";
 import { quarantineDirectoryName, removeIncompleteCopies } from "../log/quarantined-records.ts";
 import {
   clearLeftovers,
@@ -146,7 +151,8 @@ async function openLocked(
   const subdirectories = new Set(
     entries.filter((each) => each.isDirectory).map(({ name }) => name),
   );
-  const context = { ...ports, directory, cache, subdirectories };
+  const repairsRanges = options.events.onCorruptRead !== undefined;
+  const context = { ...ports, directory, cache, subdirectories, repairsRanges };
   const recovered = await recoverLogs({ context, limits }, entries);
   const { logs, wasClean } = recovered;
   const meta = { ...owner, inventoryLoss: recovered.corruption ?? owner.inventoryLoss };
@@ -328,12 +334,20 @@ async function checkSizes(context: RecoveryContext, state: LogState): Promise<Lo
   for (const { name, sizeBytes } of await context.files.list(path)) {
     sizes.set(`${path}/${name}`, sizeBytes);
   }
-  for (const { sizeBytes, ...name } of state.segments) {
-    const segment = segmentPath(path, { ...name, kind: "log" });
-    const actual = sizes.get(segment);
-    if (actual === sizeBytes) continue;
-    const found = actual === undefined ? "is missing" : `has ${actual} bytes`;
-    return { ...state, corruption: `${segment} ${found}, but had ${sizeBytes} at shutdown` };
+  const segments = [];
+  for (const segment of state.segments) {
+    const { sizeBytes } = segment;
+    const file = segmentPath(path, { ...segment, kind: "log" });
+    const actual = sizes.get(file);
+    const isRepairable =
+      context.repairsRanges && sizes.size > 0 && segment !== state.segments.at(-1);
+    const isShort = isRepairable && (actual ?? 0) < sizeBytes;
+    if (actual !== sizeBytes && !isShort) {
+      const found = actual === undefined ? "is missing" : `has ${actual} bytes`;
+      return { ...state, corruption: `${file} ${found}, but had ${sizeBytes} at shutdown` };
+    }
+    if (actual === undefined) await context.cache.create(file);
+    segments.push({ ...segment, isShort });
   }
-  return state;
+  return { ...state, segments, isSalvaged: sizes.has(`${path}/${salvagedFileName}`) };
 }

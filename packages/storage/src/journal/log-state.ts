@@ -25,6 +25,8 @@ export interface SegmentState {
    * The number of times that the cleaner has rewritten the segment. It is part of the file name.
    */
   readonly generation: number;
+  /** True if the file was found shorter than `sizeBytes`. It is not stored. */
+  readonly isShort?: boolean;
 }
 
 /**
@@ -52,6 +54,8 @@ export interface LogState {
   readonly corruption: string | null;
   /** The log is compacted below this offset. Losing the value only causes repeated work. */
   readonly cleanedEnd: Offset;
+  /** See `LogIntegrity.isSalvaged`. A file in the log's directory stores it. */
+  readonly isSalvaged?: boolean;
 }
 
 /**

@@ -8,10 +8,12 @@ import type {
 } from "../integrity-types.ts";
 import type { SharedByWriters } from "./log-contents.ts";
 import { LogVerifier } from "./log-verifier.ts";
+import { salvagedFileName } from "./names.ts";
 import { RangeRepair, type RepairedLog } from "./range-repair.ts";
 
 interface LogParts extends RepairedLog {
   readonly truncator: { readonly isTruncating: boolean };
+  readonly isSalvaged: boolean;
   readonly markCorrupt: (reason: string) => void;
 }
 
@@ -20,10 +22,12 @@ export class SegmentedLogIntegrity implements LogIntegrity {
   readonly #shared: SharedByWriters;
   readonly #log: LogParts;
   readonly #verifier: LogVerifier;
+  isSalvaged: boolean;
 
   constructor(shared: SharedByWriters, log: LogParts) {
     this.#shared = shared;
     this.#log = log;
+    this.isSalvaged = log.isSalvaged;
     this.#verifier = new LogVerifier(shared, log);
   }
 
@@ -53,6 +57,17 @@ export class SegmentedLogIntegrity implements LogIntegrity {
     if (segment === undefined || range === undefined || truncator.isTruncating) return false;
     const repair = new RangeRepair(this.#shared, this.#log, { segment, range, sources });
     return (await compactor.runAlone(repair, () => repair.run())) ?? false;
+  }
+
+  acceptLosses(): Promise<void> {
+    const { files } = this.#shared;
+    const { path } = this.#log.contents.segments;
+    const apply = async () => {
+      await files.remove(`${path}/${salvagedFileName}`);
+      await files.syncDirectory(path);
+      this.isSalvaged = false;
+    };
+    return this.#log.lifecycle.change({ apply });
   }
 
   markCorrupt(reason: string): void {

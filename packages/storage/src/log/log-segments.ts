@@ -50,7 +50,7 @@ export class LogSegments {
       found.isIndexStored = found.isSealed;
       const known = synced.segments[index];
       found.isDirty = known?.sizeBytes !== segment.sizeBytes;
-      this.#isDirectoryDirty ||= known === undefined;
+      this.#isDirectoryDirty ||= known === undefined || segment.isShort === true;
       return found;
     });
     if (this.#all.length === 0) this.#add();

@@ -48,3 +48,6 @@ export function parseSegmentName(name: string): SegmentFileName | undefined {
     kind: kind as SegmentFileKind,
   };
 }
+
+/** An empty file with this name marks a log from which `sordini log repair` dropped records. */
+export const salvagedFileName = "salvaged";

@@ -67,8 +67,10 @@ export class RangeRepair {
     const { from, to } = this.#task.range;
     // A filler follows from its offsets and its epoch, so it needs no other replica.
     const epoch = this.#log.contents.epochs.epochOf(to - 1);
-    const filler = fillerBatch({ from, to, epoch }, this.#shared.crc32c);
-    if (epoch >= 0 && (await this.#matchesRemains(filler))) return this.#overwrite(filler);
+    for (const hasDeleteHorizon of [false, true]) {
+      const filler = fillerBatch({ from, to, epoch, hasDeleteHorizon }, this.#shared.crc32c);
+      if (epoch >= 0 && (await this.#matchesRemains(filler))) return this.#overwrite(filler);
+    }
     const first = await this.#fetch(from);
     if (first === null || !this.#mayContinue) return false;
     return first.isOriginal ? this.#overwrite(joinBytes(first.batches)) : this.#rewrite(first);

@@ -90,6 +90,7 @@ async function nextIntactBatch(segment: ExpectedSegment, corrupt: IndexPoint): P
   }
   for (let from = corrupt.position + batchOverheadBytes; from < end.position; from += ioBytesMin) {
     const bytes = await file.read({ position: from, length: ioBytesMin + magicAtByte });
+    if (bytes.length === 0) break; // The file has lost its end.
     const view = viewOf(bytes);
     for (let at = 0; at + magicAtByte < bytes.length; at++) {
       if (bytes[at + magicAtByte] !== 2) continue;

@@ -87,6 +87,7 @@ export class Segment implements CommittedSegment {
     this.exists = options.exists;
     this.unstoredChecksum = sizeBytes === 0 ? new SegmentChecksum(baseOffset) : null;
     this.#index = this.#newIndex(sizeBytes);
+    if (options.state.isShort === true) this.noteFailedRead("the file is missing or too short");
   }
 
   /** The wall-clock time of the last append. It stays right when a wrong clock is corrected. */

@@ -97,6 +97,7 @@ export class SegmentedLog implements PartitionLog {
     this.#truncator = new LogTruncator(shared, parts);
     this.integrity = new SegmentedLogIntegrity(shared, {
       ...parts,
+      isSalvaged: options.state.isSalvaged === true,
       truncator: this.#truncator,
       markCorrupt: (reason) => this.#markCorrupt(reason),
     });

@@ -24,6 +24,8 @@ export interface RecoveryContext extends StoragePorts {
   readonly cache: FileCache;
   /** The names of the subdirectories of the data directory. */
   readonly subdirectories: ReadonlySet<string>;
+  /** True if a sealed segment that is missing or too short is left to a range repair. */
+  readonly repairsRanges: boolean;
 }
 
 /** The result of recovering one log. */
@@ -118,7 +120,7 @@ class LogRecovery {
       return fullySynced(await this.#reset(this.#plan.truncation.offset));
     this.#firstBase = this.#findFirstBase();
     if (this.#isAllBelowStart()) return fullySynced(await this.#startEmpty());
-    this.#checkSynced();
+    await this.#checkSynced();
     await this.#replay();
     await this.#removeBelowStart();
     await this.#segments.removeLeftovers();
@@ -238,27 +240,20 @@ class LogRecovery {
   }
 
   /** Verifies the sizes of the synced segments, before a replay can hide a gap (F15, F16). */
-  #checkSynced(): void {
+  async #checkSynced(): Promise<void> {
     const { segments, endOffset } = this.#plan.state;
     const { truncation } = this.#plan;
     const isTruncatedBelow = truncation !== null && truncation.offset <= endOffset;
-    for (const [index, { baseOffset, sizeBytes }] of segments.entries()) {
+    for (const [index, segment] of segments.entries()) {
+      const { baseOffset } = segment;
       if (baseOffset < this.#firstBase) continue;
       // The pending truncation may already have shortened this segment and the later ones.
       if (isTruncatedBelow && baseOffset >= this.#scanStart.segmentBase) return;
-      this.#expectSize(baseOffset, { sizeBytes, isExact: index < segments.length - 1 });
+      const isSealed = index < segments.length - 1;
+      if (isSealed && this.#context.repairsRanges && this.#segments.isShort(segment)) {
+        await this.#segments.ensureFile(segment);
+      } else this.#segments.expectSize(segment, { isExact: isSealed });
     }
-  }
-
-  #expectSize(
-    baseOffset: Offset,
-    { sizeBytes, isExact }: { sizeBytes: number; isExact: boolean },
-  ): void {
-    const path = this.#segments.pathOf(baseOffset);
-    const actual = this.#segments.sizeOf(baseOffset);
-    if (actual === undefined) throw new LogCorruptError(`${path} is missing`);
-    if (actual === sizeBytes || (!isExact && actual > sizeBytes)) return;
-    throw new LogCorruptError(`${path} has ${actual} bytes instead of ${sizeBytes}`);
   }
 
   /** The last synced point or, if a truncation goes below it, the start of the affected segment. */
@@ -367,14 +362,25 @@ class LogRecovery {
     await this.#truncateAt(end);
     const before = state.segments.filter((each) => !this.#scanned.has(each.baseOffset));
     const segments = [
-      ...before.filter((each) => each.baseOffset < end.segmentBase),
+      ...before
+        .filter((each) => each.baseOffset < end.segmentBase)
+        .map((each) => ({ ...each, isShort: this.#segments.isShort(each) })),
       ...this.#scanned.values(),
     ].filter((each) => this.#segments.has(each.baseOffset));
     segments.sort((a, b) => a.baseOffset - b.baseOffset);
     const epochs = this.#historyUpTo(end.offset).startFrom(logStart);
     // Records that are appended after a truncation have not been cleaned.
     const ends = { endOffset: end.offset, cleanedEnd: Math.min(state.cleanedEnd, end.offset) };
-    const recovered = { ...state, logStart, ...ends, epochs, segments, truncation: null };
+    const { isSalvaged } = this.#segments;
+    const recovered = {
+      ...state,
+      isSalvaged,
+      logStart,
+      ...ends,
+      epochs,
+      segments,
+      truncation: null,
+    };
     const unsyncedTail = await this.#takeUnsyncedTail(recovered);
     if (unsyncedTail !== null) return { state: recovered, synced: state, unsyncedTail };
     await this.#sync();

@@ -1,7 +1,8 @@
 import { chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
+import { LogCorruptError } from "../errors.ts";
 import type { LogState } from "../journal/log-state.ts";
 import { ioBytesMin } from "../limits.ts";
-import { parseSegmentName, segmentFileKinds, segmentPath } from "../log/names.ts";
+import { parseSegmentName, salvagedFileName, segmentFileKinds, segmentPath } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { File, Files } from "../ports/files.ts";
 
@@ -36,6 +37,8 @@ export class SegmentFiles {
   /** The files that the cleaner had replaced or not yet finished. */
   readonly #leftovers: string[] = [];
   #hasRemovedData = false;
+  /** See `LogIntegrity.isSalvaged`. */
+  isSalvaged = false;
 
   private constructor(context: { readonly files: Files; readonly cache: FileCache }, path: string) {
     this.#context = context;
@@ -58,6 +61,7 @@ export class SegmentFiles {
     const segments = new SegmentFiles(context, path);
     const entries = await context.files.list(path);
     for (const { name, sizeBytes } of entries) {
+      segments.isSalvaged ||= name === salvagedFileName;
       const parsed = parseSegmentName(name);
       if (parsed === undefined) continue;
       const { baseOffset, generation, kind } = parsed;
@@ -80,6 +84,26 @@ export class SegmentFiles {
 
   sizeOf(baseOffset: Offset): number | undefined {
     return this.#found.find((found) => found.baseOffset === baseOffset)?.sizeBytes;
+  }
+
+  isShort({ baseOffset, sizeBytes }: FoundSegment): boolean {
+    return (this.sizeOf(baseOffset) ?? 0) < sizeBytes;
+  }
+
+  /** Throws LogCorruptError if the file is missing, too short or, with `isExact`, too long. */
+  expectSize({ baseOffset, sizeBytes }: FoundSegment, { isExact }: { isExact: boolean }): void {
+    const path = this.pathOf(baseOffset);
+    const actual = this.sizeOf(baseOffset);
+    if (actual === undefined) throw new LogCorruptError(`${path} is missing`);
+    if (actual === sizeBytes || (!isExact && actual > sizeBytes)) return;
+    throw new LogCorruptError(`${path} has ${actual} bytes instead of ${sizeBytes}`);
+  }
+
+  /** Creates an empty file for a segment that is missing. */
+  async ensureFile({ baseOffset, generation }: FoundSegment): Promise<void> {
+    if (this.has(baseOffset)) return;
+    this.#put({ baseOffset, generation, sizeBytes: 0 });
+    await this.#context.cache.create(this.pathOf(baseOffset));
   }
 
   pathOf(baseOffset: Offset): string {

@@ -16,7 +16,7 @@ import {
 import { fillerBatch } from "../cleaning/fillers.ts";
 import { type LogState, type SegmentState } from "../journal/log-state.ts";
 import { segmentOffsetsLimit } from "../limits.ts";
-import { parseSegmentName, segmentPath } from "../log/names.ts";
+import { parseSegmentName, salvagedFileName, segmentPath } from "../log/names.ts";
 import { type File, type Files, withFile } from "../ports/files.ts";
 import type { OffsetRange, RepairReport } from "../types.ts";
 import { type SalvagedBatch, salvageBatches } from "./salvage-batches.ts";
@@ -66,9 +66,13 @@ class Salvage {
       await this.#segment({ ...source, next: sources[index + 1] });
     }
     this.#beginLastEpoch();
-    if (to !== null) await files.syncDirectory(to);
     const logStart = Math.max(state.logStart, first);
     if (first > state.logStart) this.#lostRanges.unshift({ from: state.logStart, to: first });
+    if (to !== null && this.#lostRanges.length > 0) {
+      const marker = { path: `${to}/${salvagedFileName}`, mode: "create" } as const;
+      await withFile(files, marker, (file) => file.sync());
+    }
+    if (to !== null) await files.syncDirectory(to);
     const { id } = state;
     const epochs = this.#epochs;
     const segments = this.#segments;

@@ -153,7 +153,10 @@ export class CorruptionBudget {
     const { image } = this.#cluster;
     const node = this.#cluster.node(id);
     if (node.broker === null || node.incarnation <= (this.#brokers.get(id) ?? 0)) return false;
-    for (const { log } of node.broker.replicas) if (log === null) return false;
+    for (const { log } of node.broker.replicas) {
+      if (log === null || log.integrity.hasSuspects || log.integrity.corruptRanges.length > 0)
+        return false;
+    }
     const registered = image.brokers.get(id);
     if (!isLive(registered) || registered?.brokerEpoch !== node.broker.brokerEpoch) return false;
     return replicasOn(image, id).every(

@@ -69,8 +69,9 @@ export class FinalChecks {
     const deadlineMs = world.nowMs + msMax;
     const intact = new Set<PartitionLog>();
     for (;;) {
+      await this.#recovery.awaitInSync();
       const [problem] = mayFlipBits ? this.#inspectLogs(intact) : [];
-      if (problem === undefined) return this.#recovery.awaitInSync();
+      if (problem === undefined) return;
       if (world.nowMs > deadlineMs) throw new InvariantViolation(invariant, problem);
       await world.run(world.nowMs + 500, () => false);
     }
@@ -79,11 +80,11 @@ export class FinalChecks {
   /** Describes the corrupt files, and adds the logs that have none to `intact`. */
   #inspectLogs(intact: Set<PartitionLog>): string[] {
     const { cluster, exemptions } = this.#simulation;
-    return cluster.nodes().flatMap(({ nodeId, broker, disk: { files } }) =>
-      [...(broker?.replicas ?? [])].flatMap(({ ref, log }) => {
-        const state = partitionOf(cluster.image, ref);
-        if (log?.online !== true || intact.has(log) || state === undefined) return [];
-        if (exemptions.isUnavailable(state)) return [];
+    return cluster.nodes().flatMap(({ nodeId, logDirectory, disk: { files } }) =>
+      [...(logDirectory?.logs() ?? [])].flatMap((log) => {
+        const isAssigned = partitionOf(cluster.image, log.id)?.replicas.includes(nodeId) === true;
+        if (!log.online || intact.has(log) || !isAssigned || exemptions.isLockedOut(nodeId))
+          return [];
         const problems = [...inspectSegments(files, log).problems, ...inspectSidecars(files, log)];
         if (problems.length === 0) intact.add(log);
         return problems.map((problem) => `on broker ${nodeId}, ${problem}`);

@@ -73,7 +73,7 @@ export class Simulation {
   readonly nemesis: Nemesis;
   readonly exemptions: Exemptions;
   readonly workloads: Workloads;
-  /** True if the scenario flips bits, so that finding a corrupt batch is not a violation. */
+  /** True if the scenario corrupts log files, which the brokers must then repair. */
   readonly mayFlipBits: boolean;
 
   constructor(scenario: Scenario, { steps = Infinity, trace }: RunOptions) {
@@ -107,7 +107,7 @@ export class Simulation {
     this.nemesis = new Nemesis(this.cluster, this.topics);
     watchUnpromisedElections(this.cluster, this.nemesis.budget);
     this.exemptions = new Exemptions(this.cluster, this.nemesis);
-    this.mayFlipBits = actions.some(({ fault }) => fault.endsWith("rot"));
+    this.mayFlipBits = actions.some(({ fault }) => /rot$|^corrupt files$/.test(fault));
     this.workloads = new Workloads(this);
   }
 
