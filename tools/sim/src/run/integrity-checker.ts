@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import { partitionOf, type PartitionState, partitionsOf, topicsOf } from "@sordini/metadata";
 import type { LogDirectory } from "@sordini/storage";
-import { InvariantViolation, type StateChecker } from "../checkers/cluster-view.ts";
+import { InvariantViolation, type NodeView, type StateChecker } from "../checkers/cluster-view.ts";
 import { inspectSegments } from "../checkers/segment-files.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 
@@ -13,8 +13,6 @@ interface Removal {
   readonly problems: readonly string[];
 }
 
-const corruptionReports = ["log.corrupt", "A read has met a corrupt batch"];
-
 /**
  * Checks that a removed replica outlasts the corruption of the remaining ones (I78). It also checks
  * that no broker finds corruption before a fault has caused some (I13), since a repair would
@@ -23,6 +21,7 @@ const corruptionReports = ["log.corrupt", "A read has met a corrupt batch"];
 export class IntegrityChecker implements StateChecker {
   readonly name = "Integrity";
   readonly #cluster: () => SimCluster;
+  readonly #corrupted = new Set<NodeId>();
   readonly #removals = new Set<Removal>();
   /** The metadata after the previous event, or null until a disk has been corrupted. */
   #image: SimCluster["image"] | null = null;
@@ -31,14 +30,18 @@ export class IntegrityChecker implements StateChecker {
     this.#cluster = cluster;
   }
 
-  onDiskCorrupted(): void {
+  onDiskCorrupted(nodeId: NodeId): void {
+    this.#corrupted.add(nodeId);
     this.#image ??= this.#cluster().image;
   }
 
-  afterEvent(): void {
+  afterEvent({ nodeId, broker }: NodeView): void {
+    if ((broker?.statistics.scrubCounts.corruptRanges ?? 0) > 0 && !this.#corrupted.has(nodeId)) {
+      throw new InvariantViolation("I13", `broker ${nodeId} has a corrupt range on an intact disk`);
+    }
     const { image, counts } = this.#cluster();
     if (this.#image === null) {
-      if (corruptionReports.every((report) => counts.of(report) === 0)) return;
+      if (counts.of("A read has met a corrupt batch") === 0) return;
       throw new InvariantViolation("I13", "a log is corrupt, although no disk was corrupted");
     }
     if (image.topics !== this.#image.topics) {
