@@ -3,6 +3,8 @@ import { expect, test } from "vitest";
 import { runIn } from "../support/console.ts";
 import { FakeClient } from "../support/fake-client.ts";
 
+const replicaSets = { replicas: [1, 2], removing: [], elr: [], lastKnownElr: [] };
+
 interface State {
   readonly controllerId: number | null;
   readonly registered: readonly number[];
@@ -90,13 +92,7 @@ function wait(states: State[], timeout: string, ...more: string[]) {
     listTopics: async () => [{ ...topic, partitions: 1, replicationFactor: 2 }],
     describeTopics: async () => {
       if (state.isDeleted === true) throw gone;
-      const assignment = {
-        replicas: [1, 2],
-        adding: state.adding ?? [],
-        removing: [],
-        elr: [],
-        lastKnownElr: [],
-      };
+      const assignment = { ...replicaSets, adding: state.adding ?? [] };
       const partitions = [{ ...state, partition: 0, leaderEpoch: 0, ...assignment }];
       return [{ ...topic, partitions }];
     },

@@ -78,7 +78,7 @@ export interface PartitionDescription {
   readonly replicas: readonly number[];
   /** The broker ids of the in-sync replicas. */
   readonly isr: readonly number[];
-  /** The eligible leader replicas: those outside `isr` that have all committed records (KIP-966). */
+  /** The eligible leader replicas: those outside `isr` with all committed records (KIP-966). */
   readonly elr: readonly number[];
   /** The replicas that were eligible until they may have lost unsynced or corrupt records. */
   readonly lastKnownElr: readonly number[];

@@ -47,8 +47,8 @@ export function removeFromIsrs(
 export type ProcessEnd = "cleanShutdown" | "crash" | "lostDirectory";
 
 /**
- * Withdraws the trust in a fenced broker's process, which has ended (KIP-966, I72). The broker leaves
- * its remaining ISRs, because its disk may have changed. It stays eligible where its log is synced.
+ * Handles the end of a fenced broker's process (KIP-966, I72). The broker leaves its
+ * remaining ISRs, because its disk may have changed. It stays eligible where its log is synced.
  */
 export function* endProcess(
   draft: Draft,

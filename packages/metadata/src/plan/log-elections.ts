@@ -52,7 +52,7 @@ export function automaticElection(
   return elect(state, logs, originalReplicas(state));
 }
 
-/** Returns the election of the most complete live log, eligible or not, or null if there is none. */
+/** Returns the election of the most complete live log, eligible or not, or null. */
 export function forcedElection(
   image: Image,
   state: PartitionState,
@@ -75,7 +75,7 @@ export function unreportedReplicas(
   });
 }
 
-/** Returns the logs in order of preference, in which a broker in maintenance or draining is last. */
+/** Returns the logs in order of preference. A broker in maintenance or draining comes last. */
 function usableLogs(image: Image, state: PartitionState, context: ElectionContext): LogSummary[] {
   const reports = context.reportedLogs?.(state);
   const missing = unreportedReplicas(image, state, context);

@@ -71,7 +71,7 @@ export class CorruptionBudget {
     return replicasOn(image, node.nodeId).every((state) => completeReplicas(state).some(isIntact));
   }
 
-  /** A fault that its broker cannot detect must be the only one, and needs two copies of a record. */
+  /** An undetectable fault must be the only one, and needs two copies of each record. */
   allowsStaleLogs(node: SimNode): boolean {
     return (
       this.#cluster.shape.minInsync >= 2 && this.allowsLogs(node) && this.isOnlyFaultyDisk(node)

@@ -47,7 +47,7 @@ describe.each(orders)("after brokers %d, %d and %d have failed in this order", (
   });
 });
 
-test("a stale replica waits for an eligible one, also if a dead broker is unregistered", async () => {
+test("a stale replica waits for an eligible one, even after an unregistration", async () => {
   const partition = await Partition.start();
   await partition.write(1);
   await partition.fail(1);
