@@ -347,7 +347,13 @@ export class Broker {
       this.#components;
     return {
       partition: {
-        producerState: { clock, timers, replays, budget: producerBudget },
+        producerState: {
+          clock,
+          timers,
+          replays,
+          view: this.#components.view,
+          budget: producerBudget,
+        },
         onIdle: (partition) => this.#manager?.onPartitionIdle(partition),
         onSuspect: (opened) => this.#scrubber.onCorruptRead(opened),
         onCorrupt: (partition) => this.#onCorrupt(partition),

@@ -82,6 +82,10 @@ export const producerReplayBytesMax = 64 * 1024 * 1024;
 export const producerReplayOverheadBytes = 4096;
 /** A producer snapshot is delayed until its size is at most this share of the bytes to replay. */
 export const producerSnapshotShareMax = 0.1;
+/** A log's aborted transactions move from memory to disk when there are this many. */
+export const abortedPerStore = 1024;
+/** Above this number, a log's aborted transactions leave memory even if they are not on disk. */
+export const abortedInMemoryMax = 16 * abortedPerStore;
 /** The largest producer snapshot that a leader sends. It holds at least 890,000 producers. */
 export const pushedSnapshotBytesMax = 120 * 1024 * 1024;
 /** How many producers expire in one event-loop tick. */

@@ -4,7 +4,12 @@ import { expect, test } from "vitest";
 import type { FetchedPartition } from "../src/api.ts";
 import { checkSequences } from "../src/replicas/sequence-check.ts";
 import { callFrom } from "./client.ts";
-import { cleanerBackoffMs, committedRecordsOf, TransactionalTopic } from "./transactional-topic.ts";
+import {
+  abortedInMemory,
+  cleanerBackoffMs,
+  committedRecordsOf,
+  TransactionalTopic,
+} from "./transactional-topic.ts";
 
 const retentionMs = 500;
 /** Long enough for every replica to clean, for the retention to pass, and for the removal. */
@@ -27,7 +32,7 @@ async function settle(topic: TransactionalTopic): Promise<void> {
 }
 
 function abortedOn(topic: TransactionalTopic, id: NodeId) {
-  return topic.partitionOn(id).producers?.abortedTransactions({ from: 0, to: Infinity });
+  return abortedInMemory(topic.partitionOn(id));
 }
 
 function passesOf({ cluster }: TransactionalTopic): number {

@@ -18,6 +18,7 @@ import type { MarkerRequest } from "../src/transaction-ports.ts";
 import { Verifier } from "../src/transactions/verifier.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
+import { abortedInMemory } from "./transactional-topic.ts";
 
 /** A batch with one record. By default it is the first of producer 1's transaction in epoch 0. */
 export interface Write {
@@ -73,9 +74,9 @@ export class TransactionalPartition {
   /** Returns a replica's last stable offset, and its aborted transactions as "id:first-marker". */
   stateOn(nodeId = this.leaderId) {
     const { producers } = this.replica(nodeId);
-    const aborted = producers
-      ?.abortedTransactions({ from: 0, to: Infinity })
-      ?.map((each) => `${each.producerId}:${each.firstOffset}-${each.markerOffset}`);
+    const aborted = abortedInMemory(this.replica(nodeId))?.map(
+      (each) => `${each.producerId}:${each.firstOffset}-${each.markerOffset}`,
+    );
     return { lastStable: producers?.lastStable, aborted };
   }
 

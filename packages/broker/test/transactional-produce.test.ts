@@ -119,19 +119,6 @@ describe("a transactional batch", () => {
     expect(await partition.mark({ version: 2, producerEpoch: 1 })).toBe("INVALID_PRODUCER_EPOCH");
     expect(partition.stateOn()).toEqual({ lastStable: 2, aborted: ["1:0-1"] });
   });
-
-  test("aborted transactions are bounded without keeping other producers out", async () => {
-    const partition = await TransactionalPartition.start();
-    await partition.configure("sordini.aborted.transactions.max.entries", 1);
-    await partition.write();
-    await partition.write({ id: 2 });
-    await partition.mark();
-    expect(await partition.write({ sequence: 1 })).toBe("NOT_ENOUGH_REPLICAS");
-    expect(await partition.write({ id: 2, sequence: 1 })).toBe(3);
-    expect(await partition.write({ ...plain, id: 3 })).toBe(4);
-    await partition.deleteBelow(3);
-    expect(await partition.write({ sequence: 1 })).toBe(5);
-  });
 });
 
 describe("a marker", () => {

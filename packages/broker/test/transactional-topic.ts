@@ -1,5 +1,5 @@
 import { crc32c, type NodeId, type TransactionResult } from "@sordini/base";
-import type { PartitionRef } from "@sordini/metadata";
+import { faultToleranceLevel, type PartitionRef } from "@sordini/metadata";
 import {
   BatchBuilder,
   buildMarkerBatch,
@@ -9,6 +9,7 @@ import {
   readMarker,
   recordBytesOf,
 } from "@sordini/records";
+import { AbortedIndex } from "@sordini/replication";
 import type { PartitionLog } from "@sordini/storage";
 import type { FetchedPartition, FetchRequest } from "../src/api.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../src/replicas/leader-replica.ts";
@@ -32,6 +33,7 @@ export class TransactionalTopic {
   static async start(replicas: readonly NodeId[], configs: Readonly<Record<string, string>> = {}) {
     const racks = Object.fromEntries(replicas.map((id) => [id, `${id}`]));
     const cluster = await TestCluster.start(replicas, racks);
+    cluster.controller.run({ kind: "finalizeMetadataVersion", level: faultToleranceLevel });
     const resource = { type: "cluster", name: "" } as const;
     const changes = [{ resource, key: "log.cleaner.backoff.ms", value: `${cleanerBackoffMs}` }];
     cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
@@ -121,6 +123,12 @@ export class TransactionalTopic {
     this.leader.append(bytes, [...iterateBatches(bytes)]);
     await this.cluster.time.advance(50);
   }
+}
+
+/** Returns the aborted transactions in a replica's producer state, if that is loaded. */
+export function abortedInMemory({ producers }: Partition) {
+  const rows = producers?.table?.snapshot().transactions().abortedRows;
+  return rows && new AbortedIndex(rows).overlapping({ from: 0, to: Infinity });
 }
 
 /** Filters a response as Kafka's clients do: from a listed offset to the next abort marker. */

@@ -45,15 +45,6 @@ export const dynamicSettings = {
       "While a broker is at sordini.producer.state.max.entries, producers that have been idle " +
       "for this long may expire early. Keep it above the delivery.timeout.ms of every producer.",
   }),
-  "sordini.aborted.transactions.max.entries": define("per-broker", {
-    defaultValue: "3000000",
-    type: integer("int", { min: 1, max: 100_000_000 }),
-    doc:
-      "How many (aborted transaction, partition) pairs a broker holds, at about 40 bytes each. " +
-      "A pair is held until retention or compaction removes its records. At this bound a leader " +
-      "refuses to open transactions with the retriable error NOT_ENOUGH_REPLICAS. If you raise " +
-      "it, keep each partition below 3.9 million, or its replicas cannot be rebuilt.",
-  }),
   "log.cleaner.enable": define("per-broker", {
     defaultValue: "true",
     type: boolean(),

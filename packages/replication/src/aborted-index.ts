@@ -14,20 +14,26 @@ export const abortedColumns = 4;
 const noRows = new Float64Array(0);
 
 /**
- * The aborted transactions of one log, in the order of their markers (I38). A log can have
- * millions, so they are rows of one typed array. A row never changes once it is written, which lets
- * a snapshot share the array.
+ * The recent aborted transactions of one log, in the order of their markers (I38). They are rows of
+ * one typed array. A row never changes once it is written, which lets a snapshot share the array.
  */
 export class AbortedIndex {
   #cells: Float64Array;
   /** The rows in use are the cells from `#start` up to `#end`. */
   #start = 0;
   #end: number;
+  #evictedEnd: Offset;
 
   /** `rows` must come from the `rows` of another index. They are not modified. */
-  constructor(rows: Float64Array = noRows) {
+  constructor(rows: Float64Array = noRows, evictedEnd: Offset = 0) {
+    this.#evictedEnd = evictedEnd;
     this.#cells = rows;
     this.#end = rows.length;
+  }
+
+  /** The index is complete only from this offset on. The log's index files cover the rest. */
+  get evictedEnd(): Offset {
+    return this.#evictedEnd;
   }
 
   get size(): number {
@@ -65,13 +71,25 @@ export class AbortedIndex {
     return found;
   }
 
-  /** Removes the transactions whose markers are below `offset`. Returns false if there are none. */
-  removeBelow(offset: Offset): boolean {
+  /** Returns the offset after the first `count` markers, or Infinity if there are fewer. */
+  endOfFirst(count: number): Offset {
+    if (count > this.size) return Infinity;
+    const row = this.#start + (count - 1) * abortedColumns;
+    return (this.#cells[row + column.markerOffset] as number) + 1;
+  }
+
+  /** Like `removeBelow`, for transactions whose batches are still in the log. */
+  evictBelow(offset: Offset): void {
+    this.#evictedEnd = Math.max(this.#evictedEnd, offset);
+    this.removeBelow(offset);
+  }
+
+  /** Removes the transactions whose markers are below `offset`. */
+  removeBelow(offset: Offset): void {
     const start = this.#firstRowFrom(offset);
-    if (start === this.#start) return false;
+    if (start === this.#start) return;
     this.#start = start;
     if (this.#start > this.#cells.length / 2) this.#reallocate();
-    return true;
   }
 
   /** Returns the first cell of the first row whose marker is at or above `offset`. */

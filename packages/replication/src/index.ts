@@ -1,6 +1,5 @@
-export * from "./aborted-batches.ts";
-export type { OffsetSpan } from "./aborted-index.ts";
 export { epochEndForConsumer, recordsAtRisk } from "./divergence.ts";
+export { AbortedIndex, type OffsetSpan } from "./aborted-index.ts";
 export * from "./push.ts";
 export * from "./follower.ts";
 export { effectiveMinIsr } from "./high-watermark.ts";

@@ -29,9 +29,13 @@ import type { TransactionSnapshot } from "./transaction-index.ts";
 //   count times: coordinatorEpoch int32
 //   openCount uint32, and openCount times: producerId int64, firstOffset int64
 //   abortedCount uint32, and abortedCount times: the four columns of `AbortedIndex`, each int64
+//
+// Version 4 is written once aborted transactions have been evicted, which waits for
+// metadata.version 6. It appends evictedEnd int64.
 
 const plainVersion = 2;
 const transactionsVersion = 3;
+const evictionVersion = 4;
 const entryHeaderBytes = 19;
 const batchBytes = 21;
 const timesBytes = 16;
@@ -51,7 +55,9 @@ export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Ite
   const { size, hasTransactions } = snapshot;
   const times = new ByteWriter(timesBytes * size + 1);
   const coordinatorEpochs = new ByteWriter();
-  const version = hasTransactions ? transactionsVersion : plainVersion;
+  const transactions = snapshot.transactions();
+  let version = hasTransactions ? transactionsVersion : plainVersion;
+  if (transactions.evictedEnd > 0) version = evictionVersion;
   let chunk = new ByteWriter().int8(version).uint32(size);
   let count = 0;
   for (const entry of snapshot.entries()) {
@@ -66,7 +72,8 @@ export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Ite
     }
   }
   yield chunk.raw(times.written).raw(coordinatorEpochs.written).written;
-  if (hasTransactions) yield* encodeTransactions(snapshot.transactions());
+  if (hasTransactions) yield* encodeTransactions(transactions);
+  if (version === evictionVersion) yield new ByteWriter(8).int64(transactions.evictedEnd).written;
 }
 
 /**
@@ -80,7 +87,7 @@ export function decodeProducers(
 ): ProducerSnapshot | null {
   const layout = layoutOf(content);
   if (layout === null) return null;
-  const { size, hasTransactions } = layout;
+  const { size, hasTransactions, evictedEnd } = layout;
   return {
     end,
     size,
@@ -93,8 +100,8 @@ export function decodeProducers(
     },
     transactions: () =>
       hasTransactions
-        ? readTransactions(new ByteReader(content, layout.transactionsAt))
-        : { open: new Map(), abortedRows: new Float64Array(0) },
+        ? readTransactions(new ByteReader(content, layout.transactionsAt), evictedEnd)
+        : { open: new Map(), abortedRows: new Float64Array(0), evictedEnd },
   };
 }
 
@@ -103,8 +110,8 @@ function layoutOf(content: Uint8Array) {
   try {
     const reader = new ByteReader(content);
     const version = reader.int8();
-    if (version !== plainVersion && version !== transactionsVersion) return null;
-    const hasTransactions = version === transactionsVersion;
+    if (version < plainVersion || version > evictionVersion) return null;
+    const hasTransactions = version >= transactionsVersion;
     const size = reader.uint32();
     const entriesAt = reader.position;
     for (let i = 0; i < size; i++) skipEntry(reader);
@@ -117,7 +124,16 @@ function layoutOf(content: Uint8Array) {
       reader.skip(reader.uint32() * openBytes);
       reader.skip(reader.uint32() * abortedTransactionBytes);
     }
-    return { size, hasTransactions, entriesAt, timesAt, coordinatorEpochsAt, transactionsAt };
+    const evictedEnd = version === evictionVersion ? reader.saturatedInt64() : 0;
+    return {
+      size,
+      hasTransactions,
+      evictedEnd,
+      entriesAt,
+      timesAt,
+      coordinatorEpochsAt,
+      transactionsAt,
+    };
   } catch (error) {
     if (error instanceof MalformedError) return null;
     throw error;
@@ -137,14 +153,14 @@ function* encodeTransactions({ open, abortedRows }: TransactionSnapshot): Iterab
   }
 }
 
-function readTransactions(reader: ByteReader): TransactionSnapshot {
+function readTransactions(reader: ByteReader, evictedEnd: Offset): TransactionSnapshot {
   const open = new Map<number, Offset>();
   for (let count = reader.uint32(); count > 0; count--) {
     open.set(reader.saturatedInt64(), reader.saturatedInt64());
   }
   const abortedRows = new Float64Array(reader.uint32() * abortedColumns);
   for (let i = 0; i < abortedRows.length; i++) abortedRows[i] = reader.saturatedInt64();
-  return { open, abortedRows };
+  return { open, abortedRows, evictedEnd };
 }
 
 function writeBatch(writer: ByteWriter, batch: RecentBatch): void {

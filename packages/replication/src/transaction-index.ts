@@ -7,6 +7,8 @@ export interface TransactionSnapshot {
   readonly open: ReadonlyMap<number, Offset>;
   /** See `AbortedIndex.rows`. */
   readonly abortedRows: Float64Array;
+  /** See `AbortedIndex.evictedEnd`. */
+  readonly evictedEnd: Offset;
 }
 
 /** The marker of a transaction that was the oldest open one, and so held back the stable offset. */
@@ -31,11 +33,11 @@ export class TransactionIndex {
 
   constructor(snapshot?: TransactionSnapshot) {
     this.#open = new Map(snapshot?.open);
-    this.aborted = new AbortedIndex(snapshot?.abortedRows);
+    this.aborted = new AbortedIndex(snapshot?.abortedRows, snapshot?.evictedEnd);
   }
 
   get isEmpty(): boolean {
-    return this.#open.size === 0 && this.aborted.size === 0;
+    return this.#open.size === 0 && this.aborted.size === 0 && this.aborted.evictedEnd === 0;
   }
 
   /** The producer of the oldest open transaction, or undefined if none is open. */
@@ -57,7 +59,7 @@ export class TransactionIndex {
   end(producerId: number, markerOffset: Offset, result: TransactionResult | null): void {
     const firstOffset = this.#open.get(producerId);
     if (firstOffset === undefined) return;
-    const oldestOpen = this.#oldestOpen;
+    const oldestOpen = this.oldestOpen;
     this.#open.delete(producerId);
     if (firstOffset === oldestOpen) this.#releases.push({ firstOffset, markerOffset });
     if (result === "abort") this.aborted.add({ producerId, firstOffset, markerOffset }, oldestOpen);
@@ -73,14 +75,16 @@ export class TransactionIndex {
     while (releases.first !== undefined && releases.first.markerOffset < highWatermark) {
       releases.shift();
     }
-    return Math.min(highWatermark, releases.first?.firstOffset ?? this.#oldestOpen);
+    return Math.min(highWatermark, releases.first?.firstOffset ?? this.oldestOpen);
   }
 
   snapshot(): TransactionSnapshot {
-    return { open: new Map(this.#open), abortedRows: this.aborted.rows };
+    const { rows, evictedEnd } = this.aborted;
+    return { open: new Map(this.#open), abortedRows: rows, evictedEnd };
   }
 
-  get #oldestOpen(): Offset {
+  /** The first offset of the oldest transaction that has no marker yet, or Infinity. */
+  get oldestOpen(): Offset {
     return this.#open.size === 0 ? Infinity : (this.#open.values().next().value as Offset);
   }
 }

@@ -108,6 +108,11 @@ export const indexEntriesMax = 8192;
 /** The number of sealed segments, across all logs, whose indexes stay in memory. */
 export const sealedIndexesMax = 128;
 
+/** A transaction index file that has this many aborted transactions is full. */
+export const abortedPerFileMax = 8192;
+/** How much of a log is indexed at once when a reader finds no transaction index file. */
+export const abortedScanBytes = 16 * mebibyte;
+
 /** Returns `config` with its segment size capped at the directory's limit. */
 export function limitedConfig(
   config: LogConfig,

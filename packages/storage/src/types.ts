@@ -1,4 +1,5 @@
 import type {
+  AbortedTransaction,
   BrokerEpoch,
   ControllerAddress,
   Epoch,
@@ -220,7 +221,29 @@ export interface PartitionLog {
    * log. With `ahead`, the snapshot may end beyond the log end. Rejects with FileError.
    */
   loadSnapshot(options?: { readonly ahead: boolean }): Promise<LogSnapshot | null>;
+  readonly aborted: StoredAborts;
 }
+
+/** The aborted transactions that a log keeps on disk (docs/adr/0079). */
+export interface StoredAborts {
+  /**
+   * Stores all aborted transactions that overlap `range`, which must be durable and have no open
+   * transaction. A failed write takes the directory offline. Rejects if a file cannot be read.
+   */
+  store(range: OffsetRange, aborted: readonly AbortedTransaction[]): Promise<void>;
+  /**
+   * Returns a lookup for batches that are read after this call. Every transaction that begins below
+   * `decidedEnd` must have its marker in the log, and only those offsets may be looked up.
+   */
+  lookup(decidedEnd: Offset): AbortedLookup;
+}
+
+/**
+ * Finds at least the aborted transactions that have a batch in `range`, by scanning the log where
+ * they are not stored. Resolves to null if those batches may have been deleted, compacted or
+ * truncated since the lookup was created, so that they must be read again. Rejects like `read`.
+ */
+export type AbortedLookup = (range: OffsetRange) => Promise<readonly AbortedTransaction[] | null>;
 
 /** The range of a log that is ready to be cleaned. */
 export interface DirtyPart {
@@ -250,6 +273,8 @@ export interface CleaningOptions {
   readonly lastStable: Offset;
   /** Tells whether a transactional data batch below `lastStable` was aborted or committed. */
   readonly isAborted: (header: BatchHeader) => boolean;
+  /** Prepares `isAborted` for the batches of a read at `offset`. False stops the pass. */
+  readonly loadAborted?: (offset: Offset, read: ReadResult) => boolean | Promise<boolean>;
   readonly producers: RetainedProducers;
   /** Every replica has cleaned below this offset. Only tombstones and markers below it expire. */
   readonly tombstoneRemovalEnd: Offset;

@@ -1,8 +1,8 @@
 import type { AbortedTransaction } from "@sordini/base";
-import { baseOffsetAt, iterateBatches } from "@sordini/records";
-import type { AbortedBatches } from "@sordini/replication";
+import { iterateBatches } from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition } from "../api.ts";
+import type { AbortedBatches } from "../replicas/aborted-batches.ts";
 
 // A client skips a producer's transactional batches from a listed offset to its next abort marker.
 // If the cleaner had removed the marker of a listed transaction, the client would skip committed
@@ -11,7 +11,7 @@ import type { FetchedPartition } from "../api.ts";
 /**
  * Adds to a read the aborted transactions that have a batch in it. The cleaner removes those
  * batches before their marker, so such a transaction still has its marker in the files that were
- * read.
+ * read. `abortedBatches` must have loaded the read.
  *
  * The list is in the order of the batches, because kafkajs takes one entry from it per record.
  */
@@ -19,9 +19,7 @@ export function withAbortedTransactions(
   read: FetchedPartition,
   abortedBatches: AbortedBatches | null,
 ): FetchedPartition {
-  const first = read.recordSets[0];
-  if (abortedBatches === null || first === undefined) return read;
-  if (!abortedBatches.overlaps({ from: baseOffsetAt(first, 0), to: read.nextOffset })) return read;
+  if (abortedBatches === null || abortedBatches.isEmpty) return read;
   const aborted = abortedTransactionsIn(read, abortedBatches);
   return aborted.length === 0 ? read : { ...read, aborted };
 }

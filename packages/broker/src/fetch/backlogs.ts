@@ -1,8 +1,8 @@
 import { type Clock, isFailure, type Millis, type Offset } from "@sordini/base";
 import { type BatchHeader, deleteHorizonBit, iterateBatches } from "@sordini/records";
-import type { AbortedBatches } from "@sordini/replication";
 import type { Call } from "../admission/caller.ts";
 import type { PartitionFailure } from "../api.ts";
+import type { AbortedBatches } from "../replicas/aborted-batches.ts";
 import { backlogReadBytes, backlogReadsMax } from "../limits.ts";
 import {
   findLeaderReplica,
@@ -119,6 +119,7 @@ async function firstTimestamp(
     if (offset >= Math.min(end, leader.logEnd)) break;
     // The first batch is nearly always the right one, so the first read takes only that.
     const read = await leader.read({ offset, bytesMax: reads === 0 ? 1 : backlogReadBytes, end });
+    if ((await aborted?.load(offset, read)) === false) return "unknown";
     for (const recordSet of read.recordSets) {
       for (const { header } of iterateBatches(recordSet)) {
         if (!isDelivered(header, aborted)) continue;

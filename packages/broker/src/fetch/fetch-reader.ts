@@ -99,7 +99,15 @@ export class FetchReader {
     if (isStrict && bytesMax === 0) return emptyResult(replica, requested);
     // The offsets and the aborted batches are taken together and before the read (B50).
     const aborted = limit.isolation === "readCommitted" ? replica.abortedBatches() : null;
-    const complete = (read: ReadResult) => withAbortedTransactions({ ...bounds, ...read }, aborted);
+    const complete = (read: ReadResult) => {
+      const result = () => withAbortedTransactions({ ...bounds, ...read }, aborted);
+      const loaded = aborted?.load(requested.offset, read);
+      if (!(loaded instanceof Promise)) return result();
+      return loaded.then(
+        (isCurrent) => (isCurrent ? result() : this.#readAgain(replica, requested, limit)),
+        (error: unknown) => replica.toReadError(error),
+      );
+    };
     try {
       const request = { offset: requested.offset, bytesMax, isStrict, end };
       const read = readSkippingEmptyBatches(replica, request);
@@ -112,6 +120,17 @@ export class FetchReader {
     } catch (error) {
       return replica.toReadError(error);
     }
+  }
+
+  /** Repeats a read whose batches changed while its aborted transactions were being looked up. */
+  async #readAgain(
+    replica: ReadableReplica,
+    requested: FetchPartition,
+    limit: ReadLimit,
+  ): Promise<PartitionRead | Failure> {
+    const role: unknown = this.#options.partitions.get(requested)?.role;
+    const read = role === replica ? this.read(replica, requested, limit) : notYetKnown;
+    return read === notYetKnown ? this.offsetNotAvailableError(requested) : read;
   }
 
   /** Returns the partition's offsets or its error, without any batches. */

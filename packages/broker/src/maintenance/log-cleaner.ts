@@ -148,6 +148,7 @@ export class LogCleaner {
       const report = await log.clean({
         lastStable: Math.min(lastStable, retained.end),
         isAborted: (header) => aborted?.transactionOf(header) !== undefined,
+        loadAborted: (offset, read) => aborted?.load(offset, read) ?? true,
         producers: retained,
         tombstoneRemovalEnd: clock.isSuspect ? 0 : partition.tombstoneRemovalEnd,
         isForced: part.dirtyBytes === 0,

@@ -131,9 +131,6 @@ export class Appender {
     const { producers, name } = leader;
     const misplaced = checkTransaction(first, { producers, transaction, verification });
     if (misplaced !== null) return misplaced;
-    const opens = transaction !== undefined && !producers.hasOpenTransaction(first.producerId);
-    const full = opens ? this.#options.producerBudget.checkAbortedCapacity(name) : null;
-    if (full !== null) return full;
     return sequence.isNewProducer ? this.#admission.admit(name, first) : null;
   }
 

@@ -43,8 +43,7 @@ export const snapshotTooLarge = {
     error: "MESSAGE_TOO_LARGE",
     message:
       "The leader's producer snapshot of this partition is too large to send. Lower " +
-      "producer.id.expiration.ms, or the retention of a topic with many aborted transactions, " +
-      "until the replica has caught up.",
+      "producer.id.expiration.ms until the replica has caught up.",
   },
 } as const;
 

@@ -15,7 +15,6 @@ import {
 import type { PartitionRef } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
 import {
-  type AbortedBatches,
   attachResponseArrived,
   beginAttach,
   epochEndForConsumer,
@@ -37,6 +36,7 @@ import {
   asStorageError,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
+import type { AbortedBatches } from "./aborted-batches.ts";
 import { attachResponseOf } from "./attach-responses.ts";
 import { firstBatchOffset, hasDeleteHorizon, validatePushedBatches } from "./pushed-batches.ts";
 import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replication-stream.ts";

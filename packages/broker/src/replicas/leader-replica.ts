@@ -12,7 +12,6 @@ import {
 import type { PartitionRef, TopicConfig } from "@sordini/metadata";
 import { type LocatedBatch, stampBatch } from "@sordini/records";
 import {
-  type AbortedBatches,
   appended,
   appendFailure,
   type BrokerTable,
@@ -41,6 +40,7 @@ import {
   type TimedOffset,
 } from "@sordini/storage";
 import type { Acks, PartitionFailure } from "../api.ts";
+import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";

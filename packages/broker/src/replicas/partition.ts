@@ -53,10 +53,7 @@ export interface ReplicaView {
   readonly log: PartitionLog | null;
   readonly replica: Replica;
   readonly isBusy: boolean;
-  readonly producers: Pick<
-    ProducerStateManager,
-    "table" | "lastStable" | "abortedTransactions"
-  > | null;
+  readonly producers: Pick<ProducerStateManager, "table" | "lastStable" | "abortedBatches"> | null;
 }
 
 /**
@@ -212,9 +209,11 @@ export class Partition implements ReplicaView {
     this.role.onProgress();
     this.loadProducersAsFollower();
     this.producers?.onProgress()?.catch((error: unknown) => this.failed(error));
+    this.producers?.evictAborted()?.catch((error: unknown) => this.failed(error));
   }
 
   onProducersLoaded(): void {
+    this.producers?.evictAborted()?.catch((error: unknown) => this.failed(error));
     this.role.onProducersLoaded?.();
   }
 

@@ -7,12 +7,6 @@ export interface BudgetedProducers {
   expire(options: { readonly idleMs: Millis; readonly countMax: number }): number;
 }
 
-/** The number of producers and of aborted transactions in one partition. */
-export interface ProducerStateSize {
-  readonly producers: number;
-  readonly aborted: number;
-}
-
 export interface ProducerBudgetOptions {
   readonly settings: Pick<ClusterView, "setting">;
   readonly clock: Pick<Clock, "monotonicMs">;
@@ -24,20 +18,14 @@ export interface ProducerBudgetOptions {
  * At the bound, producers that have been idle for `sordini.producer.id.early.expiration.ms` expire,
  * and if there are none, leaders refuse new producers. No other producer is ever dropped, and
  * followers may exceed the bound because they must accept every replicated batch.
- *
- * Aborted transactions have a bound of their own, `sordini.aborted.transactions.max.entries`. They
- * do not expire, so under a shared bound they could keep all new producers out for as long as
- * retention lasts.
  */
 export class ProducerBudget {
   readonly #options: ProducerBudgetOptions;
-  /** Holds only the partitions that have any state. */
-  readonly #sizes = new Map<BudgetedProducers, ProducerStateSize>();
+  /** Holds only the partitions that have any producers. */
+  readonly #sizes = new Map<BudgetedProducers, number>();
   #count = 0;
-  #abortedCount = 0;
   #nextReclaimMs = 0;
   readonly #refusals = new LogThrottle();
-  readonly #transactionRefusals = new LogThrottle();
   readonly #earlyExpiries = new LogThrottle();
 
   constructor(options: ProducerBudgetOptions) {
@@ -49,13 +37,11 @@ export class ProducerBudget {
     return this.#count;
   }
 
-  /** Records that a partition now has this size. */
-  update(partition: BudgetedProducers, size: ProducerStateSize): void {
-    const before = this.#sizes.get(partition);
-    const growth = size.producers - (before?.producers ?? 0);
+  /** Records that a partition now has `size` producers. */
+  update(partition: BudgetedProducers, size: number): void {
+    const growth = size - (this.#sizes.get(partition) ?? 0);
     this.#count += growth;
-    this.#abortedCount += size.aborted - (before?.aborted ?? 0);
-    if (size.producers > 0 || size.aborted > 0) this.#sizes.set(partition, size);
+    if (size > 0) this.#sizes.set(partition, size);
     else this.#sizes.delete(partition);
     if (growth > 0 && this.#count > this.#countMax) this.#expireEarly();
   }
@@ -82,30 +68,6 @@ export class ProducerBudget {
       "NOT_ENOUGH_REPLICAS",
       `Cannot add an idempotent producer to ${partition}: the broker holds ${this.#count} ` +
         `(producer, partition) pairs, and sordini.producer.state.max.entries is ${countMax}. ` +
-        "Nothing was stored. Retry, or raise the setting.",
-    );
-  }
-
-  /**
-   * Returns null if a leader may open a transaction in the partition, and otherwise an error like
-   * that of `checkCapacity`. The bound applies when a transaction opens, because its abort marker
-   * cannot be refused.
-   */
-  checkAbortedCapacity(partition: string): Failure | null {
-    const { settings, clock, log } = this.#options;
-    const entries = this.#abortedCount;
-    const maxEntries = settings.setting("sordini.aborted.transactions.max.entries");
-    if (entries < maxEntries) return null;
-    const refused = this.#transactionRefusals.add(1, clock.monotonicMs());
-    if (refused !== null) {
-      const advice = "Raise sordini.aborted.transactions.max.entries, or shorten the retention";
-      const fields = { partition, refused, entries, maxEntries, advice };
-      log.warn("Refusing new transactions: the logs hold too many aborted transactions", fields);
-    }
-    return failure(
-      "NOT_ENOUGH_REPLICAS",
-      `Cannot open a transaction in ${partition}: the broker's logs hold ${entries} aborted ` +
-        `transactions, and sordini.aborted.transactions.max.entries is ${maxEntries}. ` +
         "Nothing was stored. Retry, or raise the setting.",
     );
   }

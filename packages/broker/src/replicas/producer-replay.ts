@@ -24,6 +24,7 @@ import {
 } from "@sordini/replication";
 import { type LogSnapshot, type PartitionLog, yieldToEventLoop } from "@sordini/storage";
 import { producerReplayOverheadBytes } from "../limits.ts";
+import { dropExcessAborted } from "./aborted-eviction.ts";
 
 /** The producer state that results from a snapshot and the batches after it. */
 export interface Replay {
@@ -39,6 +40,8 @@ export interface ReplayJob {
   readonly timers: Timers;
   /** A leader's log is complete, so it ignores a snapshot that is ahead of the log. */
   readonly asLeader: boolean;
+  /** If true, the number of aborted transactions in memory is bounded. */
+  readonly evictsAborted?: boolean;
   /** The offset up to which to replay. It may grow while the job runs. */
   end(): Offset;
   isCancelled(): boolean;
@@ -67,6 +70,7 @@ export async function replayProducers(log: PartitionLog, job: ReplayJob): Promis
       return job.onReplayed(replay);
     } else {
       await replayNextBatches(log, replay, job);
+      if (job.evictsAborted === true) dropExcessAborted(replay.table.transactions);
     }
   }
 }
@@ -132,12 +136,13 @@ async function restore(
 ): Promise<ProducerTable | null> {
   const snapshot = stored && decodeProducers(stored, job.clock.monotonicMs());
   if (snapshot === null) return null;
-  const { open, abortedRows } = snapshot.transactions();
+  const { open, abortedRows, evictedEnd } = snapshot.transactions();
   // If the newest snapshot is corrupt, the cleaner may have passed this older one. It has then
   // resolved the batches of the open transactions, and may have removed their markers.
   const isCleaned = snapshot.end < log.cleanedEnd;
   const table = new ProducerTable(snapshot.end, {
     open: isCleaned ? new Map() : open,
+    evictedEnd,
     abortedRows,
   });
   let count = 0;

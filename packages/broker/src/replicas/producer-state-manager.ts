@@ -1,5 +1,4 @@
 import {
-  type AbortedTransaction,
   assert,
   type Budget,
   chunkBytesMax,
@@ -8,13 +7,12 @@ import {
   type Offset,
   type Timers,
 } from "@sordini/base";
+import { faultToleranceLevel } from "@sordini/metadata";
 import type { LocatedBatch } from "@sordini/records";
 import {
-  AbortedBatches,
   abortedTransactionBytes,
   decodeProducers,
   encodeProducers,
-  type OffsetSpan,
   producerBytesMax,
   type ProducerSnapshot,
   ProducerTable,
@@ -27,6 +25,8 @@ import {
   producerReplayOverheadBytes,
   producerSnapshotShareMax,
 } from "../limits.ts";
+import { AbortedBatches } from "./aborted-batches.ts";
+import { dropExcessAborted, nextSpanToStore } from "./aborted-eviction.ts";
 import type { ProducerBudget } from "./producer-budget.ts";
 import { loggedBatchOf, type Replay, replayProducers } from "./producer-replay.ts";
 
@@ -34,6 +34,7 @@ import { loggedBatchOf, type Replay, replayProducers } from "./producer-replay.t
 export interface ProducerStateContext {
   readonly clock: Clock;
   readonly timers: Timers;
+  readonly view: { readonly metadataVersion: number };
   readonly budget: Pick<ProducerBudget, "update">;
   /** Limits how many logs are replayed at a time, which bounds read buffers and open files. */
   readonly replays: Budget<null>;
@@ -64,7 +65,8 @@ export type ProducerView = Pick<
  * The producer state of one log (I27, I28; docs/adr/0027). It is loaded from the newest snapshot
  * and the batches after it, and is then updated by every append, on leaders and followers alike. A
  * replica does not become the leader until the state is loaded. Producers are removed only when
- * they expire. The state includes the log's open and aborted transactions (docs/adr/0039).
+ * they expire. The state includes the log's open and recently aborted transactions
+ * (docs/adr/0039, 0079).
  */
 export class ProducerStateManager {
   readonly #log: PartitionLog;
@@ -85,6 +87,7 @@ export class ProducerStateManager {
   /** A snapshot that is waiting for the high watermark to reach its end. */
   #uncommitted: ProducerSnapshot | null = null;
   #storesRunning = 0;
+  #isStoringAborted = false;
 
   constructor(log: PartitionLog, owner: ProducerStateOwner, context: ProducerStateContext) {
     this.#log = log;
@@ -107,16 +110,35 @@ export class ProducerStateManager {
     return Math.min(Math.max(stable, this.#log.logStart), highWatermark);
   }
 
-  /** Returns the aborted transactions that overlap `span`, or undefined before the load. */
-  abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined {
-    return this.#table?.transactions.aborted.overlapping(span);
-  }
-
   /** See `ReadableReplica.abortedBatches`. */
   abortedBatches(): AbortedBatches | null {
     assert(this.#table !== null, "I38: aborted batches are known only with the state loaded");
-    const { aborted } = this.#table.transactions;
-    return aborted.size === 0 ? null : new AbortedBatches(aborted);
+    const { transactions } = this.#table;
+    const { size, evictedEnd } = transactions.aborted;
+    if (size === 0 && evictedEnd <= this.#log.logStart) return null;
+    return new AbortedBatches(transactions, this.#log.aborted);
+  }
+
+  /**
+   * Moves older aborted transactions from memory to disk. Returns the writes that this starts, or
+   * null. They reject on a storage error.
+   */
+  evictAborted(): Promise<void> | null {
+    const table = this.#table;
+    if (table === null || table.transactions.aborted.size === 0) return null;
+    if (!this.#evictsAborted || !this.#log.online) return null;
+    dropExcessAborted(table.transactions);
+    const span = this.#isStoringAborted ? null : nextSpanToStore(table.transactions, this.#log);
+    if (span === null) return null;
+    const { aborted } = table.transactions;
+    this.#isStoringAborted = true;
+    const stored = this.#log.aborted.store(span, aborted.overlapping(span)).finally(() => {
+      this.#isStoringAborted = false;
+    });
+    return stored.then(() => {
+      aborted.evictBelow(span.to);
+      return this.evictAborted() ?? undefined;
+    });
   }
 
   /**
@@ -127,8 +149,7 @@ export class ProducerStateManager {
   forgetRemovedTransactions(): void {
     const { logStart, cleanedEnd } = this.#log;
     const cleanedByAll = Math.min(cleanedEnd, this.#owner.tombstoneRemovalEnd);
-    const aborted = this.#table?.transactions.aborted;
-    if (aborted?.removeBelow(Math.max(logStart, cleanedByAll)) === true) this.#updateBudget();
+    this.#table?.transactions.aborted.removeBelow(Math.max(logStart, cleanedByAll));
   }
 
   /** True if the state is not loaded and a follower could load it now. */
@@ -189,7 +210,7 @@ export class ProducerStateManager {
     this.#replayBytes += batch.header.sizeBytes + producerReplayOverheadBytes;
     const sizeBefore = table.size;
     table.replay(loggedBatchOf(bytes, batch, baseOffset), this.#context.clock.monotonicMs());
-    if (table.size > sizeBefore || batch.header.isControl) this.#updateBudget();
+    if (table.size > sizeBefore) this.#updateBudget();
   }
 
   /**
@@ -260,9 +281,12 @@ export class ProducerStateManager {
   }
 
   #updateBudget(): void {
-    const table = this.#table;
-    const size = { producers: table?.size ?? 0, aborted: table?.transactions.aborted.size ?? 0 };
-    this.#context.budget.update(this, size);
+    this.#context.budget.update(this, this.#table?.size ?? 0);
+  }
+
+  /** A follower with an older release needs every aborted transaction in its leader's snapshot. */
+  get #evictsAborted(): boolean {
+    return this.#context.view.metadataVersion >= faultToleranceLevel;
   }
 
   /** The state at the high watermark, which no truncation can invalidate. */
@@ -291,7 +315,8 @@ export class ProducerStateManager {
     const onLogTooShort = (end: Offset): void => {
       this.#loadableEnd = end;
     };
-    const job = { ...options, clock, timers, isCancelled, onLogTooShort };
+    const evictsAborted = this.#evictsAborted;
+    const job = { ...options, clock, timers, evictsAborted, isCancelled, onLogTooShort };
     await runWithin(replays, () => replayProducers(this.#log, job));
   }
 

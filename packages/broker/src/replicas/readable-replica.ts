@@ -1,7 +1,7 @@
 import type { Epoch, EpochEnd, Failure, Offset } from "@sordini/base";
-import type { AbortedBatches } from "@sordini/replication";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
+import type { AbortedBatches } from "./aborted-batches.ts";
 
 /**
  * A replica that consumers can read from: the leader, or a follower that serves consumers in its
@@ -21,8 +21,8 @@ export interface ReadableReplica {
    */
   readonly lastStable: Offset | undefined;
   /**
-   * Returns which batches below `lastStable` are aborted (I38), or null if none is. Later changes
-   * of the log do not affect the result. `lastStable` must be known.
+   * Returns which batches below `lastStable` are aborted (I38), or null if none is. Call it before
+   * the read. `lastStable` must be known.
    */
   abortedBatches(): AbortedBatches | null;
   /**

@@ -312,10 +312,10 @@ export class CleaningPass<Segment extends PassSegment> {
       await this.#throttle(cleaningReadBytes);
       if (offset < log.logStart) this.stop();
       if (this.#isStopped) return;
-      const read = log.read({ offset, bytesMax: cleaningReadBytes, end: to });
-      const { recordSets, nextOffset, sizeBytes } = read instanceof Promise ? await read : read;
+      const read = await log.read({ offset, bytesMax: cleaningReadBytes, end: to });
+      const { recordSets, nextOffset, sizeBytes } = read;
       this.#readBytes += sizeBytes;
-      if (nextOffset <= offset) {
+      if (nextOffset <= offset || (await this.#options.loadAborted?.(offset, read)) === false) {
         this.#isStopped = true;
         return;
       }

@@ -1,5 +1,6 @@
 import { EpochHistory, type Offset } from "@sordini/base";
 import type { LogSnapshot } from "../types.ts";
+import type { AbortedStore } from "./aborted-store.ts";
 import type { LogCompactor } from "./log-compactor.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
@@ -14,6 +15,7 @@ interface TruncatedLog {
   readonly views: LogViews;
   readonly reader: LogReader;
   readonly snapshots: LogSnapshots;
+  readonly aborted: AbortedStore;
   readonly compactor: LogCompactor;
 }
 
@@ -101,6 +103,7 @@ export class LogTruncator {
 
   async #truncateAt({ segment, position, offset }: BatchLocation): Promise<void> {
     const { contents, reader } = this.#log;
+    await this.#log.aborted.removeAbove(offset);
     await this.#announce("truncate", offset);
     const removed = contents.segments.takeAfter(segment);
     contents.setEnd(offset, contents.epochs.truncateTo(offset));
@@ -113,6 +116,7 @@ export class LogTruncator {
 
   async #reset(offset: Offset): Promise<void> {
     const { contents } = this.#log;
+    await this.#log.aborted.removeAbove(0);
     await this.#announce("reset", offset);
     contents.logStart = offset;
     contents.setEnd(offset, EpochHistory.empty);

@@ -21,6 +21,11 @@ export class LogViews {
     this.#contents = contents;
   }
 
+  /** True while a truncation runs or waits for the running readers. A long reader should stop. */
+  get isExcludingReaders(): boolean {
+    return this.#waiting !== null;
+  }
+
   /** Returns a view that is not pinned, for use within `withoutReaders`. */
   current(): LogView {
     const { logStart, logEnd, epochs, segments } = this.#contents;

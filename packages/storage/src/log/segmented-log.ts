@@ -26,6 +26,7 @@ import type {
   TimedOffset,
   TombstoneSummary,
 } from "../types.ts";
+import { AbortedStore } from "./aborted-store.ts";
 import { LogCompactor } from "./log-compactor.ts";
 import { LogContents, type LogContentsOptions } from "./log-contents.ts";
 import { SegmentedLogIntegrity } from "./log-integrity.ts";
@@ -59,6 +60,7 @@ export class SegmentedLog implements PartitionLog {
   readonly id: LogId;
   readonly contents: LogContents;
   readonly integrity: LogIntegrity;
+  readonly aborted: AbortedStore;
   readonly #shared: SharedByLogs;
   readonly #lifecycle: LogLifecycle;
   readonly #views: LogViews;
@@ -84,9 +86,12 @@ export class SegmentedLog implements PartitionLog {
     const reader = new LogReader(shared, contents, () => shared.noteCorruptRead(this));
     const snapshots = new LogSnapshots(shared, { path, log: contents, reader });
     const compactor = new LogCompactor(shared, { lifecycle, contents });
-    const parts = { lifecycle, contents, views, reader, snapshots, compactor };
+    const onCorrupt = (reason: string) => this.#markCorrupt(reason);
+    const aborted = new AbortedStore(shared, { lifecycle, contents, views, reader, onCorrupt });
+    const parts = { lifecycle, contents, views, reader, snapshots, aborted, compactor };
     this.id = contents.id;
     this.contents = contents;
+    this.aborted = aborted;
     this.#shared = shared;
     this.#lifecycle = lifecycle;
     this.#views = views;
@@ -223,7 +228,7 @@ export class SegmentedLog implements PartitionLog {
   }
 
   raiseLogStart(offset: Offset): Promise<void> {
-    return this.#retention.raiseLogStart(offset);
+    return this.#retention.raiseLogStart(offset).then(() => this.aborted.removeObsolete());
   }
 
   sealExpired(highWatermark: Offset, options = { ignoresAge: false }): Offset {
@@ -246,7 +251,9 @@ export class SegmentedLog implements PartitionLog {
 
   async clean(options: CleaningOptions): Promise<CleaningReport | null> {
     const part = this.dirtyPart(options.lastStable, options);
-    return part === null ? null : this.#compactor.clean(part, options);
+    const report = part === null ? null : await this.#compactor.clean(part, options);
+    if (report !== null) await this.aborted.removeObsolete();
+    return report;
   }
 
   storeSnapshot(end: Offset, content: Iterable<Uint8Array>): Promise<void> {

@@ -138,6 +138,22 @@ const corruptFiles: Fault = {
   },
 };
 
+/** Corrupts transaction index files. They can be rebuilt, so every replica may lose them (I79). */
+const corruptTransactionIndexes: Fault = {
+  name: "corrupt transaction indexes",
+  weight: 2,
+  inject(nemesis, chance) {
+    const target = pickRunning(nemesis, chance);
+    const paths = target?.disk.files.paths().filter((path) => path.endsWith(".txnindex")) ?? [];
+    if (target === null || paths.length === 0) return null;
+    nemesis.cluster.kill(target);
+    const chosen = paths.filter(() => chance.isHit(0.7));
+    for (const path of chosen) corruptFile(target, path, chance);
+    nemesis.startLater(target, nemesis.pickDownMs(chance));
+    return `n${target.nodeId}, ${chosen.length} files`;
+  },
+};
+
 /** Makes the Raft store lose data, mostly silently, as LevelDB can when its files are corrupt. */
 const storeDataLoss: Fault = {
   name: "store data loss",
@@ -284,6 +300,7 @@ export const diskFaults: readonly Fault[] = [
   stall,
   lost,
   corruptFiles,
+  corruptTransactionIndexes,
   journalRot,
   silentRot,
   liveRot,

@@ -15,7 +15,7 @@ export interface IndexedTransactions {
 
 /**
  * Checks that each replica's open and aborted transactions equal those that a scan of its log finds
- * (I38). Call it after the cluster has converged. Throws `InvariantViolation`, or the error of a
+ * (I38, I79). Call it after the cluster has converged. Throws `InvariantViolation`, or the error of a
  * failed read.
  */
 export async function checkAbortedIndexes(cluster: ClusterView): Promise<void> {
@@ -34,7 +34,8 @@ async function checkReplica(replica: ReplicaView): Promise<string | null> {
   if (log?.online !== true || replica.isBusy || state === undefined) return null;
   const { logStart, cleanedEnd } = log;
   const range = { from: logStart, to: state.end };
-  const aborted = producers?.abortedTransactions(range) ?? [];
+  const aborted = await (producers?.abortedBatches()?.overlapping(range) ?? []);
+  if (aborted === null) return checkReplica(replica);
   const { open } = state.transactions();
   const recordSets = await readRecordSets(log, range);
   if (recordSets === null || replica.isBusy) return null;
@@ -65,8 +66,13 @@ export function findIndexMismatch(
     const indexed = isAborted ? "abort" : isOpen ? "open" : "commit";
     if (indexed !== result) return `says "${indexed}" for ${baseOffset}, but the log "${result}"`;
   }
-  const inLog = new Set(logged.aborted.map(describe));
-  const invented = aborted.find((it) => it.firstOffset >= intactFrom && !inLog.has(describe(it)));
+  // An index file that was rebuilt from the middle of a transaction lacks its earlier batches.
+  const byMarker = new Map(logged.aborted.map((it) => [it.markerOffset, it]));
+  const isInLog = ({ producerId, firstOffset, markerOffset }: AbortedTransaction) => {
+    const found = byMarker.get(markerOffset);
+    return found?.producerId === producerId && found.firstOffset <= firstOffset;
+  };
+  const invented = aborted.find((it) => it.firstOffset >= intactFrom && !isInLog(it));
   return invented === undefined ? null : `has ${describe(invented)}, which is not in the log`;
 }
 
