@@ -50,7 +50,7 @@ function indexFiles({ cluster }: TransactionalTopic, id: NodeId = 1): string[] {
   return paths.filter((path) => path.endsWith(".txnindex")).toSorted();
 }
 
-test("the aborted transactions of sealed segments move to disk on every replica (I79)", async () => {
+test("the aborts of sealed segments move to disk on every replica (I79)", async () => {
   const topic = await TransactionalTopic.start([1, 2], tinySegments);
   await writeHistory(topic);
   for (const id of [1, 2]) {

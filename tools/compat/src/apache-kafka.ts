@@ -158,6 +158,13 @@ export class ApacheKafkaNode implements Disposable {
     await once(this.#child, "exit");
   }
 
+  /** Requests a controlled shutdown and resolves once the process has exited. */
+  async stop(): Promise<void> {
+    if (this.#child === null) return;
+    this.#child.kill("SIGTERM");
+    await once(this.#child, "exit");
+  }
+
   /** Throws an error with the end of the node's log, unless the node is running. */
   checkRunning(): void {
     if (this.#child !== null) return;

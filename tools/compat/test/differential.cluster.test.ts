@@ -8,9 +8,9 @@ import { runScenarios } from "../src/diff/run.ts";
 import { scenarios } from "../src/diff/scenarios.ts";
 
 // The full tier adds the generated scenarios, which vary each field of each request, and those
-// that need a secure node. Only that run can tell whether an accepted difference is stale.
-const scripted = scenarios.filter(({ name, isSecure }) => {
-  return isSecure !== true && !/^(fields|random-walk)-/.test(name);
+// that need a secure node or two nodes. Only that run can find a stale accepted difference.
+const scripted = scenarios.filter(({ name, isSecure, isReplicated }) => {
+  return !isSecure && !isReplicated && !/^(fields|random-walk)-/.test(name);
 });
 
 test("responses equal Kafka's recorded ones in every sixth scripted scenario", async () => {

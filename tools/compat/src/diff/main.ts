@@ -4,13 +4,19 @@ import { parseArgs } from "node:util";
 import { kafkaVersion } from "../clients/java.ts";
 import { acceptedDifferences } from "./accepted-differences.ts";
 import { classify, findDifferences } from "./compare.ts";
-import { parseAddress, type RunningNode, startKafka, startSordini } from "./nodes.ts";
+import {
+  parseAddress,
+  type RunningNode,
+  startKafka,
+  startSordini,
+  type TargetOptions,
+} from "./nodes.ts";
 import { readRecording, writeRecording } from "./recordings.ts";
 import { runScenarios } from "./run.ts";
 import { scenarios } from "./scenarios.ts";
 import type { Scenario } from "./session.ts";
 
-const help = `Sends the same requests to one Apache Kafka node and one Sordini node,
+const help = `Sends the same requests to Apache Kafka and to Sordini,
 and compares the responses. Records Kafka's responses in tools/compat/recordings for npm test.
 Needs Java and Maven.
 
@@ -19,7 +25,7 @@ Usage: npm run compat:diff -- [options]
   --scenario REGEX    Run only the scenarios whose name matches
   --recorded          Compare with the recorded responses instead of starting Kafka
   --kafka HOST:PORT   Use a running Kafka node that has the settings of src/diff/nodes.ts;
-                      the scenarios that need a secure node keep their recordings
+                      the scenarios that need security or two nodes keep their recordings
   --help              Show this text
 `;
 
@@ -45,12 +51,14 @@ async function main(): Promise<number> {
   if (values.kafka !== undefined) {
     const plaintext = parseAddress(values.kafka);
     const node = { plaintext, [Symbol.asyncDispose]: () => Promise.resolve() };
-    const insecure = chosen.filter(({ isSecure }) => !isSecure);
-    await record(insecure, () => Promise.resolve(node));
+    const plain = chosen.filter(({ isSecure, isReplicated }) => !isSecure && !isReplicated);
+    await record(plain, () => Promise.resolve(node));
   } else if (!values.recorded) {
-    await record(chosen, ({ isSecure }) => {
-      print(`Starting Apache Kafka ${kafkaVersion}${isSecure ? " with SASL and ACLs" : ""}`);
-      return startKafka({ isSecure });
+    await record(chosen, (options) => {
+      print(
+        `Starting Apache Kafka ${kafkaVersion}${options.isSecure ? " with SASL and ACLs" : ""}`,
+      );
+      return startKafka(options);
     });
   }
   return compare(chosen);
@@ -58,7 +66,7 @@ async function main(): Promise<number> {
 
 async function record(
   chosen: readonly Scenario[],
-  start: (options: { readonly isSecure: boolean }) => Promise<RunningNode>,
+  start: (options: TargetOptions) => Promise<RunningNode>,
 ): Promise<void> {
   for await (const { name, observations } of runScenarios(chosen, start)) {
     writeRecording(name, observations);

@@ -1,5 +1,5 @@
 import { freePorts, startCluster } from "@sordini/testing";
-import { startApacheKafka } from "../apache-kafka.ts";
+import { type ApacheKafkaNode, startApacheKafka } from "../apache-kafka.ts";
 import { kafkaClassPath } from "../clients/java.ts";
 import type { Address } from "../kafka-connection.ts";
 
@@ -9,9 +9,25 @@ export interface Listeners {
   readonly plaintext: Address;
   /** Only a secure node has a SASL listener, and an authorizer. */
   readonly sasl?: Address;
+  /** Only a replicated cluster has a second node, with the id 2. */
+  readonly secondNode?: Address;
 }
 
-export type RunningNode = Listeners & AsyncDisposable;
+/** The node or the cluster that a scenario runs against. */
+export interface Target extends Listeners {
+  /** Shuts a node of a replicated cluster down, and starts it again. */
+  readonly restart?: (nodeId: number) => Promise<void>;
+}
+
+/** What a scenario requires of its target. */
+export interface TargetOptions {
+  /** True if the node needs an authorizer and a SASL listener. */
+  readonly isSecure?: boolean;
+  /** True for two nodes that can be restarted, and that apply retention and compaction promptly. */
+  readonly isReplicated?: boolean;
+}
+
+export type RunningNode = Target & AsyncDisposable;
 
 /** The users of a secure node's PLAIN mechanism. */
 export const users = ["noacls", "viewer", "denied", "notopics", "nogroups", "creator"] as const;
@@ -44,6 +60,14 @@ const securitySettings = {
     `${users.map((user) => `user_${user}="${password}"`).join(" ")};`,
 };
 
+/** Additional settings of the replicated clusters. */
+const replicatedSettings = {
+  "auto.leader.rebalance.enable": "false",
+  "log.cleaner.backoff.ms": "100",
+  "log.retention.check.interval.ms": "100",
+  "transaction.state.log.num.partitions": "1",
+};
+
 /** Additional settings of the Kafka node, which remove delays that would make responses vary. */
 const kafkaSettings = {
   "controller.quorum.append.linger.ms": "0",
@@ -65,8 +89,23 @@ export function parseAddress(text: string): Address {
 }
 
 /** Starts a Sordini node with the settings of the differential test. */
-export async function startSordini({ isSecure = false } = {}): Promise<RunningNode> {
+export async function startSordini({
+  isSecure,
+  isReplicated,
+}: TargetOptions = {}): Promise<RunningNode> {
   const settings = { ...sharedSettings, ...sordiniSettings };
+  if (isReplicated) {
+    const cluster = await startCluster({
+      brokers: 2,
+      settings: { ...settings, ...replicatedSettings },
+    });
+    return {
+      plaintext: parseAddress(cluster.node(1).address),
+      secondNode: parseAddress(cluster.node(2).address),
+      restart: (nodeId) => restart(cluster.node(nodeId)),
+      [Symbol.asyncDispose]: () => cluster.close(),
+    };
+  }
   if (!isSecure) {
     const cluster = await startCluster({ brokers: 1, settings });
     const plaintext = parseAddress(cluster.bootstrap);
@@ -95,7 +134,11 @@ export async function startSordini({ isSecure = false } = {}): Promise<RunningNo
 }
 
 /** Starts an Apache Kafka node with the settings of the differential test. */
-export async function startKafka({ isSecure = false } = {}): Promise<RunningNode> {
+export async function startKafka({
+  isSecure,
+  isReplicated,
+}: TargetOptions = {}): Promise<RunningNode> {
+  if (isReplicated) return startReplicatedKafka();
   const [port = 0] = await freePorts(1);
   const kafka = await startApacheKafka({
     classPath: await kafkaClassPath(),
@@ -108,4 +151,29 @@ export async function startKafka({ isSecure = false } = {}): Promise<RunningNode
     ...(isSecure ? { sasl: { host, port } } : {}),
     [Symbol.asyncDispose]: () => Promise.resolve(kafka[Symbol.dispose]()),
   };
+}
+
+async function startReplicatedKafka(): Promise<RunningNode> {
+  const timing = {
+    "log.initial.task.delay.ms": "0",
+    "replica.fetch.backoff.ms": "50",
+    "replica.fetch.wait.max.ms": "50",
+  };
+  const kafka = await startApacheKafka({
+    classPath: await kafkaClassPath(),
+    nodeCount: 2,
+    settings: { ...sharedSettings, ...kafkaSettings, ...replicatedSettings, ...timing },
+  });
+  const node = (nodeId: number) => kafka.nodes[nodeId - 1] as ApacheKafkaNode;
+  return {
+    plaintext: node(1).address,
+    secondNode: node(2).address,
+    restart: (nodeId) => restart(node(nodeId)),
+    [Symbol.asyncDispose]: () => Promise.resolve(kafka[Symbol.dispose]()),
+  };
+}
+
+async function restart(node: { stop(): Promise<unknown>; start(): Promise<void> }): Promise<void> {
+  await node.stop();
+  await node.start();
 }

@@ -1,19 +1,22 @@
 import { apis } from "@sordini/wire";
 import { awaitCoordinator } from "./fixtures.ts";
-import type { Listeners, RunningNode } from "./nodes.ts";
+import type { RunningNode, Target, TargetOptions } from "./nodes.ts";
 import { type Observation, type Scenario, Session } from "./session.ts";
 import { awaitTransactionCoordinator } from "./transaction-fixtures.ts";
 
 /**
- * Runs the scenarios, and yields what each has observed. It starts one node for the scenarios that
- * need no security, and then a secure one for the others.
+ * Runs the scenarios, and yields what each has observed. The scenarios that require the same kind
+ * of target share one.
  */
 export async function* runScenarios(
   scenarios: readonly Scenario[],
-  start: (options: { readonly isSecure: boolean }) => Promise<RunningNode>,
+  start: (options: TargetOptions) => Promise<RunningNode>,
 ): AsyncGenerator<{ readonly name: string; readonly observations: Observation[] }> {
-  for (const [isSecure, group] of Map.groupBy(scenarios, (each) => each.isSecure ?? false)) {
-    await using node = await start({ isSecure });
+  const groups = Map.groupBy(scenarios, ({ isSecure = false, isReplicated = false }) => {
+    return `${isSecure} ${isReplicated}`;
+  });
+  for (const group of groups.values()) {
+    await using node = await start(group[0] as Scenario);
     for (const scenario of group) {
       yield { name: scenario.name, observations: await runScenario(scenario, node) };
     }
@@ -21,10 +24,12 @@ export async function* runScenarios(
 }
 
 /** Runs a scenario against a node, and returns what it observed. */
-export async function runScenario(scenario: Scenario, node: Listeners): Promise<Observation[]> {
+export async function runScenario(scenario: Scenario, node: Target): Promise<Observation[]> {
   using session = new Session(node);
-  await awaitCoordinator(session);
-  await awaitTransactionCoordinator(session);
+  if (!scenario.isReplicated) {
+    await awaitCoordinator(session);
+    await awaitTransactionCoordinator(session);
+  }
   try {
     await scenario.run(session);
   } catch (cause) {

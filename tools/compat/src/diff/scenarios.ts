@@ -23,6 +23,7 @@ import {
   staticMembers,
 } from "./scenarios/groups.ts";
 import { mixedGroups, staticConsumers } from "./scenarios/group-protocols.ts";
+import { logHistories } from "./scenarios/histories.ts";
 import { reassignmentScenarios } from "./scenarios/reassignments.ts";
 import { acksZero, batches, idempotence } from "./scenarios/produce.ts";
 import { pipelining, topicIds, topicLifecycle, topicNames } from "./scenarios/topics.ts";
@@ -82,4 +83,5 @@ export const scenarios: readonly Scenario[] = [
   invalidWithoutAcls,
   aclFilters,
   ...securityVariations,
+  logHistories,
 ];

@@ -2,18 +2,16 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Api, type Draft, decodeResponse, encodeRequest, type Message } from "@sordini/wire";
 import { KafkaConnection } from "../kafka-connection.ts";
 import { Names } from "./names.ts";
-import type { Listeners } from "./nodes.ts";
+import type { Listeners, Target, TargetOptions } from "./nodes.ts";
 import { type Json, Normalizer } from "./normalize.ts";
 
 export type Request<A extends Api> = Draft<A["request"]>;
 export type Response<A extends Api> = Message<A["response"]>;
 
 /** A sequence of requests that is sent to both Kafka and Sordini. */
-export interface Scenario {
+export interface Scenario extends TargetOptions {
   /** The scenario's name, which is also that of the file with Kafka's responses. */
   readonly name: string;
-  /** True if the node needs an authorizer and a SASL listener. */
-  readonly isSecure?: boolean;
   run(session: Session): Promise<void>;
 }
 
@@ -56,11 +54,13 @@ export class Session implements Disposable {
   readonly names = new Names();
   readonly normalizer = new Normalizer(this.names);
   readonly observations: Observation[] = [];
-  readonly #listeners: Listeners;
+  readonly target: Target;
+  /** The node that gets the requests that name no listener. */
+  nodeId = 1;
   readonly #connections = new Map<string, KafkaConnection>();
 
-  constructor(listeners: Listeners) {
-    this.#listeners = listeners;
+  constructor(target: Target) {
+    this.target = target;
   }
 
   /**
@@ -94,6 +94,11 @@ export class Session implements Disposable {
       const body = typeof request === "function" ? await request(version) : request;
       await this.compare(api, { label, version }, body);
     }
+  }
+
+  /** Keeps a summary of one or more responses of an API's newest version for the comparison. */
+  observe(api: Api, label: string, response: Json): void {
+    this.observations.push({ api: api.name, version: api.versions[1], label, response });
   }
 
   /** Sends a request whose response is not compared. Throws if the connection closes. */
@@ -144,10 +149,11 @@ export class Session implements Disposable {
   }
 
   #connection(options: SendOptions = {}): KafkaConnection {
-    const { connection: name = "main", listener = "plaintext" } = options;
+    const { listener = this.nodeId === 1 ? "plaintext" : "secondNode" } = options;
+    const { connection: name = listener === "secondNode" ? listener : "main" } = options;
     const open = this.#connections.get(name);
     if (open !== undefined && !open.isClosed) return open;
-    const address = this.#listeners[listener];
+    const address = this.target[listener];
     if (address === undefined) throw new Error(`The node has no ${listener} listener`);
     const connection = new KafkaConnection(address);
     this.#connections.set(name, connection);

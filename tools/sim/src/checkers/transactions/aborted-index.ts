@@ -15,8 +15,8 @@ export interface IndexedTransactions {
 
 /**
  * Checks that each replica's open and aborted transactions equal those that a scan of its log finds
- * (I38, I79). Call it after the cluster has converged. Throws `InvariantViolation`, or the error of a
- * failed read.
+ * (I38, I79). Call it after the cluster has converged. Throws `InvariantViolation`, or the error
+ * of a failed read.
  */
 export async function checkAbortedIndexes(cluster: ClusterView): Promise<void> {
   for (const { nodeId, broker } of cluster.nodes()) {
