@@ -55,6 +55,9 @@ export class OffsetLister {
     try {
       const found = await find(leader, requested);
       if (isFailure<Found>(found)) return found;
+      // As in Kafka, the last stable offset has the current epoch even if an earlier one wrote it.
+      if (requested.timestampMs === latest)
+        return { ...found, leaderEpoch: leader.state.leaderEpoch };
       const leaderEpoch = found.offset < 0 ? -1 : leader.epochOf(found.offset);
       return { ...found, leaderEpoch };
     } catch (error) {
