@@ -53,6 +53,7 @@ export function followLeader(context: StepContext, from: Peer): Follower {
   // Even an append that will be rejected proves that the leader is alive (B18).
   role.leaderContactAt = now;
   role.electionAt = now + randomElectionTimeout(state);
+  role.electionAt += state.overloadMs;
   return role;
 }
 

@@ -155,14 +155,14 @@ function expiresAt(state: RaftState, { peer, contactAt }: Progress): Millis {
   return contactAt + state.options.electionTimeoutMs.max;
 }
 
-/** Returns the latest time at which a quorum of voters was in contact with this leader (B12). */
+/** Returns when a quorum was last in contact (B12), plus the allowances for slow nodes. */
 function quorumContactAt(state: RaftState, role: Leader): Millis {
   const contactAt = quorumValue(currentVoters(state), (voter) =>
     isSame(voter, state.self)
       ? Number.POSITIVE_INFINITY
       : (role.followers.get(peerKey(voter))?.contactAt ?? role.electedAt),
   );
-  return Math.max(contactAt, role.electedAt + role.electionMs);
+  return Math.max(contactAt, role.electedAt + role.electionMs) + state.overloadMs;
 }
 
 export function leaderWakeAt(state: RaftState, role: Leader): Millis {

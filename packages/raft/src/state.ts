@@ -12,6 +12,11 @@ export interface RaftState {
   canVote: boolean;
   /** It is set from a restart until this node has caught up with a leader (restart.ts). */
   survey: Survey | null;
+  /**
+   * How much longer than usual a leader and its followers wait for each other. The driver sets it
+   * while this process is starved, because its peers are then probably starved too (I76).
+   */
+  overloadMs: Millis;
   /** The configured controllers. A non-voter sends observe requests to them too. */
   readonly bootstrapVoters: readonly Voter[];
   /** The leader that a follower has reported since this node's last observe request. */
@@ -46,6 +51,7 @@ export function createRaft(start: RaftStart): RaftState {
     self: start.self,
     canVote: start.canVote,
     bootstrapVoters: start.bootstrapVoters,
+    overloadMs: 0,
     leaderHint: null,
     options,
     random: start.random,

@@ -20,6 +20,8 @@ export class Alarm {
   #pending: { readonly at: Millis; readonly timer: Timer } | null = null;
   #ringAt: Millis = Number.POSITIVE_INFINITY;
   #stalledMs: Millis = 0;
+  /** The last stall. It is repeated if the process ran for less time than its previous stall. */
+  #stall = { at: Number.NEGATIVE_INFINITY, forMs: 0, isRepeated: false };
 
   constructor(options: AlarmOptions) {
     this.#options = options;
@@ -31,7 +33,16 @@ export class Alarm {
     const late = this.#pending === null ? 0 : now - this.#pending.at;
     if (late <= stallToleratedMs) return now;
     this.#stalledMs += late;
-    return now - late;
+    const at = now - late;
+    this.#stall = { at, forMs: late, isRepeated: at < this.#stall.at + this.#stall.forMs };
+    return at;
+  }
+
+  /** The length of the stalls while this process is stalled most of the time, and otherwise 0. */
+  get starvedMs(): Millis {
+    const now = this.now();
+    const { at, forMs, isRepeated } = this.#stall;
+    return isRepeated && now < at + forMs ? forMs : 0;
   }
 
   /** Schedules one call of `ring` at `at`, replacing the previous schedule. */

@@ -36,7 +36,7 @@ import {
   type Voter,
   type VoterChange,
 } from "@sordini/raft";
-import { appendBytesMax } from "../limits.ts";
+import { appendBytesMax, raftOverloadMsMax } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { fillAppend } from "./append-split.ts";
 import { DiskQueue } from "./disk-queue.ts";
@@ -289,6 +289,7 @@ export class RaftNode {
   }
 
   #step(input: Input, { proposals, change }: Waiting): void {
+    this.#core.overloadMs = Math.min(this.#alarm.starvedMs / 2, raftOverloadMsMax);
     const output = step(this.#core, input, this.#alarm.now());
     if (output.persist !== null) {
       this.entries.apply(output.persist);

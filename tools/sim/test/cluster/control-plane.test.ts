@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { Chance } from "../../src/chance.ts";
 import type { SimNode } from "../../src/cluster/sim-node.ts";
 import { copyMetadata } from "../../src/faults/metadata-rollback.ts";
+import { starve } from "../../src/faults/overload-faults.ts";
 import { defaultNetwork } from "../../src/network/network.ts";
 import { ControlPlaneChecks } from "../../src/run/control-plane.ts";
 import { SmallCluster } from "./small-cluster.ts";
@@ -78,6 +79,18 @@ test.each([3, 5])("%i voters elect a leader although a slow one is needed", asyn
   if (controllers === 5) cluster.kill(voters[0] as SimNode);
   await small.until(() => cluster.active !== undefined);
   expect(cluster.nowMs).toBeLessThan(40_000);
+});
+
+test("a starved leader stays, even if its time slices outlast the election timeout", async () => {
+  const { small, cluster, others } = await start({ combined: true });
+  cluster.kill(others[0] as SimNode);
+  starve(cluster, new Chance(1), { pauseMs: 20_000, forMs: Number.POSITIVE_INFINITY });
+  await small.pass(200_000);
+  const resignations = () => cluster.counts.toObject()["controller.resigned"];
+  const before = resignations();
+  await small.pass(400_000);
+  expect(cluster.active).toBeDefined();
+  expect(resignations()).toBe(before);
 });
 
 test("a controller that no broker reaches resigns instead of fencing them", async () => {

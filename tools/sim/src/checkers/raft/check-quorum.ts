@@ -9,6 +9,8 @@ interface Contact {
   /** How long the leader has been running without a pause, in virtual milliseconds. */
   awakeMs: number;
   observedAtMs: number;
+  /** The most that starvation has added to the timeout in this term. */
+  overloadMs: number;
   /** For each voter, the last contact that the leader recorded and `awakeMs` at that moment. */
   readonly lastContacts: Map<string, { readonly contactAt: number; readonly awakeMs: number }>;
 }
@@ -43,7 +45,7 @@ export class CheckQuorum implements RaftRule {
     const { nowMs } = this.#cluster;
     let contact = before === null ? undefined : this.#contacts.get(name);
     if (contact?.term !== term) {
-      contact = { term, awakeMs: 0, observedAtMs: nowMs, lastContacts: new Map() };
+      contact = { term, awakeMs: 0, overloadMs: 0, observedAtMs: nowMs, lastContacts: new Map() };
       this.#contacts.set(name, contact);
     }
     const pauseMs = nowMs - contact.observedAtMs;
@@ -51,10 +53,11 @@ export class CheckQuorum implements RaftRule {
     contact.observedAtMs = nowMs;
     recordContacts(contact, role);
     const silentMs = contact.awakeMs - quorumContactAt(contact, { core, self: peer });
-    if (silentMs <= core.options.electionTimeoutMs.max * silenceMax) return;
+    contact.overloadMs = Math.max(contact.overloadMs, core.overloadMs);
+    const timeoutMs = core.options.electionTimeoutMs.max + contact.overloadMs;
+    if (silentMs <= timeoutMs * silenceMax) return;
     // After a slow election, a leader waits that much longer for its first responses.
-    if (contact.awakeMs <= (core.options.electionTimeoutMs.max + role.electionMs) * silenceMax)
-      return;
+    if (contact.awakeMs <= (timeoutMs + role.electionMs) * silenceMax) return;
     const text = `${name} leads term ${term} without contact to a majority for`;
     throw new InvariantViolation("I11", `${text} ${Math.round(silentMs)} ms`);
   }
