@@ -8,13 +8,16 @@ export const slowMsMin: Millis = 250;
 /** How many times slower than its peers a node must be before it is avoided. */
 export const slowFactor = 4;
 
+/** How often an idle disk and each link are probed. */
+export const probeIntervalMs: Millis = 750;
+
 /** The window has 2.5 s of samples, and a latency is sustained if 2 s of them reach it. */
 const windowSamples = 2_500 / livenessCheckMs;
 const sustainedSamples = 2_000 / livenessCheckMs;
 
 /** The recent latency of a disk or a link. An operation that is pending counts with its age. */
 export interface Latency {
-  /** The latency was at least this high for most of the window, so one spike does not count. */
+  /** The latency is at least this high now, and was for most of the window. */
   readonly sustainedMs: Millis;
   /** The highest latency in the window. */
   readonly peakMs: Millis;
@@ -34,11 +37,20 @@ export class OperationTimer {
   #startMs: Millis | null = null;
   #lastMs: Millis = 0;
   #longestMs: Millis = 0;
-  /** When the last operation ended. */
-  endedAtMs: Millis = Number.NEGATIVE_INFINITY;
+  #endedAtMs: Millis = Number.NEGATIVE_INFINITY;
 
   get isPending(): boolean {
     return this.#startMs !== null;
+  }
+
+  /** True if the last operation was slow, or the pending one is. */
+  isSlow(now: Millis): boolean {
+    return Math.max(this.#lastMs, now - (this.#startMs ?? now)) >= slowMsMin;
+  }
+
+  /** True if no operation has ended recently. */
+  isStale(now: Millis): boolean {
+    return now - this.#endedAtMs >= probeIntervalMs;
   }
 
   /** Starts an operation. The retry of a pending operation keeps the original start. */
@@ -50,7 +62,7 @@ export class OperationTimer {
     this.#lastMs = now - (this.#startMs ?? now);
     this.#longestMs = Math.max(this.#longestMs, this.#lastMs);
     this.#startMs = null;
-    this.endedAtMs = now;
+    this.#endedAtMs = now;
   }
 
   /** Returns the longest time among the pending operation, the last one and any not yet sampled. */
@@ -73,6 +85,7 @@ export class LatencyWindow {
     this.#samples.shift();
     this.#samples.push(Math.round(sampleMs));
     const sorted = this.#samples.toSorted((a, b) => b - a);
-    return { sustainedMs: sorted[sustainedSamples - 1] as Millis, peakMs: sorted[0] as Millis };
+    const sustainedMs = Math.min(sorted[sustainedSamples - 1] as Millis, Math.round(sampleMs));
+    return { sustainedMs, peakMs: sorted[0] as Millis };
   }
 }

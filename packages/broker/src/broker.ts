@@ -21,6 +21,7 @@ import type { BrokerOptions } from "./broker-options.ts";
 import { type Components, createComponents } from "./components.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
+import { ProgressMonitor } from "./controller/progress-monitor.ts";
 import type { GroupsApi } from "./groups/api.ts";
 import { diskReadsMax, shutdownMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
@@ -51,6 +52,7 @@ export class Broker {
   readonly #retention: RetentionManager;
   readonly #cleaner: LogCleaner;
   readonly #scrubber: LogScrubber;
+  readonly #progress: ProgressMonitor;
   readonly #freeSpace: FreeSpaceMonitor;
   readonly #diskReporter: DiskReporter;
   #logs: ReplicaLogs | undefined;
@@ -69,6 +71,13 @@ export class Broker {
     const { partitions, view, authorizer, clock } = this.#components;
     this.api = createBrokerApi(this.#components, { ...options, authorizer });
     this.statistics = new BrokerStatistics({ ...this.#components, hasSession });
+    this.#progress = new ProgressMonitor({
+      ...options,
+      ...config,
+      view,
+      sampleDisk: () => this.#logs?.sampleLatency() ?? 0,
+      onSlow: () => this.#session?.heartbeatNow(),
+    });
     this.#freeSpace = new FreeSpaceMonitor({
       exhausted: () => this.#logs?.exhausted ?? [],
       timers,
@@ -141,6 +150,7 @@ export class Broker {
     this.#components.active.setVoters(logs.voters);
     this.#session = this.#createSession(logs, this.#manager);
     this.#session.start();
+    this.#progress.start();
     this.#retention.start();
     this.#cleaner.start();
     this.#scrubber.start();
@@ -148,8 +158,7 @@ export class Broker {
   }
 
   #createSession(logs: ReplicaLogs, manager: PartitionManager): ControllerSession {
-    const { config, peers, timers, rng, log } = this.#options;
-    const { onReplaced, onFencing, onSettings } = this.#options;
+    const { config, peers, timers, rng, log, onReplaced, onSettings } = this.#options;
     const { active, view, sync, groups, exchange, receivers, producerIds } = this.#components;
     let isNew = logs.brokerEpoch === 0 && [...logs.all()].length === 0;
     const { clusterId, nodeId, incarnationId, endpoints, rack, hostId } = config;
@@ -195,6 +204,7 @@ export class Broker {
       rng,
       log,
       offlineDirectoryIds: () => manager.offlineDirectoryIds,
+      progress: () => this.#progress.report,
       wantsLeadershipMoved: () => logs.exhausted.length > 0,
       recordedBrokerEpoch: () => logs.brokerEpoch,
       onNewBrokerEpoch: (brokerEpoch) => {
@@ -213,9 +223,14 @@ export class Broker {
         producerIds.prepare();
         this.#diskReporter.onSession();
       },
-      onFencing: (fenced) => onFencing?.(fenced),
+      onFencing: (fenced) => this.#onFencing(fenced),
       onReplaced,
     });
+  }
+
+  #onFencing(fenced: boolean): void {
+    this.#progress.onFencing();
+    this.#options.onFencing?.(fenced);
   }
 
   /** Warns if the log directory is new although the metadata assigns replicas to this broker. */
@@ -247,6 +262,7 @@ export class Broker {
   /** Stops immediately, without closing the log directories. */
   stop(): void {
     this.#freeSpace.stop();
+    this.#progress.stop();
     this.#diskReporter.stop();
     this.#retention.stop();
     this.#cleaner.stop();
@@ -373,6 +389,9 @@ export class Broker {
           transactions.onLeader(leader);
           this.#components.schemas.onLeader(leader);
         },
+        isCutOffFrom: ({ nodeId, attached }) =>
+          this.#session?.isEstablished !== true &&
+          (!attached || this.#progress.isUnreachable(nodeId)),
         watchIsr: (leader) => isr.watch(leader),
         propose: (leader, proposal) => isr.propose(leader, proposal),
       },

@@ -107,6 +107,8 @@ export class MemoryNetwork {
         this.brokers.get(nodeId)?.events.read(query) ??
         failure("BROKER_NOT_AVAILABLE", "connection refused"),
       reportLogs: () => Promise.resolve(null),
+      ping: () => Promise.resolve(true),
+      canConnect: () => Promise.resolve(true),
       reportDiskUsage: () => Promise.resolve(null),
       describeQuorum: (controller, timeoutMs) => {
         const highWatermark = () => this.#active().entries.length + 1;

@@ -93,6 +93,7 @@ test("a coordinator keeps loading while the high watermark is in an offset gap",
     hasControllerSession: vi.fn(),
     onLoaded,
     onUnreadable: vi.fn(),
+    onCutOff: vi.fn(),
     onEnded: vi.fn(),
   });
   const commit = (highWatermark: number): void => {

@@ -62,7 +62,10 @@ test("the sizes of many logs are read over several event-loop ticks", async () =
   }));
   await done(time, Promise.all(ids.map((id) => logs.create(id, config))));
   const soon = vi.fn((callback: () => void) => time.soon(callback));
-  const [directory] = await done(time, logs.describe({ soon }));
+  const [directory] = await done(
+    time,
+    logs.describe({ soon, after: () => ({ cancel: () => undefined }) }),
+  );
   expect(directory?.logs).toHaveLength(ids.length);
   expect(soon).toHaveBeenCalledOnce();
 });

@@ -461,6 +461,7 @@ function isSessionCommand({ kind }: Command): boolean {
     kind === "registerBroker" ||
     kind === "unfenceBroker" ||
     kind === "fenceBroker" ||
+    kind === "degradeBroker" ||
     kind === "shutDownBroker"
   );
 }

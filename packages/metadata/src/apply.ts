@@ -64,6 +64,7 @@ class Touched {
       case "brokerRegistered":
       case "brokerChanged":
       case "brokerModeSet":
+      case "brokerDegraded":
       case "brokerUnregistered":
         this.brokers.add(record.brokerId);
         break;

@@ -10,7 +10,12 @@ import type { Registration } from "./session.ts";
 export type LeaderCommand = AlterPartition | AllocateProducerIds;
 
 /** Commands that the controller submits when a broker registers, sends a heartbeat or times out. */
-export type BrokerCommand = RegisterBroker | UnfenceBroker | FenceBroker | ShutDownBroker;
+export type BrokerCommand =
+  | RegisterBroker
+  | UnfenceBroker
+  | FenceBroker
+  | DegradeBroker
+  | ShutDownBroker;
 
 // --------------------------------------------------------------------------------- broker requests
 
@@ -129,6 +134,18 @@ export type FencingReason =
 
 export interface FenceBrokerReply extends Progress {
   readonly kind: "fenceBroker";
+}
+
+/** Marks a broker as degraded and routes around it, or removes the mark if `reason` is null. */
+export interface DegradeBroker {
+  readonly kind: "degradeBroker";
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+  readonly reason: string | null;
+}
+
+export interface DegradeBrokerReply extends Progress {
+  readonly kind: "degradeBroker";
 }
 
 /** Performs a controlled shutdown. Submit it on each heartbeat until `leadershipsLeft` is 0. */

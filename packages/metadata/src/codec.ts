@@ -224,6 +224,7 @@ const layouts: {
     inControlledShutdown: flag,
     supportedLevel: optional(count),
     mode: optional(brokerMode),
+    degraded: optional(text),
   },
   brokerChanged: {
     ...brokerFields,
@@ -234,6 +235,7 @@ const layouts: {
     replicaDefaults: optional(replicaDefaults),
   },
   brokerModeSet: { brokerId: count, mode: brokerMode },
+  brokerDegraded: { ...brokerFields, reason: nullable(text) },
   brokerUnregistered: brokerFields,
   brokerEpochGiven: { lastBrokerEpoch: count },
   topic: { topicId: uuid, name: text, internal: flag },

@@ -6,6 +6,7 @@ import type {
   BrokerCommand,
   ElectByLogs,
   ElectByLogsReply,
+  DegradeBrokerReply,
   FenceBrokerReply,
   LeaderCommand,
   RegisterBrokerReply,
@@ -38,6 +39,7 @@ export interface CommandReplies extends AdminReplies {
   readonly registerBroker: RegisterBrokerReply;
   readonly unfenceBroker: UnfenceBrokerReply;
   readonly fenceBroker: FenceBrokerReply;
+  readonly degradeBroker: DegradeBrokerReply;
   readonly shutDownBroker: ShutDownBrokerReply;
   readonly electByLogs: ElectByLogsReply;
   readonly createInitialUsers: CreateInitialUsersReply;

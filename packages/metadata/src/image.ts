@@ -123,6 +123,11 @@ export function isLive(broker: BrokerImage | undefined): boolean {
   return broker !== undefined && !broker.fenced && !broker.inControlledShutdown;
 }
 
+/** Returns true if the controller has found the broker much slower than its peers. */
+export function isDegraded(image: Image, brokerId: NodeId): boolean {
+  return image.brokers.get(brokerId)?.degraded !== undefined;
+}
+
 /** Returns the mode of a broker. An id that is not registered counts as active. */
 export function brokerModeOf(image: Image, brokerId: NodeId): BrokerMode {
   return image.brokers.get(brokerId)?.mode ?? "active";

@@ -26,6 +26,7 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   brokerRegistered: 1,
   brokerChanged: 1,
   brokerModeSet: reassignmentLevel,
+  brokerDegraded: faultToleranceLevel,
   brokerUnregistered: 1,
   brokerEpochGiven: 1,
   topic: 1,

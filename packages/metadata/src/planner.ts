@@ -22,6 +22,7 @@ import {
   planShutDownBroker,
   planUnfenceBroker,
 } from "./plan/brokers.ts";
+import { planDegradeBroker } from "./plan/degrade-broker.ts";
 import type { Plan, PlanContext, PlanResult } from "./plan/draft.ts";
 import { planCreateInitialUsers } from "./plan/initial-users.ts";
 import { planElectByLogs } from "./plan/log-elections.ts";
@@ -94,6 +95,8 @@ function planCommand(
       return planUnfenceBroker(image, command, context);
     case "fenceBroker":
       return planFenceBroker(image, command, context);
+    case "degradeBroker":
+      return planDegradeBroker(image, command, context);
     case "shutDownBroker":
       return planShutDownBroker(image, command, context);
     case "electByLogs":

@@ -15,6 +15,7 @@ export type MetadataRecord =
   | BrokerRegistered
   | BrokerChanged
   | BrokerModeSet
+  | BrokerDegraded
   | BrokerUnregistered
   | BrokerEpochGiven
   | TopicRecord
@@ -62,6 +63,8 @@ export interface BrokerRegistered {
   readonly supportedLevel?: number;
   /** It is absent for an active broker. A new registration keeps the mode of the previous one. */
   readonly mode?: BrokerMode;
+  /** Why the broker is degraded, if it is. A new registration starts without it. */
+  readonly degraded?: string;
 }
 
 /** The settings in a broker's server.properties that decide which replicas are eligible. */
@@ -86,6 +89,19 @@ export interface BrokerModeSet {
   readonly v: 1;
   readonly brokerId: NodeId;
   readonly mode: BrokerMode;
+}
+
+/**
+ * Marks a broker whose disk or network is much slower than its peers', or removes the mark. A
+ * degraded broker leads, and stays in an ISR, only where the partition needs it (docs/adr/0076).
+ */
+export interface BrokerDegraded {
+  readonly kind: "brokerDegraded";
+  readonly v: 1;
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+  /** A clause that completes "The broker was degraded because". Null removes the mark. */
+  readonly reason: string | null;
 }
 
 /** Updates a broker's registration. Absent fields keep their values. */

@@ -15,6 +15,7 @@ import { replayScram } from "./scram.ts";
 import { collisionName, hasCollisionCharacters } from "./topic-names.ts";
 import type {
   BrokerChanged,
+  BrokerDegraded,
   BrokerModeSet,
   BrokerRegistered,
   ConfigSet,
@@ -36,6 +37,8 @@ export function replay(image: Image, record: MetadataRecord): Image {
       return replayBrokerChanged(image, record);
     case "brokerModeSet":
       return replayBrokerModeSet(image, record);
+    case "brokerDegraded":
+      return replayBrokerDegraded(image, record);
     case "brokerUnregistered":
       brokerWithEpoch(image, record);
       return { ...image, brokers: image.brokers.delete(record.brokerId) };
@@ -153,6 +156,12 @@ function replayBrokerModeSet(image: Image, { brokerId, mode }: BrokerModeSet): I
   const { mode: _, ...active } = before;
   const broker = mode === "active" ? active : { ...active, mode };
   return { ...image, brokers: image.brokers.set(brokerId, broker) };
+}
+
+function replayBrokerDegraded(image: Image, record: BrokerDegraded): Image {
+  const { degraded: _, ...healthy } = brokerWithEpoch(image, record);
+  const broker = record.reason === null ? healthy : { ...healthy, degraded: record.reason };
+  return { ...image, brokers: image.brokers.set(record.brokerId, broker) };
 }
 
 function brokerWithEpoch(

@@ -4,6 +4,7 @@ import type {
   DirectoryId,
   Endpoint,
   Failure,
+  Latency,
   Millis,
   NodeId,
   Offset,
@@ -67,6 +68,21 @@ export interface SessionHeartbeat {
   readonly wantsUnfenced: boolean;
   readonly wantsShutdown: boolean;
   readonly offlineDirectoryIds: readonly DirectoryId[];
+  /** An older broker does not report it. */
+  readonly progress?: ProgressReport | undefined;
+}
+
+/** How long a broker's disk and its links to other brokers take (docs/adr/0076). */
+export interface ProgressReport {
+  readonly disk: Latency;
+  /** The links that are not listed are fast. */
+  readonly slowLinks: readonly LinkLatency[];
+}
+
+/** The round trip to a listener of another broker. It keeps growing while there is no response. */
+export interface LinkLatency extends Latency {
+  readonly brokerId: NodeId;
+  readonly listener: string;
 }
 
 export interface SessionAccepted {

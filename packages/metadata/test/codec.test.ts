@@ -19,6 +19,7 @@ const oneOfEachKind: readonly MetadataRecord[] = [
     inControlledShutdown: false,
   },
   { kind: "brokerChanged", v: 1, brokerId: 1, brokerEpoch: 1, fenced: false },
+  { kind: "brokerDegraded", v: 1, brokerId: 1, brokerEpoch: 1, reason: "its disk hung" },
   { kind: "brokerModeSet", v: 1, brokerId: 1, mode: "draining" },
   { kind: "brokerUnregistered", v: 1, brokerId: 1, brokerEpoch: 1 },
   { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch: 4 },

@@ -25,6 +25,8 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       const change = { fenced, inControlledShutdown, supportedLevel, hostId };
       return `broker ${record.brokerId} ${JSON.stringify(change).replaceAll(/[{}"]/g, "")}`;
     }
+    case "brokerDegraded":
+      return `broker ${record.brokerId} degraded: ${record.reason}`;
     case "brokerModeSet":
       return `broker ${record.brokerId} mode=${record.mode}`;
     case "brokerUnregistered":

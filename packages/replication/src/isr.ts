@@ -93,7 +93,7 @@ function isLagging(leader: Leader, follower: FollowerProgress, now: Millis): boo
 /**
  * Returns true if the follower may join the ISR (I18, B33; KIP-841, KIP-903). It must:
  * - be attached in this leader epoch, with the broker epoch that the controller has registered;
- * - be neither fenced nor shutting down;
+ * - be neither fenced nor shutting down, and not degraded unless the ISR is too small without it;
  * - durably have all committed records and all records of earlier leader epochs;
  * - have dropped the records that the leader deleted, or an election would restore them (I43).
  */
@@ -107,6 +107,7 @@ function isEligible(leader: Leader, follower: FollowerProgress): boolean {
   const { attached, registered } = follower;
   if (!attached || registered === null) return false;
   if (registered.fenced || registered.shuttingDown) return false;
+  if (registered.degraded === true && !isUnderMinIsr(leader)) return false;
   if (registered.brokerEpoch !== follower.brokerEpoch) return false;
   return follower.logStart >= leader.logStart;
 }

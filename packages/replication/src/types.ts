@@ -51,6 +51,8 @@ export interface BrokerStatus {
   readonly brokerEpoch: BrokerEpoch;
   readonly fenced: boolean;
   readonly shuttingDown: boolean;
+  /** A degraded broker joins only an ISR that is below `min.insync.replicas`. */
+  readonly degraded?: boolean;
 }
 
 export type BrokerTable = ReadonlyMap<NodeId, BrokerStatus>;

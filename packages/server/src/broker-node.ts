@@ -80,6 +80,7 @@ import {
 } from "./listen.ts";
 import { memoryLimitBytes } from "./memory-limit.ts";
 import type { NodeMetrics } from "./metrics/index.ts";
+import { canConnect } from "./ports/connection-probe.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { descriptorShares } from "./ports/descriptors.ts";
 import type { ServerLog } from "./ports/log.ts";
@@ -308,7 +309,7 @@ function createBroker(
       retentionCheckMs: config.number("log.retention.check.interval.ms"),
     },
     directories: [(events, clock) => openDirectory(options, events, clock)],
-    peers,
+    peers: { ...peers, canConnect },
     connections: listenerContext.connections,
     clock: systemClock,
     timers: systemTimers,

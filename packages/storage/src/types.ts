@@ -467,6 +467,8 @@ export interface LogDirectory {
   repair(
     id: LogId,
   ): Promise<{ readonly report: RepairReport; readonly quarantinePath: string } | Failure>;
+  /** `sample` returns how long commits take, including a pending one. It probes an idle disk. */
+  readonly latency: { sample(): Millis };
   /** Returns the size of its file system, or null if the disk has failed or reports an error. */
   space(): Promise<DiskSpace | null>;
   /** The free space that an exhausted directory needs in order to reopen. */

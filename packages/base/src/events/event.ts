@@ -25,6 +25,8 @@ export const eventTypes = {
   "broker.stopping": row("info", 100, "brokers began a controlled shutdown"),
   "broker.stopped": row("info", 100, "brokers completed a controlled shutdown"),
   "broker.fenced": row("warn", 100, "brokers were fenced"),
+  "broker.degraded": row("warn", 100, "brokers were degraded"),
+  "broker.recovered": row("info", 100, "brokers are no longer degraded"),
   "broker.unregistered": row("info", 100, "brokers were unregistered"),
   "broker.mode": row("info", 100, "brokers changed their mode"),
   "controller.elected": row("info", 30, "elections were won by this controller"),

@@ -43,6 +43,8 @@ export interface BrokerFacts {
   /** True if it is fenced or in a controlled shutdown, according to the metadata. */
   readonly isFenced: boolean;
   readonly mode: "active" | "maintenance" | "draining";
+  /** Why the controller routes around the broker. It is empty or absent unless it is degraded. */
+  readonly degraded?: string;
   readonly probe: BrokerProbe;
 }
 

@@ -18,6 +18,7 @@ export const severities = {
   "brokers-down": "warning",
   "brokers-unresponsive": "warning",
   "brokers-fenced": "warning",
+  "brokers-degraded": "warning",
   "voters-down": "warning",
   "voters-lagging": "warning",
   "voters-missing": "warning",

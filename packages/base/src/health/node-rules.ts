@@ -85,7 +85,19 @@ export function checkBrokers(brokers: readonly BrokerFacts[]): Finding[] {
         "A broker is fenced while it starts or stops; `sordini cluster wait` waits for that. " +
         "Otherwise its log says why the controller does not accept it.",
     }),
+    ...checkDegraded(brokers),
   ];
+}
+
+function checkDegraded(brokers: readonly BrokerFacts[]): Finding[] {
+  const slow = brokers.filter(({ isFenced, degraded = "" }) => !isFenced && degraded !== "");
+  const reasons = slow.map((each) => `Broker ${each.nodeId} is degraded because ${each.degraded}.`);
+  return finding("brokers-degraded", sampleOf(idsOf(slow)), {
+    message: reasons.join(" "),
+    advice:
+      "Check that disk or network link. Other brokers have taken over where they can, and a " +
+      "degraded broker returns by itself once it has been healthy for a while.",
+  });
 }
 
 /** Notes the brokers that an operator has taken out of normal service. */

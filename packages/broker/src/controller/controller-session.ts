@@ -17,6 +17,7 @@ import {
 } from "@sordini/base";
 import type {
   HeartbeatReply,
+  ProgressReport,
   Redirect,
   Registration,
   SessionAccepted,
@@ -48,6 +49,7 @@ export interface ControllerSessionOptions {
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
+  readonly progress: () => ProgressReport;
   readonly offlineDirectoryIds: () => readonly DirectoryId[];
   /**
    * True while this broker can serve reads but cannot append, because its disk is full. It then
@@ -210,6 +212,7 @@ export class ControllerSession {
       metadataOffset: this.#options.feed.nextOffset,
       wantsUnfenced: attempt.caughtUp && !wantsShutdown,
       wantsShutdown,
+      progress: this.#options.progress(),
       offlineDirectoryIds: this.#options.offlineDirectoryIds(),
     };
   }

@@ -22,6 +22,8 @@ export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
   readonly onLoaded: () => void;
   /** Called when a read fails. After that, only `onEnded` can be called. */
   readonly onUnreadable: (reason: Failure) => void;
+  /** Called repeatedly while this broker is cut off from the cluster and cannot commit. */
+  readonly onCutOff: () => void;
   /** Called when this broker stops leading the partition. */
   readonly onEnded: () => void;
 }
@@ -132,6 +134,10 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
 
   onAppendsStopped(): void {
     this.#failUncommitted();
+  }
+
+  onCutOff(): void {
+    this.#options.onCutOff();
   }
 
   onEnded(): void {

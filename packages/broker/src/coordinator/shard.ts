@@ -110,6 +110,8 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   readonly #timers: KeyTimers;
   readonly #deferred = new DeferredCalls<T>();
   readonly #failedAppends = new FailedAppends();
+  /** The requests that are waiting for their commands to commit. */
+  readonly #waiting = new Set<PendingCall<T["reply"]>>();
   #state: T["state"];
   #isLoaded = false;
   #stopReason: Failure | null = null;
@@ -131,6 +133,9 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
         options.log.error("The coordinator cannot read its log and will retry", fields);
         this.#stop(reason);
         options.onUnreadable();
+      },
+      onCutOff: () => {
+        for (const call of this.#waiting) call.respond(notWritten(leader));
       },
       onEnded: () => {
         this.#stop(failure("NOT_COORDINATOR", `This broker no longer leads ${leader.name}`));
@@ -190,7 +195,9 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   }
 
   async submit(command: T["command"], call: PendingCall<T["reply"]>): Promise<void> {
+    this.#waiting.add(call);
     const reply = this.#checkCapacity() ?? (await this.#run(command, call));
+    this.#waiting.delete(call);
     if (reply === null) call.cancelTimeout();
     else call.respond(reply);
   }

@@ -190,8 +190,9 @@ export class PartitionManager {
     for (const { brokerId, after } of deltas) {
       if (after === null) this.#brokers.delete(brokerId);
       else {
-        const { brokerEpoch, fenced, inControlledShutdown } = after;
-        this.#brokers.set(brokerId, { brokerEpoch, fenced, shuttingDown: inControlledShutdown });
+        const { brokerEpoch, fenced, inControlledShutdown: shuttingDown } = after;
+        const degraded = after.degraded !== undefined;
+        this.#brokers.set(brokerId, { brokerEpoch, fenced, shuttingDown, degraded });
       }
       for (const [topicId, indexes] of image.replicasByBroker.get(brokerId) ?? []) {
         for (const partition of indexes) {

@@ -7,6 +7,7 @@ import {
   type Failure,
   failure,
   isFailure,
+  type Millis,
   type Timers,
 } from "@sordini/base";
 import {
@@ -25,7 +26,7 @@ import {
 import type { TopicConfig } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
 import type { LogOutage } from "../replicas/log-outage.ts";
-import { entriesPerStepMax, logCreationsMax } from "../limits.ts";
+import { entriesPerStepMax, logCreationsMax, slowRetryMs } from "../limits.ts";
 
 /** Opens one log directory and recovers its logs. */
 export type OpenLogDirectory = (
@@ -45,6 +46,7 @@ export class ReplicaLogs {
   readonly #markings: Promise<Failure | null>[] = [];
   /** Thousands of concurrent creations would delay the Raft log's disk I/O. */
   readonly #creations = new Budget<null>({ total: logCreationsMax });
+  #overdueReads = 0;
 
   constructor(directories: readonly LogDirectory[]) {
     this.#directories = directories;
@@ -70,8 +72,8 @@ export class ReplicaLogs {
   }
 
   /** Describes the directories. It reads the sizes of many logs over several ticks (L10). */
-  async describe(timers: Pick<Timers, "soon">): Promise<readonly DirectoryDescription[]> {
-    const spaces = await Promise.all(this.#directories.map((directory) => directory.space()));
+  async describe(timers: Timers): Promise<readonly DirectoryDescription[]> {
+    const disks = await this.#readDisks(timers);
     const described: DirectoryDescription[] = [];
     let count = 0;
     for (const [index, directory] of this.#directories.entries()) {
@@ -81,17 +83,22 @@ export class ReplicaLogs {
         if (++count % entriesPerStepMax === 0) await yieldToEventLoop(timers);
       }
       const { path, online, outage } = directory;
-      const quarantined = await directory.quarantinedRecords();
+      const { space = null, quarantined = [] } = disks[index] ?? {};
       described.push({
         path,
         isOnline: online,
         outage,
-        space: spaces[index] ?? null,
+        space,
         logs,
         quarantined,
       });
     }
     return described;
+  }
+
+  /** Returns the current latency of the slowest directory. */
+  sampleLatency(): Millis {
+    return Math.max(...this.#directories.map(({ latency }) => latency.sample()));
   }
 
   get offlinePaths(): string[] {
@@ -242,6 +249,25 @@ export class ReplicaLogs {
     await Promise.all(this.#directories.map((directory) => directory.close()));
   }
 
+  /** A hung disk must not hide the rest of the description, so it yields nothing after a while. */
+  async #readDisks(timers: Timers): Promise<readonly DiskFacts[]> {
+    if (this.#overdueReads > 0) return [];
+    return new Promise((resolve, reject) => {
+      let isOverdue = false;
+      const timer = timers.after(slowRetryMs, () => {
+        isOverdue = true;
+        this.#overdueReads += 1;
+        resolve([]);
+      });
+      Promise.all(this.#directories.map(readDisk))
+        .finally(() => {
+          timer.cancel();
+          if (isOverdue) this.#overdueReads -= 1;
+        })
+        .then(resolve, reject);
+    });
+  }
+
   #directoryOfCorrupt({ topicId, partition }: LogId): LogDirectory | undefined {
     return this.#directories.find((directory) =>
       directory
@@ -253,6 +279,12 @@ export class ReplicaLogs {
   #directoryOf(id: LogId): LogDirectory | undefined {
     return this.#directories.find((directory) => directory.get(id) !== undefined);
   }
+}
+
+type DiskFacts = Pick<DirectoryDescription, "space" | "quarantined">;
+
+async function readDisk(directory: LogDirectory): Promise<DiskFacts> {
+  return { space: await directory.space(), quarantined: await directory.quarantinedRecords() };
 }
 
 /** Extracts the settings of a log from its topic's configuration. */

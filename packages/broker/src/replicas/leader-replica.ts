@@ -19,6 +19,7 @@ import {
   checkIsr,
   clientHighWatermark,
   epochEndForConsumer,
+  type FollowerProgress,
   type IsrProposal,
   type Leader,
   leaderDurable,
@@ -42,6 +43,7 @@ import {
 import type { Acks, PartitionFailure } from "../api.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
+import { controllerShortTimeoutMs } from "../limits.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
@@ -60,6 +62,8 @@ export interface LeaderHost {
   onEpochStarted(leader: LeaderReplica): void;
   /** Schedules periodic ISR checks, because a follower may now fall behind. */
   watchIsr(leader: LeaderReplica): void;
+  /** True if this broker reaches neither the follower nor a controller that could remove it. */
+  isCutOffFrom(follower: FollowerProgress): boolean;
   propose(leader: LeaderReplica, proposal: IsrProposal): void;
 }
 
@@ -82,6 +86,8 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   readonly #host: LeaderHost;
   #state: Leader;
   #hasEnded = false;
+  /** Set while this leader cannot commit, and would not hear that it has been replaced. */
+  #cutOffError: Failure | null = null;
   readonly #waiters: ProduceWaiters;
   /** Produced batches that wait for validation before they are appended. */
   readonly validationQueue = new ValidationQueue<ValidationResult>();
@@ -215,6 +221,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   /** Returns a definite error (I23) if the log is offline or the ISR is too small for `acks`. */
   checkAppendable(acks: Acks): Failure | null {
+    if (this.#cutOffError !== null && acks === -1 && this.isWritable) return this.#cutOffError;
     return this.isWritable ? appendFailure(this.#state, acks) : this.logOfflineError();
   }
 
@@ -411,11 +418,31 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   checkIsr(): boolean {
     if (this.#hasEnded || !this.#log.online) return false;
     const leader = this.#state;
+    this.#checkCutOff();
     this.applyOutput(checkIsr(leader, this.#host.clock.monotonicMs()));
     return (
       leader.uncertainMembers.length > 0 ||
       leader.followers.some(({ inIsr, durableEnd }) => !inIsr || durableEnd < leader.logEnd)
     );
+  }
+
+  /** Sends waiting producers to look for another leader, instead of letting them time out. */
+  #checkCutOff(): void {
+    const { followers, logEnd } = this.#state;
+    const lagsSinceMs = this.#host.clock.monotonicMs() - controllerShortTimeoutMs;
+    const lost = followers.find((follower) => {
+      const isLagging = follower.durableEnd < logEnd && follower.caughtUpAtMs < lagsSinceMs;
+      return follower.inIsr && isLagging && this.#host.isCutOffFrom(follower);
+    });
+    this.#cutOffError = null;
+    if (lost === undefined) return;
+    this.#cutOffError = failure(
+      "NOT_LEADER_OR_FOLLOWER",
+      `This broker may no longer be the leader of ${this.name}: it has lost contact with the ` +
+        `active controller and with broker ${lost.nodeId}`,
+    );
+    this.#waiters.failUncommitted(this.#cutOffError);
+    for (const observer of this.#observers) observer.onCutOff?.();
   }
 }
 

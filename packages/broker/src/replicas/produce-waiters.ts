@@ -87,6 +87,11 @@ export class ProduceWaiters {
       this.#written(waiter);
       this.#fail(waiter, error);
     }
+    this.failUncommitted(error);
+  }
+
+  /** Fails the pending `acks=all` appends. Their records may still be committed. */
+  failUncommitted(error: PartitionFailure): void {
     for (const waiter of this.#uncommitted.drain()) {
       this.#committed(waiter);
       this.#fail(waiter, error);

@@ -55,6 +55,8 @@ export interface ReplicaObserver {
    * Committed records can be read until the role ends.
    */
   onAppendsStopped?(): void;
+  /** The leader cannot commit and may have been replaced, but its appends may still commit. */
+  onCutOff?(): void;
   /** The role has ended. This is the last event. */
   onEnded(error: PartitionFailure): void;
 }

@@ -75,6 +75,7 @@ export const describeClusterHealth = operation<ClusterInspectionRequest, Cluster
     const brokers = brokersOf(image).map((broker) => ({
       nodeId: broker.brokerId,
       isFenced: !isLive(broker),
+      degraded: broker.degraded ?? "",
       mode: brokerModeOf(image, broker.brokerId),
       endpoint: core.view.endpointOf(broker.brokerId, context.caller.listener),
     }));

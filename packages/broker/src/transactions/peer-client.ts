@@ -1,4 +1,5 @@
 import { type Failure, failure, type Millis, type NodeId, type Timers } from "@sordini/base";
+import { isDegraded } from "@sordini/metadata";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { BrokerHello } from "../controller/broker-identity.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -52,10 +53,14 @@ export class PeerClient {
     return Promise.resolve(failure("BROKER_NOT_AVAILABLE", `Broker ${brokerId} is not available`));
   }
 
-  /** Fails the calls to fenced brokers, so that they can be retried at the new leaders. */
+  /** Fails the calls to fenced or newly degraded brokers, for a retry at the new leaders. */
   onMetadata(): void {
     for (const [brokerId, connection] of this.#connections) {
       if (!this.#isAvailable(brokerId)) connection.close("the broker is fenced");
+      else if (!connection.wasDegraded && isDegraded(this.#options.view.image, brokerId)) {
+        connection.close("the broker is degraded");
+      }
+      connection.wasDegraded = isDegraded(this.#options.view.image, brokerId);
     }
   }
 
@@ -80,6 +85,7 @@ export class PeerClient {
       hello: { ...identity(), toBrokerId: brokerId, streamId: this.#lastStreamId },
       onClosed: () => this.#connections.delete(brokerId),
     });
+    connection.wasDegraded = isDegraded(view.image, brokerId);
     this.#connections.set(brokerId, connection);
     return connection;
   }
@@ -93,6 +99,8 @@ interface ConnectionOptions extends Pick<PeerClientOptions, "peers" | "timers" |
 
 /** One stream and its calls in flight. */
 class Connection {
+  /** Whether the broker was degraded in the previous metadata. */
+  wasDegraded = false;
   readonly #options: ConnectionOptions;
   readonly #stream: CallerStream;
   readonly #calls: MessageBatcher<PeerCall>;

@@ -140,6 +140,7 @@ export class Inspector {
     const brokers = inspection.brokers.map(async (broker) => ({
       nodeId: broker.nodeId,
       isFenced: broker.isFenced,
+      degraded: broker.degraded,
       mode: broker.mode as BrokerFacts["mode"],
       probe: await this.#probe(broker),
     }));

@@ -81,6 +81,11 @@ export class Brokers {
     this.#index++;
   }
 
+  /** Makes the next call use another broker if it would use one of these. */
+  avoid(addresses: readonly Address[]): void {
+    if (addresses.map(formatEndpoint).includes(formatEndpoint(this.#current()))) this.rotate();
+  }
+
   /**
    * Tries brokers in rotation until one responds. A non-retriable error is thrown immediately.
    * After `timeoutMs`, rejects with ConnectionError if no address was reachable and otherwise with

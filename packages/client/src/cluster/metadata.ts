@@ -218,10 +218,12 @@ export class Metadata {
 
   /**
    * Starts a background refresh, unless a large response has just arrived. Errors are ignored
-   * because callers request another refresh when they retry.
+   * because callers request another refresh when they retry. It avoids the `failing` leaders,
+   * because a broker that is cut off from the cluster keeps naming itself as the leader.
    */
-  refreshSoon(): void {
+  refreshSoon(failing: readonly Leader[] = []): void {
     if (this.ageMs < this.#refreshDelayMs) return;
+    if (this.#refreshing === null) this.#brokers.avoid(failing.map(({ address }) => address));
     this.refresh().catch(() => {});
   }
 

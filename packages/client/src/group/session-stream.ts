@@ -1,4 +1,4 @@
-import { formatEndpoint } from "@sordini/base";
+import { errorName, formatEndpoint } from "@sordini/base";
 import { groupService, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
 import { openStream, type StreamContext } from "../cluster/stream.ts";
@@ -14,6 +14,8 @@ export interface SessionStreamOptions extends CoordinatorContext, Omit<StreamCon
   readonly groupId: string;
   readonly address: Address;
   readonly onChange: () => void;
+  /** Called before the stream is closed because another broker is the coordinator now. */
+  readonly onReplaced: (coordinator: Address) => void;
   /** Called once when the stream ends for any reason. */
   readonly onClosed: () => void;
 }
@@ -55,7 +57,10 @@ export class SessionStream {
     this.#response = Promise.withResolvers();
     this.#stream.write(request);
     try {
-      return await this.#response.promise;
+      const response = await this.#response.promise;
+      const isUnavailable = errorName(response.errorCode) === "COORDINATOR_NOT_AVAILABLE";
+      if (isUnavailable) void this.#giveUpIfReplaced();
+      return response;
     } finally {
       timer.cancel();
     }
@@ -71,10 +76,13 @@ export class SessionStream {
 
   /** Checks for a new coordinator, since a frozen or isolated one cannot report its successor. */
   async #giveUpIfReplaced(): Promise<void> {
-    const { groupId, address } = this.#options;
+    const { groupId, address, brokers } = this.#options;
+    brokers.avoid([address]);
     // If the lookup fails, keep waiting for the current coordinator.
     const found = await findCoordinator(this.#options, groupId).catch(() => address);
-    if (formatEndpoint(found) !== formatEndpoint(address)) this.#giveUp();
+    if (formatEndpoint(found) === formatEndpoint(address) || !this.isOpen) return;
+    this.#options.onReplaced(found);
+    this.#giveUp();
   }
 
   #giveUp(): void {

@@ -149,6 +149,7 @@ export class Session {
       groupId,
       address,
       onChange: () => this.heartbeatSoon(),
+      onReplaced: (coordinator) => (this.#address = coordinator),
       onClosed: () => {
         this.leaseUntilMs = Math.min(this.leaseUntilMs, this.#nowMs + this.#welcome.graceMs);
         this.heartbeatSoon();

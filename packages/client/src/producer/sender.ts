@@ -344,7 +344,7 @@ export class Sender {
       currentLeader !== null &&
       metadata.learnLeader(sent.topic, topicPartition.partition, currentLeader);
     this.#retry(recordSet, error, isNew ? 0 : undefined);
-    if (!isNew) metadata.refreshSoon();
+    if (!isNew) metadata.refreshSoon([sent.leader]);
   }
 
   /**
@@ -447,7 +447,9 @@ export class Sender {
     this.#options.waits.report(stuck);
     // A silent leader may have been partitioned from the cluster and replaced.
     const isSilent = stuck.some(({ sinceMs }) => now - sinceMs > silentBrokerMs);
-    if (metadata.isOld || (isSilent && metadata.ageMs > silentBrokerMs)) metadata.refreshSoon();
+    if (isSilent && metadata.ageMs > silentBrokerMs) {
+      metadata.refreshSoon([...this.#busy].flatMap((queue) => this.#leaderOf(queue) ?? []));
+    } else if (metadata.isOld) metadata.refreshSoon();
   }
 
   #expire(queue: PartitionQueue): void {

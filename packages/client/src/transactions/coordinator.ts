@@ -114,6 +114,7 @@ export class CoordinatorClient {
   async checkIfReplaced(): Promise<void> {
     if (this.#broker === null) return;
     if (this.#options.runtime.clock.monotonicMs() - this.#heardAtMs < silentBrokerMs) return;
+    this.#options.brokers.avoid([this.#broker.address]);
     // If the lookup fails, the producer stays with the current coordinator.
     await this.#lookUp().catch(() => null);
   }

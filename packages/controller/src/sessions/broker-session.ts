@@ -20,6 +20,7 @@ import {
   type SessionHeartbeat,
   supportedLevelOf,
 } from "@sordini/metadata";
+import type { DegradedBrokers } from "./degraded-brokers.ts";
 import { type CommittedLog, type FeedSink, SessionFeed } from "./session-feed.ts";
 import type { SharedSnapshot } from "./shared-snapshot.ts";
 
@@ -45,6 +46,7 @@ export interface SessionHost {
   readonly log: LogSink;
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
+  readonly degraded: Pick<DegradedBrokers, "onReport">;
   committed(): CommittedLog;
   /** Returns a snapshot that is recent enough for the log to hold every entry after it. */
   snapshot(): SharedSnapshot;
@@ -140,6 +142,8 @@ export class BrokerSession implements SessionHandle {
     this.#host.onContact(this, this.#brokerEpoch);
     if (heartbeat.wallMs !== undefined) this.#onWallClock(heartbeat.wallMs);
     if (this.#pendingHeartbeat !== null) this.#sink.heartbeatReply(this.#reply(false));
+    const { progress } = heartbeat;
+    if (progress !== undefined) this.#host.degraded.onReport(this.registration.brokerId, progress);
     this.#pendingHeartbeat = heartbeat;
     if (this.#isResponding) return;
     this.#isResponding = true;

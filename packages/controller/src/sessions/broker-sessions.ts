@@ -32,6 +32,7 @@ import {
 import { ClockSurvey } from "./clock-survey.ts";
 import type { ControllerConfig } from "../config.ts";
 import { reconnectRoundTrips } from "../limits.ts";
+import { DegradedBrokers } from "./degraded-brokers.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
 import { submitUntilDone } from "../plan/submit-until-done.ts";
 import type { CommittedLog } from "./session-feed.ts";
@@ -55,6 +56,7 @@ export interface BrokerSessionsOptions {
 
 /** Manages the broker sessions of the active controller during one term. */
 export class BrokerSessions implements SessionHost {
+  readonly degraded: DegradedBrokers;
   readonly #options: BrokerSessionsOptions;
   readonly #sessions = new Map<NodeId, BrokerSession>();
   readonly #leases: BrokerLeases;
@@ -77,6 +79,11 @@ export class BrokerSessions implements SessionHost {
       ...options,
       ...options.config,
       onExpired: (brokerId, expired) => this.#expire(brokerId, expired),
+    });
+    this.degraded = new DegradedBrokers({
+      ...options,
+      image: () => this.committed().image,
+      submit: (command) => this.submit(command),
     });
     this.#absent = new AbsentBrokers({
       ...options,
@@ -121,6 +128,7 @@ export class BrokerSessions implements SessionHost {
     this.#stopped = true;
     this.#leases.stop();
     this.#absent.stop();
+    this.degraded.stop();
     for (const session of this.#inOrder()) session.end(redirect);
   }
 

@@ -17,6 +17,7 @@ import {
   eventPeerService,
   isStatusError,
   type Method,
+  nodeService,
   quorumService,
   repairPeerService,
   type RequestOf,
@@ -32,7 +33,7 @@ import { openReplication } from "./replication-stream.ts";
 import { openSessionStream } from "./session-stream.ts";
 import { openTransactionStream } from "./transaction-stream.ts";
 
-export type GrpcPeers = Peers & { close(): void };
+export type GrpcPeers = Omit<Peers, "canConnect"> & { close(): void };
 
 /** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
 export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}): GrpcPeers {
@@ -76,6 +77,13 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
         readRange: (request) => call(target, readRange, request).catch(toRedirect),
         verifyReplica: (request) => call(target, verifyReplica, request).catch(toRedirect),
       };
+    },
+    ping: (broker, timeoutMs) => {
+      bulk.retry(broker);
+      return call({ client: bulk.to(broker), timeoutMs }, nodeService.identify, {}).then(
+        ({ nodeId }) => nodeId === broker.nodeId,
+        () => false,
+      );
     },
     readEvents: (node, query, timeoutMs) => {
       const client = (node.role === "controller" ? control : transactions).to(node);

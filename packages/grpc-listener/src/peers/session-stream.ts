@@ -6,6 +6,7 @@ import { sessionIntervalMsMax, sessionIntervalMsMin } from "../limits.ts";
 import { quantity, quantityWithin } from "../translate/quantities.ts";
 import type { Connections, NodeAddress } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
+import { toProgressMessage } from "../translate/progress.ts";
 
 type SessionResponse = ReceivedResponseOf<typeof controllerService.session>;
 
@@ -39,7 +40,12 @@ export function openSessionStream(
   return {
     heartbeat: ({ offlineDirectoryIds, wallMs = null, ...heartbeat }) => {
       stream.write({
-        heartbeat: { ...heartbeat, wallMs, offlineDirectoryIds: [...offlineDirectoryIds] },
+        heartbeat: {
+          ...heartbeat,
+          wallMs,
+          progress: toProgressMessage(heartbeat.progress),
+          offlineDirectoryIds: [...offlineDirectoryIds],
+        },
       });
     },
     close: cancel,

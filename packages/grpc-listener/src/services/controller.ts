@@ -14,6 +14,7 @@ import { toQuorumResponse } from "../translate/quorum.ts";
 import { orThrow, refuse } from "../translate/refuse.ts";
 import { forwardHandler, type ForwardOptions } from "./forward.ts";
 import { awaitHello, type HelloTimers } from "./hello.ts";
+import { toProgressReport } from "../translate/progress.ts";
 
 type ControllerApi = Pick<
   Controller,
@@ -88,6 +89,7 @@ function serveSession(
       const { metadataOffset, wantsUnfenced, wantsShutdown, offlineDirectoryIds } = heartbeat;
       session.heartbeat({
         wallMs: heartbeat.wallMs ?? undefined,
+        progress: toProgressReport(heartbeat.progress),
         metadataOffset,
         wantsUnfenced,
         wantsShutdown,

@@ -13,6 +13,7 @@ import {
   brokerModeOf,
   compareText,
   type Image,
+  isDegraded,
   isImbalanced,
   isLive,
   leadershipsOf,
@@ -162,14 +163,17 @@ function electPreferred(image: Image, state: PartitionState): Leadership | Failu
   const { replicas, isr, leader } = state;
   const preferred = replicas[0] as NodeId;
   const mode = brokerModeOf(image, preferred);
-  const mayLead = isLive(image.brokers.get(preferred)) && leader !== preferred && mode === "active";
+  const isSlow = isDegraded(image, preferred);
+  const mayLead =
+    !isSlow && isLive(image.brokers.get(preferred)) && leader !== preferred && mode === "active";
   if (isr.includes(preferred) && mayLead) return { leader: preferred, isr };
   const successor = leader === -1 ? electClean(image, state) : leaderAfterHandover(image, state);
   if (successor !== leader) return { leader: successor, isr };
   if (leader === preferred) {
     return failure("ELECTION_NOT_NEEDED", `Preferred replica ${preferred} is already the leader`);
   }
-  const reason = isr.includes(preferred) ? unavailability[mode] : "not in sync";
+  const obstacle = isSlow ? "degraded" : unavailability[mode];
+  const reason = isr.includes(preferred) ? obstacle : "not in sync";
   return failure("PREFERRED_LEADER_NOT_AVAILABLE", `Preferred replica ${preferred} is ${reason}`);
 }
 

@@ -33,6 +33,10 @@ export function describeBroker(delta: BrokerDelta, change: CommittedChange): Clu
   if (!before.inControlledShutdown && after.inControlledShutdown) {
     return event("broker.stopping", "began a controlled shutdown");
   }
+  if (before.degraded !== after.degraded) {
+    if (after.degraded === undefined) return event("broker.recovered", "is no longer degraded");
+    return event("broker.degraded", `was degraded because ${after.degraded}`);
+  }
   const [from = "active", to = "active"] = [before.mode, after.mode];
   if (from === to) return [];
   return event("broker.mode", `was switched from mode ${from} to ${to}${byPrincipal(change)}`);

@@ -82,6 +82,8 @@ function causeOf(delta: PartitionTransition, { command, origin }: CommittedChang
       const isElection = delta.before.leader === -1 && delta.after.leader !== -1;
       return `broker ${command.brokerId} was ${isElection ? "unfenced" : "fenced"}`;
     }
+    case "degradeBroker":
+      return `broker ${command.brokerId} ${command.reason === null ? "recovered" : "is degraded"}`;
     case "shutDownBroker":
       return `broker ${command.brokerId} is shutting down`;
     case "setBrokerMode":

@@ -1,13 +1,13 @@
 import type { NodeId } from "@sordini/base";
 import { topicConfigValue } from "../effective-configs.ts";
-import { brokerModeOf, type Image, isLive } from "../image.ts";
+import { brokerModeOf, type Image, isDegraded, isLive } from "../image.ts";
 import { comparesLogs } from "../metadata-version.ts";
 import { originalReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import type { PlanContext } from "./draft.ts";
 
-// These functions choose a partition's leader. A broker that is in maintenance or draining is
-// chosen only if no other broker can lead, because availability comes first.
+// These functions choose a partition's leader. A broker that is in maintenance, draining or
+// degraded is chosen only if no other broker can lead, because availability comes first.
 
 export type Leadership = Pick<PartitionState, "leader" | "isr">;
 
@@ -37,14 +37,15 @@ export function electUnclean(
   return leader === undefined ? null : { leader, isr: [leader] };
 }
 
-/** Returns the leader, or its successor if it is in maintenance or draining and has one. */
+/** Returns the leader, or an ISR member that is better suited to lead. */
 export function leaderAfterHandover(
   image: Image,
   state: Pick<PartitionState, "replicas" | "isr" | "leader">,
 ): NodeId {
-  if (brokerModeOf(image, state.leader) === "active") return state.leader;
+  const rank = rankOf(image, state.leader);
+  if (rank === 0) return state.leader;
   const successor = electClean(image, state);
-  return successor !== -1 && brokerModeOf(image, successor) === "active" ? successor : state.leader;
+  return successor !== -1 && rankOf(image, successor) < rank ? successor : state.leader;
 }
 
 /** Returns the topic's `unclean.leader.election.enable`. */
@@ -59,5 +60,11 @@ export function uncleanAllowed(
 
 function bestCandidate(image: Image, candidates: readonly NodeId[]): NodeId | undefined {
   const live = candidates.filter((id) => isLive(image.brokers.get(id)));
-  return live.find((id) => brokerModeOf(image, id) === "active") ?? live[0];
+  return live.sort((a, b) => rankOf(image, a) - rankOf(image, b))[0];
+}
+
+/** A broker with a lower rank is a better leader. */
+function rankOf(image: Image, brokerId: NodeId): number {
+  if (isDegraded(image, brokerId)) return 2;
+  return brokerModeOf(image, brokerId) === "active" ? 0 : 1;
 }

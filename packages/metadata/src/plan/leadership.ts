@@ -1,6 +1,6 @@
 import { itemsPerTickMax, type NodeId, type Steps } from "@sordini/base";
 import { completeReplicas } from "../eligibility.ts";
-import { brokerModeOf, isLive, replicasOn } from "../image.ts";
+import { brokerModeOf, isDegraded, isLive, replicasOn } from "../image.ts";
 import { comparesLogs } from "../metadata-version.ts";
 import type { PartitionState } from "../records.ts";
 import { replicaSetting } from "../replica-settings.ts";
@@ -125,7 +125,8 @@ export function applyBrokerMode(
   return changeReplicas(draft, { brokerId, context }, (state) => {
     const { replicas, isr } = state;
     const isPreferred = mayLead && replicas[0] === brokerId && isr.includes(brokerId);
-    const leader = isPreferred ? brokerId : leaderAfterHandover(image, state);
+    const leader =
+      isPreferred && !isDegraded(image, brokerId) ? brokerId : leaderAfterHandover(image, state);
     return leader === state.leader ? null : { leader, isr };
   });
 }
@@ -135,7 +136,7 @@ export function applyBrokerMode(
  * without a working leader is unavailable, while one with a dead follower still serves consumers
  * and acks=1 producers.
  */
-function* changeReplicas(
+export function* changeReplicas(
   draft: Draft,
   { brokerId, context }: { readonly brokerId: NodeId; readonly context: PlanContext },
   decide: (state: PartitionState) => Leadership | PartitionChange | null,

@@ -13989,6 +13989,9 @@ export namespace sordini {
                 /** InspectedBroker mode. */
                 mode: string;
 
+                /** InspectedBroker degraded. */
+                degraded: string;
+
                 /**
                  * Creates a new InspectedBroker instance using the specified properties.
                  * @param [properties] Properties to set
@@ -14035,6 +14038,9 @@ export namespace sordini {
 
                     /** InspectedBroker mode */
                     mode?: (string|null);
+
+                    /** InspectedBroker degraded */
+                    degraded?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -18297,6 +18303,9 @@ export namespace sordini {
                 /** Heartbeat wallMs. */
                 wallMs?: (number|null);
 
+                /** Heartbeat progress. */
+                progress?: (sordini.peer.v1.ProgressReport.$Properties|null);
+
                 /**
                  * Creates a new Heartbeat instance using the specified properties.
                  * @param [properties] Properties to set
@@ -18344,12 +18353,175 @@ export namespace sordini {
                     /** Heartbeat wallMs */
                     wallMs?: (number|null);
 
+                    /** Heartbeat progress */
+                    progress?: (sordini.peer.v1.ProgressReport.$Properties|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a Heartbeat. */
                 type $Shape = sordini.peer.v1.Heartbeat.$Properties;
+            }
+
+            /**
+             * Properties of a ProgressReport.
+             * @deprecated Use sordini.peer.v1.ProgressReport.$Properties instead.
+             */
+            interface IProgressReport extends sordini.peer.v1.ProgressReport.$Properties {
+            }
+
+            /** Represents a ProgressReport. */
+            class ProgressReport {
+
+                /**
+                 * Constructs a new ProgressReport.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ProgressReport.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ProgressReport diskSustainedMs. */
+                diskSustainedMs: number;
+
+                /** ProgressReport diskPeakMs. */
+                diskPeakMs: number;
+
+                /** ProgressReport slowLinks. */
+                slowLinks: sordini.peer.v1.LinkLatency.$Properties[];
+
+                /**
+                 * Creates a new ProgressReport instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ProgressReport instance
+                 */
+                static create(properties: sordini.peer.v1.ProgressReport.$Shape): sordini.peer.v1.ProgressReport & sordini.peer.v1.ProgressReport.$Shape;
+                static create(properties?: sordini.peer.v1.ProgressReport.$Properties): sordini.peer.v1.ProgressReport;
+
+                /**
+                 * Encodes the specified ProgressReport message. Does not implicitly {@link sordini.peer.v1.ProgressReport.verify|verify} messages.
+                 * @param message ProgressReport message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ProgressReport.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ProgressReport message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ProgressReport & sordini.peer.v1.ProgressReport.$Shape} ProgressReport
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ProgressReport & sordini.peer.v1.ProgressReport.$Shape;
+            }
+
+            namespace ProgressReport {
+
+                /** Properties of a ProgressReport. */
+                interface $Properties {
+
+                    /** ProgressReport diskSustainedMs */
+                    diskSustainedMs?: (number|null);
+
+                    /** ProgressReport diskPeakMs */
+                    diskPeakMs?: (number|null);
+
+                    /** ProgressReport slowLinks */
+                    slowLinks?: (sordini.peer.v1.LinkLatency.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ProgressReport. */
+                type $Shape = sordini.peer.v1.ProgressReport.$Properties;
+            }
+
+            /**
+             * Properties of a LinkLatency.
+             * @deprecated Use sordini.peer.v1.LinkLatency.$Properties instead.
+             */
+            interface ILinkLatency extends sordini.peer.v1.LinkLatency.$Properties {
+            }
+
+            /** Represents a LinkLatency. */
+            class LinkLatency {
+
+                /**
+                 * Constructs a new LinkLatency.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.LinkLatency.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LinkLatency brokerId. */
+                brokerId: number;
+
+                /** LinkLatency listener. */
+                listener: string;
+
+                /** LinkLatency sustainedMs. */
+                sustainedMs: number;
+
+                /** LinkLatency peakMs. */
+                peakMs: number;
+
+                /**
+                 * Creates a new LinkLatency instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LinkLatency instance
+                 */
+                static create(properties: sordini.peer.v1.LinkLatency.$Shape): sordini.peer.v1.LinkLatency & sordini.peer.v1.LinkLatency.$Shape;
+                static create(properties?: sordini.peer.v1.LinkLatency.$Properties): sordini.peer.v1.LinkLatency;
+
+                /**
+                 * Encodes the specified LinkLatency message. Does not implicitly {@link sordini.peer.v1.LinkLatency.verify|verify} messages.
+                 * @param message LinkLatency message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.LinkLatency.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LinkLatency message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.LinkLatency & sordini.peer.v1.LinkLatency.$Shape} LinkLatency
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.LinkLatency & sordini.peer.v1.LinkLatency.$Shape;
+            }
+
+            namespace LinkLatency {
+
+                /** Properties of a LinkLatency. */
+                interface $Properties {
+
+                    /** LinkLatency brokerId */
+                    brokerId?: (number|null);
+
+                    /** LinkLatency listener */
+                    listener?: (string|null);
+
+                    /** LinkLatency sustainedMs */
+                    sustainedMs?: (number|null);
+
+                    /** LinkLatency peakMs */
+                    peakMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LinkLatency. */
+                type $Shape = sordini.peer.v1.LinkLatency.$Properties;
             }
 
             /**

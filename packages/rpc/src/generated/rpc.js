@@ -20247,6 +20247,7 @@ export const sordini = $root.sordini = (() => {
                 InspectedBroker.prototype.port = 0;
                 InspectedBroker.prototype.isFenced = false;
                 InspectedBroker.prototype.mode = "";
+                InspectedBroker.prototype.degraded = "";
 
                 InspectedBroker.create = function(properties) {
                     return new InspectedBroker(properties);
@@ -20269,6 +20270,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(32).bool(message.isFenced);
                     if (message.mode != null && $Object.hasOwnProperty.call(message, "mode") && message.mode !== "")
                         writer.uint32(42).string(message.mode);
+                    if (message.degraded != null && $Object.hasOwnProperty.call(message, "degraded") && message.degraded !== "")
+                        writer.uint32(50).string(message.degraded);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -20345,6 +20348,15 @@ export const sordini = $root.sordini = (() => {
                                     message.mode = value;
                                 else
                                     delete message.mode;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.degraded = value;
+                                else
+                                    delete message.degraded;
                                 continue;
                             }
                         }
@@ -26604,6 +26616,7 @@ export const sordini = $root.sordini = (() => {
                 Heartbeat.prototype.wantsShutdown = false;
                 Heartbeat.prototype.offlineDirectoryIds = $util.emptyArray;
                 Heartbeat.prototype.wallMs = null;
+                Heartbeat.prototype.progress = null;
 
                 let $oneOfFields;
 
@@ -26633,6 +26646,8 @@ export const sordini = $root.sordini = (() => {
                     if (message.offlineDirectoryIds != null && message.offlineDirectoryIds.length)
                         for (let i = 0; i < message.offlineDirectoryIds.length; ++i)
                             writer.uint32(34).string(message.offlineDirectoryIds[i]);
+                    if (message.progress != null && $Object.hasOwnProperty.call(message, "progress"))
+                        $root.sordini.peer.v1.ProgressReport.encode(message.progress, writer.uint32(82).fork(), _depth + 1).ldelim();
                     if (message.wallMs != null && $Object.hasOwnProperty.call(message, "wallMs"))
                         writer.uint32(120).int64(message.wallMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -26710,6 +26725,12 @@ export const sordini = $root.sordini = (() => {
                                 message._wallMs = "wallMs";
                                 continue;
                             }
+                        case 10: {
+                                if (wireType !== 2)
+                                    break;
+                                message.progress = $root.sordini.peer.v1.ProgressReport.decode(reader, reader.size(), $undefined, _depth + 1, message.progress);
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -26728,6 +26749,239 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 return Heartbeat;
+            })();
+
+            v1.ProgressReport = (function() {
+
+                const ProgressReport = function (properties) {
+                    this.slowLinks = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                ProgressReport.prototype.diskSustainedMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ProgressReport.prototype.diskPeakMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ProgressReport.prototype.slowLinks = $util.emptyArray;
+
+                ProgressReport.create = function(properties) {
+                    return new ProgressReport(properties);
+                };
+
+                ProgressReport.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.diskSustainedMs != null && $Object.hasOwnProperty.call(message, "diskSustainedMs") && (typeof message.diskSustainedMs === "object" ? message.diskSustainedMs.low || message.diskSustainedMs.high : message.diskSustainedMs !== 0))
+                        writer.uint32(8).int64(message.diskSustainedMs);
+                    if (message.diskPeakMs != null && $Object.hasOwnProperty.call(message, "diskPeakMs") && (typeof message.diskPeakMs === "object" ? message.diskPeakMs.low || message.diskPeakMs.high : message.diskPeakMs !== 0))
+                        writer.uint32(16).int64(message.diskPeakMs);
+                    if (message.slowLinks != null && message.slowLinks.length)
+                        for (let i = 0; i < message.slowLinks.length; ++i)
+                            $root.sordini.peer.v1.LinkLatency.encode(message.slowLinks[i], writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                ProgressReport.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.peer.v1.ProgressReport();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.diskSustainedMs = value;
+                                else
+                                    delete message.diskSustainedMs;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.diskPeakMs = value;
+                                else
+                                    delete message.diskPeakMs;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.slowLinks && message.slowLinks.length))
+                                    message.slowLinks = [];
+                                message.slowLinks.push($root.sordini.peer.v1.LinkLatency.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ProgressReport;
+            })();
+
+            v1.LinkLatency = (function() {
+
+                const LinkLatency = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                LinkLatency.prototype.brokerId = 0;
+                LinkLatency.prototype.listener = "";
+                LinkLatency.prototype.sustainedMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                LinkLatency.prototype.peakMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+
+                LinkLatency.create = function(properties) {
+                    return new LinkLatency(properties);
+                };
+
+                LinkLatency.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.brokerId != null && $Object.hasOwnProperty.call(message, "brokerId") && message.brokerId !== 0)
+                        writer.uint32(8).int32(message.brokerId);
+                    if (message.listener != null && $Object.hasOwnProperty.call(message, "listener") && message.listener !== "")
+                        writer.uint32(18).string(message.listener);
+                    if (message.sustainedMs != null && $Object.hasOwnProperty.call(message, "sustainedMs") && (typeof message.sustainedMs === "object" ? message.sustainedMs.low || message.sustainedMs.high : message.sustainedMs !== 0))
+                        writer.uint32(24).int64(message.sustainedMs);
+                    if (message.peakMs != null && $Object.hasOwnProperty.call(message, "peakMs") && (typeof message.peakMs === "object" ? message.peakMs.low || message.peakMs.high : message.peakMs !== 0))
+                        writer.uint32(32).int64(message.peakMs);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                LinkLatency.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.peer.v1.LinkLatency();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.brokerId = value;
+                                else
+                                    delete message.brokerId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.listener = value;
+                                else
+                                    delete message.listener;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.sustainedMs = value;
+                                else
+                                    delete message.sustainedMs;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.peakMs = value;
+                                else
+                                    delete message.peakMs;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return LinkLatency;
             })();
 
             v1.SessionResponse = (function() {

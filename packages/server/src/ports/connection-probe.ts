@@ -1,22 +1,36 @@
 import { connect } from "node:net";
+import type { Endpoint, Millis } from "@sordini/base";
 import type { BrokerProbe } from "@sordini/controller";
 
 const connectTimeoutMs = 1_000;
 
 /** Opens and closes a TCP connection. The kernel refuses it if no process listens on the port. */
 export const connectionProbe: BrokerProbe = {
-  isRefused: ({ host, port }) =>
-    new Promise((resolve) => {
-      const socket = connect({ host, port, timeout: connectTimeoutMs });
-      const settle = (refused: boolean): void => {
-        socket.destroy();
-        resolve(refused);
-      };
-      socket.once("connect", () => settle(false));
-      socket.once("timeout", () => settle(false));
-      socket.once("error", (error: NodeJS.ErrnoException) => settle(isRefusal(error)));
-    }),
+  async isRefused(endpoint) {
+    const error = await tryConnect(endpoint, connectTimeoutMs);
+    return error !== null && isRefusal(error);
+  },
 };
+
+/** Resolves to whether a listener accepts a TCP connection in time. Never rejects. */
+export async function canConnect(endpoint: Endpoint, timeoutMs: Millis): Promise<boolean> {
+  const error = await tryConnect(endpoint, timeoutMs);
+  // A listener that is at its connection limit accepts the connection and then resets it.
+  return error === null || error.code === "ECONNRESET";
+}
+
+function tryConnect({ host, port }: Endpoint, timeoutMs: Millis) {
+  return new Promise<NodeJS.ErrnoException | null>((resolve) => {
+    const socket = connect({ host, port, timeout: timeoutMs });
+    const settle = (error: Error | null): void => {
+      socket.destroy();
+      resolve(error);
+    };
+    socket.once("connect", () => settle(null));
+    socket.once("timeout", () => settle(new Error("The connection attempt timed out")));
+    socket.once("error", settle);
+  });
+}
 
 /** A host with several addresses yields one error per address, and all must be refusals. */
 function isRefusal(error: NodeJS.ErrnoException): boolean {

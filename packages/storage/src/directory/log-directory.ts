@@ -46,6 +46,7 @@ import type {
 } from "../types.ts";
 import { LogOperations } from "./log-operations.ts";
 import { DirectoryEntries } from "./directory-entries.ts";
+import { DiskLatency } from "./disk-latency.ts";
 import { diskSpaceOf } from "./disk-space.ts";
 import { HighWatermarkFile } from "./high-watermarks.ts";
 import { formatVoters, MetaPropertiesWriter } from "./meta-properties.ts";
@@ -64,6 +65,7 @@ export class DiskLogDirectory implements LogDirectory {
   readonly path: string;
   readonly directoryId: DirectoryId;
   readonly wasCleanShutdown: boolean;
+  readonly latency: DiskLatency;
   readonly #marksCleanShutdown: boolean;
   readonly #shared: SharedByLogs;
   readonly #journal: Journal;
@@ -126,6 +128,7 @@ export class DiskLogDirectory implements LogDirectory {
       noteCorruptRead: (log) => options.events.onCorruptRead?.(log),
       noteCorrupt: (log, reason) => this.#takeOutOfService(log, reason),
     };
+    this.latency = new DiskLatency(this.#shared);
     this.#entries = new DirectoryEntries(this.#shared);
     this.#highWatermarks = new HighWatermarkFile(this.#shared, this.#logs);
     this.#meta = new MetaPropertiesWriter(this.#shared, options.meta);

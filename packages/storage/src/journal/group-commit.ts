@@ -1,4 +1,4 @@
-import { assert, Fifo } from "@sordini/base";
+import { assert, Fifo, OperationTimer } from "@sordini/base";
 import { DirectoryOfflineError } from "../errors.ts";
 import { logsPerTickMax, type StorageLimits } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
@@ -46,6 +46,8 @@ export interface CommitEvents<Log> {
  * Queues the appends and journal entries of all logs in a directory, and commits them in groups.
  */
 export class GroupCommit<Log extends CommittedLog> {
+  /** Times the commit of each group. */
+  readonly timer = new OperationTimer();
   readonly #ports: Pick<StoragePorts, "clock" | "timers">;
   readonly #events: CommitEvents<Log>;
   readonly #tail: Evictable;
@@ -199,7 +201,9 @@ export class GroupCommit<Log extends CommittedLog> {
     while (this.#queue.length > 0 && this.online) {
       const group = takeGroup(this.#queue, this.#rules);
       try {
+        this.timer.start(this.#ports.clock.monotonicMs());
         await this.#commit(group);
+        this.timer.end(this.#ports.clock.monotonicMs());
         this.#checkpointIfDue();
       } catch (error) {
         // Only the file system's own errors decide the kind of outage. A refusal is the result

@@ -219,6 +219,25 @@ export class NodePeers implements Peers {
     };
   }
 
+  async ping({ port }: { readonly port: number }, timeoutMs: Millis): Promise<boolean> {
+    const { network, process: from, listeners } = this.#options;
+    const { outcome } = await call({
+      what: "ping",
+      timeoutMs,
+      network,
+      from,
+      to: port,
+      listenerRole: "broker",
+      server: () => listeners.brokerAt(port),
+      handle: async () => null,
+    });
+    return outcome === "responded";
+  }
+
+  canConnect(listener: { readonly port: number }, timeoutMs: Millis): Promise<boolean> {
+    return this.ping(listener, timeoutMs);
+  }
+
   async readEvents(
     { nodeId, host, role }: NodeAddress,
     query: EventQuery,

@@ -10,6 +10,7 @@ import { checkControlPlane } from "./control-plane.ts";
 import { FinalChecks } from "./final-checks.ts";
 import { Recovery } from "./recovery.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
+import { checkSickMachine } from "./sick-machine.ts";
 import { deadlines, type RunOptions, Simulation, StepLimitReached } from "./simulation.ts";
 import { PromiseExceeded } from "./unpromised-elections.ts";
 import { type FoundViolation, violationOf } from "./violation.ts";
@@ -90,6 +91,7 @@ async function runPhases(simulation: Simulation): Promise<void> {
   const recovery = new Recovery(simulation);
   await recovery.run();
   await new FinalChecks(simulation, recovery).run();
+  await checkSickMachine(simulation.cluster);
   await checkControlPlane(simulation.cluster);
 }
 

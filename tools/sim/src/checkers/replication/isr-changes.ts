@@ -1,4 +1,4 @@
-import { type Image, isLive, type PartitionState } from "@sordini/metadata";
+import { type Image, isDegraded, isLive, type PartitionState } from "@sordini/metadata";
 import { type IsrProposal, progressOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { PartitionModel } from "./partition-model.ts";
@@ -55,7 +55,7 @@ export function checkCounted({ name, state, replicas }: PartitionModel): void {
 
 /**
  * Checks that the controllers change an ISR only as proposed for that partition epoch, or to remove
- * brokers that are not live (I19). Also checks that a joining broker still has the broker epoch in
+ * brokers that are degraded or not live (I19). Also checks that a joining broker has the epoch in
  * which it caught up (I18, KIP-903). Nothing is checked if the partition changed more than once
  * between two observations.
  */
@@ -75,7 +75,8 @@ export function checkIsrChange(
   const matching = proposals.filter((proposal) => proposes(proposal, { was, now }));
   if (matching.length === 0) {
     const isRemoval = left.length > 0 && joined.length === 0;
-    if (isRemoval && !left.some((member) => isLive(image.brokers.get(member)))) return;
+    const isHealthy = (id: number) => isLive(image.brokers.get(id)) && !isDegraded(image, id);
+    if (isRemoval && !left.some(isHealthy)) return;
     const text = `${name}: the ISR went from ${was.isr.join(", ")} to ${now.isr.join(", ")}`;
     throw new InvariantViolation(
       "I19",

@@ -33,6 +33,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "brokers-down": brokers,
   "brokers-unresponsive": brokers,
   "brokers-fenced": brokers,
+  "brokers-degraded": brokers,
   "voters-down": quorum,
   "voters-lagging": quorum,
   "voters-missing": quorum,

@@ -1,0 +1,181 @@
+import {
+  type Clock,
+  isFailure,
+  type LogSink,
+  type Millis,
+  type NodeId,
+  retryBackoffMs,
+  slowMsMin,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import {
+  type BrokerImage,
+  brokersOf,
+  type DegradeBroker,
+  type DegradeBrokerReply,
+  faultToleranceLevel,
+  type Image,
+  isDegraded,
+  isLive,
+  metadataVersionOf,
+  type ProgressReport,
+  type Redirect,
+  type ReplicaIndex,
+  replicasOn,
+} from "@sordini/metadata";
+import type { ControllerConfig } from "../config.ts";
+import { findSlowBrokers } from "./slow-brokers.ts";
+
+/** The first probation lasts this many session timeouts. Each relapse doubles it. */
+const probationSessions = 5;
+/** The longest probation. Relapses are forgotten after twice this time without symptoms. */
+const probationMsMax = 300_000;
+
+export interface DegradedBrokersOptions {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly log: LogSink;
+  readonly config: Pick<ControllerConfig, "heartbeatIntervalMs" | "sessionTimeoutMs">;
+  readonly image: () => Image;
+  readonly submit: (command: DegradeBroker) => Promise<DegradeBrokerReply | Redirect>;
+}
+
+interface ReceivedReport extends ProgressReport {
+  readonly atMs: Millis;
+  /** Since when the broker has been reporting without a gap. */
+  readonly sinceMs: Millis;
+}
+
+interface Probation {
+  readonly durationMs: Millis;
+  /** When the broker was last seen to be slow. */
+  sinceMs: Millis;
+  /** The image in which its partitions were last checked. */
+  checkedImage: Image | null;
+}
+
+/**
+ * Compares the progress reports in the brokers' heartbeats during one term. It marks a slow broker
+ * as degraded, and removes the mark after a probation without symptoms (docs/adr/0076).
+ */
+export class DegradedBrokers {
+  readonly #options: DegradedBrokersOptions;
+  readonly #reports = new Map<NodeId, ReceivedReport>();
+  readonly #probations = new Map<NodeId, Probation>();
+  /** The brokers that share a partition with a broker, cached until its replicas change. */
+  readonly #peers = new WeakMap<ReplicaIndex, ReadonlySet<NodeId>>();
+  /** Set while a check is scheduled or running. */
+  #timer: Timer | null = null;
+  #isStopped = false;
+
+  constructor(options: DegradedBrokersOptions) {
+    this.#options = options;
+  }
+
+  /** Stores a report. In a healthy cluster, that is all the work that a heartbeat causes. */
+  onReport(brokerId: NodeId, report: ProgressReport): void {
+    const { clock, timers } = this.#options;
+    const image = this.#options.image();
+    if (!isLive(image.brokers.get(brokerId)) || metadataVersionOf(image) < faultToleranceLevel) {
+      this.#reports.delete(brokerId);
+      return;
+    }
+    const atMs = clock.monotonicMs();
+    const sinceOf = (id: NodeId) => this.#recentReportOf(id, atMs)?.sinceMs ?? atMs;
+    // A process that has just resumed after a pause needs a moment to respond to its peers.
+    const slowLinks = report.slowLinks.filter((link) => atMs - sinceOf(link.brokerId) >= slowMsMin);
+    this.#reports.set(brokerId, { disk: report.disk, slowLinks, atMs, sinceMs: sinceOf(brokerId) });
+    const isSlow = [report.disk, ...report.slowLinks].some((each) => each.sustainedMs >= slowMsMin);
+    if (!isSlow && !isDegraded(image, brokerId)) return;
+    this.#timer ??= timers.after(retryBackoffMs, () => {
+      void this.#check().then(() => (this.#timer = null));
+    });
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+  }
+
+  async #check(): Promise<void> {
+    const image = this.#options.image();
+    const now = this.#options.clock.monotonicMs();
+    this.#forgetOutdated(image, now);
+    const live = brokersOf(image).filter(isLive);
+    const slow = findSlowBrokers({
+      reports: this.#reports,
+      isDegraded: (id) => isDegraded(image, id),
+      peersOf: (id) => this.#peersOf(id, live),
+    });
+    // A broker on probation may be needed in the place of one that has just become slow.
+    const endsProbations = [...slow.keys()].some((id) => !isDegraded(image, id));
+    const changes = live.flatMap((broker) => {
+      const { brokerId, degraded } = broker;
+      const reason = degraded ?? slow.get(brokerId);
+      if (reason === undefined) return [];
+      const probation = this.#probationOf(broker, now);
+      if (slow.has(brokerId) || !this.#reports.has(brokerId)) probation.sinceMs = now;
+      else if (endsProbations || now - probation.sinceMs >= probation.durationMs) {
+        return [this.#submit(broker, null)];
+      }
+      // The command is repeated after a change, because a new partition, a replica that has caught
+      // up or a lower `min.insync.replicas` may allow the broker to leave more ISRs.
+      if (probation.checkedImage === image) return [];
+      probation.checkedImage = image;
+      return [this.#submit(broker, reason)];
+    });
+    await Promise.all(changes);
+  }
+
+  /** A broker without a recent report is left to its session timeout. */
+  #recentReportOf(brokerId: NodeId, now: Millis): ReceivedReport | undefined {
+    const ageMsMax = this.#options.config.heartbeatIntervalMs + 2 * slowMsMin;
+    const report = this.#reports.get(brokerId);
+    return report !== undefined && now - report.atMs <= ageMsMax ? report : undefined;
+  }
+
+  #forgetOutdated(image: Image, now: Millis): void {
+    for (const id of this.#reports.keys()) {
+      if (this.#recentReportOf(id, now) === undefined || !isLive(image.brokers.get(id)))
+        this.#reports.delete(id);
+    }
+    for (const [id, { sinceMs }] of this.#probations) {
+      if (now - sinceMs > 2 * probationMsMax) this.#probations.delete(id);
+    }
+  }
+
+  /** Returns the running probation of a degraded broker, or starts one. */
+  #probationOf({ brokerId, degraded }: BrokerImage, now: Millis): Probation {
+    const previous = this.#probations.get(brokerId);
+    if (previous !== undefined && degraded !== undefined) return previous;
+    const firstMs = probationSessions * this.#options.config.sessionTimeoutMs;
+    const durationMs = Math.min(previous ? 2 * previous.durationMs : firstMs, probationMsMax);
+    const probation = { durationMs, sinceMs: now, checkedImage: null };
+    this.#probations.set(brokerId, probation);
+    return probation;
+  }
+
+  /** Returns the brokers that store the same partitions, or all others if there are none. */
+  #peersOf(brokerId: NodeId, live: readonly BrokerImage[]): NodeId[] {
+    const image = this.#options.image();
+    const others = live.map((broker) => broker.brokerId).filter((id) => id !== brokerId);
+    const index = image.replicasByBroker.get(brokerId);
+    if (index === undefined) return others;
+    const sharing =
+      this.#peers.get(index) ??
+      new Set(replicasOn(image, brokerId).flatMap((each) => each.replicas));
+    this.#peers.set(index, sharing);
+    const peers = others.filter((id) => sharing.has(id));
+    return peers.length > 0 ? peers : others;
+  }
+
+  async #submit({ brokerId, brokerEpoch }: BrokerImage, reason: string | null): Promise<void> {
+    const { submit, log } = this.#options;
+    const reply = await submit({ kind: "degradeBroker", brokerId, brokerEpoch, reason });
+    if (!isFailure(reply) || this.#isStopped) return;
+    // Without its probation, the broker is handled again by the next check.
+    this.#probations.delete(brokerId);
+    log.warn("Failed to change a broker's state", { brokerId, change: "degradeBroker", ...reply });
+  }
+}

@@ -1,0 +1,27 @@
+import type { Millis } from "@sordini/base";
+import { brokersOf, type Image } from "@sordini/metadata";
+import { InvariantViolation } from "./cluster-view.ts";
+
+/** How soon after a disk or a link becomes sick the writes must be back to normal (L16). */
+const recoveryMsMax = 5_000;
+/** The longest normal write. It is shorter than one sync of a slow disk. */
+const normalMsMax = 1_500;
+
+/** Checks a write that began at `startMs`, and has either just ended or is still waiting. */
+export function checkWriteTime(
+  fault: { readonly description: string; readonly atMs: Millis },
+  { startMs, nowMs }: { readonly startMs: Millis; readonly nowMs: Millis },
+): void {
+  if (nowMs <= Math.max(fault.atMs + recoveryMsMax, startMs + normalMsMax)) return;
+  const waited = `a write has waited for ${Math.round(nowMs - startMs)} ms`;
+  const since = `${Math.round(nowMs - fault.atMs)} ms after ${fault.description}`;
+  throw new InvariantViolation("L16", `${waited}, ${since}`);
+}
+
+/** Checks that no broker is degraded, for a cluster whose brokers are all equally slow (I75). */
+export function checkNoneDegraded(image: Image): void {
+  const broker = brokersOf(image).find(({ degraded }) => degraded !== undefined);
+  if (broker === undefined) return;
+  const text = `all disks are slow, but broker ${broker.brokerId} is degraded: ${broker.degraded}`;
+  throw new InvariantViolation("I75", text);
+}

@@ -1,0 +1,15 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "slow-broker-not-compared",
+  what: "A slow broker is degraded even if its peers are just as slow.",
+  focus: { shape: { replicaLagMs: 5_000, combined: false }, faults: ["reset"], intervalMs: 1_000 },
+  breaks: ["I75"],
+  edits: [
+    {
+      file: "packages/controller/src/sessions/slow-brokers.ts",
+      fragment: "if (!isMuchSlower(disk.sustainedMs, peersMs)) continue;",
+      replacement: "",
+    },
+  ],
+} satisfies Mutant;

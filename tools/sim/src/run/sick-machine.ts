@@ -1,0 +1,136 @@
+import { type Millis, type NodeId, shuffled } from "@sordini/base";
+import { brokersOf, hostOf, isLive, partitionsOf, topicByName } from "@sordini/metadata";
+import { Chance } from "../chance.ts";
+import { InvariantViolation } from "../checkers/cluster-view.ts";
+import { checkNoneDegraded, checkWriteTime } from "../checkers/write-liveness.ts";
+import { hasManyPartitions } from "../cluster/shape.ts";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
+import {
+  endSickness,
+  type Sickness,
+  sicknesses,
+  sicknessNames,
+  type Victim,
+} from "../faults/sick-faults.ts";
+import { createSdk } from "../workload/sdk-client.ts";
+
+const topic = "liveness";
+const writeIntervalMs = 400;
+
+/**
+ * A late phase of a run: one machine of the recovered cluster becomes sick, or all disks become
+ * slow. It needs a cluster that can spare any one node.
+ */
+export async function checkSickMachine(cluster: SimCluster): Promise<void> {
+  const { world, shape, image } = cluster;
+  const brokers = brokersOf(image).filter((each) => isLive(each) && each.mode === undefined);
+  const isComplete = cluster.nodes().length === cluster.machines.size;
+  const hasSpareVoter = !shape.combined || cluster.voters.voters.length >= 3;
+  // A short replica.lag.time.max.ms would shrink the ISR before any broker could be degraded.
+  if (shape.replicaLagMs < 5_000 || hasManyPartitions(shape)) return;
+  if (brokers.length < 3 || !isComplete || !hasSpareVoter) return;
+  const chance = new Chance(world.stream("sick machine"));
+  const candidates = shuffled(chance.rng, brokers);
+  // The replicas span as many hosts as possible, as those that the controller places do (I71).
+  const onePerHost = new Map(candidates.map((each) => [hostOf(each), each])).values();
+  const replicas = [...new Set([...onePerHost, ...candidates])]
+    .slice(0, 3)
+    .map((each) => each.brokerId);
+  const [nodeId, peerId] = replicas as [NodeId, NodeId];
+  const writes = new TimedWrites(cluster);
+  await writes.prepare(replicas);
+  const sickness = chance.pick([...sicknessNames, null]);
+  cluster.counts.add("liveness checks with a sick machine");
+  if (sickness === null) return writes.withAllDisksSlow(300);
+  await writes.withSickness(sickness, { nodeId, peerId });
+  endSickness(cluster, { nodeId, peerId });
+  await writes.awaitRecovery();
+}
+
+/** An SDK producer that writes to a partition on each of three leaders, and checks the times. */
+export class TimedWrites {
+  readonly sdk: ReturnType<typeof createSdk>;
+  readonly #cluster: SimCluster;
+  readonly #producer: ReturnType<TimedWrites["sdk"]["producer"]>;
+
+  constructor(cluster: SimCluster, process = cluster.newClient()) {
+    this.#cluster = cluster;
+    this.sdk = createSdk(cluster, process);
+    // The cluster of a run may have no capacity left for the state of another producer.
+    this.#producer = this.sdk.producer({ idempotent: false });
+  }
+
+  get partitions() {
+    const found = topicByName(this.#cluster.image, topic);
+    return found === undefined ? [] : partitionsOf(found);
+  }
+
+  /** Creates the topic on these brokers, and writes to it once. */
+  async prepare(brokers: readonly NodeId[], minInsync = 2): Promise<void> {
+    const assignments = brokers.map((_, partition) => {
+      return { partition, replicas: [...brokers.slice(partition), ...brokers.slice(0, partition)] };
+    });
+    const config = { "min.insync.replicas": `${minInsync}` };
+    await this.complete(this.sdk.admin().createTopics([{ name: topic, assignments, config }]));
+    await this.complete(this.write());
+    await this.awaitRecovery();
+  }
+
+  /** Starts the fault, and writes for longer than a probation. Returns the longest write's time. */
+  async withSickness(sickness: Sickness, victim: Victim): Promise<Millis> {
+    const { world, shape } = this.#cluster;
+    const description = `${sickness} on n${victim.nodeId} (peer n${victim.peerId})`;
+    const fault = { description, atMs: world.nowMs };
+    world.note(`FAULT ${description}`);
+    sicknesses[sickness](this.#cluster, victim);
+    let longestMs = 0;
+    while (world.nowMs < fault.atMs + 8_000 + 5 * shape.controller.sessionTimeoutMs) {
+      const startMs = world.nowMs;
+      await this.complete(this.write(), () =>
+        checkWriteTime(fault, { startMs, nowMs: world.nowMs }),
+      );
+      longestMs = Math.max(longestMs, world.nowMs - startMs);
+      await world.run(world.nowMs + writeIntervalMs);
+    }
+    return longestMs;
+  }
+
+  /** Slows down the disks of all brokers, and checks that writes continue on all of them. */
+  async withAllDisksSlow(byMs: Millis): Promise<void> {
+    const cluster = this.#cluster;
+    cluster.world.note("FAULT all disks are slow");
+    for (const id of cluster.brokerIds) cluster.node(id).disk.slowDown(byMs);
+    for (const endMs = cluster.nowMs + 6_000; cluster.nowMs < endMs; ) {
+      await this.complete(this.write(), () => checkNoneDegraded(cluster.image));
+    }
+    for (const id of cluster.brokerIds) cluster.node(id).disk.recover();
+  }
+
+  /** Waits until no broker is degraded and all replicas are in sync. */
+  async awaitRecovery(): Promise<void> {
+    const cluster = this.#cluster;
+    const hasRecovered = () =>
+      this.partitions.every(({ isr, replicas }) => isr.length === replicas.length) &&
+      brokersOf(cluster.image).every((each) => !isLive(each) || each.degraded === undefined);
+    if (await cluster.world.run(cluster.nowMs + 70_000, hasRecovered)) return;
+    throw new InvariantViolation("L16", "a healthy broker is still degraded or out of sync");
+  }
+
+  write(): Promise<unknown> {
+    const records = this.partitions.map(({ partition }) => ({ partition, value: "x" }));
+    return this.#producer.sendMany(topic, records);
+  }
+
+  /** Runs the simulation until `work` has settled, and calls `check` after each event. */
+  async complete<T>(work: Promise<T>, check = (): void => undefined): Promise<T> {
+    const { world } = this.#cluster;
+    let isSettled = false;
+    void Promise.allSettled([work]).then(() => (isSettled = true));
+    const isDone = (): boolean => {
+      check();
+      return isSettled;
+    };
+    if (await world.run(world.nowMs + 60_000, isDone)) return work;
+    throw new InvariantViolation("L16", "a request did not complete within a minute");
+  }
+}

@@ -1,0 +1,198 @@
+import { defaultControllerConfig } from "@sordini/controller";
+import { brokersOf } from "@sordini/metadata";
+import { expect, test } from "vitest";
+import type { Shape } from "../../src/cluster/shape.ts";
+import { endSickness, sicknessNames } from "../../src/faults/sick-faults.ts";
+import { defaultNetwork } from "../../src/network/network.ts";
+import { TimedWrites } from "../../src/run/sick-machine.ts";
+import { createSdk } from "../../src/workload/sdk-client.ts";
+import { SmallCluster } from "./small-cluster.ts";
+
+const victim = { nodeId: 3, peerId: 1 };
+
+/** Starts three brokers with a server's default timeouts. */
+async function start(shape: Partial<Shape> = {}, minInsync = 2) {
+  const small = await SmallCluster.started({
+    controllers: 1,
+    controller: { ...defaultControllerConfig, heartbeatIntervalMs: 1_000 },
+    replicaLagMs: 30_000,
+    expiresTransactionalIds: false,
+    expiresProducers: false,
+    network: { ...defaultNetwork, abortMs: { min: 15_000, max: 15_000 } },
+    ...shape,
+  });
+  const { cluster } = small;
+  const client = cluster.newClient();
+  const writes = new TimedWrites(cluster, client);
+  await writes.prepare([1, 2, 3], minInsync);
+  const degraded = () =>
+    brokersOf(cluster.image).flatMap((each) => (each.degraded ? [each.brokerId] : []));
+  return { small, cluster, client, writes, degraded };
+}
+
+test.each(sicknessNames)(
+  "%s: writes recover, health says why, and the broker returns",
+  async (name) => {
+    const { small, cluster, writes, degraded } = await start();
+    await writes.withSickness(name, victim);
+    const [avoided] = degraded();
+    expect(degraded()).toEqual([name === "long one-way cut" ? expect.toBeOneOf([1, 3]) : 3]);
+    // Each partition has changed once, although preferred leaders were elected several times.
+    expect(writes.partitions.map((each) => each.partitionEpoch)).toEqual([1, 1, 1]);
+    const { findings } = await writes.complete(writes.sdk.admin().checkHealth());
+    const reason = name.endsWith("disk")
+      ? "its disk took"
+      : "broker . got no response from listener";
+    expect(findings[0]?.message).toMatch(
+      new RegExp(`^Broker ${avoided} is degraded because ${reason}`),
+    );
+
+    endSickness(cluster, victim);
+    await small.pass(10_000);
+    expect(degraded()).toEqual([avoided]);
+    await small.until(() =>
+      writes.partitions.every(({ leader, replicas }) => leader === replicas[0]),
+    );
+  },
+);
+
+test.each([1, 2, 3])(
+  "writes recover from a cut between combined node %i and the next",
+  async (nodeId) => {
+    const { writes } = await start({ combined: true, controllers: 3 });
+    const ms = await writes.withSickness("long one-way cut", { nodeId, peerId: (nodeId % 3) + 1 });
+    expect(ms).toBeLessThan(5_000);
+  },
+);
+
+test("writes recover when the disk of the active controller hangs", async () => {
+  const { cluster, writes } = await start({ combined: true, controllers: 3 });
+  const nodeId = cluster.active?.nodeId ?? -1;
+  expect(await writes.withSickness("hung disk", { nodeId, peerId: -1 })).toBeLessThan(5_000);
+});
+
+test("writes recover when the client cannot reach the leader's listener either", async () => {
+  const { cluster, client, writes } = await start();
+  cluster.network.blockListener(client.nodeId, 1);
+  const ms = await writes.withSickness("listener cut from all brokers", { nodeId: 1, peerId: 2 });
+  expect(ms).toBeLessThan(5_000);
+});
+
+test.each(["hung disk", "isolation"])(
+  "%s: offsets and transactions commit within 5 s",
+  async (fault) => {
+    const { cluster, writes } = await start();
+    // These names are spread over all coordinators.
+    const names = ["a", "b", "c"];
+    const session = { key: "consumer.session.timeout.ms", value: "45000" };
+    const changes = names.map((name) => ({
+      resource: { type: "group", name } as const,
+      ...session,
+    }));
+    await writes.complete(writes.sdk.admin().alterConfigs(changes));
+    const commits = names.flatMap((name) => {
+      const sdk = createSdk(cluster, cluster.newClient());
+      const consumer = sdk.consumer({ group: name, from: "earliest", autoCommitMs: false });
+      const joined = consumer.subscribe("liveness")[Symbol.asyncIterator]().next();
+      const producer = sdk.producer({ transactionalId: name });
+      return [
+        (offset: number) =>
+          joined.then(() => consumer.commit([{ topic: "liveness", partition: 0, offset }])),
+        async () => {
+          const transaction = await producer.transaction();
+          await transaction.send("liveness", { partition: 2, value: "x" });
+          await transaction.commit();
+        },
+      ];
+    });
+    const commitAll = (offset: number) => {
+      const startMs = cluster.nowMs;
+      return Promise.all(
+        commits.map((commit) => commit(offset).then(() => cluster.nowMs - startMs)),
+      );
+    };
+    await writes.complete(commitAll(0));
+    if (fault === "hung disk") cluster.node(3).disk.hang();
+    else for (const id of cluster.machines.keys()) cluster.network.block(id, 3);
+    const times = await writes.complete(commitAll(1));
+    expect(
+      times.filter((ms) => ms >= 5_000),
+      times.join(),
+    ).toEqual([]);
+  },
+);
+
+test("an isolated leader fails a waiting request, so that its client can move", async () => {
+  const { cluster, writes } = await start();
+  const client = cluster.newClient();
+  const errors: unknown[] = [];
+  const record = (fields: object) =>
+    void errors.push((fields as { err?: { code: string } }).err?.code);
+  const logger = { debug: record, info: record, warn: record, error: record };
+  const producer = createSdk(cluster, client, { logger }).producer();
+  const send = () => producer.send("liveness", { partition: 0, value: "x" });
+  await writes.complete(send());
+  for (const id of cluster.machines.keys()) cluster.network.block(id, 1);
+  for (const id of [2, 3]) cluster.network.block(client.nodeId, id);
+  const sent = send();
+  await cluster.world.run(cluster.nowMs + 5_000);
+  expect(errors).toContain("NOT_LEADER_OR_FOLLOWER");
+  cluster.network.unblockAll();
+  await writes.complete(sent);
+});
+
+test("a degraded broker hands over, but stays in an ISR that needs it", async () => {
+  const { small, cluster, writes } = await start({}, 3);
+  cluster.node(3).disk.slowDown(2_000);
+  await small.pass(15_000);
+  await writes.complete(writes.write());
+  expect(writes.partitions[2]).toMatchObject({ leader: 1, isr: [1, 2, 3], partitionEpoch: 1 });
+});
+
+test("a degraded broker rejoins when another fails, and leaves when that one returns", async () => {
+  const { small, cluster, writes, degraded } = await start();
+  const hasIsr = (ids: string) => writes.partitions.every(({ isr }) => isr.join() === ids);
+  cluster.node(3).disk.slowDown(500);
+  await small.until(() => hasIsr("1,2"));
+  cluster.kill(cluster.node(2));
+  await writes.complete(writes.write());
+  expect([hasIsr("1,3"), degraded()]).toEqual([true, [3]]);
+  cluster.node(2).start();
+  await small.until(() => hasIsr("1,2"));
+});
+
+test("a broker on probation takes the place of one that becomes sick", async () => {
+  const { small, cluster, writes, degraded } = await start();
+  cluster.node(3).disk.hang();
+  await small.until(() => degraded().length > 0);
+  cluster.node(3).disk.recover();
+  await writes.withSickness("hung disk", { nodeId: 2, peerId: 1 });
+  expect(degraded()).toEqual([2]);
+});
+
+test("a relapse doubles the probation", async () => {
+  const { small, cluster, writes, degraded } = await start();
+  for (const expectedMs of [15_000, 30_000]) {
+    cluster.node(3).disk.hang();
+    await small.until(() => degraded().length > 0);
+    cluster.node(3).disk.recover();
+    const startMs = cluster.nowMs;
+    await writes.awaitRecovery();
+    expect(Math.abs(cluster.nowMs - startMs - expectedMs)).toBeLessThan(2_000);
+  }
+});
+
+test.each([700, 5_000])("no broker is degraded when all syncs take %i ms", async (syncMs) => {
+  const { writes } = await start();
+  await writes.withAllDisksSlow(syncMs);
+  expect(writes.partitions.map((each) => each.partitionEpoch)).toEqual([0, 0, 0]);
+});
+
+test("no broker is degraded by one stall, or when all links are slow", async () => {
+  const { small, cluster, writes, degraded } = await start();
+  cluster.node(3).disk.stall(1_000);
+  await writes.complete(writes.write());
+  cluster.network.config = { ...cluster.network.config, latencyMs: { min: 300, max: 400 } };
+  await small.pass(10_000);
+  expect(degraded()).toEqual([]);
+});
