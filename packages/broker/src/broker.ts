@@ -121,6 +121,11 @@ export class Broker {
     return this.#session?.fenced ?? true;
   }
 
+  /** Whether other nodes have yet to confirm this broker's wall clock, or disagree with it. */
+  get isClockSuspect(): boolean {
+    return this.#components.clock.isSuspect;
+  }
+
   /** The event log of this node. */
   get events(): EventLog {
     return this.#options.events;

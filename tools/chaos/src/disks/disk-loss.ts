@@ -22,8 +22,8 @@ export async function prepareLoss(node: Machine, loss: DiskLoss): Promise<() => 
   if (loss === "corrupted") return () => Promise.resolve(corruptSegments(dataDirectory));
   const snapshot = loss === "rolled back" ? await takeSnapshot(node) : null;
   if (snapshot !== null) await sleep(rollbackMs);
+  const before = segmentBytesIn(dataDirectory);
   return async () => {
-    const before = segmentBytesIn(dataDirectory);
     for (const name of readdirSync(dataDirectory)) {
       rmSync(join(dataDirectory, name), { recursive: true });
     }
