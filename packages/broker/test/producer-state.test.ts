@@ -332,3 +332,19 @@ test.each([
   await cluster.time.advance(100);
   expect(await send(cluster, a, { id: 1 })).toMatchObject({ baseOffset: 0 });
 });
+
+test.each(["corrupt", "deleted"])("a %s snapshot file causes no duplicate", async (fault) => {
+  const cluster = await TestCluster.start([1]);
+  const a = await cluster.topic("a");
+  await send(cluster, a, { id: 1 });
+  void cluster.at(1).deleteRecords([{ ...a, leaderEpoch: -1, beforeOffset: 1 }], callFrom("test"));
+  await cluster.time.advance(100);
+  for (const extension of [".producers", ".producers-copy", ".producers"]) {
+    const files = cluster.disks.get(1) as MemoryFiles;
+    const path = files.paths().find((each) => each.endsWith(extension)) as string;
+    if (fault === "deleted") files.unlink(path);
+    else files.corrupt(path, { position: 0, value: 0 });
+    await restart(cluster, 1);
+    expect(await send(cluster, a, { id: 1 })).toMatchObject({ baseOffset: 0 });
+  }
+});

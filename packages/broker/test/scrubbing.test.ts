@@ -1,4 +1,5 @@
 import type { NodeId } from "@sordini/base";
+import { FileError } from "@sordini/storage";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -158,4 +159,65 @@ test.each([
   await cluster.time.advance(100);
   expect((await cluster.at(1).read(ref)).join("")).toBe(expected);
   expect(mover.logOn(1, ref)?.integrity.isSalvaged).toBe(false);
+});
+
+/** Returns a cluster whose leader, broker 1, has its records only in sealed segments on disk. */
+async function startCold(replicas: readonly NodeId[]) {
+  const { cluster, ref, mover } = await start(replicas);
+  mover.logOn(1, ref)!.sealBelow(values.length);
+  await cluster.at(1).produce(ref, ["f"]);
+  await cluster.shutdown(1, 100);
+  await cluster.startBroker(1);
+  await cluster.time.advance(500);
+  cluster.controller.run({ kind: "electLeaders", election: "preferred", partitions: null });
+  await cluster.time.advance(100);
+  const path = mover.filesOn(1, ref).find((each) => each.endsWith(".log"))!;
+  const files = cluster.disks.get(1)!;
+  const failReads = async (code: "EIO" | "ENOENT") => {
+    files.onOperation = (operation) => {
+      if (operation.kind === "read" && operation.path === path) throw new FileError(code, path);
+    };
+    expect(await cluster.at(1).fetch(ref)).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
+  };
+  const read = async () => (await cluster.at(cluster.state(ref).leader).read(ref)).join("");
+  return { cluster, files, failReads, read };
+}
+
+test.each(["EIO", "ENOENT"] as const)("a segment that fails with %s is repaired", async (code) => {
+  const { cluster, failReads, read } = await startCold([1, 2, 3]);
+  await failReads(code);
+  await cluster.time.until(() => countsOn(cluster, 1).repairedRanges === 1, 500);
+  expect(await read()).toBe("abcdef");
+});
+
+test("a temporary read error does not take the only replica offline", async () => {
+  const { cluster, files, failReads, read } = await startCold([1]);
+  await failReads("EIO");
+  await cluster.time.advance(20_000);
+  files.onOperation = undefined;
+  await cluster.time.advance(6_000);
+  expect(await read()).toBe("abcdef");
+});
+
+test("a leader that has no space for a repair hands over", async () => {
+  const { cluster, files, failReads, read } = await startCold([1, 2, 3]);
+  files.free = 1000;
+  await failReads("EIO");
+  await cluster.time.advance(30_000);
+  expect(await read()).toBe("abcdef");
+});
+
+test("a salvaged log does not offer its holes as a repair", async () => {
+  const { cluster, ref, mover, corrupt } = await start([1, 2]);
+  const epoch = mover.logOn(1, ref)!.epochs.epochOf(2);
+  await cluster.shutdown(1, 100);
+  corrupt(1, 2);
+  await cluster.change(1, ref, (_, directory) => directory.repair(ref));
+  await cluster.time.advance(10);
+  let sizeBytes = 0;
+  await cluster.change(1, ref, async ({ integrity }) => {
+    sizeBytes = (await integrity.readRange({ from: 1, to: 3, epoch })).batches.length;
+  });
+  await cluster.time.advance(10);
+  expect(sizeBytes).toBe(batchBytes);
 });

@@ -198,7 +198,7 @@ test("an older snapshot does not reopen a transaction whose marker is gone", asy
     cluster.disks
       .get(1)!
       .paths()
-      .filter((path) => path.endsWith(".producers"));
+      .filter((path) => path.includes(".producers"));
   await topic.write(null, "a=1");
   await topic.write(7, "b=1");
   await cluster.time.advance(removalMs);

@@ -47,6 +47,8 @@ export interface CorruptRange {
   readonly position: number;
   /** True if a read of that segment has failed, and false if only `verify` has noticed. */
   readonly blocksReads: boolean;
+  /** True if the disk has returned an error instead of wrong bytes. That may be temporary. */
+  readonly isUnreadable: boolean;
 }
 
 export interface RangeRequest {

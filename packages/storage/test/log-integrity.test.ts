@@ -188,3 +188,16 @@ test("a truncation does not wait for a throttled verification or a silent source
   expect([await repairing, await verifying]).toEqual([false, true]);
   expect(own.log.integrity.corruptRanges).toEqual([]);
 });
+
+test("bad sectors block only their own batches, and one repair replaces them all", async () => {
+  const [own, other] = [await replicaWith(1 << 20), await replicaWith(1 << 20)];
+  for (const { log, opened } of [own, other]) {
+    appendMany(log, 20, { epoch: 3, valueBytes: 20_000 });
+    await opened.directory.flush();
+  }
+  for (const position of [30_000, 290_000]) own.files.makeUnreadable(own.first(), position);
+  await expect(readAll(own.log)).rejects.toThrow(LogCorruptError);
+  expect(await readAll(own.log, { end: 12 })).toEqual(await readAll(other.log, { end: 12 }));
+  await repair(own, other);
+  expect(await recordsIn(own.log)).toEqual(await recordsIn(other.log));
+});

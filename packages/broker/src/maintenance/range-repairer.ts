@@ -105,7 +105,11 @@ export class RangeRepairer {
     await integrity.verify({ segments: "suspect", pace: async () => !this.#isStopped });
     let failed: { readonly range: CorruptRange; readonly isMissing: boolean } | undefined;
     for (const range of integrity.corruptRanges) {
-      const outcome = await this.#repairRange(repair, range);
+      const outcome = await this.#repairRange(repair, range).catch((error: unknown) => {
+        // A lasting error, such as a lack of space for a new segment, must not block forever.
+        repair.partition.failed(error);
+        return "failed" as const;
+      });
       if (outcome !== "repaired") failed ??= { range, isMissing: outcome === "missing" };
     }
     if (failed === undefined || !(await this.#shouldGiveUp(repair, failed))) return;
@@ -180,7 +184,7 @@ export class RangeRepairer {
     const waitMs = isMissing ? missingRangeMsMax : repairMsMax;
     if (state.replicas.length > 1 && clock.monotonicMs() - sinceMs < waitMs) return false;
     const others = completeReplicas(state).filter((id) => id !== nodeId);
-    if (others.length === 0) return isMissing && range.blocksReads;
+    if (others.length === 0) return isMissing && range.blocksReads && !range.isUnreadable;
     const verdicts = await Promise.all(
       others.map((id) => otherReplicas.isIntact(id, state, sinceMs)),
     );

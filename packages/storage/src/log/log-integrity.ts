@@ -32,9 +32,11 @@ export class SegmentedLogIntegrity implements LogIntegrity {
   }
 
   get corruptRanges(): readonly CorruptRange[] {
-    return this.#log.contents.segments.all.flatMap(({ corruptBytes, path, blocksReads }) =>
-      corruptBytes.map(({ from, to, position }) => ({ from, to, path, position, blocksReads })),
-    );
+    return this.#log.contents.segments.all.flatMap((segment) => {
+      const { corruptBytes, path, blocksReads } = segment;
+      const ofSegment = { path, blocksReads, isUnreadable: segment.unreadableAt !== null };
+      return corruptBytes.map(({ from, to, position }) => ({ from, to, position, ...ofSegment }));
+    });
   }
 
   get hasSuspects(): boolean {
@@ -46,7 +48,7 @@ export class SegmentedLogIntegrity implements LogIntegrity {
   }
 
   readRange(request: RangeRequest): Promise<RangeCopy> {
-    return this.#verifier.readRange(request);
+    return this.#verifier.readRange(request, this);
   }
 
   async repair({ path, from }: CorruptRange, sources: readonly RangeSource[]): Promise<boolean> {

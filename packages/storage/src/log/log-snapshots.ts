@@ -1,9 +1,10 @@
 import { ByteReader, ByteWriter, type EpochHistory, type Offset } from "@sordini/base";
 import { snapshotsKeptMax } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
-import { readWhole, withFile } from "../ports/files.ts";
+import { type FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { LogSnapshot } from "../types.ts";
+import { isUnreadable } from "./bad-sectors.ts";
 import type { SegmentIndexPoint, LogReader } from "./log-reader.ts";
 
 /** The properties of a log that a snapshot is validated against. */
@@ -13,6 +14,7 @@ interface SnapshottedLog {
   readonly writtenEnd: Offset;
   readonly durableEnd: Offset;
   readonly epochs: EpochHistory;
+  readonly owner: { readonly online: boolean };
 }
 
 /**
@@ -25,6 +27,9 @@ interface SnapshottedLog {
  * trusted, because only committed records are deleted. A log that restarts at a later offset gets a
  * snapshot from its leader. A crash may lose the index, so a snapshot also stores the file position
  * at which replay continues.
+ *
+ * Nothing else remembers the producers of deleted records, so each snapshot is stored in two files.
+ * A load replaces a corrupt or missing one with the other.
  */
 export class LogSnapshots {
   readonly #ports: Pick<StoragePorts, "files" | "timers" | "crc32c">;
@@ -69,7 +74,7 @@ export class LogSnapshots {
    */
   async removeAbove(offset: Offset, { upTo = Infinity } = {}): Promise<void> {
     const ends = (await this.#ends()).filter((end) => end > offset && end <= upTo);
-    for (const end of ends) await this.#ports.files.remove(this.#pathOf(end));
+    for (const end of ends) await this.#remove(end);
     // The sync is needed even if none was found: a killed process may not have synced its removal.
     await this.#ports.files.syncDirectory(this.#path);
   }
@@ -85,31 +90,57 @@ export class LogSnapshots {
   }
 
   async #write(header: Uint8Array, end: Offset, content: Iterable<Uint8Array>): Promise<void> {
-    const { files, timers, crc32c } = this.#ports;
-    // A snapshot may replace one with the same end, and a crash must leave one of the two.
-    const temporary = `${this.#path}/unfinished.producers`;
-    await withFile(files, { path: temporary, mode: "replace" }, async (file) => {
-      await file.write([header], 0);
-      let position = header.length;
-      let crc = crc32c(header);
-      for (const bytes of content) {
-        await file.write([bytes], position);
-        position += bytes.length;
-        crc = crc32c(bytes, crc);
-        await yieldToEventLoop(timers); // Encoding a large snapshot takes a while.
-      }
-      await file.write([new ByteWriter(4).uint32(crc).written], position);
-      await file.sync();
-    });
-    await files.rename({ from: temporary, to: this.#pathOf(end) });
+    const { timers, crc32c } = this.#ports;
+    const chunks = [header];
+    let crc = crc32c(header);
+    for (const bytes of content) {
+      chunks.push(bytes);
+      crc = crc32c(bytes, crc);
+      await yieldToEventLoop(timers); // Encoding a large snapshot takes a while.
+    }
+    await this.#replace(this.#pathsOf(end), [...chunks, new ByteWriter(4).uint32(crc).written]);
+  }
+
+  async #replace(paths: readonly string[], chunks: readonly Uint8Array[]): Promise<void> {
+    const { files } = this.#ports;
+    for (const path of paths) {
+      // A snapshot may replace one with the same end, and a crash must leave one of the two.
+      const temporary = `${this.#path}/unfinished${path.slice(path.lastIndexOf("."))}`;
+      await withFile(files, { path: temporary, mode: "replace" }, async (file) => {
+        let position = 0;
+        for (const bytes of chunks) {
+          await file.write([bytes], position);
+          position += bytes.length;
+        }
+        await file.sync();
+      });
+      await files.rename({ from: temporary, to: path });
+    }
     await files.syncDirectory(this.#path);
   }
 
-  /**
-   * Reads the snapshot that ends at `end`. Returns null if it is corrupt or does not match the log.
-   */
+  /** Reads the snapshot that ends at `end`. Returns null if neither of its files is valid. */
   async #read(end: Offset): Promise<LogSnapshot | null> {
-    const bytes = await readWhole(this.#ports.files, this.#pathOf(end));
+    let valid: Uint8Array | undefined;
+    let diskError: FileError | undefined;
+    const invalid: string[] = [];
+    for (const path of this.#pathsOf(end)) {
+      const bytes = await readWhole(this.#ports.files, path).catch((error: unknown) => {
+        if (!isUnreadable(error)) throw error;
+        if (error.code === "EIO") diskError = error;
+        return new Uint8Array(0);
+      });
+      if (this.#decode(bytes, end) === null) invalid.push(path);
+      else valid ??= bytes;
+    }
+    if (valid === undefined && diskError !== undefined) throw diskError;
+    if (valid === undefined) return null;
+    if (invalid.length > 0 && this.#log.owner.online) await this.#replace(invalid, [valid]);
+    return this.#decode(valid, end);
+  }
+
+  /** Returns null if the file is corrupt or does not match the log. */
+  #decode(bytes: Uint8Array, end: Offset): LogSnapshot | null {
     const body = bytes.subarray(0, -4);
     if (body.length < headerBytes) return null;
     const isIntact = new ByteReader(bytes, body.length).uint32() === this.#ports.crc32c(body);
@@ -128,8 +159,13 @@ export class LogSnapshots {
     return { end, epoch, content: body.subarray(reader.position) };
   }
 
-  #pathOf(end: Offset): string {
-    return `${this.#path}/${String(end).padStart(20, "0")}.producers`;
+  #pathsOf(end: Offset): readonly string[] {
+    const path = `${this.#path}/${String(end).padStart(20, "0")}.producers`;
+    return [path, `${path}-copy`];
+  }
+
+  async #remove(end: Offset): Promise<void> {
+    for (const path of this.#pathsOf(end)) await this.#ports.files.remove(path);
   }
 
   /**
@@ -140,7 +176,7 @@ export class LogSnapshots {
     const isBeyondEnd = (end: Offset) => end > this.#log.writtenEnd;
     const kept = others.filter((end) => !isBeyondEnd(end)).slice(0, snapshotsKeptMax - 1);
     for (const end of others) {
-      if (!kept.includes(end)) await this.#ports.files.remove(this.#pathOf(end));
+      if (!kept.includes(end)) await this.#remove(end);
     }
   }
 
@@ -148,10 +184,10 @@ export class LogSnapshots {
   async #ends(): Promise<Offset[]> {
     const names = (await this.#ports.files.list(this.#path)).map(({ name }) => name);
     const ends = names.flatMap((name) => {
-      const match = /^(\d{20})\.producers$/.exec(name);
+      const match = /^(\d{20})\.producers(?:-copy)?$/.exec(name);
       return match === null ? [] : [Number(match[1])];
     });
-    return ends.toSorted((a, b) => b - a);
+    return [...new Set(ends)].toSorted((a, b) => b - a);
   }
 }
 

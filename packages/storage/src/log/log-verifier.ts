@@ -1,4 +1,5 @@
 import { chunkBytesMax, joinBytes } from "@sordini/base";
+import { isFiller } from "../cleaning/fillers.ts";
 import { SegmentChecksum } from "../cleaning/segment-checksum.ts";
 import type { RangeCopy, RangeRequest, VerifyOptions } from "../integrity-types.ts";
 import { corruptRangesPerSegmentMax } from "../limits.ts";
@@ -55,7 +56,10 @@ export class LogVerifier {
   }
 
   /** See `LogIntegrity.readRange`. */
-  readRange({ from, to, epoch }: RangeRequest): Promise<RangeCopy> {
+  readRange(
+    { from, to, epoch }: RangeRequest,
+    { isSalvaged }: { readonly isSalvaged: boolean },
+  ): Promise<RangeCopy> {
     return this.#pinned(async () => {
       const { cleanedEnd, logStart, writtenEnd, epochs, segments } = this.#log.contents;
       const segment = segments.all.findLast(({ baseOffset }) => baseOffset <= from);
@@ -69,6 +73,8 @@ export class LogVerifier {
       for await (const found of scanSegment(expected, await segment.pointNear(from))) {
         if (("bytes" in found ? found.nextOffset : found.to) <= from) continue;
         if (!("bytes" in found)) break;
+        // A hole must not replace records that a third replica still has.
+        if (isSalvaged && isFiller(found.bytes)) break;
         sizeBytes += found.sizeBytes;
         if (sizeBytes > chunkBytesMax && batches.length > 0) break;
         batches.push(found.bytes);
@@ -112,7 +118,8 @@ export class LogVerifier {
         const isSame = await segment.verifySidecars(checksum);
         if (!isSame) corrupt.push({ from: baseOffset, to, position: 0, sizeBytes });
       }
-      if (segment.revision === revision) segment.noteVerified(corrupt);
+      if (segment.revision !== revision) return;
+      segment.noteVerified(segment.unreadableAt === null ? corrupt : asOneRange(corrupt));
     });
   }
 
@@ -127,4 +134,11 @@ export class LogVerifier {
   #pinned<T>(job: () => Promise<T>): Promise<T> {
     return this.#log.lifecycle.run(() => this.#log.views.pin(job));
   }
+}
+
+/** A repair copies the rest of its segment, so one range has to cover all bad sectors. */
+function asOneRange(ranges: readonly CorruptBytes[]): CorruptBytes[] {
+  const [first, last] = [ranges[0], ranges.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  return [{ ...first, to: last.to, sizeBytes: last.position + last.sizeBytes - first.position }];
 }

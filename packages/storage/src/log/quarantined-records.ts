@@ -125,7 +125,7 @@ function copy(
       // A shutdown does not wait for a long copy.
       if (lifecycle.phase === "closing") throw new LogClosedError(`The log ${name} is closed`);
       const length = Math.min(chunkBytesMax, segment.writtenBytes - position);
-      await file.write([await segment.read({ position, length })], position - start);
+      await file.write([await segment.file.read({ position, length })], position - start);
     }
     await file.sync();
   });

@@ -12,7 +12,7 @@ import {
 import { fillerBatch, fillerWithin, isFiller } from "../cleaning/fillers.ts";
 import { checkFreeSpace, SegmentWriter } from "../cleaning/segment-writer.ts";
 import type { RangeSource } from "../integrity-types.ts";
-import { batchAt } from "./batch-scan.ts";
+import { batchAt, type ScannedFile } from "./batch-scan.ts";
 import type { LogCompactor } from "./log-compactor.ts";
 import type { SharedByWriters } from "./log-contents.ts";
 import type { VerifiedLog } from "./log-verifier.ts";
@@ -65,6 +65,7 @@ export class RangeRepair {
   /** Resolves to true once the repair is durable. */
   async run(): Promise<boolean> {
     const { from, to } = this.#task.range;
+    if (await this.#hasBecomeReadable()) return false;
     // A filler follows from its offsets and its epoch, so it needs no other replica.
     const epoch = this.#log.contents.epochs.epochOf(to - 1);
     for (const hasDeleteHorizon of [false, true]) {
@@ -73,12 +74,25 @@ export class RangeRepair {
     }
     const first = await this.#fetch(from);
     if (first === null || !this.#mayContinue) return false;
-    return first.isOriginal ? this.#overwrite(joinBytes(first.batches)) : this.#rewrite(first);
+    // A write to part of a page has to read that page first, so a bad sector needs a new file.
+    const isInPlace = first.isOriginal && this.#task.segment.unreadableAt === null;
+    return isInPlace ? this.#overwrite(joinBytes(first.batches)) : this.#rewrite(first);
   }
 
   get #mayContinue(): boolean {
     const { owner, segments } = this.#log.contents;
     return !this.#isStopped && owner.online && segments.all.includes(this.#task.segment);
+  }
+
+  /** A read error may be temporary. The segment is then verified again instead of repaired. */
+  async #hasBecomeReadable(): Promise<boolean> {
+    const { segment } = this.#task;
+    const position = segment.unreadableAt;
+    if (position === null) return false;
+    if ((await this.#read(segment, { position, length: 1 }))?.length !== 1) return false;
+    segment.noteVerified([]);
+    segment.isSuspect = true;
+    return true;
   }
 
   async #overwrite(bytes: Uint8Array): Promise<boolean> {
@@ -136,16 +150,20 @@ export class RangeRepair {
   /** Copies the bytes between two file positions unchanged, including any other corrupt range. */
   async #copyBytes(writer: SegmentWriter, { from, to }: { from: number; to: number }) {
     for (let position = from; position < to; position += chunkBytesMax) {
-      const bytes = await this.#read({ position, length: Math.min(chunkBytesMax, to - position) });
+      const length = Math.min(chunkBytesMax, to - position);
+      const bytes = await this.#read(this.#task.segment.file, { position, length });
       if (bytes === null) return false;
       await writer.addUnchecked(bytes);
     }
     return true;
   }
 
-  async #read(range: { position: number; length: number }): Promise<Uint8Array | null> {
+  async #read(
+    file: ScannedFile,
+    range: { position: number; length: number },
+  ): Promise<Uint8Array | null> {
     if (!this.#mayContinue) return null;
-    return this.#log.contents.segments.pin(() => this.#task.segment.read(range));
+    return this.#log.contents.segments.pin(() => file.read(range));
   }
 
   /** Returns the next batches of the range, or null if no source has a usable copy. */
@@ -208,9 +226,10 @@ export class RangeRepair {
   async #matchesRemains(batch: Uint8Array): Promise<boolean> {
     const { position, sizeBytes } = this.#task.range;
     if (batch.length !== sizeBytes) return false;
-    const local = await this.#read({ position, length: sizeBytes });
+    const local = await this.#read(this.#task.segment, { position, length: sizeBytes });
+    if (local?.length !== sizeBytes) return false;
     const isEqual = (start: number, end: number) =>
-      batch.subarray(start, end).every((byte, i) => byte === local?.[start + i]);
+      batch.subarray(start, end).every((byte, i) => byte === local[start + i]);
     return isEqual(crcAtByte, attributesAtByte) || isEqual(attributesAtByte, sizeBytes);
   }
 

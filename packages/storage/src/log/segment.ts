@@ -8,7 +8,8 @@ import type { FileCache } from "../ports/file-cache.ts";
 import { FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { RecordSet } from "../types.ts";
-import { scanBatches } from "./batch-scan.ts";
+import { isUnreadable, readUntilError } from "./bad-sectors.ts";
+import { type ScannedFile, scanBatches } from "./batch-scan.ts";
 import { type SegmentFileKind, segmentFileKinds, segmentPath } from "./names.ts";
 import type { SealedIndexes } from "./sealed-indexes.ts";
 import type { CorruptBytes } from "./segment-scan.ts";
@@ -54,6 +55,8 @@ export class Segment implements CommittedSegment {
   isSuspect = false;
   /** True if a read has failed since the segment was last found to be intact. */
   blocksReads = false;
+  /** The position of a bad sector that was met since then, or null. */
+  unreadableAt: number | null = null;
   /** The path is cached, because every write uses it to look up the open file. */
   #path: string | undefined;
   #identity: number;
@@ -127,8 +130,24 @@ export class Segment implements CommittedSegment {
     return this.#shared.cache.use(this.path, (file) => file.write(buffers, position));
   }
 
-  read(range: { readonly position: number; readonly length: number }): Promise<Uint8Array> {
-    return Promise.resolve(this.#shared.cache.use(this.path, (file) => file.read(range)));
+  /** The file itself, for copies that check no CRC. Its reads reject at a bad sector. */
+  get file(): ScannedFile {
+    return { read: async (range) => this.#shared.cache.use(this.path, (file) => file.read(range)) };
+  }
+
+  /** A bad sector looks like the end of the file, so readers treat it as a corrupt batch. */
+  async read(range: { readonly position: number; readonly length: number }): Promise<Uint8Array> {
+    try {
+      return await this.file.read(range);
+    } catch (error) {
+      if (!isUnreadable(error)) throw error;
+    }
+    const { bytes, error } = await readUntilError(this.file, range);
+    if (error !== null && this.unreadableAt === null) {
+      this.unreadableAt = range.position + bytes.length;
+      this.#shared.log.warn("Cannot read a segment", { path: this.path, reason: error.message });
+    }
+    return bytes;
   }
 
   /** Makes everything that was reported to `noteWritten` durable. */
@@ -182,6 +201,7 @@ export class Segment implements CommittedSegment {
     this.isSuspect = false;
     if (corruptBytes.length > 0) return;
     this.blocksReads = false;
+    this.unreadableAt = null;
     this.#distrustsFile = false;
   }
 
@@ -264,9 +284,10 @@ export class Segment implements CommittedSegment {
 
   /**
    * Discards the index, so that the next lookup rebuilds it from the segment. Returns false if that
-   * has already been tried, or is impossible because appends are queued.
+   * has already been tried, or is impossible because of a bad sector or queued appends.
    */
   distrustIndex(): boolean {
+    if (this.unreadableAt !== null) return false;
     if (this.#distrustsFile || this.sizeBytes !== this.writtenBytes) return false;
     this.#distrustsFile = true;
     this.isIndexStored = false;

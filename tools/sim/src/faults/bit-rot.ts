@@ -59,6 +59,16 @@ export const silentRot: Fault = {
 /** Flips a bit of a segment while the broker runs and may be reading or cleaning it (F15). */
 export const liveRot: Fault = { name: "live rot", weight: 3, inject: flipWhileRunning(corrupt) };
 
+/** Like `liveRot`, but reads of that page fail with EIO until the process ends. */
+export const badSector: Fault = {
+  name: "bad sector",
+  weight: 2,
+  inject: flipWhileRunning((nemesis, node, flip) => {
+    node.disk.files.makeUnreadable(flip.path, flip.position);
+    return corrupt(nemesis, node, flip);
+  }),
+};
+
 /** Like `liveRot`, but the broker has to replace the whole log. */
 export const unrepairableRot: Fault = {
   name: "unrepairable rot",
@@ -148,7 +158,7 @@ function belongsToJob({ kind, path }: FileOperation): boolean {
 function corrupt(nemesis: Nemesis, node: SimNode, flip: BitFlip): string {
   const { path, position, value } = flip;
   node.disk.files.corrupt(path, flip);
-  // The other files can be rebuilt from their segment, so they put no record at risk.
+  // The other files can be rebuilt, so they put no record at risk.
   if (path.endsWith(".log")) nemesis.budget.spendByte(node, { path, at: position, wrong: value });
   return `n${node.nodeId}, ${path}, byte ${position}`;
 }

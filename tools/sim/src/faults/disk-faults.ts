@@ -1,11 +1,11 @@
 import { entryKey, stateKey } from "@sordini/controller";
 import type { Chance } from "../chance.ts";
-import { keepsRecords } from "../cluster/shape.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 import { loseAllPower, losePower } from "./process-faults.ts";
 import {
+  badSector,
   liveRot,
   journalRot,
   scatteredRot,
@@ -123,10 +123,7 @@ const corruptFiles: Fault = {
   inject(nemesis, chance) {
     const target = pickRunning(nemesis, chance);
     if (target === null || !nemesis.budget.allowsLogs(target)) return null;
-    const { shape } = nemesis.cluster;
-    const mayCorrupt = (path: string) =>
-      isLogFile(path) && (keepsRecords(shape) || !isSnapshot(path));
-    const paths = target.disk.files.paths().filter(mayCorrupt);
+    const paths = target.disk.files.paths().filter(isLogFile);
     if (paths.length === 0) return null;
     nemesis.cluster.kill(target);
     nemesis.budget.spendLogs(target);
@@ -268,14 +265,6 @@ function isLogFile(path: string): boolean {
   return path.startsWith("/logs/") && !path.endsWith("meta.properties");
 }
 
-/**
- * Producer snapshots must be spared when records are deleted, because nothing else remembers the
- * producers of those records.
- */
-function isSnapshot(path: string): boolean {
-  return path.endsWith(".producers");
-}
-
 function mayLoseAll({ budget }: Nemesis, node: SimNode): boolean {
   const { controller, broker } = node.roles;
   return (!controller || budget.allowsRaft(node)) && (!broker || budget.allowsLogs(node));
@@ -304,6 +293,7 @@ export const diskFaults: readonly Fault[] = [
   journalRot,
   silentRot,
   liveRot,
+  badSector,
   scatteredRot,
   unrepairableRot,
   slowJobAndRot,

@@ -32,6 +32,7 @@ export class MemoryFiles implements Files {
   #root: MemoryDirectory;
   #isDead = false;
   readonly #locked = new Set<string>();
+  readonly #unreadable = new Map<MemoryInode, readonly number[]>();
   onOperation: OperationHook | undefined;
   /** The value that `freeBytes` returns. It does not limit writes. */
   free = Number.MAX_SAFE_INTEGER;
@@ -79,6 +80,12 @@ export class MemoryFiles implements Files {
     this.#inode(path).corrupt(byte.position, byte.value);
   }
 
+  /** Makes this instance's reads of a byte's page fail with EIO, until the byte is truncated. */
+  makeUnreadable(path: string, position: number): void {
+    const inode = this.#inode(path);
+    this.#unreadable.set(inode, [...(this.#unreadable.get(inode) ?? []), position]);
+  }
+
   /** Durably removes a file, bypassing the hook. */
   unlink(path: string): void {
     const { parent, name } = this.#parentOf(path);
@@ -102,7 +109,7 @@ export class MemoryFiles implements Files {
       if (exists && mode === "create") throw new FileError("OTHER", `${path}: already exists`);
       if (!exists) parent.change({ name, node: new MemoryInode() });
       const inode = this.#inode(path);
-      inode.truncate(0);
+      this.#truncate(inode, 0);
       return this.#fileOf({ path, mode, inode });
     });
   }
@@ -207,7 +214,7 @@ export class MemoryFiles implements Files {
         if (gated === undefined) return inode.write(buffers, position);
         return gated.then(() => (this.#isDead ? never() : inode.write(buffers, position)));
       },
-      read: async (range) => perform("read", () => inode.read(range)),
+      read: async (range) => perform("read", () => this.#read(inode, range)),
       sync: async () => {
         const begun = inode.beginSync();
         try {
@@ -219,7 +226,7 @@ export class MemoryFiles implements Files {
       },
       truncate: async (sizeBytes) => {
         mustBeWritable();
-        return perform("truncate", () => inode.truncate(sizeBytes));
+        return perform("truncate", () => this.#truncate(inode, sizeBytes));
       },
       close: async () => {
         const closing = perform("close", () => undefined);
@@ -227,6 +234,19 @@ export class MemoryFiles implements Files {
         return closing;
       },
     };
+  }
+
+  #read(inode: MemoryInode, range: Parameters<File["read"]>[0]): Uint8Array {
+    const [first, last] = [pageOf(range.position), pageOf(range.position + range.length - 1)];
+    const isInRange = (at: number) => first <= pageOf(at) && pageOf(at) <= last;
+    if (this.#unreadable.get(inode)?.some(isInRange)) throw new FileError("EIO", "bad sector");
+    return inode.read(range);
+  }
+
+  #truncate(inode: MemoryInode, sizeBytes: number): void {
+    const remaining = this.#unreadable.get(inode)?.filter((at) => at < sizeBytes);
+    if (remaining !== undefined) this.#unreadable.set(inode, remaining);
+    inode.truncate(sizeBytes);
   }
 
   /** Runs `action` atomically, after any delay from the hook, unless a crash occurs first. */
@@ -269,6 +289,10 @@ export class MemoryFiles implements Files {
     }
     return node;
   }
+}
+
+function pageOf(position: number): number {
+  return Math.floor(position / 4096);
 }
 
 function namesOf(path: string): string[] {
