@@ -33,6 +33,10 @@ const preconditions: readonly (readonly [name: RegExp, isMet: (shape: Shape) => 
   [/SCRAM|accesses|denied|restricted|throttled user/, (shape) => shape.isSecure],
   [/\bmove|drains|balancing|brokers (added|replaced)/, hasMoves],
   [/automatic balancing|dead brokers/, (shape) => shape.balancesAutomatically],
+  [
+    /dead brokers/,
+    (shape) => shape.brokers > shape.replicationFactor && shape.replicationFactor > 1,
+  ],
 ];
 
 // Each seed has its own check for hangs, so this timeout need not be tight. A retry would repeat
