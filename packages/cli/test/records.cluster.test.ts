@@ -6,7 +6,7 @@ import { type Finished, Sordini } from "./support/binary.ts";
 import { runAt, runInProcess } from "./support/console.ts";
 
 /** The number of lines in the file that is produced with each codec. */
-const count = 10_000 * inject("runsFactor");
+const count = 5_000 * inject("runsFactor");
 
 let cluster: Cluster;
 

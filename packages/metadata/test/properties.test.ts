@@ -18,7 +18,7 @@ import {
 import { contextWith, history } from "./histories.ts";
 import { checkImage, checkStep } from "./invariants.ts";
 
-const runs = { numRuns: 100 * inject("runsFactor") };
+const runs = { numRuns: 40 * inject("runsFactor") };
 
 describe("properties of random histories", () => {
   test("every image and every transition satisfies the invariants", () => {

@@ -12,7 +12,7 @@ import {
   versionsOf,
 } from "./other-clients.ts";
 
-// The same comparison as platformatic.test.ts, but with kafkajs, which covers the older versions.
+// The same comparison as platformatic.full.test.ts, but with kafkajs, which covers the older versions.
 
 interface Sample {
   readonly api: Api;

@@ -11,7 +11,7 @@ import {
 } from "@sordini/testing";
 import axe from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished } from "vitest";
 
 const executablePath = ["chromium", "chromium-browser", "google-chrome"]
   .flatMap((name) => (process.env["PATH"] ?? "").split(delimiter).map((path) => join(path, name)))
@@ -122,6 +122,10 @@ export async function logIn(page: Page, user: Pick<ClusterUser, "name" | "passwo
 export async function expectAccessible(page: Page): Promise<void> {
   if (await page.evaluate("globalThis.axe === undefined")) await page.evaluate(axe.source);
   await inEachAppearance(page, async (appearance) => {
+    const overflow = await page.evaluate("document.documentElement.scrollWidth - innerWidth");
+    expect({ appearance, overflow }).toEqual({ appearance, overflow: 0 });
+    // axe-core is slow, so only the nightly tier repeats it for the other appearances.
+    if (appearance !== "light" && inject("tier") !== "nightly") return;
     // Preloading would fetch the stylesheets again and insert them inline, which the CSP forbids.
     const options = JSON.stringify({ preload: false, resultTypes: ["violations"] });
     const { violations } = await page.evaluate<axe.AxeResults>(`axe.run(${options})`);
@@ -131,8 +135,6 @@ export async function expectAccessible(page: Page): Promise<void> {
         nodes.map((node) => `${id}: ${node.html} ${node.failureSummary}`),
       );
     expect({ appearance, serious }).toEqual({ appearance, serious: [] });
-    const overflow = await page.evaluate("document.documentElement.scrollWidth - innerWidth");
-    expect({ appearance, overflow }).toEqual({ appearance, overflow: 0 });
   });
 }
 

@@ -5,7 +5,7 @@ import { groupResets, groups } from "./scenarios/groups.ts";
 import { consoleConsumer, consoleProducer } from "./scenarios/records.ts";
 import { initContainer, topicErrors, topics } from "./scenarios/topics.ts";
 
-/** The one scenario that `npm test` runs. */
+/** The one scenario that `npm run test:full` runs. */
 export const quickScenario = initContainer;
 
 /** To add a scenario, list it here and run `npm run compat:scripts -- --scenario NAME`. */
