@@ -12,7 +12,7 @@ import {
   versionsOf,
 } from "./other-clients.ts";
 
-// The same comparison as platformatic.full.test.ts, but with kafkajs, which covers the older versions.
+// These tests repeat platformatic.full.test.ts with kafkajs, which covers the older versions.
 
 interface Sample {
   readonly api: Api;

@@ -118,7 +118,7 @@ export async function logIn(page: Page, user: Pick<ClusterUser, "name" | "passwo
   await page.getByRole("button", { name: "Log in" }).click();
 }
 
-/** Expects no serious violation of axe's rules in either theme, and no overflow at 400 px. */
+/** Expects no serious violation of axe's rules, and no overflow at 400 px. */
 export async function expectAccessible(page: Page): Promise<void> {
   if (await page.evaluate("globalThis.axe === undefined")) await page.evaluate(axe.source);
   await inEachAppearance(page, async (appearance) => {

@@ -187,8 +187,8 @@ test("S3: a transactional batch in a request without a transactional id is refus
   });
 });
 
-// The gate of the gRPC listener needs real sockets. gate.full.test.ts in that package calls every method
-// without a login and with an expired one.
+// The gate of the gRPC listener needs real sockets. gate.full.test.ts in that package calls every
+// method without a login and with an expired one.
 describe("on a SASL listener, a Kafka request closes the connection and changes nothing", () => {
   const publicApis = new Set<object>([apis.apiVersions, apis.saslHandshake, apis.saslAuthenticate]);
   const cases = kafkaCases.filter(({ api }) => !publicApis.has(api));
