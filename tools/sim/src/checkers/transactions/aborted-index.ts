@@ -1,5 +1,6 @@
 import type { AbortedTransaction, Offset } from "@sordini/base";
 import type { ReplicaView } from "@sordini/broker";
+import { LogClosedError } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
 import { readRecordSets } from "../read-log.ts";
 import { type LoggedTransactions, resolveTransactions } from "./logged-transactions.ts";
@@ -21,7 +22,10 @@ export interface IndexedTransactions {
 export async function checkAbortedIndexes(cluster: ClusterView): Promise<void> {
   for (const { nodeId, broker } of cluster.nodes()) {
     for (const replica of broker?.replicas ?? []) {
-      const mismatch = await checkReplica(replica);
+      const mismatch = await checkReplica(replica).catch((error: unknown) => {
+        if (error instanceof LogClosedError) return null; // A move has removed the replica.
+        throw error;
+      });
       if (mismatch === null) continue;
       throw new InvariantViolation("I38", `${replica.name} on ${nodeId}: the index ${mismatch}`);
     }

@@ -16,6 +16,7 @@ export default {
       cleanerBackoffMs: 20,
       tombstoneMs: 100,
       brokers: 1,
+      segmentBytes: 300,
     },
     faults: ["reset"],
     intervalMs: 1_000,

@@ -29,6 +29,7 @@ export default {
       fragment: "this.#tombstones.onCleaned(log);",
       replacement:
         "producers.table.transactions.aborted.removeBelow(part.to); " +
+        "await log.aborted.store({ from: 0, to: part.to }, []); " +
         "this.#tombstones.onCleaned(log);",
     },
     // No run has enough keys to fill a map of the smallest size that can be configured.
