@@ -36,7 +36,7 @@ test.each(sicknessNames)(
     const { small, cluster, writes, degraded } = await start();
     await writes.withSickness(name, victim);
     const [avoided] = degraded();
-    expect(degraded()).toEqual([name === "long one-way cut" ? expect.toBeOneOf([1, 3]) : 3]);
+    expect(name === "long one-way cut" ? [[1], [3]] : [[3]]).toContainEqual(degraded());
     // Each partition has changed once, although preferred leaders were elected several times.
     expect(writes.partitions.map((each) => each.partitionEpoch)).toEqual([1, 1, 1]);
     const { findings } = await writes.complete(writes.sdk.admin().checkHealth());
@@ -115,10 +115,7 @@ test.each(["hung disk", "isolation"])(
     if (fault === "hung disk") cluster.node(3).disk.hang();
     else for (const id of cluster.machines.keys()) cluster.network.block(id, 3);
     const times = await writes.complete(commitAll(1));
-    expect(
-      times.filter((ms) => ms >= 5_000),
-      times.join(),
-    ).toEqual([]);
+    expect(times.filter((ms) => ms >= 5_000)).toEqual([]);
   },
 );
 
