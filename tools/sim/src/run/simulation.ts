@@ -107,7 +107,7 @@ export class Simulation {
     this.nemesis = new Nemesis(this.cluster, this.topics);
     watchUnpromisedElections(this.cluster, this.nemesis.budget);
     this.exemptions = new Exemptions(this.cluster, this.nemesis);
-    this.mayFlipBits = actions.some(({ fault }) => /rot$|^corrupt files$/.test(fault));
+    this.mayFlipBits = actions.some(({ fault }) => /rot$|^corrupt files$|^bad sector$/.test(fault));
     this.workloads = new Workloads(this);
   }
 
