@@ -20,13 +20,13 @@ export interface VerifyReplicaRequest extends PartitionRef {
   readonly ageMsMax: Millis;
 }
 
-/** Another broker, as its replicas' peers call it. Neither method rejects. */
+/** The repair requests that a broker serves to other replicas. Neither method rejects. */
 export interface RepairPeer {
   /** Reads intact batches from any log of the broker, including one that awaits its deletion. */
   readRange(request: ReadRangeRequest): Promise<RangeCopy | Failure>;
   /**
    * Tells whether the replica has all committed records and has recently verified its whole log.
-   * If no verification is recent enough, it starts one, and the caller must ask again.
+   * If no verification is recent enough, it starts one, and the caller must retry.
    */
   verifyReplica(request: VerifyReplicaRequest): Promise<{ readonly isIntact: boolean } | Failure>;
 }

@@ -48,7 +48,7 @@ export interface ActiveControllerOptions {
   readonly metadata: MetadataState;
   readonly peerLevels: PeerLevels;
   readonly probe: BrokerProbe;
-  /** Called when no broker on another node is heard from, although this process runs well. */
+  /** Called when all brokers on other nodes are silent, although this process is not stalled. */
   readonly onIsolated: () => void;
   readonly clock: Clock;
   readonly timers: Timers;

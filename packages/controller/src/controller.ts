@@ -425,7 +425,7 @@ export class Controller {
     if (this.#options.config.autoJoin) this.#autoJoin.start();
   }
 
-  /** Another controller may reach the brokers. If none does, the interval ends the handovers. */
+  /** Resigns, at most once per interval, because another controller may reach the brokers. */
   #onIsolated(): void {
     const now = this.#options.clock.monotonicMs();
     if (now < this.#resignedAtMs + isolatedResignationIntervalMs) return;

@@ -73,7 +73,7 @@ export const logElectionWaitMsMax = 5_000;
 export const raftOverloadMsMax = 2_000;
 /** The Raft messages that may wait for a sync. Further ones are dropped, as a transport may do. */
 export const gatedMessagesMax = 1_000;
-/** While most brokers are silent, a lease is extended this often by a third of its timeout. */
+/** While most brokers are silent, a lease gets this many extensions of a third of its timeout. */
 export const leaseExtensionsMax = 12;
 /** The least time between two resignations of a controller that hears from no broker. */
 export const isolatedResignationIntervalMs = 60_000;

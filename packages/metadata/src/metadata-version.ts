@@ -15,7 +15,10 @@ export const securityLevel = 4;
 /** From this level on, partitions can be reassigned and brokers have modes (docs/adr/0049). */
 export const reassignmentLevel = 5;
 
-/** From this level on, partitions have eligible leader replicas (KIP-966). */
+/**
+ * From this level on, partitions have eligible leader replicas (KIP-966), elections compare logs,
+ * brokers can be marked as degraded, and aborted transactions move to disk.
+ */
 export const faultToleranceLevel = 6;
 
 /**

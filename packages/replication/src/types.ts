@@ -90,7 +90,7 @@ export interface Leader {
   replicas: readonly NodeId[];
   /** The members of `replicas` that a running reassignment adds. */
   adding: readonly NodeId[];
-  /** The replicas outside the ISR that the controller may elect. Nothing commits without them. */
+  /** The replicas outside the ISR that the controller may elect. Any entry blocks commits. */
   elr: readonly NodeId[];
   /**
    * The number of replicas before any running reassignment. Counting the new ones would put the

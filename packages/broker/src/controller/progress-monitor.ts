@@ -24,7 +24,7 @@ import type { Peers } from "../ports.ts";
 
 /** Bounds the probes of healthy links in a large cluster, where each link waits for its turn. */
 const probesPerTickMax = 4;
-/** How often a client listener is tried that this broker has never reached. */
+/** How often this broker probes a client listener that it has never reached. */
 const unreachedRetryMs = 60_000;
 const noLatency: Latency = { sustainedMs: 0, peakMs: 0 };
 

@@ -113,7 +113,7 @@ export class LogScrubber implements RepairPeer {
     return this.#options.view.setting("sordini.log.scrubber.backoff.ms");
   }
 
-  /** The order is random, so that frequent restarts do not always spare the same logs. */
+  /** The order is random, so that frequent restarts do not always skip the same logs. */
   async #round(): Promise<void> {
     const { partitions, rng } = this.#options;
     this.#backoff = null;

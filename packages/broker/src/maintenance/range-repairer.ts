@@ -24,7 +24,7 @@ import { type OtherReplicas, pollDelayMs } from "./other-replicas.ts";
 const concurrentRepairsMax = 4;
 /** How long a repair is retried before the whole log may be replaced. */
 const repairMsMax = 15_000;
-/** The same, if every other replica says that it lacks the range. It may just be in flight. */
+/** How long it is retried if all other replicas lack the range, which may still be in flight. */
 const missingRangeMsMax = 500;
 
 export interface RangeRepairerOptions {
@@ -42,7 +42,7 @@ export interface RangeRepairerOptions {
 interface Repair {
   readonly partition: Partition;
   readonly log: PartitionLog;
-  /** The first offsets of the ranges that have had their event. */
+  /** The first offsets of the ranges for which `log.corrupt` has been recorded. */
   readonly reported: Set<Offset>;
   /** How far the other replicas must compact their logs before their copies are usable. */
   cleanedEndMin: Offset;

@@ -26,7 +26,7 @@ export class ProducerIds {
   /** The blocks in order of use. None is empty. */
   readonly #blocks: { next: number; readonly end: number }[] = [];
   #allocation: Promise<Failure | null> | null = null;
-  /** It backs off, because a block whose response comes too late is lost. */
+  /** The timeout doubles after a failure, because a block whose response is too late is lost. */
   #timeoutMs: Millis = controllerShortTimeoutMs;
 
   constructor(options: ProducerIdsOptions) {

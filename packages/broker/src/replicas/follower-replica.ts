@@ -449,6 +449,7 @@ interface TruncationOptions {
   readonly producers?: LogSnapshot | null;
   /** Appends batches right after the truncation. */
   readonly fill?: () => void;
+  /** Skips the quarantine, because the leader has every record that compaction has kept. */
   readonly isOutdated?: boolean;
 }
 

@@ -426,7 +426,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     );
   }
 
-  /** Sends waiting producers to look for another leader, instead of letting them time out. */
+  /** Fails waiting requests if this leader is cut off, so that clients refresh their metadata. */
   #checkCutOff(): void {
     const { followers, logEnd } = this.#state;
     const lagsSinceMs = this.#host.clock.monotonicMs() - controllerShortTimeoutMs;

@@ -20,7 +20,7 @@ export class Alarm {
   #pending: { readonly at: Millis; readonly timer: Timer } | null = null;
   #ringAt: Millis = Number.POSITIVE_INFINITY;
   #stalledMs: Millis = 0;
-  /** The last stall. It is repeated if the process ran for less time than its previous stall. */
+  /** The last stall. `isRepeated` means that the previous one was longer than the time between. */
   #stall = { at: Number.NEGATIVE_INFINITY, forMs: 0, isRepeated: false };
 
   constructor(options: AlarmOptions) {

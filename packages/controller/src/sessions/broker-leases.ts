@@ -20,7 +20,7 @@ export interface BrokerLeasesOptions {
   readonly disconnectGraceMs: Millis;
   /** Called when a broker's lease has expired and the broker must be fenced. */
   readonly onExpired: (brokerId: NodeId, expired: ExpiredLease) => void;
-  /** Called when no broker on another node is heard from, although this process runs well. */
+  /** Called when all brokers on other nodes are silent, although this process is not stalled. */
   readonly onIsolated: () => void;
 }
 

@@ -45,7 +45,7 @@ export interface BrokerSessionsOptions {
   readonly log: LogSink;
   readonly config: ControllerConfig;
   readonly probe: BrokerProbe;
-  /** Called when no broker on another node is heard from, although this process runs well. */
+  /** Called when all brokers on other nodes are silent, although this process is not stalled. */
   readonly onIsolated: () => void;
   readonly committed: () => CommittedLog;
   /** The voters whose endpoints are in the Raft log. */

@@ -21,8 +21,8 @@ export interface PartitionChange {
 /**
  * Returns the record for a change, with the new epochs. Every change of a partition goes through
  * this function, so the same record also does what the change has made possible: it completes the
- * partition's move, and takes leadership away from a broker that is in maintenance or draining.
- * It also maintains the eligible leader replicas.
+ * partition's move, and takes leadership away from a broker that is in maintenance, draining or
+ * degraded. It also maintains the eligible leader replicas.
  */
 export function updatePartition(
   image: Image,

@@ -46,7 +46,7 @@ export function parseAbortedFileName(name: string): OffsetRange | undefined {
   return match === null ? undefined : { from: Number(match[1]), to: Number(match[2]) };
 }
 
-/** Packs transactions into the `cells` of a file. */
+/** Encodes transactions into the `cells` of a file. */
 export function cellsOf(aborted: readonly AbortedTransaction[]): Float64Array {
   const cells = new Float64Array(aborted.length * columns);
   for (const [row, { producerId, firstOffset, markerOffset }] of aborted.entries()) {
