@@ -64,7 +64,7 @@ export class DegradedBrokers {
   readonly #reports = new Map<NodeId, ReceivedReport>();
   readonly #probations = new Map<NodeId, Probation>();
   /** The brokers that share a partition with a broker, cached until its replicas change. */
-  readonly #peers = new WeakMap<ReplicaIndex, ReadonlySet<NodeId>>();
+  readonly #replicaSets = new WeakMap<ReplicaIndex, readonly NodeId[][]>();
   /** Set while a check is scheduled or running. */
   #timer: Timer | null = null;
   #isStopped = false;
@@ -107,6 +107,7 @@ export class DegradedBrokers {
       reports: this.#reports,
       isDegraded: (id) => isDegraded(image, id),
       peersOf: (id) => this.#peersOf(id, live),
+      replicaSetsOf: (id) => this.#replicaSetsOf(id),
     });
     // A broker on probation may be needed in the place of one that has just become slow.
     const endsProbations = [...slow.keys()].some((id) => !isDegraded(image, id));
@@ -158,16 +159,24 @@ export class DegradedBrokers {
 
   /** Returns the brokers that store the same partitions, or all others if there are none. */
   #peersOf(brokerId: NodeId, live: readonly BrokerImage[]): NodeId[] {
-    const image = this.#options.image();
     const others = live.map((broker) => broker.brokerId).filter((id) => id !== brokerId);
-    const index = image.replicasByBroker.get(brokerId);
-    if (index === undefined) return others;
-    const sharing =
-      this.#peers.get(index) ??
-      new Set(replicasOn(image, brokerId).flatMap((each) => each.replicas));
-    this.#peers.set(index, sharing);
+    const sharing = new Set(this.#replicaSetsOf(brokerId).flat());
     const peers = others.filter((id) => sharing.has(id));
     return peers.length > 0 ? peers : others;
+  }
+
+  #replicaSetsOf(brokerId: NodeId): readonly NodeId[][] {
+    const image = this.#options.image();
+    const index = image.replicasByBroker.get(brokerId);
+    if (index === undefined) return [];
+    const cached = this.#replicaSets.get(index);
+    if (cached !== undefined) return cached;
+    const all = replicasOn(image, brokerId).map(({ replicas }) =>
+      replicas.filter((id) => id !== brokerId),
+    );
+    const distinct = [...new Map(all.map((ids) => [ids.join(), ids])).values()];
+    this.#replicaSets.set(index, distinct);
+    return distinct;
   }
 
   async #submit({ brokerId, brokerEpoch }: BrokerImage, reason: string | null): Promise<void> {

@@ -6,6 +6,8 @@ import type { LinkLatency, ProgressReport } from "@sordini/metadata";
 
 /** A round trip between two regions can take longer than `slowMsMin`. */
 const slowLinkMsMin = 2 * slowMsMin;
+/** The load of a few partitions does not explain a longer latency than this. */
+const sharedLoadMsMax = 5_000;
 
 export interface ClusterProgress {
   /** The recent reports of live brokers. */
@@ -13,6 +15,8 @@ export interface ClusterProgress {
   readonly isDegraded: (brokerId: NodeId) => boolean;
   /** Returns the live brokers whose disks have a comparable load. */
   readonly peersOf: (brokerId: NodeId) => readonly NodeId[];
+  /** Returns the distinct sets of other brokers with which a broker shares a partition. */
+  readonly replicaSetsOf: (brokerId: NodeId) => readonly (readonly NodeId[])[];
 }
 
 interface Link extends LinkLatency {
@@ -21,14 +25,18 @@ interface Link extends LinkLatency {
 
 /** Returns the brokers whose disk or links are much slower than the others', with the reasons. */
 export function findSlowBrokers(cluster: ClusterProgress): Map<NodeId, string> {
-  const { reports, peersOf, isDegraded } = cluster;
+  const { reports, peersOf, replicaSetsOf, isDegraded } = cluster;
   const slow = new Map<NodeId, string>();
   for (const [brokerId, { disk }] of reports) {
     if (disk.sustainedMs < slowMsMin) continue;
     const peers = peersOf(brokerId).filter((id) => !isDegraded(id));
     // A peer whose heartbeats are late may be overloaded, so it does not count as fast.
     const peersMs = peers.map((id) => reports.get(id)?.disk.peakMs ?? Number.POSITIVE_INFINITY);
-    if (!isMuchSlower(disk.sustainedMs, peersMs)) continue;
+    const sharesLoad = isSharedLoad(
+      disk.sustainedMs,
+      replicaSetsOf(brokerId).map((ids) => ids.map((id) => reports.get(id)?.disk.peakMs ?? 0)),
+    );
+    if (!isMuchSlower(disk.sustainedMs, peersMs) || sharesLoad) continue;
     const fastest = `another broker needed ${Math.min(...peersMs)} ms`;
     slow.set(brokerId, `its disk took ${disk.peakMs} ms or more to sync, while ${fastest}`);
   }
@@ -42,8 +50,18 @@ export function findSlowBrokers(cluster: ClusterProgress): Map<NodeId, string> {
   return slow;
 }
 
+/**
+ * Returns true if the other replicas of some partition are all about as slow. A busy partition
+ * slows down only its own brokers, which would otherwise all stand out in a large cluster.
+ */
+function isSharedLoad(ownMs: Millis, replicaSetsMs: readonly (readonly Millis[])[]): boolean {
+  if (ownMs > sharedLoadMsMax) return false;
+  return replicaSetsMs.some((set) => set.length > 0 && !isMuchSlower(ownMs, [Math.min(...set)]));
+}
+
 /** Finds the broker that best explains the slow links among `brokers`, if its links stand out. */
-function findSlowEnd({ reports, isDegraded }: ClusterProgress, brokers: ReadonlySet<NodeId>) {
+function findSlowEnd(cluster: ClusterProgress, brokers: ReadonlySet<NodeId>) {
+  const { reports, replicaSetsOf, isDegraded } = cluster;
   const links = [...brokers]
     .flatMap((from) => reports.get(from)?.slowLinks.map((link) => ({ ...link, from })) ?? [])
     .filter((link) => brokers.has(link.brokerId));
@@ -53,6 +71,13 @@ function findSlowEnd({ reports, isDegraded }: ClusterProgress, brokers: Readonly
   const worst = links.filter(isOwn).reduce((a, b) => (b.sustainedMs > a.sustainedMs ? b : a));
   const otherLinks = links.filter((link) => !isOwn(link));
   if (!isMuchSlower(worst.sustainedMs, peaksOf(otherLinks, brokers.size - 1))) return null;
+  const peaksWithin = (ids: readonly NodeId[]) => {
+    const within = otherLinks.filter(
+      (link) => ids.includes(link.from) && ids.includes(link.brokerId),
+    );
+    return ids.length < 2 ? [] : peaksOf(within, ids.length);
+  };
+  if (isSharedLoad(worst.sustainedMs, replicaSetsOf(brokerId).map(peaksWithin))) return null;
   const target = `listener ${quoted(worst.listener)} of broker ${worst.brokerId}`;
   const reason = `broker ${worst.from} got no response from ${target} for ${worst.peakMs} ms`;
   return { brokerId, reason };

@@ -193,3 +193,16 @@ test("no broker is degraded by one stall, or when all links are slow", async () 
   await small.pass(10_000);
   expect(degraded()).toEqual([]);
 });
+
+test("no broker is degraded when all replicas of a topic are slow in a large cluster", async () => {
+  const { small, cluster, writes, degraded } = await start({ brokers: 6 }, 1);
+  const assignments = [{ partition: 0, replicas: [1, 2, 3, 4, 5, 6] }];
+  await writes.complete(writes.sdk.admin().createTopics([{ name: "idle", assignments }]));
+  for (const id of [1, 2, 3]) cluster.node(id).disk.slowDown(400);
+  await small.pass(8_000);
+  expect([degraded(), writes.partitions[0]?.isr]).toEqual([[], [1, 2, 3]]);
+  cluster.node(3).disk.hang();
+  await writes.complete(writes.write());
+  await small.pass(5_000);
+  expect(degraded()).toEqual([3]);
+});

@@ -8,7 +8,7 @@ export default {
   edits: [
     {
       file: "packages/controller/src/sessions/slow-brokers.ts",
-      fragment: "if (!isMuchSlower(disk.sustainedMs, peersMs)) continue;",
+      fragment: "if (!isMuchSlower(disk.sustainedMs, peersMs) || sharesLoad) continue;",
       replacement: "",
     },
   ],
