@@ -31,6 +31,8 @@ import { findSlowBrokers } from "./slow-brokers.ts";
 const probationSessions = 5;
 /** The longest probation. Relapses are forgotten after twice this time without symptoms. */
 const probationMsMax = 300_000;
+/** A slow broker with this latency ends the probations of all others. */
+const stalledMsMin = 1_500;
 
 export interface DegradedBrokersOptions {
   readonly clock: Clock;
@@ -49,6 +51,7 @@ interface ReceivedReport extends ProgressReport {
 
 interface Probation {
   readonly durationMs: Millis;
+  readonly isRelapse: boolean;
   /** When the broker was last seen to be slow. */
   sinceMs: Millis;
   /** The image in which its partitions were last checked. */
@@ -109,15 +112,18 @@ export class DegradedBrokers {
       peersOf: (id) => this.#peersOf(id, live),
       replicaSetsOf: (id) => this.#replicaSetsOf(id),
     });
-    // A broker on probation may be needed in the place of one that has just become slow.
-    const endsProbations = [...slow.keys()].some((id) => !isDegraded(image, id));
+    // A broker on probation may be needed in the place of one that has just become slow. After a
+    // relapse that takes a stall, or a load that follows the leader would move it back and forth.
+    const hasStalled = [...slow.keys()].some((id) => this.#isStalled(id));
+    const hasNewlySlow = [...slow.keys()].some((id) => !isDegraded(image, id));
     const changes = live.flatMap((broker) => {
       const { brokerId, degraded } = broker;
       const reason = degraded ?? slow.get(brokerId);
       if (reason === undefined) return [];
       const probation = this.#probationOf(broker, now);
+      const endsEarly = hasStalled || (hasNewlySlow && !probation.isRelapse);
       if (slow.has(brokerId) || !this.#reports.has(brokerId)) probation.sinceMs = now;
-      else if (endsProbations || now - probation.sinceMs >= probation.durationMs) {
+      else if (endsEarly || now - probation.sinceMs >= probation.durationMs) {
         return [this.#submit(broker, null)];
       }
       // The command is repeated after a change, because a new partition, a replica that has caught
@@ -127,6 +133,16 @@ export class DegradedBrokers {
       return [this.#submit(broker, reason)];
     });
     await Promise.all(changes);
+  }
+
+  #isStalled(brokerId: NodeId): boolean {
+    return [...this.#reports]
+      .flatMap(([id, { disk, slowLinks }]) =>
+        id === brokerId
+          ? [disk, ...slowLinks]
+          : slowLinks.filter((link) => link.brokerId === brokerId),
+      )
+      .some(({ peakMs }) => peakMs >= stalledMsMin);
   }
 
   /** A broker without a recent report is left to its session timeout. */
@@ -152,7 +168,8 @@ export class DegradedBrokers {
     if (previous !== undefined && degraded !== undefined) return previous;
     const firstMs = probationSessions * this.#options.config.sessionTimeoutMs;
     const durationMs = Math.min(previous ? 2 * previous.durationMs : firstMs, probationMsMax);
-    const probation = { durationMs, sinceMs: now, checkedImage: null };
+    const isRelapse = previous !== undefined;
+    const probation = { durationMs, isRelapse, sinceMs: now, checkedImage: null };
     this.#probations.set(brokerId, probation);
     return probation;
   }

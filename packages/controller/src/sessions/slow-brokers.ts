@@ -29,7 +29,8 @@ export function findSlowBrokers(cluster: ClusterProgress): Map<NodeId, string> {
   const slow = new Map<NodeId, string>();
   for (const [brokerId, { disk }] of reports) {
     if (disk.sustainedMs < slowMsMin) continue;
-    const peers = peersOf(brokerId).filter((id) => !isDegraded(id));
+    const healthy = peersOf(brokerId).filter((id) => !isDegraded(id));
+    const peers = healthy.length > 0 ? healthy : peersOf(brokerId);
     // A peer whose heartbeats are late may be overloaded, so it does not count as fast.
     const peersMs = peers.map((id) => reports.get(id)?.disk.peakMs ?? Number.POSITIVE_INFINITY);
     const sharesLoad = isSharedLoad(

@@ -206,3 +206,15 @@ test("no broker is degraded when all replicas of a topic are slow in a large clu
   await small.pass(5_000);
   expect(degraded()).toEqual([3]);
 });
+
+test("a load that follows the leader does not keep moving it, but a hung disk does", async () => {
+  const { small, cluster, writes } = await start();
+  const leader = () => writes.partitions[0]?.leader ?? -1;
+  for (let second = 0; second < 60; second++) {
+    for (const id of [1, 2, 3]) cluster.node(id).disk.slowDown(id === leader() ? 400 : 0);
+    await small.pass(1_000);
+  }
+  expect(writes.partitions[0]?.leaderEpoch).toBeLessThan(10);
+  const ms = await writes.withSickness("hung disk", { nodeId: leader(), peerId: -1 });
+  expect(ms).toBeLessThan(5_000);
+});
