@@ -258,7 +258,7 @@ test("a deletion has no effect if an unclean election overtakes it", async () =>
   cluster.controller.fence(1);
   await cluster.time.until(() => cluster.state(flights).leader === 2);
   cluster.network.heal();
-  await cluster.time.advance(11_000);
+  await cluster.time.advance(30_000);
   expect([...cluster.broker(1).replicas][0]?.log).toMatchObject({ logStart: 0, logEnd: 1 });
   expect(await cluster.at(2).read(flights)).toEqual(["a"]);
 });

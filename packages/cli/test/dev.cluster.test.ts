@@ -74,6 +74,7 @@ test("runs the README's example, and resumes from --data after a restart", async
 
   await using again = new Sordini(["dev", "--data", join(data, "walk"), "--port", String(port)]);
   await served(again);
+  await runInProcess(["cluster", "wait"], on);
   expect(await runInProcess(["consume", "flights", ...format], on)).toEqual(read);
   again.process.kill("SIGTERM");
   expect((await again.finished).exitCode).toBe(0);

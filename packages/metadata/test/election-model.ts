@@ -155,7 +155,8 @@ function* diskSteps(state: State, { fault }: ModelOptions): Generator<Step> {
   if (fault === "replaced") {
     yield ["0 gets a new disk", withIsr(withLog(faulty, 0, emptyLog), state.isr, [0])];
   }
-  for (let end = 0; fault === "shortened" && end <= log.records.length; end++) {
+  if (fault !== "shortened") return;
+  for (let end = 0; end <= log.records.length; end++) {
     const shortened = { records: log.records.slice(0, end), begun: 0 };
     yield [`0 keeps ${end} records`, withLog(faulty, 0, shortened)];
   }

@@ -352,12 +352,15 @@ export class FollowerReplica implements Role, ReadableReplica {
     const at = action.kind === "truncate" ? action.to : action.at;
     this.#partition.exclusively(async () => {
       const planned = { partition: this.name, log, follower, at, isOutdated };
-      if (!(await prepareTruncation(planned, this.#host))) return truncated(follower, log);
-      await this.#producers.whileTruncating(() =>
-        action.kind === "truncate"
-          ? log.truncateTo(action.to).catch((error: unknown) => this.#partition.awaitRepair(error))
-          : log.truncateFullyAndStartAt(action.at, producers),
-      );
+      let isPrepared = false;
+      // This also cancels a pending deletion, which must not remove what is being quarantined.
+      await this.#producers.whileTruncating(async () => {
+        isPrepared = await prepareTruncation(planned, this.#host);
+        if (!isPrepared) return;
+        if (action.kind === "restart") return log.truncateFullyAndStartAt(at, producers);
+        await log.truncateTo(at).catch((error: unknown) => this.#partition.awaitRepair(error));
+      });
+      if (!isPrepared) return truncated(follower, log);
       if (action.kind === "restart") this.#partition.mayBeRolledBack = false;
       if (log.online) fill?.(); // A truncation also completes on a log that is being closed.
       truncated(follower, log);

@@ -24,6 +24,8 @@ class HeldBrokers {
   }
 
   setBrokers(): void {}
+
+  avoid(): void {}
 }
 
 // The refresh in flight does not include the new topic. Joining it would cost an extra retry.
@@ -112,7 +114,7 @@ test.each([
   const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
   let nowMs = 0;
   const metadata = new Metadata({
-    brokers: { call, setBrokers: () => {} } as unknown as Brokers,
+    brokers: { call, setBrokers: () => {}, avoid: () => {} } as unknown as Brokers,
     runtime: { ...runtime, clock: { monotonicMs: () => nowMs, wallMs: () => 0 } },
     maxAgeMs: 1_000,
   });

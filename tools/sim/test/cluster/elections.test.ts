@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import { type AdminCommand, type PartitionState, topicByName } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
-import { describe, expect, test } from "vitest";
+import { assert, describe, expect, test } from "vitest";
 import type { Shape } from "../../src/cluster/shape.ts";
 import { restoreLogs } from "../../src/faults/stale-disk-faults.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
@@ -160,7 +160,7 @@ class Partition {
 
   async submit(command: AdminCommand): Promise<void> {
     const reply = Promise.resolve(this.#small.cluster.active?.controller?.submit(command));
-    expect(await this.#complete(reply)).toMatchObject({ kind: command.kind });
+    assert.propertyVal(await this.#complete(reply), "kind", command.kind);
   }
 
   configure(key: string, value: string): Promise<void> {
@@ -170,7 +170,7 @@ class Partition {
 
   async expectOffline(): Promise<void> {
     await this.#small.pass(8_000);
-    expect(this.state.leader).toBe(-1);
+    assert.strictEqual(this.state.leader, -1);
   }
 
   awaitIsr(isr: readonly NodeId[]): Promise<void> {
@@ -181,7 +181,7 @@ class Partition {
   /** Waits for the ISR, and expects that a new record follows `count` earlier ones. */
   async expectRecords(count: number, isr: readonly NodeId[]): Promise<void> {
     await this.awaitIsr(isr);
-    expect(await this.write(1)).toBe(count);
+    assert.strictEqual(await this.write(1), count);
   }
 
   async #complete<T>(work: Promise<T>): Promise<T> {

@@ -31,6 +31,8 @@ test("I12: a deposed leader that serves a read without a quorum is reported", as
   const old = await replaced(small);
   const { raft } = old.controller ?? {};
   assert(raft !== undefined, "a paused process is not gone");
+  // The read is stale only if the old leader cannot catch up first.
+  for (const id of small.cluster.controllerIds) small.cluster.network.block(id, old.nodeId);
   raft.readIndex = async () => ({ outcome: "ready" });
   await small.pass(5_000);
   old.process?.resume();

@@ -25,6 +25,8 @@ export function findRemovedReplica(
     if (topicId === undefined) continue;
     const state = partitionOf(image, { topicId, partition: Number(partition) });
     if (state === undefined || state.replicas.includes(nodeId)) continue;
+    // Without a leader, the removed replica may be the only copy and must be kept (I78).
+    if (state.leader === -1) continue;
     const name = `${image.topics.get(topicId)?.name}-${partition}`;
     return `broker ${nodeId} is no longer a replica of ${name}, but still has ${path}`;
   }
