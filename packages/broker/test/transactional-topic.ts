@@ -30,10 +30,14 @@ export class TransactionalTopic {
   }
 
   /** Starts one broker for each replica, each in a rack that is named after its id. */
-  static async start(replicas: readonly NodeId[], configs: Readonly<Record<string, string>> = {}) {
+  static async start(
+    replicas: readonly NodeId[],
+    configs: Readonly<Record<string, string>> = {},
+    level = faultToleranceLevel,
+  ) {
     const racks = Object.fromEntries(replicas.map((id) => [id, `${id}`]));
     const cluster = await TestCluster.start(replicas, racks);
-    cluster.controller.run({ kind: "finalizeMetadataVersion", level: faultToleranceLevel });
+    cluster.controller.run({ kind: "finalizeMetadataVersion", level });
     const resource = { type: "cluster", name: "" } as const;
     const changes = [{ resource, key: "log.cleaner.backoff.ms", value: `${cleanerBackoffMs}` }];
     cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
