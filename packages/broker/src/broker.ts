@@ -406,6 +406,7 @@ export class Broker {
         timers,
         follow: (follower) => receivers.follow(follower),
         unfollow: (follower) => receivers.unfollow(follower),
+        verifyLeader: ({ ref }) => this.#components.otherReplicas.verifyLeader(ref),
         report: (follower) => receivers.report(follower),
       },
     };

@@ -1,7 +1,9 @@
-import type { Clock, Millis, NodeId } from "@sordini/base";
-import type { PartitionState } from "@sordini/metadata";
+import type { Clock, Millis, NodeId, Timers } from "@sordini/base";
+import { partitionOf, type PartitionRef, type PartitionState } from "@sordini/metadata";
 import type { RangeCopy } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import { delay } from "../delay.ts";
+import { slowRetryMs } from "../limits.ts";
 import type { Peers } from "../ports.ts";
 import type { ReadRangeRequest, RepairPeer } from "../repair-ports.ts";
 
@@ -14,14 +16,17 @@ export interface OtherReplicasOptions {
   readonly view: ClusterView;
   readonly peers: Pick<Peers, "repairPeer">;
   readonly clock: Clock;
+  readonly timers: Timers;
 }
 
 /** Calls the other brokers that hold a partition, to repair a log or before giving one up. */
 export class OtherReplicas {
   readonly #options: OtherReplicasOptions;
+  readonly #startedAtMs: Millis;
 
   constructor(options: OtherReplicasOptions) {
     this.#options = options;
+    this.#startedAtMs = options.clock.monotonicMs();
   }
 
   /** Resolves to null if the broker cannot be reached, or cannot read its disk. */
@@ -47,6 +52,18 @@ export class OtherReplicas {
     const response = await this.#peer(nodeId)?.verifyReplica(request);
     if (response === undefined) return false;
     return "error" in response ? response.error === "UNSUPPORTED_VERSION" : response.isIntact;
+  }
+
+  /**
+   * Resolves to true if the partition's leader has verified its log since this broker started.
+   * Otherwise it resolves to false after a backoff, during which that verification runs.
+   */
+  async verifyLeader(ref: PartitionRef): Promise<boolean> {
+    const { view, timers } = this.#options;
+    const state = partitionOf(view.image, ref);
+    if (state && (await this.isIntact(state.leader, state, this.#startedAtMs))) return true;
+    await delay(timers, slowRetryMs);
+    return false;
   }
 
   #peer(nodeId: NodeId): RepairPeer | undefined {

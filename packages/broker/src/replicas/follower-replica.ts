@@ -54,6 +54,8 @@ export interface FollowerHost {
   /** Attaches the replica to its current leader, even if it is already attached. */
   follow(follower: FollowerReplica): void;
   unfollow(follower: FollowerReplica): void;
+  /** Resolves to true if the leader has verified its log (I78), or to false after a backoff. */
+  verifyLeader(follower: FollowerReplica): Promise<boolean>;
   /** Schedules a position report to the leader. */
   report(follower: FollowerReplica): void;
 }
@@ -351,11 +353,13 @@ export class FollowerReplica implements Role, ReadableReplica {
     const follower = this.#state;
     const at = action.kind === "truncate" ? action.to : action.at;
     this.#partition.exclusively(async () => {
-      const planned = { partition: this.name, log, follower, at, isOutdated };
+      const planned = { partition: this.name, log, follower, at };
       let isPrepared = false;
       // This also cancels a pending deletion, which must not remove what is being quarantined.
       await this.#producers.whileTruncating(async () => {
-        isPrepared = await prepareTruncation(planned, this.#host);
+        isPrepared = await (isOutdated
+          ? this.#host.verifyLeader(this)
+          : prepareTruncation(planned, this.#host));
         if (!isPrepared) return;
         if (action.kind === "restart") return log.truncateFullyAndStartAt(at, producers);
         await log.truncateTo(at).catch((error: unknown) => this.#partition.awaitRepair(error));

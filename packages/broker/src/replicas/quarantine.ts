@@ -11,8 +11,6 @@ interface PlannedTruncation {
   readonly follower: Follower;
   /** The offset at which the log is truncated or restarted. */
   readonly at: Offset;
-  /** True if the leader has all of the records, except those that compaction has removed. */
-  readonly isOutdated: boolean;
 }
 
 /**
@@ -21,13 +19,11 @@ interface PlannedTruncation {
  * false after a backoff. Rejects if the log has gone offline.
  */
 export async function prepareTruncation(
-  { partition, log, follower, at, isOutdated }: PlannedTruncation,
+  { partition, log, follower, at }: PlannedTruncation,
   host: { readonly log: LogSink; readonly timers: Timers },
 ): Promise<boolean> {
   const fields = { partition, leader: follower.leader, at, logEnd: log.logEnd };
-  const atRisk = isOutdated
-    ? null
-    : recordsAtRisk(log, { at, recoveryEpoch: follower.recoveryEpoch });
+  const atRisk = recordsAtRisk(log, { at, recoveryEpoch: follower.recoveryEpoch });
   try {
     if (atRisk !== null) {
       const path = await log.quarantineRecords(atRisk);

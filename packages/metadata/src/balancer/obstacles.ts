@@ -1,5 +1,5 @@
 import { counted, type Steps } from "@sordini/base";
-import { awaitedReplicas } from "../eligibility.ts";
+import { awaitedReplicas, completeReplicas } from "../eligibility.ts";
 import { countHosts } from "../hosts.ts";
 import { isLive } from "../image.ts";
 import { isMovedByBalancer, targetReplicas } from "../reassignments.ts";
@@ -80,7 +80,9 @@ function checkMoveInProgress({ input }: Layout, { state, reason }: Partition): s
 }
 
 function describeOffline(state: PartitionState): string {
-  const brokers = awaitedReplicas(state).join(" or ");
+  const brokers = awaitedReplicas(state).join(
+    completeReplicas(state).length > 0 ? " or " : " and ",
+  );
   return `there is no live in-sync replica to copy from. Start broker ${brokers}.`;
 }
 

@@ -64,7 +64,7 @@ function bestCandidate(image: Image, candidates: readonly NodeId[]): NodeId | un
 }
 
 /** A broker with a lower rank is a better leader. */
-function rankOf(image: Image, brokerId: NodeId): number {
+export function rankOf(image: Image, brokerId: NodeId): number {
   if (isDegraded(image, brokerId)) return 2;
   return brokerModeOf(image, brokerId) === "active" ? 0 : 1;
 }

@@ -1,12 +1,12 @@
 import type { NodeId, Steps } from "@sordini/base";
 import type { ElectByLogs, ElectByLogsReply } from "../broker-commands.ts";
 import { awaitedReplicas, completeReplicas } from "../eligibility.ts";
-import { brokerModeOf, type Image, isLive, partitionOf } from "../image.ts";
+import { type Image, isLive, partitionOf } from "../image.ts";
 import { containsLog, type LogSummary, mostCompleteLog } from "../log-comparison.ts";
 import { originalReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
-import { uncleanAllowed } from "./elections.ts";
+import { rankOf, uncleanAllowed } from "./elections.ts";
 import { type PartitionChange, updatePartition } from "./partition-updates.ts";
 
 // These functions elect a leader when no in-sync process is available. Any one disk may be empty,
@@ -75,14 +75,13 @@ export function unreportedReplicas(
   });
 }
 
-/** Returns the logs in order of preference. A broker in maintenance or draining comes last. */
+/** Returns the logs in order of preference, which decides between equal logs. */
 function usableLogs(image: Image, state: PartitionState, context: ElectionContext): LogSummary[] {
   const reports = context.reportedLogs?.(state);
   const missing = unreportedReplicas(image, state, context);
-  const rank = (id: NodeId) => Number(brokerModeOf(image, id) !== "active");
   return state.replicas
     .filter((id) => !missing.includes(id))
-    .sort((a, b) => rank(a) - rank(b))
+    .sort((a, b) => rankOf(image, a) - rankOf(image, b))
     .flatMap((id) => reports?.get(id)?.log ?? []);
 }
 

@@ -22,6 +22,8 @@ export class HighWatermarkFile {
   readonly #shared: SharedByLogs;
   readonly #logs: ReadonlyMap<PartitionKey, SegmentedLog>;
   readonly #path: string;
+  /** The encoded entries, so that an idle log costs only a copy. */
+  readonly #entries = new WeakMap<SegmentedLog, { committedEnd: number; bytes: Uint8Array }>();
   #timer: Timer | null = null;
   #writing: Promise<void> = Promise.resolve();
   #isDirty = false;
@@ -101,16 +103,25 @@ export class HighWatermarkFile {
   }
 
   async #encode(): Promise<Uint8Array> {
-    const { crc32c, timers } = this.#shared;
-    const writer = new ByteWriter(this.#logs.size * (entryBytes + 4));
-    let index = 0;
-    for (const { id, committedEnd, epochs } of this.#logs.values()) {
-      writeLogId(writer, id);
-      writer.int64(committedEnd).int32(epochs.epochOf(committedEnd - 1));
-      writer.uint32(crc32c(writer.written.subarray(-entryBytes)));
-      if (shouldYield(index++)) await yieldToEventLoop(timers);
+    const logs = [...this.#logs.values()];
+    const bytes = new Uint8Array(logs.length * (entryBytes + 4));
+    for (const [index, log] of logs.entries()) {
+      bytes.set(this.#entryOf(log), index * (entryBytes + 4));
+      if (shouldYield(index)) await yieldToEventLoop(this.#shared.timers);
     }
-    return writer.written;
+    return bytes;
+  }
+
+  #entryOf(log: SegmentedLog): Uint8Array {
+    const { committedEnd } = log;
+    const known = this.#entries.get(log);
+    if (known?.committedEnd === committedEnd) return known.bytes;
+    const writer = new ByteWriter(entryBytes + 4);
+    writeLogId(writer, log.id);
+    writer.int64(committedEnd).int32(log.epochs.epochOf(committedEnd - 1));
+    const bytes = writer.uint32(this.#shared.crc32c(writer.written)).written;
+    this.#entries.set(log, { committedEnd, bytes });
+    return bytes;
   }
 
   #warn({ message: reason }: FileError): void {

@@ -34,6 +34,10 @@ async function callsWith(partitions: number): Promise<ReadonlyMap<string, number
     const topic = topicByName(cluster.image, permanentTopic);
     return topic !== undefined && partitionsOf(topic).every(({ isr }) => isr.length === 3);
   });
+  // Seeds scrub far more often than production does.
+  const resource = { type: "cluster", name: "" } as const;
+  const changes = [{ resource, key: "sordini.log.scrubber.backoff.ms", value: "60000" }];
+  void cluster.active?.controller?.submit({ kind: "alterConfigs", changes, validateOnly: false });
   await small.pass(3_000);
   const load = new LoadProducer({
     client: new ClusterClient(cluster),
@@ -43,7 +47,7 @@ async function callsWith(partitions: number): Promise<ReadonlyMap<string, number
     recordsPerBatchMax: 3,
   });
   load.start();
-  await small.pass(500);
+  await small.pass(2_000);
   const calls = new CallCounter();
   await small.pass(countedMs);
   return calls.end();
