@@ -25,7 +25,12 @@ export async function checkSickMachine(cluster: SimCluster): Promise<void> {
   const { world, shape, image } = cluster;
   const brokers = brokersOf(image).filter((each) => isLive(each) && each.mode === undefined);
   const isComplete = cluster.nodes().length === cluster.machines.size;
-  const hasSpareVoter = !shape.combined || cluster.voters.voters.length >= 3;
+  const { voters } = cluster.voters;
+  // A controller that has lost its disk has no vote until an operator replaces it.
+  const canAllVote = voters.every(
+    ({ nodeId, directoryId }) => cluster.controllerAt(nodeId)?.self.directoryId === directoryId,
+  );
+  const hasSpareVoter = !shape.combined || (voters.length >= 3 && canAllVote);
   // A short replica.lag.time.max.ms would shrink the ISR before any broker could be degraded.
   if (shape.replicaLagMs < 5_000 || hasManyPartitions(shape)) return;
   if (brokers.length < 3 || !isComplete || !hasSpareVoter) return;
