@@ -71,7 +71,7 @@ export class NodeMetrics implements MetricsSource {
   }
 
   async *node(): AsyncGenerator<string> {
-    yield await processMetricsText();
+    yield await processMetricsText(systemTimers);
     yield* inSlices(nodeLines(await this.#nodeState()), systemTimers);
     const groups = await this.#broker?.reportGroups();
     yield* inSlices(this.#roleLines(groups), systemTimers);

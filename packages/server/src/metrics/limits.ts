@@ -19,5 +19,7 @@ export const peerTimeoutMs = 3_000;
 export const healthPauseMs = 5_000;
 /** A scrape leaves out the disk space if a file system takes longer than this to report it. */
 export const diskSpaceWaitMsMax = 500;
+/** A scrape leaves out the number of file descriptors if counting them takes longer than this. */
+export const descriptorsWaitMsMax = 1_000;
 /** A slice ends early at this many characters, because a client can choose a very long group id. */
 export const sliceLengthMax = 256 << 10;

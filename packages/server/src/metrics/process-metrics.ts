@@ -1,14 +1,16 @@
-import { readdir } from "node:fs/promises";
+import { readdir } from "node:fs";
 import { collectDefaultMetrics, Registry } from "@prometheus-io/client";
+import type { Timers } from "@sordini/base";
 import { metrics } from "./definitions.ts";
+import { descriptorsWaitMsMax } from "./limits.ts";
 import { single } from "./text.ts";
 
 /** The library's monitors cannot be stopped, so they outlive a restart of the server. */
 const registry = createRegistry();
 
 /** Returns the text of the metrics that describe this process. */
-export async function processMetricsText(): Promise<string> {
-  const descriptors = single("process_open_fds", await countOpenDescriptors());
+export async function processMetricsText(timers: Timers): Promise<string> {
+  const descriptors = single("process_open_fds", await countOpenDescriptors(timers));
   return [await registry.metrics(), ...descriptors].join("");
 }
 
@@ -27,11 +29,17 @@ function createRegistry(): Registry {
   return created;
 }
 
-/** Resolves to null without /proc, or if the process has no descriptor left for reading it. */
-function countOpenDescriptors(): Promise<number | null> {
-  // The list includes the descriptor through which it is read.
-  return readdir("/proc/self/fd").then(
-    (descriptors) => descriptors.length - 1,
-    () => null,
-  );
+/**
+ * Resolves to null without /proc, if the process has no descriptor left for reading it, or if a
+ * disk that hangs occupies all threads of Node's pool.
+ */
+function countOpenDescriptors(timers: Timers): Promise<number | null> {
+  return new Promise((resolve) => {
+    const timer = timers.after(descriptorsWaitMsMax, () => resolve(null));
+    readdir("/proc/self/fd", (error, descriptors) => {
+      timer.cancel();
+      // The list includes the descriptor through which it is read.
+      resolve(error === null ? descriptors.length - 1 : null);
+    });
+  });
 }
