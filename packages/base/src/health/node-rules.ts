@@ -40,7 +40,7 @@ function checkVoters(quorum: QuorumFacts): Finding[] {
       message: `${are("controller", down)} down. ${up}, and ${majorityOf(quorum)} are needed.`,
       advice:
         `Start ${nodes("node", down)}. \`sordini quorum status\` shows the last contact. ` +
-        "A controller whose disk hangs also counts as down.",
+        "A controller whose disk hangs or was replaced also counts as down.",
     }),
     ...finding("voters-lagging", sampleOf(lagging), {
       message: `${are("controller", lagging)} behind in the metadata log.`,
