@@ -1,4 +1,5 @@
 import { requestVotes, countVote, hasWon } from "./elections.ts";
+import { voteWaitFactorMax } from "./limits.ts";
 import type { Candidate, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout, randomRetryDelay } from "./state.ts";
 import type { Peer, VoteReply } from "./types.ts";
@@ -17,9 +18,21 @@ export function becomeCandidate(
   context.setHardState({ term, vote: state.self });
   const votes = requestVotes(context, { kind: "vote", term, last: state.log.last, transfer });
   const electionAt = now + randomElectionTimeout(state);
-  const role: Candidate = { kind: "candidate", startedAt: now, votes, electionAt };
+  const role: Candidate = { kind: "candidate", startedAt: now, votesDueAt: now, votes, electionAt };
   state.role = role;
   context.events.push({ kind: "role", role: "candidate", term, leader: null, reason });
+}
+
+/**
+ * Gives the other voters twice as long to sync their votes as this node has needed for its own.
+ * Otherwise it could start the next term just before the winning vote arrives, again and again.
+ */
+export function awaitSlowVotes({ state, now }: StepContext, role: Candidate): void {
+  const { campaignStaggerMs, electionTimeoutMs } = state.options;
+  const syncMs = now - role.startedAt;
+  if (syncMs < campaignStaggerMs) return;
+  role.votesDueAt = now + Math.min(2 * syncMs, voteWaitFactorMax * electionTimeoutMs.min);
+  role.electionAt = Math.max(role.electionAt, role.votesDueAt);
 }
 
 export function candidateTick(context: StepContext, role: Candidate): Transition | null {
@@ -37,7 +50,8 @@ export function candidateReply(
   if (!reply.granted) {
     // This is probably a split vote (5.2). If another candidate has won, its first append arrives
     // soon. Otherwise, waiting for a full election timeout would only prolong the outage.
-    role.electionAt = Math.min(role.electionAt, now + randomRetryDelay(state));
+    const retryAt = Math.max(now, role.votesDueAt) + randomRetryDelay(state);
+    role.electionAt = Math.min(role.electionAt, retryAt);
     return null;
   }
   countVote(context, role.votes, from);

@@ -41,6 +41,8 @@ export interface Prospective {
 export interface Candidate {
   readonly kind: "candidate";
   readonly startedAt: Millis;
+  /** Until then, the other voters may still be syncing their votes. */
+  votesDueAt: Millis;
   readonly votes: Votes;
   /** When to become prospective again if the election has no winner. */
   electionAt: Millis;

@@ -1,5 +1,5 @@
 import { type Millis, type NodeId, unreachable } from "@sordini/base";
-import { becomeCandidate, candidateOutcome, candidateTick } from "./candidate.ts";
+import { awaitSlowVotes, becomeCandidate, candidateOutcome, candidateTick } from "./candidate.ts";
 import { becomeFollower, followerLostPeer, followerPersisted, followerTick } from "./follower.ts";
 import { checkInvariants, milestonesOf } from "./invariants.ts";
 import {
@@ -149,6 +149,8 @@ function persisted(context: StepContext, sequence: number): Transition | null {
     const waitMs = Math.min(writeMs, electionBackoffMax * state.options.electionTimeoutMs.min);
     state.role.electionAt = Math.max(state.role.electionAt, now + waitMs);
   }
+  if (state.role.kind === "candidate" && isSyncingElection(state))
+    awaitSlowVotes(context, state.role);
   const synced = state.disk.confirm(sequence);
   if (synced === null) return null;
   state.log.syncTo(synced);

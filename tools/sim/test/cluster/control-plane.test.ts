@@ -31,6 +31,16 @@ async function start(shape: { readonly combined: boolean; readonly controllers?:
   return { small, cluster, first, others, fenced, checks: new ControlPlaneChecks(cluster) };
 }
 
+test.each([0, 37, 74, 111])("five slow voters need only one term (after %i ms)", async (ms) => {
+  const { small, cluster, first } = await start({ combined: false, controllers: 5 });
+  await small.pass(ms);
+  const { term } = cluster;
+  for (const { disk } of cluster.nodes()) disk.slowDown(2_000);
+  cluster.kill(first);
+  await small.until(() => cluster.active !== undefined);
+  expect(cluster.term).toBe(term + 1);
+});
+
 describe.each([true, false])("the control plane (I76), combined roles: %s", (combined) => {
   test.each([700, 2_000])("fails over when all syncs take %i ms", async (syncMs) => {
     const { checks } = await start({ combined });

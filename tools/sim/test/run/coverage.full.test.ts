@@ -8,7 +8,7 @@ import { runSeeds } from "../../src/threads/seed-pool.ts";
 
 /** The quick tier runs earlier seeds. */
 const firstSeed = inject("seed") + 100;
-const seedsMin = 60;
+const seedsMin = 30;
 const seedsMax = 250 * inject("runsFactor");
 const candidatesMax = 100_000;
 

@@ -12,5 +12,10 @@ export default {
       fragment: "const candidacy = candidacyOf(state.role);",
       replacement: "const candidacy = null;",
     },
+    {
+      file: "packages/raft/src/candidate.ts",
+      fragment: "if (syncMs < campaignStaggerMs) return;",
+      replacement: "if (syncMs >= 0) return;",
+    },
   ],
 } satisfies Mutant;
