@@ -73,8 +73,9 @@ async function createTopicWith(...values: string[]): Promise<void> {
     await admin.createTopics([{ name: "t", partitions: 1, replicationFactor: 1 }]);
   }
   for (const value of values) await send(value);
+  if (values.length === 0) return;
   // The server stores its high watermarks a little later, and changes nothing after that.
-  if (values.length > 0) await expect.poll(() => readdirSync(data())).toContain("high-watermarks");
+  await expect.poll(() => readdirSync(data())).toContain("high-watermarks");
 }
 
 async function readAll(): Promise<string[]> {
