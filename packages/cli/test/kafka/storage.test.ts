@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { runIn } from "../support/console.ts";
 import { temporaryDirectory } from "../support/temporary.ts";
 
-// quickstart.cluster.test.ts shows that a server starts with what was formatted.
+// quickstart.full.cluster.test.ts shows that a server starts with what was formatted.
 
 const directoryId = "4L6g3nShT-eMCtK--X86sw";
 
