@@ -73,9 +73,12 @@ async function createTopicWith(...values: string[]): Promise<void> {
     await admin.createTopics([{ name: "t", partitions: 1, replicationFactor: 1 }]);
   }
   for (const value of values) await send(value);
-  if (values.length === 0) return;
-  // The server stores its high watermarks a little later, and changes nothing after that.
+}
+
+/** A running server stores its high watermarks a little after a write, and nothing after that. */
+async function settledTree(): Promise<string> {
   await expect.poll(() => readdirSync(data())).toContain("high-watermarks");
+  return treeOf(data());
 }
 
 async function readAll(): Promise<string[]> {
@@ -100,7 +103,7 @@ describe("a second server on the same directory", () => {
   test("names the lock holder, changes nothing and does not disturb the first server", async () => {
     await node().start();
     await createTopicWith("before");
-    const before = treeOf(data());
+    const before = await settledTree();
     const errorLine = errorLineOf(run({ overrides: await otherPorts() }));
     expect(errorLine).toContain(`${data()} is in use by process ${node().pid}`);
     expect(treeOf(data())).toBe(before);
@@ -114,7 +117,7 @@ describe("a second server on the same directory", () => {
     await node().start();
     await createTopicWith("one");
     const metadata = join(data(), "__cluster_metadata-0");
-    const before = treeOf(data());
+    const before = await settledTree();
     const other = [`log.dirs=${join(nodeDirectory(), "other")}`, `metadata.log.dir=${metadata}`];
     const errorLine = errorLineOf(run({ overrides: [...other, ...(await otherPorts())] }));
     expect(errorLine).toContain(`${metadata} is in use by process ${node().pid}`);
@@ -135,7 +138,7 @@ describe("a second server on the same directory", () => {
   test.skipIf(!canUnshare)("is refused from another process id namespace", async () => {
     await node().start();
     await createTopicWith("one");
-    const before = treeOf(data());
+    const before = await settledTree();
     const errorLine = errorLineOf(run({ overrides: await otherPorts(), launcher: unshare }));
     expect(errorLine).toMatch(/is in use by process \d+ on .*, another container/);
     expect(treeOf(data())).toBe(before);
