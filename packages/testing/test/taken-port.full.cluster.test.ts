@@ -4,7 +4,8 @@ import { expect, test } from "vitest";
 import { startCluster } from "../src/cluster.ts";
 
 test("a cluster starts on other ports if one is taken before its node listens", async () => {
-  await using squatter = createServer().listen(0, "127.0.0.1");
+  // An open connection would keep this server from closing.
+  await using squatter = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
   await once(squatter, "listening");
   const { port } = squatter.address() as AddressInfo;
   const taken = {
