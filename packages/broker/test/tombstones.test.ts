@@ -2,6 +2,7 @@ import { crc32c, type NodeId } from "@sordini/base";
 import { topicByName, type TopicImage } from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { coordinatorPartitionOf } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
@@ -143,6 +144,24 @@ test("a replica that is rebuilt from empty has to clean again", async () => {
   await write("other", "2");
   await cluster.time.advance(removalMs);
   expect(await contents(1)).toContain("gone=null");
+});
+
+test("a replica that is rolled back removes a deleted value again at once", async () => {
+  const configs = { "delete.retention.ms": "60000" };
+  const { cluster, write, contents, rejoin } = await start([1, 2, 3], configs);
+  await write("gone", "old");
+  await write("gone", null);
+  const backup = (cluster.disks.get(3) as MemoryFiles).image();
+  await write("other", "1");
+  await cluster.time.advance(5 * backoffMs);
+  cluster.killAndFence(3);
+  cluster.disks.set(3, new MemoryFiles(backup));
+  const resource = { type: "topic", name: "flights" } as const;
+  const changes = [{ resource, key: "min.cleanable.dirty.ratio", value: "1" }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  await rejoin(3);
+  await cluster.time.advance(5 * backoffMs);
+  expect(await contents(3)).toEqual(["gone=null", "other=1"]);
 });
 
 test("an idle log drops its tombstones after a restart, and is not cleaned again", async () => {

@@ -122,12 +122,22 @@ export class LogCleaner {
       if (shouldYield) await yieldToEventLoop(timers);
       const forTombstones = this.#tombstones.poll(partition);
       if (except.has(partition)) continue;
-      const requested = partBelow(partition, this.#requested.get(partition) ?? 0);
+      const requested = partBelow(partition, this.#requiredEnd(partition));
       const part = requested ?? partWorthCleaning(partition) ?? forTombstones;
       if (part === null) continue;
       if (best === null || urgencyOf(part) > urgencyOf(best.part)) best = { partition, part };
     }
     return best;
+  }
+
+  /**
+   * Returns the offset below which a log must be compacted now. A log that is behind the removal
+   * end may have been rolled back, and then has values whose tombstones are expiring elsewhere.
+   */
+  #requiredEnd(partition: Partition): Offset {
+    const { tombstoneRemovalEnd, cleaningProgress } = partition;
+    const isBehind = cleaningProgress.cleanedEnd < tombstoneRemovalEnd;
+    return Math.max(isBehind ? tombstoneRemovalEnd : 0, this.#requested.get(partition) ?? 0);
   }
 
   /** Runs one pass over a log. Resolves to false if it made no progress. */

@@ -94,8 +94,8 @@ export class SimCluster implements ClusterView, Listeners {
   brokerIds: readonly NodeId[];
   /** The newest metadata that any controller has applied. */
   image: Image = emptyImage;
-  /** True once a disk has returned to an earlier state. */
-  hadStaleDisk = false;
+  /** The nodes whose disks have returned to an earlier state. */
+  readonly rolledBackNodes = new Set<NodeId>();
   #imageAt = 0;
   /** The committed voter set, which is kept even while no running controller knows it. */
   #committedVoters: VotersAt = { index: -1, voters: [] };
@@ -295,7 +295,7 @@ export class SimCluster implements ClusterView, Listeners {
 
   /** Notifies the checkers that a fault has modified the node's log files or replaced its disk. */
   onDiskCorrupted({ nodeId }: SimNode, how: DiskCorruption): void {
-    this.hadStaleDisk ||= how.isSilent === true;
+    if (how.isSilent === true) this.rolledBackNodes.add(nodeId);
     this.#notifyCheckers((checker) => checker.onDiskCorrupted?.(nodeId, how));
   }
 
