@@ -9,7 +9,7 @@ export const slowMsMin: Millis = 250;
 export const slowFactor = 4;
 
 /** How often an idle disk and each link are probed. */
-export const probeIntervalMs: Millis = 750;
+const probeIntervalMs: Millis = 750;
 
 /** The window has 2.5 s of samples, and a latency is sustained if 2 s of them reach it. */
 const windowSamples = 2_500 / livenessCheckMs;

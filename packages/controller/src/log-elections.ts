@@ -24,6 +24,7 @@ import {
   type ReportedLog,
   unreportedReplicas,
 } from "@sordini/metadata";
+import { yieldToEventLoop } from "@sordini/storage";
 
 export interface LogElectionsOptions {
   readonly image: () => Image;
@@ -137,7 +138,7 @@ export class LogElections {
     const { submit, timers, waitMs } = this.#options;
     this.#isChecking = true;
     while (this.#due.size > 0) {
-      await new Promise<void>((resolve) => timers.soon(resolve));
+      await yieldToEventLoop(timers);
       if (this.#stopped) return;
       const keys = [...this.#due].slice(0, changesPerPlanMax);
       const partitions = keys.flatMap((key) => this.#check(key) ?? []);

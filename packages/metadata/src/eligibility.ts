@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import type { PartitionState } from "./records.ts";
 
-// The high watermark stands still while the ISR is below `min.insync.replicas`. A replica that
+// The high watermark does not advance while the ISR is below `min.insync.replicas`. A replica that
 // leaves such an ISR therefore keeps all committed records, and stays eligible to lead (KIP-966).
 
 export type Membership = Pick<PartitionState, "isr" | "elr" | "lastKnownElr">;
@@ -9,6 +9,12 @@ export type Membership = Pick<PartitionState, "isr" | "elr" | "lastKnownElr">;
 /** Returns the in-sync and the eligible replicas, which have all committed records (I16). */
 export function completeReplicas({ isr, elr }: Membership): readonly NodeId[] {
   return elr === undefined ? isr : [...isr, ...elr];
+}
+
+/** Returns true if the broker has the only in-sync or eligible replica. */
+export function isOnlyCompleteReplica(state: Membership, brokerId: NodeId): boolean {
+  const complete = completeReplicas(state);
+  return complete.length === 1 && complete[0] === brokerId;
 }
 
 /**

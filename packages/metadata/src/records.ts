@@ -164,7 +164,10 @@ export interface PartitionState {
   readonly lastKnownElr?: readonly NodeId[] | undefined;
   /** The leader epoch of the latest election that compared logs (docs/adr/0074). */
   readonly recoveryEpoch?: Epoch | undefined;
-  /** The log start offset that a leader must reach, if a winner had missed a deletion (I43). */
+  /**
+   * The log start offset that a leader must reach, if an elected replica had missed a deletion
+   * (I43).
+   */
   readonly recoveryLogStart?: Offset | undefined;
   /** A member of `isr`, or -1 if the partition has no leader. */
   readonly leader: NodeId;

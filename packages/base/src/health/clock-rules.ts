@@ -5,7 +5,7 @@ import { listed, nodes, sampleOf } from "./wording.ts";
 /** Names the nodes whose wall clocks disagree with those of the others (docs/adr/0081). */
 export function checkClocks(reports: readonly BrokerReport[]): Finding[] {
   const clocks = reports.flatMap(({ wrongClocks = [] }) => wrongClocks);
-  // A broker that knows which clock is wrong overrules one that only knows of a dispute.
+  // A report that names the wrong clock takes precedence over one that only shows a disagreement.
   const measured = clocks.filter(({ errorMs }) => errorMs !== null);
   const byNode = new Map(
     (measured.length > 0 ? measured : clocks).map((each) => [each.nodeId, each]),

@@ -57,7 +57,10 @@ export type BrokerProbe =
 
 /** The state of one broker's disks and logs, which is not in the metadata. */
 export interface BrokerReport {
-  /** Its own clock and the active controller's, if they disagree with those of the other nodes. */
+  /**
+   * The clocks of this broker and the active controller, if they disagree with those of the other
+   * nodes.
+   */
   readonly wrongClocks?: readonly WrongClock[];
   readonly directories: readonly DirectoryFacts[];
   /** The copies of truncated records that were committed, and of those that may have been. */

@@ -13,7 +13,7 @@ export interface ClusterClockOptions {
 type Reference =
   /** No controller has responded yet. */
   | { readonly agreement: "unknown" }
-  /** There is no other node, or the controller is too old to compare clocks. */
+  /** There is no other node, or the controller runs a release that does not compare clocks. */
   | { readonly agreement: "standalone" }
   /** The cluster's time is the local monotonic clock plus `offsetMs`. */
   | { readonly agreement: ClusterTime["agreement"]; readonly offsetMs: Millis };
@@ -89,13 +89,7 @@ export class ClusterClock implements Clock {
     return this.#check({ nodeId: this.#options.nodeId, wallMs: this.local.wallMs() });
   }
 
-  #check({
-    nodeId,
-    wallMs,
-  }: {
-    readonly nodeId: NodeId;
-    readonly wallMs: Millis;
-  }): WrongClock | null {
+  #check({ nodeId, wallMs }: { nodeId: NodeId; wallMs: Millis }): WrongClock | null {
     if (this.#reference.agreement === "disputed") return { nodeId, errorMs: null };
     const errorMs = this.#errorOf(wallMs);
     return errorMs === 0 ? null : { nodeId, errorMs };

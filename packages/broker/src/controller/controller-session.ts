@@ -340,7 +340,10 @@ class Attempt {
     this.#lastReceivedMs = options.clock.monotonicMs();
   }
 
-  /** Limits the wait for acceptance. A stall of this process uses up only one of its steps. */
+  /**
+   * Fails the attempt unless the controller accepts it within `leftMs`. It counts short timer
+   * intervals instead of elapsed time, so that a pause of this process does not cause a timeout.
+   */
   expireAfter(leftMs: Millis): void {
     this.#timer = this.#options.timers.after(livenessCheckMs, () => {
       if (leftMs > livenessCheckMs) return this.expireAfter(leftMs - livenessCheckMs);

@@ -22,7 +22,7 @@ import {
 import { internalTimeoutMs } from "../limits.ts";
 import type { Peers } from "../ports.ts";
 
-/** Bounds the probes of healthy links in a large cluster, where each link waits for its turn. */
+/** Limits the probes of healthy links, so a large cluster probes each link less often. */
 const probesPerTickMax = 4;
 /** How often this broker probes a client listener that it has never reached. */
 const unreachedRetryMs = 60_000;
@@ -84,7 +84,7 @@ export class ProgressMonitor {
     this.#updateLinks();
     const now = clock.monotonicMs();
     const links = [...this.#links.values()];
-    // A broker without peers cannot be compared or avoided, so its idle disk is left alone.
+    // A broker without peers cannot be compared or avoided, so its disk is not probed.
     const disk = this.#disk.add(links.length === 0 ? 0 : sampleDisk());
     const slowLinks = links.flatMap((link) => link.sample(now) ?? []);
     this.report = { disk, slowLinks };

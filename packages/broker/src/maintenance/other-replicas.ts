@@ -19,7 +19,7 @@ export interface OtherReplicasOptions {
   readonly timers: Timers;
 }
 
-/** Calls the other brokers that hold a partition, to repair a log or before giving one up. */
+/** Calls the other brokers that hold a partition, to repair a log or before deleting one. */
 export class OtherReplicas {
   readonly #options: OtherReplicasOptions;
   readonly #startedAtMs: Millis;
@@ -41,8 +41,8 @@ export class OtherReplicas {
 
   /**
    * Resolves to true if the broker's replica has passed a verification that began after `sinceMs`,
-   * by this broker's monotonic clock. During a rolling upgrade, a broker that is too old to verify
-   * its log is trusted, as it was before the upgrade.
+   * by this broker's monotonic clock. During a rolling upgrade, a broker whose release cannot
+   * verify logs is trusted, as it was before the upgrade.
    */
   async isIntact(nodeId: NodeId, state: PartitionState, sinceMs: Millis): Promise<boolean> {
     const { nodeId: brokerId, clock } = this.#options;

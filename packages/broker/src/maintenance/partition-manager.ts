@@ -42,7 +42,7 @@ import { LogRemover, type LogRemoverOptions } from "./log-remover.ts";
 import { LogReporter, type LogReporterOptions } from "./log-reporter.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
 import { assignmentOf, type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
-import { hasBetterCopy, settleSalvaged } from "./salvaged-logs.ts";
+import { hasBetterCopy, resolveSalvagedLog } from "./salvaged-logs.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
 import { PartitionSet } from "./partition-set.ts";
 
@@ -292,7 +292,7 @@ export class PartitionManager {
     this.#reportOutage(partition);
     const state = partitionOf(image, partition.ref);
     if (state === undefined) return;
-    settleSalvaged(partition, state, this.#options.nodeId);
+    resolveSalvagedLog(partition, state, this.#options.nodeId);
     if (partition.isBusy) return;
     if (partition.log === null) {
       this.#open(partition, state);

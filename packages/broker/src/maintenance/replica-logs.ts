@@ -249,7 +249,7 @@ export class ReplicaLogs {
     await Promise.all(this.#directories.map((directory) => directory.close()));
   }
 
-  /** A hung disk must not hide the rest of the description, so it yields nothing after a while. */
+  /** Resolves to an empty list after a timeout, so that a hung disk cannot block `describe`. */
   async #readDisks(timers: Timers): Promise<readonly DiskFacts[]> {
     if (this.#overdueReads > 0) return [];
     return new Promise((resolve, reject) => {

@@ -16,8 +16,12 @@ export function hasBetterCopy(
   return completeReplicas(state).some((id) => id !== nodeId);
 }
 
-/** Keeps or gives up an open log with holes, once its partition has a leader. */
-export function settleSalvaged(partition: Partition, state: PartitionState, nodeId: NodeId): void {
+/** Keeps a salvaged log if this broker leads, and marks it as corrupt if another broker does. */
+export function resolveSalvagedLog(
+  partition: Partition,
+  state: PartitionState,
+  nodeId: NodeId,
+): void {
   const { log } = partition;
   if (log?.online !== true || !log.integrity.isSalvaged || state.leader < 0) return;
   if (state.leader === nodeId) partition.exclusively(() => log.integrity.acceptLosses());

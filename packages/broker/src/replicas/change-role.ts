@@ -50,7 +50,8 @@ export function switchRole(
 /** Translates a partition's metadata for `@sordini/replication`. */
 export function assignmentOf(state: PartitionState): PartitionAssignment {
   const { leader, leaderEpoch, partitionEpoch, replicas, isr } = state;
-  // A quorum recovery may restore an outdated ISR. It moves the epoch past a multiple of the gap.
+  // A quorum recovery may restore an outdated ISR. It raises the leader epoch past a multiple of
+  // `recoveryEpochGap`, so all lower epochs predate the latest recovery.
   const quorumRecoveryEpoch = leaderEpoch - (leaderEpoch % recoveryEpochGap);
   return {
     leader: leader < 0 ? null : leader,

@@ -56,11 +56,10 @@ export class PeerClient {
   /** Fails the calls to fenced or newly degraded brokers, for a retry at the new leaders. */
   onMetadata(): void {
     for (const [brokerId, connection] of this.#connections) {
+      const degraded = isDegraded(this.#options.view.image, brokerId);
       if (!this.#isAvailable(brokerId)) connection.close("the broker is fenced");
-      else if (!connection.wasDegraded && isDegraded(this.#options.view.image, brokerId)) {
-        connection.close("the broker is degraded");
-      }
-      connection.wasDegraded = isDegraded(this.#options.view.image, brokerId);
+      else if (degraded && !connection.wasDegraded) connection.close("the broker is degraded");
+      connection.wasDegraded = degraded;
     }
   }
 

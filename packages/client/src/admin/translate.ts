@@ -109,29 +109,17 @@ export function toDescription(topic: Metadata["topics"][number]): TopicDescripti
     name,
     topicId,
     partitions: partitions
-      .map(
-        ({
-          partition,
-          leaderId,
-          leaderEpoch,
-          replicas,
-          isr,
-          elr,
-          lastKnownElr,
-          adding,
-          removing,
-        }) => ({
-          partition,
-          leader: leaderId < 0 ? null : leaderId,
-          leaderEpoch,
-          replicas,
-          isr,
-          elr,
-          lastKnownElr,
-          adding,
-          removing,
-        }),
-      )
+      .map((each) => ({
+        partition: each.partition,
+        leader: each.leaderId < 0 ? null : each.leaderId,
+        leaderEpoch: each.leaderEpoch,
+        replicas: each.replicas,
+        isr: each.isr,
+        elr: each.elr,
+        lastKnownElr: each.lastKnownElr,
+        adding: each.adding,
+        removing: each.removing,
+      }))
       .toSorted((a, b) => a.partition - b.partition),
   };
 }

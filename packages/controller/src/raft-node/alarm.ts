@@ -20,7 +20,10 @@ export class Alarm {
   #pending: { readonly at: Millis; readonly timer: Timer } | null = null;
   #ringAt: Millis = Number.POSITIVE_INFINITY;
   #stalledMs: Millis = 0;
-  /** The last stall. `isRepeated` means that the previous one was longer than the time between. */
+  /**
+   * The last stall. `isRepeated` means that the previous stall lasted longer than the process then
+   * ran before this one.
+   */
   #stall = { at: Number.NEGATIVE_INFINITY, forMs: 0, isRepeated: false };
 
   constructor(options: AlarmOptions) {

@@ -55,7 +55,7 @@ export class BrokerLeases {
   readonly #options: BrokerLeasesOptions;
   readonly #leases = new Map<NodeId, Lease>();
   #wake: { readonly at: Millis; readonly timer: Timer } | null = null;
-  /** The end of the period after a long stall in which brokers may be giving up their streams. */
+  /** The end of the period after a long stall in which brokers may close their streams to retry. */
   #overloadedUntil = Number.NEGATIVE_INFINITY;
   /** How much longer than a session timeout a broker may take to establish a session. */
   #reconnectExtraMs: Millis = 0;

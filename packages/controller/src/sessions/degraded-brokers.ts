@@ -27,9 +27,9 @@ import {
 import type { ControllerConfig } from "../config.ts";
 import { findSlowBrokers } from "./slow-brokers.ts";
 
-/** The first probation lasts this many session timeouts. Each relapse doubles it. */
+/** The first probation lasts this many session timeouts. Each further one is twice as long. */
 const probationSessions = 5;
-/** The longest probation. Relapses are forgotten after twice this time without symptoms. */
+/** The longest probation. The doubling is reset once a broker has been fast for twice as long. */
 const probationMsMax = 300_000;
 /** A slow broker with this latency ends the probations of all others. */
 const stalledMsMin = 1_500;
@@ -51,7 +51,7 @@ interface ReceivedReport extends ProgressReport {
 
 interface Probation {
   readonly durationMs: Millis;
-  readonly isRelapse: boolean;
+  readonly isRepeated: boolean;
   /** When the broker was last seen to be slow. */
   sinceMs: Millis;
   /** The image in which its partitions were last checked. */
@@ -60,13 +60,14 @@ interface Probation {
 
 /**
  * Compares the progress reports in the brokers' heartbeats during one term. It marks a slow broker
- * as degraded, and removes the mark after a probation without symptoms (docs/adr/0076).
+ * as degraded, and removes the mark once the broker has been fast for a probation period
+ * (docs/adr/0076).
  */
 export class DegradedBrokers {
   readonly #options: DegradedBrokersOptions;
   readonly #reports = new Map<NodeId, ReceivedReport>();
   readonly #probations = new Map<NodeId, Probation>();
-  /** The brokers that share a partition with a broker, cached until its replicas change. */
+  /** Caches the result of `#replicaSetsOf` until the broker's replicas change. */
   readonly #replicaSets = new WeakMap<ReplicaIndex, readonly NodeId[][]>();
   /** Set while a check is scheduled or running. */
   #timer: Timer | null = null;
@@ -112,8 +113,9 @@ export class DegradedBrokers {
       peersOf: (id) => this.#peersOf(id, live),
       replicaSetsOf: (id) => this.#replicaSetsOf(id),
     });
-    // A broker on probation may be needed in the place of one that has just become slow. After a
-    // relapse that takes a stall, or a load that follows the leader would move it back and forth.
+    // A probation ends early if the broker may have to replace one that has just become slow. A
+    // repeated probation ends early only if a broker has stalled. Otherwise, a load that slows down
+    // every leader would move the leadership back and forth.
     const hasStalled = [...slow.keys()].some((id) => this.#isStalled(id));
     const hasNewlySlow = [...slow.keys()].some((id) => !isDegraded(image, id));
     const changes = live.flatMap((broker) => {
@@ -121,7 +123,7 @@ export class DegradedBrokers {
       const reason = degraded ?? slow.get(brokerId);
       if (reason === undefined) return [];
       const probation = this.#probationOf(broker, now);
-      const endsEarly = hasStalled || (hasNewlySlow && !probation.isRelapse);
+      const endsEarly = hasStalled || (hasNewlySlow && !probation.isRepeated);
       if (slow.has(brokerId) || !this.#reports.has(brokerId)) probation.sinceMs = now;
       else if (endsEarly || now - probation.sinceMs >= probation.durationMs) {
         return [this.#submit(broker, null)];
@@ -168,8 +170,8 @@ export class DegradedBrokers {
     if (previous !== undefined && degraded !== undefined) return previous;
     const firstMs = probationSessions * this.#options.config.sessionTimeoutMs;
     const durationMs = Math.min(previous ? 2 * previous.durationMs : firstMs, probationMsMax);
-    const isRelapse = previous !== undefined;
-    const probation = { durationMs, isRelapse, sinceMs: now, checkedImage: null };
+    const isRepeated = previous !== undefined;
+    const probation = { durationMs, isRepeated, sinceMs: now, checkedImage: null };
     this.#probations.set(brokerId, probation);
     return probation;
   }

@@ -6,7 +6,7 @@ import type { LinkLatency, ProgressReport } from "@sordini/metadata";
 
 /** A round trip between two regions can take longer than `slowMsMin`. */
 const slowLinkMsMin = 2 * slowMsMin;
-/** The load of a few partitions does not explain a longer latency than this. */
+/** A latency above this counts as a fault even if the other replicas are as slow. */
 const sharedLoadMsMax = 5_000;
 
 export interface ClusterProgress {
@@ -107,7 +107,7 @@ function chooseEnd(links: readonly Link[], isDegraded: ClusterProgress["isDegrad
 
 /** Returns the peaks of all links among this many brokers, of which only `slow` were reported. */
 function peaksOf(slow: readonly Link[], brokerCount: number): Millis[] {
-  // Without another link for comparison, only a link that is slow by any standard stands out.
+  // Without another link for comparison, a fixed latency serves as the baseline.
   if (brokerCount < 2) return [slowLinkMsMin];
   return Array.from({ length: brokerCount * (brokerCount - 1) }, (_, i) => slow[i]?.peakMs ?? 0);
 }

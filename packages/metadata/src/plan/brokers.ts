@@ -18,7 +18,7 @@ import type {
   UnfenceBroker,
   UnfenceBrokerReply,
 } from "../broker-commands.ts";
-import { completeReplicas } from "../eligibility.ts";
+import { isOnlyCompleteReplica } from "../eligibility.ts";
 import { type BrokerImage, type Image, isLive, leadershipsOf, replicasOn } from "../image.ts";
 import { registeredBrokersMax } from "../limits.ts";
 import { metadataVersionOf, supportedLevelOf } from "../metadata-version.ts";
@@ -146,10 +146,7 @@ function checkSuccessor(
 
 /** Returns the partitions for which the broker is the only in-sync or eligible replica. */
 export function partitionsDependingOn(image: Image, brokerId: NodeId): readonly PartitionState[] {
-  return replicasOn(image, brokerId).filter((state) => {
-    const complete = completeReplicas(state);
-    return complete.length === 1 && complete[0] === brokerId;
-  });
+  return replicasOn(image, brokerId).filter((state) => isOnlyCompleteReplica(state, brokerId));
 }
 
 /** Names the first few partitions, for an error message. */

@@ -42,10 +42,10 @@ export function leaderAfterHandover(
   image: Image,
   state: Pick<PartitionState, "replicas" | "isr" | "leader">,
 ): NodeId {
-  const rank = rankOf(image, state.leader);
+  const rank = leaderRankOf(image, state.leader);
   if (rank === 0) return state.leader;
   const successor = electClean(image, state);
-  return successor !== -1 && rankOf(image, successor) < rank ? successor : state.leader;
+  return successor !== -1 && leaderRankOf(image, successor) < rank ? successor : state.leader;
 }
 
 /** Returns the topic's `unclean.leader.election.enable`. */
@@ -60,11 +60,11 @@ export function uncleanAllowed(
 
 function bestCandidate(image: Image, candidates: readonly NodeId[]): NodeId | undefined {
   const live = candidates.filter((id) => isLive(image.brokers.get(id)));
-  return live.sort((a, b) => rankOf(image, a) - rankOf(image, b))[0];
+  return live.sort((a, b) => leaderRankOf(image, a) - leaderRankOf(image, b))[0];
 }
 
-/** A broker with a lower rank is a better leader. */
-export function rankOf(image: Image, brokerId: NodeId): number {
+/** Returns 0 for an active broker, 2 for a degraded one, and otherwise 1. Lower is better. */
+export function leaderRankOf(image: Image, brokerId: NodeId): number {
   if (isDegraded(image, brokerId)) return 2;
   return brokerModeOf(image, brokerId) === "active" ? 0 : 1;
 }

@@ -6,7 +6,7 @@ import { containsLog, type LogSummary, mostCompleteLog } from "../log-comparison
 import { originalReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
-import { rankOf, uncleanAllowed } from "./elections.ts";
+import { leaderRankOf, uncleanAllowed } from "./elections.ts";
 import { type PartitionChange, updatePartition } from "./partition-updates.ts";
 
 // These functions elect a leader when no in-sync process is available. Any one disk may be empty,
@@ -81,7 +81,7 @@ function usableLogs(image: Image, state: PartitionState, context: ElectionContex
   const missing = unreportedReplicas(image, state, context);
   return state.replicas
     .filter((id) => !missing.includes(id))
-    .sort((a, b) => rankOf(image, a) - rankOf(image, b))
+    .sort((a, b) => leaderRankOf(image, a) - leaderRankOf(image, b))
     .flatMap((id) => reports?.get(id)?.log ?? []);
 }
 

@@ -6,7 +6,7 @@ import type {
   IsrChangeFailure,
   IsrMember,
 } from "../broker-commands.ts";
-import { completeReplicas } from "../eligibility.ts";
+import { isOnlyCompleteReplica } from "../eligibility.ts";
 import { type Image, isLive, partitionOf } from "../image.ts";
 import { partitionsPerPlanMax } from "../limits.ts";
 import { comparesLogs } from "../metadata-version.ts";
@@ -110,7 +110,7 @@ function resign(
     (leader === -1 && !comparesLogs(draft.image) ? noSuccessor(brokerId) : null);
   const { topicId, partition } = current;
   if (refused !== null) return { ...refused, topicId, partition, current };
-  const isLastCopy = completeReplicas(current).join() === String(brokerId);
+  const isLastCopy = isOnlyCompleteReplica(current, brokerId);
   const lastKnownElr = [...(current.lastKnownElr ?? []), ...(isLastCopy ? [brokerId] : [])];
   const changeTo = (state: PartitionState, nextLeader: NodeId) => {
     const next = { ...state, leader: nextLeader, isr: remainingIsr, lastKnownElr };

@@ -86,13 +86,7 @@ export class SegmentWriter {
   }
 
   /** Covers the remaining offsets below `offset`, which belong to `epoch`, with a filler. */
-  async fillTo({
-    offset,
-    epoch,
-  }: {
-    readonly offset: Offset;
-    readonly epoch: Epoch;
-  }): Promise<void> {
+  async fillTo({ offset, epoch }: { offset: Offset; epoch: Epoch }): Promise<void> {
     while (this.nextOffset < offset) {
       const from = this.nextOffset;
       const hasDeleteHorizon = from < this.deleteHorizonEnd;

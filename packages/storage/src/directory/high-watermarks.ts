@@ -10,6 +10,7 @@ export const highWatermarksFileName = "high-watermarks";
 
 /** An entry has a log id, an offset and a leader epoch. Its CRC-32C follows it. */
 const entryBytes = 26 + 8 + 4;
+const entryWithCrcBytes = entryBytes + 4;
 
 /**
  * Stores the high watermarks of a directory's logs in the background (docs/adr/0080).
@@ -45,7 +46,7 @@ export class HighWatermarkFile {
       this.#warn(error);
       return new Uint8Array(0);
     });
-    for (let at = 0; at + entryBytes + 4 <= bytes.length; at += entryBytes + 4) {
+    for (let at = 0; at + entryWithCrcBytes <= bytes.length; at += entryWithCrcBytes) {
       const entry = bytes.subarray(at, at + entryBytes);
       if (new ByteReader(bytes, at + entryBytes).uint32() !== crc32c(entry)) continue;
       const reader = new ByteReader(entry);
@@ -104,9 +105,9 @@ export class HighWatermarkFile {
 
   async #encode(): Promise<Uint8Array> {
     const logs = [...this.#logs.values()];
-    const bytes = new Uint8Array(logs.length * (entryBytes + 4));
+    const bytes = new Uint8Array(logs.length * entryWithCrcBytes);
     for (const [index, log] of logs.entries()) {
-      bytes.set(this.#entryOf(log), index * (entryBytes + 4));
+      bytes.set(this.#entryOf(log), index * entryWithCrcBytes);
       if (shouldYield(index)) await yieldToEventLoop(this.#shared.timers);
     }
     return bytes;
@@ -116,7 +117,7 @@ export class HighWatermarkFile {
     const { committedEnd } = log;
     const known = this.#entries.get(log);
     if (known?.committedEnd === committedEnd) return known.bytes;
-    const writer = new ByteWriter(entryBytes + 4);
+    const writer = new ByteWriter(entryWithCrcBytes);
     writeLogId(writer, log.id);
     writer.int64(committedEnd).int32(log.epochs.epochOf(committedEnd - 1));
     const bytes = writer.uint32(this.#shared.crc32c(writer.written)).written;

@@ -17,7 +17,7 @@ interface LogParts extends RepairedLog {
   readonly markCorrupt: (reason: string) => void;
 }
 
-/** Implements LogIntegrity. Each segment holds its own findings, so they end when it does. */
+/** Implements LogIntegrity. Corrupt ranges are stored in their segment, and removed with it. */
 export class SegmentedLogIntegrity implements LogIntegrity {
   readonly #shared: SharedByWriters;
   readonly #log: LogParts;

@@ -109,7 +109,8 @@ export class LogVerifier {
     const corrupt: CorruptBytes[] = [];
     for await (const found of scanSegment(expected, { offset: baseOffset, position: 0 })) {
       if ("bytes" in found) checksum.add(found.bytes, 0);
-      else if (corrupt.push(found) === corruptRangesPerSegmentMax) break;
+      else corrupt.push(found);
+      if (corrupt.length === corruptRangesPerSegmentMax) break;
     }
     await whileUnchanged(async () => {
       const isComplete = segment.isSealed && segment.sizeBytes === sizeBytes;

@@ -66,11 +66,11 @@ export class RangeRepair {
   async run(): Promise<boolean> {
     const { from, to } = this.#task.range;
     if (await this.#hasBecomeReadable()) return false;
-    // A filler follows from its offsets and its epoch, so it needs no other replica.
+    // A filler can be rebuilt from its offsets and its epoch, so it needs no other replica.
     const epoch = this.#log.contents.epochs.epochOf(to - 1);
     for (const hasDeleteHorizon of [false, true]) {
       const filler = fillerBatch({ from, to, epoch, hasDeleteHorizon }, this.#shared.crc32c);
-      if (epoch >= 0 && (await this.#matchesRemains(filler))) return this.#overwrite(filler);
+      if (epoch >= 0 && (await this.#matchesCorruptBytes(filler))) return this.#overwrite(filler);
     }
     const first = await this.#fetch(from);
     if (first === null || !this.#mayContinue) return false;
@@ -219,11 +219,13 @@ export class RangeRepair {
     const copy = joinBytes(batches);
     if (copy.length !== sizeBytes || baseOffsetAt(copy, 0) !== from) return false;
     // Each cleaner rewrites batches at its own time, so in a compacted log the size is no proof.
-    return !this.#mayBeCompacted || (batches.length === 1 && (await this.#matchesRemains(copy)));
+    return (
+      !this.#mayBeCompacted || (batches.length === 1 && (await this.#matchesCorruptBytes(copy)))
+    );
   }
 
   /** Returns true if the corrupt bytes still have this batch's CRC, or all that the CRC covers. */
-  async #matchesRemains(batch: Uint8Array): Promise<boolean> {
+  async #matchesCorruptBytes(batch: Uint8Array): Promise<boolean> {
     const { position, sizeBytes } = this.#task.range;
     if (batch.length !== sizeBytes) return false;
     const local = await this.#read(this.#task.segment, { position, length: sizeBytes });

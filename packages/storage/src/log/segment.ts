@@ -55,7 +55,7 @@ export class Segment implements CommittedSegment {
   isSuspect = false;
   /** True if a read has failed since the segment was last found to be intact. */
   blocksReads = false;
-  /** The position of a bad sector that was met since then, or null. */
+  /** The position of a bad sector, or null. It is reset together with `blocksReads`. */
   unreadableAt: number | null = null;
   /** The path is cached, because every write uses it to look up the open file. */
   #path: string | undefined;

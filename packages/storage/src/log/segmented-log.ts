@@ -104,7 +104,7 @@ export class SegmentedLog implements PartitionLog {
       ...parts,
       isSalvaged: options.state.isSalvaged === true,
       truncator: this.#truncator,
-      markCorrupt: (reason) => this.#markCorrupt(reason),
+      markCorrupt: onCorrupt,
     });
   }
 

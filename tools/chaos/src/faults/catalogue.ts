@@ -12,7 +12,7 @@ import { powerLoss } from "./power-loss.ts";
 import { reset } from "./reset.ts";
 import { restartStorm } from "./restart-storm.ts";
 import { rollingRestart } from "./rolling-restart.ts";
-import { hungDisk, slowDisk, wrongClock } from "./sick-node.ts";
+import { hungDisk, slowDisk, wrongClock } from "./degraded-node.ts";
 import { slow } from "./slow.ts";
 
 /** Every fault, in the order in which --help lists them. */

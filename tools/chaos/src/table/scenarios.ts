@@ -26,7 +26,7 @@ export interface Scenario {
 }
 
 /** Kafka needs up to 1.5 times `replica.lag.time.max.ms`, or 45 s, to shrink an ISR. */
-const sickSeconds = 50;
+const faultSeconds = 50;
 const clockSeconds = 10;
 /** How long a node stays down. It exceeds the session timeouts of both products. */
 const downMs = 15_000;
@@ -46,22 +46,22 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: "hung-disk",
-    title: `The leader's disk hangs for ${sickSeconds} s`,
-    run: holding("leader", { isHung: true }, sickSeconds),
+    title: `The leader's disk hangs for ${faultSeconds} s`,
+    run: systemFault("leader", { isHung: true }, faultSeconds),
   },
   {
     name: "slow-disk",
-    title: `A follower's syncs take 2 s, for ${sickSeconds} s`,
-    run: holding("follower", { syncDelayMs: 2000 }, sickSeconds),
+    title: `A follower's syncs take 2 s, for ${faultSeconds} s`,
+    run: systemFault("follower", { syncDelayMs: 2000 }, faultSeconds),
   },
   {
     name: "one-way-cut",
-    title: `Nothing from the leader reaches one follower for ${sickSeconds} s`,
+    title: `Nothing from the leader reaches one follower for ${faultSeconds} s`,
     usesProxies: true,
     async run({ network, leader, follower }) {
       const link = network.link({ from: leader.nodeId, to: follower.nodeId });
       link.set({ isBlocked: true });
-      await sleep(sickSeconds * 1000);
+      await sleep(faultSeconds * 1000);
       link.set({});
       if (link.traffic.heldBytes === 0) throw new FaultMissed("No traffic was blocked");
       return `${link.traffic.heldBytes} bytes were blocked`;
@@ -70,7 +70,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: "wrong-clock",
     title: `The leader's clock is 30 days ahead for ${clockSeconds} s`,
-    run: holding("leader", { clockOffsetSeconds: monthSeconds }, clockSeconds),
+    run: systemFault("leader", { clockOffsetSeconds: monthSeconds }, clockSeconds),
   },
 ];
 
@@ -113,7 +113,7 @@ async function crashAll({ leader, follower, controller }: ScenarioContext): Prom
   await sleep(downMs);
 }
 
-function holding(
+function systemFault(
   role: "leader" | "follower",
   fault: SystemFault,
   seconds: number,

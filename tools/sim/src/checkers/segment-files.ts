@@ -11,7 +11,7 @@ import {
 import { logDirectoryName, parseSegmentName, type PartitionLog } from "@sordini/storage";
 import type { MemoryFiles } from "@sordini/storage-testing";
 
-// These functions inspect a log's files behind the broker's back, so they never cause a repair.
+// These functions read a log's files directly, so they never cause a repair.
 
 export interface StoredBatch {
   readonly path: string;

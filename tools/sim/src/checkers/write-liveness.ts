@@ -2,7 +2,7 @@ import type { Millis } from "@sordini/base";
 import { brokersOf, type Image } from "@sordini/metadata";
 import { InvariantViolation } from "./cluster-view.ts";
 
-/** How soon after a disk or a link becomes sick the writes must be back to normal (L16). */
+/** How soon after a disk or a link degrades the writes must be back to normal (L16). */
 const recoveryMsMax = 5_000;
 /** The longest normal write. It is shorter than one sync of a slow disk. */
 const normalMsMax = 1_500;

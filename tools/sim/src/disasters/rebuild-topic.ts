@@ -14,7 +14,7 @@ import { type LogDirectory, openLogDirectory } from "@sordini/storage";
 import { SimInspector } from "../cluster/sim-inspector.ts";
 import { logDirectory, metadataDirectory, type SimNode } from "../cluster/sim-node.ts";
 import { permanentTopic } from "../workload/topics.ts";
-import type { DisasterCluster } from "./disaster-cluster.ts";
+import type { DisasterRun } from "./disaster-run.ts";
 
 const ignore = (): void => undefined;
 const silent = { debug: ignore, info: ignore, warn: ignore, error: ignore };
@@ -24,23 +24,23 @@ const silent = { debug: ignore, info: ignore, warn: ignore, error: ignore };
  * --rebuild-topics` does. `keepsOldMetadata` salvages a copy from before the topic was created.
  */
 export async function rebuildTopic(
-  site: DisasterCluster,
+  run: DisasterRun,
   { keepsOldMetadata }: { readonly keepsOldMetadata: boolean },
 ): Promise<void> {
-  const { cluster, client, chance, state } = site;
+  const { cluster, client, chance, state } = run;
   const { nodeId, disk } = cluster.anchor;
   disk.replace();
   for (const node of cluster.machines.values()) node.disk.attach(client.process);
   const replicas: FoundReplica[] = [];
   for (const brokerId of cluster.brokerIds) {
     const node = cluster.node(brokerId);
-    const directory = await openOffline(site, node);
+    const directory = await openOffline(run, node);
     replicas.push(...(await findReplicas(node.disk.files, { brokerId, directory })));
   }
   const partition = await rebuildPartition(replicas, silent);
   assert(!isFailure<FoundPartition>(partition), "intact logs need no repair");
   for (const { directory } of replicas) await directory.close();
-  const records = recoveredRecords(keepsOldMetadata ? site.imageWithoutTopic : emptyImage, {
+  const records = recoveredRecords(keepsOldMetadata ? run.imageWithoutTopic : emptyImage, {
     brokerEpoch: Math.max(...replicas.map(({ directory }) => directory.brokerEpoch)),
     topics: [{ topicId: state.topicId, name: permanentTopic, partitions: [partition] }],
   });
@@ -54,7 +54,7 @@ export async function rebuildTopic(
 }
 
 async function openOffline(
-  { cluster, client: { process }, chance }: DisasterCluster,
+  { cluster, client: { process }, chance }: DisasterRun,
   { nodeId, disk: { files } }: SimNode,
 ): Promise<LogDirectory> {
   const inspector = new SimInspector(process, chance);

@@ -4,7 +4,7 @@ import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records"
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { RecordName } from "../checkers/history.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
-import { DisasterCluster } from "./disaster-cluster.ts";
+import { DisasterRun } from "./disaster-run.ts";
 import { type Disaster, disasters } from "./disasters.ts";
 
 // These runs go beyond the fault model, so a partition may lose acknowledged records, and the other
@@ -16,59 +16,59 @@ const decompression = { compression: nodeCompression, bytesMax: recordBatchBytes
 
 /** Starts the cluster and injects random disasters. Throws InvariantViolation. */
 export async function runDisasters(cluster: SimCluster): Promise<void> {
-  const site = new DisasterCluster(cluster);
-  await site.start();
+  const run = new DisasterRun(cluster);
+  await run.start();
   for (let round = 1; round <= disastersPerRun; round++) {
-    await site.recover();
-    await site.writeForAWhile();
-    const disaster = site.chance.pick(disasters);
+    await run.recover();
+    await run.writeForAWhile();
+    const disaster = run.chance.pick(disasters);
     cluster.counts.add(`disaster: ${disaster.name}`);
     cluster.world.note(`FAULT ${disaster.name}`);
     const fileCount = quarantinedFiles(cluster).length;
-    await disaster.inject(site, { isLast: round === disastersPerRun });
-    if (site.chance.isHit(0.2)) await startWithLittleSpace(site);
-    if (site.chance.isHit(0.5)) interruptQuarantines(site);
-    await site.recover();
+    await disaster.inject(run, { isLast: round === disastersPerRun });
+    if (run.chance.isHit(0.2)) await startWithLittleSpace(run);
+    if (run.chance.isHit(0.5)) interruptQuarantines(run);
+    await run.recover();
     for (const { disk } of cluster.machines.values()) disk.heal();
     if (disaster.quarantines === "none" && quarantinedFiles(cluster).length > fileCount) {
       throw new InvariantViolation("I80", `records were quarantined after a ${disaster.name}`);
     }
-    await checkRecords(site, disaster);
+    await checkRecords(run, disaster);
   }
 }
 
 /** Starts the stopped nodes on disks that accept appends, but have no space for a copy at first. */
-async function startWithLittleSpace(site: DisasterCluster): Promise<void> {
-  const stopped = [...site.cluster.machines.values()].filter(({ isRunning }) => !isRunning);
+async function startWithLittleSpace(run: DisasterRun): Promise<void> {
+  const stopped = [...run.cluster.machines.values()].filter(({ isRunning }) => !isRunning);
   for (const node of stopped) {
     node.start();
     node.disk.files.free = 1 << 20;
   }
-  await site.pass(2_000);
+  await run.advance(2_000);
   for (const { disk } of stopped) disk.isFull = false;
 }
 
 /** Cuts each broker's power at a random step of its next copy. */
-function interruptQuarantines(site: DisasterCluster): void {
-  const { cluster, chance } = site;
+function interruptQuarantines(run: DisasterRun): void {
+  const { cluster, chance } = run;
   for (const id of cluster.brokerIds) {
     cluster.node(id).disk.holdNext({
       matches: ({ kind, path }) => kind !== "list" && isQuarantined(path) && chance.isHit(0.2),
       forMs: 1,
-      onHeld: () => void cluster.world.after(0, `n${id} loses power`, () => site.losePower([id])),
+      onHeld: () => void cluster.world.after(0, `n${id} loses power`, () => run.losePower([id])),
     });
   }
 }
 
 /** Ends with a power failure, so that only the durable part of the quarantines counts. */
-async function checkRecords(site: DisasterCluster, disaster: Disaster): Promise<void> {
-  const { cluster, acknowledged } = site;
+async function checkRecords(run: DisasterRun, disaster: Disaster): Promise<void> {
+  const { cluster, acknowledged } = run;
   const expected = [...acknowledged];
-  const served = new Set(await site.complete("the leader's log", readLeader(site)));
-  site.losePower(cluster.brokerIds);
+  const served = new Set(await run.complete("the leader's log", readLeader(run)));
+  run.losePower(cluster.brokerIds);
   const quarantined = new Set(quarantinedFiles(cluster).flatMap(namesIn));
   for (const [name, offset] of expected) {
-    if (offset < site.deletedTo || served.has(name)) continue;
+    if (offset < run.deletedTo || served.has(name)) continue;
     const record = `${disaster.name}: the acknowledged record ${name} at offset ${offset}`;
     if (!quarantined.has(name)) throw new InvariantViolation("I80", `${record} was destroyed`);
     if (disaster.quarantines !== "any") {
@@ -79,7 +79,7 @@ async function checkRecords(site: DisasterCluster, disaster: Disaster): Promise<
   }
 }
 
-async function readLeader({ cluster, state }: DisasterCluster): Promise<RecordName[]> {
+async function readLeader({ cluster, state }: DisasterRun): Promise<RecordName[]> {
   const log = cluster.node(state.leader).logDirectory?.get(state);
   assert(log !== undefined, "the leader must have a log");
   const names: RecordName[] = [];

@@ -31,7 +31,7 @@ export class CorruptionBudget {
   readonly #controllers = new Set<NodeId>();
   /** The flipped bytes of each broker. A broker stays in sync until it reads one of them. */
   readonly #flips = new Map<NodeId, FlippedByte[]>();
-  /** The broker whose disk has lost records without a trace. */
+  /** The broker whose disk has lost records undetectably. */
   #staleNodeId: NodeId | null = null;
 
   constructor(cluster: SimCluster) {
@@ -83,7 +83,7 @@ export class CorruptionBudget {
     return !others.some((id) => this.#brokers.has(id) || this.#hasFlippedByte(id));
   }
 
-  /** The broker that has lost records without a trace and has not caught up yet, or null. */
+  /** The broker that has lost records undetectably and has not caught up yet, or null. */
   get staleNodeId(): NodeId | null {
     if (this.#staleNodeId !== null && this.#hasRecovered(this.#staleNodeId))
       this.#staleNodeId = null;

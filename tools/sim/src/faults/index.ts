@@ -11,7 +11,7 @@ import { processFaults } from "./process-faults.ts";
 import { quorumFaults } from "./quorum-faults.ts";
 import { staleDiskFaults } from "./stale-disk-faults.ts";
 import { forgeryFaults } from "./forgery-faults.ts";
-import { sickMachine } from "./sick-faults.ts";
+import { degradedMachine } from "./degradation-faults.ts";
 
 export const faults: readonly Fault[] = [
   ...processFaults,
@@ -24,7 +24,7 @@ export const faults: readonly Fault[] = [
   ...quorumFaults,
   metadataRollback,
   ...forgeryFaults,
-  sickMachine,
+  degradedMachine,
 ];
 
 /** The share of all fault kinds that a run uses: either many kinds, or a few more often. */

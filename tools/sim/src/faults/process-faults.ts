@@ -154,7 +154,7 @@ export function losePower(nemesis: Nemesis, target: SimNode, chance: Chance): vo
   nemesis.startLater(target, nemesis.pickDownMs(chance));
 }
 
-/** Cuts the power of those of the machines that run, by default of all, and schedules restarts. */
+/** Cuts the power of the running machines among `nodes`, and schedules their restarts. */
 export function loseAllPower(
   nemesis: Nemesis,
   chance: Chance,

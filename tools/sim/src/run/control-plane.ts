@@ -28,7 +28,7 @@ export async function checkControlPlane(cluster: SimCluster): Promise<void> {
   await chance.pick([
     () => checks.slowDisks(chance.pick([700, 2_000])),
     () => checks.starvation(chance, chance.pick([300, 1_500, 4_000])),
-    () => checks.sickDisk(chance.pick([2_000, "hung"] as const)),
+    () => checks.degradedDisk(chance.pick([2_000, "hung"] as const)),
   ])();
 }
 
@@ -64,17 +64,19 @@ export class ControlPlaneChecks {
   }
 
   /** Makes only the active controller's disk slow or hung. It must commit, resign and stay out. */
-  async sickDisk(syncMs: Millis | "hung"): Promise<void> {
-    const sick = this.#first;
-    if (syncMs === "hung") sick.disk.hang();
-    else sick.disk.slowDown(syncMs);
-    this.#brokers.delete(sick);
+  async degradedDisk(syncMs: Millis | "hung"): Promise<void> {
+    const degraded = this.#first;
+    if (syncMs === "hung") degraded.disk.hang();
+    else degraded.disk.slowDown(syncMs);
+    this.#brokers.delete(degraded);
     const before = this.#cluster.appliedTo;
-    sick.process?.run(() => sick.controller?.raft.propose(encodeRecords([]), () => undefined));
+    degraded.process?.run(() =>
+      degraded.controller?.raft.propose(encodeRecords([]), () => undefined),
+    );
     await this.#expect("a commit", 2_000, () => this.#cluster.appliedTo > before);
-    await this.#expect("a handover", 4_000, () => (this.#cluster.active ?? sick) !== sick);
-    if (await this.#run(5_000, () => sick.controller?.isActive === true)) {
-      throw new InvariantViolation("I76", `n${sick.nodeId} was elected despite its disk`);
+    await this.#expect("a handover", 4_000, () => (this.#cluster.active ?? degraded) !== degraded);
+    if (await this.#run(5_000, () => degraded.controller?.isActive === true)) {
+      throw new InvariantViolation("I76", `n${degraded.nodeId} was elected despite its disk`);
     }
   }
 

@@ -62,7 +62,10 @@ export class FinalChecks {
     this.#checkHistories();
   }
 
-  /** Waits until the scrubbers have repaired every file. No read helps them to find one (I77). */
+  /**
+   * Waits until the scrubbers have repaired every file. They must find the corruption without the
+   * help of a failed read (I77).
+   */
   async #awaitRepairs(): Promise<void> {
     const { world, mayFlipBits } = this.#simulation;
     const { invariant, msMax } = deadlines.scrubbing;

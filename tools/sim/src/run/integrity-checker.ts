@@ -14,7 +14,7 @@ interface Removal {
 }
 
 /**
- * Checks that a removed replica outlasts the corruption of the remaining ones (I78). It also checks
+ * Checks that a removed replica is kept until the remaining ones are repaired (I78). It also checks
  * that no broker finds corruption before a fault has caused some (I13), since a repair would
  * otherwise hide a bug that loses written bytes.
  */
@@ -56,11 +56,8 @@ export class IntegrityChecker implements StateChecker {
 
   #noteRemoval(nodeId: NodeId, state: PartitionState): void {
     const directory = this.#cluster().node(nodeId).logDirectory;
-    if (
-      directory === null ||
-      (directory.get(state)?.logStart ?? 0) === (directory.get(state)?.logEnd ?? 0)
-    )
-      return;
+    const log = directory?.get(state);
+    if (directory === null || log === undefined || log.logStart === log.logEnd) return;
     const problems = this.#problemsOf(state);
     if (problems.length > 0) this.#removals.add({ nodeId, directory, state, problems });
   }

@@ -10,9 +10,9 @@ import { checkControlPlane } from "./control-plane.ts";
 import { FinalChecks } from "./final-checks.ts";
 import { Recovery } from "./recovery.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
-import { checkSickMachine } from "./sick-machine.ts";
+import { checkDegradedMachine } from "./degraded-machine.ts";
 import { deadlines, type RunOptions, Simulation, StepLimitReached } from "./simulation.ts";
-import { PromiseExceeded } from "./unpromised-elections.ts";
+import { FaultModelExceeded } from "./exempt-elections.ts";
 import { type FoundViolation, violationOf } from "./violation.ts";
 
 export interface SeedResult {
@@ -78,7 +78,7 @@ async function findViolation(
     await run();
     return null;
   } catch (error) {
-    const isEnd = error instanceof StepLimitReached || error instanceof PromiseExceeded;
+    const isEnd = error instanceof StepLimitReached || error instanceof FaultModelExceeded;
     return isEnd ? null : violationOf(error);
   } finally {
     process.off("unhandledRejection", failed);
@@ -91,7 +91,7 @@ async function runPhases(simulation: Simulation): Promise<void> {
   const recovery = new Recovery(simulation);
   await recovery.run();
   await new FinalChecks(simulation, recovery).run();
-  await checkSickMachine(simulation.cluster);
+  await checkDegradedMachine(simulation.cluster);
   await checkControlPlane(simulation.cluster);
 }
 

@@ -19,7 +19,7 @@ import { World } from "../world/world.ts";
 import { Exemptions } from "./exemptions.ts";
 import { IntegrityChecker } from "./integrity-checker.ts";
 import type { Scenario } from "./scenario.ts";
-import { watchUnpromisedElections } from "./unpromised-elections.ts";
+import { watchExemptElections } from "./exempt-elections.ts";
 import { Workloads } from "./workloads.ts";
 
 export interface RunOptions {
@@ -105,7 +105,7 @@ export class Simulation {
     this.topics = new Topics(this.cluster);
     readFromReplacedLeaders(this.cluster);
     this.nemesis = new Nemesis(this.cluster, this.topics);
-    watchUnpromisedElections(this.cluster, this.nemesis.budget);
+    watchExemptElections(this.cluster, this.nemesis.budget);
     this.exemptions = new Exemptions(this.cluster, this.nemesis);
     this.mayFlipBits = actions.some(({ fault }) => /rot$|^corrupt files$|^bad sector$/.test(fault));
     this.workloads = new Workloads(this);

@@ -52,10 +52,13 @@ describe.each([true, false])("the control plane (I76), combined roles: %s", (com
     await expect(checks.starvation(new Chance(ms), ms)).resolves.toBeUndefined();
   });
 
-  test.each([2_000, "hung"] as const)("replaces a leader with a sick disk (%s)", async (syncMs) => {
-    const { checks } = await start({ combined });
-    await expect(checks.sickDisk(syncMs)).resolves.toBeUndefined();
-  });
+  test.each([2_000, "hung"] as const)(
+    "replaces a leader with a degraded disk (%s)",
+    async (syncMs) => {
+      const { checks } = await start({ combined });
+      await expect(checks.degradedDisk(syncMs)).resolves.toBeUndefined();
+    },
+  );
 
   test.each(["send", "receive"])("replaces a leader that cannot %s within 5 s", async (what) => {
     const { small, cluster, first, others, fenced } = await start({ combined });

@@ -21,7 +21,7 @@ export class PartitionModel {
   readonly name: string;
   /** The running replicas with an open log, as of the last observation. */
   readonly replicas = new Map<NodeId, RunningReplica>();
-  /** The replicas whose disk has lost records without a trace, until they rejoin the ISR. */
+  /** The replicas whose disk has lost records undetectably, until they rejoin the ISR. */
   readonly staleReplicas = new Set<NodeId>();
   /** The highest durable end that each follower reached in each epoch, across restarts. */
   readonly #held = new Map<Epoch, Map<NodeId, Offset>>();

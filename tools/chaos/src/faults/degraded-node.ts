@@ -4,13 +4,13 @@ import type { SystemFault } from "../disks/system-faults.ts";
 import { type FaultKind, FaultMissed, waitForEffect } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 
-export const hungDisk = sickNode({
+export const hungDisk = degradedNode({
   name: "hung-disk",
   description: "block every write and sync of one node",
   draw: () => ({ text: "hang the disk", isHung: true }),
 });
 
-export const slowDisk = sickNode({
+export const slowDisk = degradedNode({
   name: "slow-disk",
   description: "delay every sync of one node by up to 2 s",
   draw(chance) {
@@ -19,7 +19,7 @@ export const slowDisk = sickNode({
   },
 });
 
-export const wrongClock = sickNode({
+export const wrongClock = degradedNode({
   name: "wrong-clock",
   description: "set the wall clock of one node 30 days ahead or behind",
   draw(chance) {
@@ -28,12 +28,12 @@ export const wrongClock = sickNode({
   },
 });
 
-interface SickNodeOptions extends Pick<FaultKind, "name" | "description"> {
+interface DegradedNodeOptions extends Pick<FaultKind, "name" | "description"> {
   readonly draw: (chance: Chance) => SystemFault & { readonly text: string };
 }
 
 /** Defines a fault of a node that keeps running and sending heartbeats. */
-function sickNode({ name, description, draw }: SickNodeOptions): FaultKind {
+function degradedNode({ name, description, draw }: DegradedNodeOptions): FaultKind {
   return {
     name,
     description,

@@ -2,9 +2,9 @@ import { defaultControllerConfig } from "@sordini/controller";
 import { brokersOf } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import type { Shape } from "../../src/cluster/shape.ts";
-import { endSickness, sicknessNames } from "../../src/faults/sick-faults.ts";
+import { endDegradation, degradationNames } from "../../src/faults/degradation-faults.ts";
 import { defaultNetwork } from "../../src/network/network.ts";
-import { TimedWrites } from "../../src/run/sick-machine.ts";
+import { TimedWrites } from "../../src/run/degraded-machine.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { SmallCluster } from "./small-cluster.ts";
 
@@ -30,11 +30,11 @@ async function start(shape: Partial<Shape> = {}, minInsync = 2) {
   return { small, cluster, client, writes, degraded };
 }
 
-test.each(sicknessNames)(
+test.each(degradationNames)(
   "%s: writes recover, health says why, and the broker returns",
   async (name) => {
     const { small, cluster, writes, degraded } = await start();
-    await writes.withSickness(name, victim);
+    await writes.withDegradation(name, victim);
     const [avoided] = degraded();
     expect(name === "long one-way cut" ? [[1], [3]] : [[3]]).toContainEqual(degraded());
     // Each partition has changed once, although preferred leaders were elected several times.
@@ -47,7 +47,7 @@ test.each(sicknessNames)(
       new RegExp(`^Broker ${avoided} is degraded because ${reason}`),
     );
 
-    endSickness(cluster, victim);
+    endDegradation(cluster, victim);
     await small.pass(10_000);
     expect(degraded()).toEqual([avoided]);
     await small.until(() =>
@@ -60,7 +60,10 @@ test.each([1, 2, 3])(
   "writes recover from a cut between combined node %i and the next",
   async (nodeId) => {
     const { writes } = await start({ combined: true, controllers: 3 });
-    const ms = await writes.withSickness("long one-way cut", { nodeId, peerId: (nodeId % 3) + 1 });
+    const ms = await writes.withDegradation("long one-way cut", {
+      nodeId,
+      peerId: (nodeId % 3) + 1,
+    });
     expect(ms).toBeLessThan(5_000);
   },
 );
@@ -68,13 +71,16 @@ test.each([1, 2, 3])(
 test("writes recover when the disk of the active controller hangs", async () => {
   const { cluster, writes } = await start({ combined: true, controllers: 3 });
   const nodeId = cluster.active?.nodeId ?? -1;
-  expect(await writes.withSickness("hung disk", { nodeId, peerId: -1 })).toBeLessThan(5_000);
+  expect(await writes.withDegradation("hung disk", { nodeId, peerId: -1 })).toBeLessThan(5_000);
 });
 
 test("writes recover when the client cannot reach the leader's listener either", async () => {
   const { cluster, client, writes } = await start();
   cluster.network.blockListener(client.nodeId, 1);
-  const ms = await writes.withSickness("listener cut from all brokers", { nodeId: 1, peerId: 2 });
+  const ms = await writes.withDegradation("listener cut from all brokers", {
+    nodeId: 1,
+    peerId: 2,
+  });
   expect(ms).toBeLessThan(5_000);
 });
 
@@ -158,12 +164,12 @@ test("a degraded broker rejoins when another fails, and leaves when that one ret
   await small.until(() => hasIsr("1,2"));
 });
 
-test("a broker on probation takes the place of one that becomes sick", async () => {
+test("a broker on probation takes the place of one that degrades", async () => {
   const { small, cluster, writes, degraded } = await start();
   cluster.node(3).disk.hang();
   await small.until(() => degraded().length > 0);
   cluster.node(3).disk.recover();
-  await writes.withSickness("hung disk", { nodeId: 2, peerId: 1 });
+  await writes.withDegradation("hung disk", { nodeId: 2, peerId: 1 });
   expect(degraded()).toEqual([2]);
 });
 
@@ -215,6 +221,6 @@ test("a load that follows the leader does not keep moving it, but a hung disk do
     await small.pass(1_000);
   }
   expect(writes.partitions[0]?.leaderEpoch).toBeLessThan(10);
-  const ms = await writes.withSickness("hung disk", { nodeId: leader(), peerId: -1 });
+  const ms = await writes.withDegradation("hung disk", { nodeId: leader(), peerId: -1 });
   expect(ms).toBeLessThan(5_000);
 });

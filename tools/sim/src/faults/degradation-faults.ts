@@ -8,8 +8,8 @@ export interface Victim {
   readonly peerId: NodeId;
 }
 
-/** Faults of one machine whose process keeps running. They last until `endSickness` is called. */
-export const sicknesses = {
+/** Faults of one machine whose process keeps running. They last until `endDegradation`. */
+export const degradations = {
   "hung disk": (cluster, { nodeId }) => cluster.node(nodeId).disk.hang(),
   "slow disk": (cluster, { nodeId }) => cluster.node(nodeId).disk.slowDown(2_000),
   "long one-way cut": ({ network }, { nodeId, peerId }) => network.block(nodeId, peerId),
@@ -24,18 +24,18 @@ export const sicknesses = {
   },
 } satisfies Record<string, (cluster: SimCluster, victim: Victim) => void>;
 
-export type Sickness = keyof typeof sicknesses;
-export const sicknessNames = Object.keys(sicknesses) as Sickness[];
+export type Degradation = keyof typeof degradations;
+export const degradationNames = Object.keys(degradations) as Degradation[];
 
 /** Restores the victim's disk and all links. */
-export function endSickness(cluster: SimCluster, { nodeId }: Victim): void {
+export function endDegradation(cluster: SimCluster, { nodeId }: Victim): void {
   cluster.node(nodeId).disk.recover();
   cluster.network.unblockAll();
 }
 
-/** Makes a machine sick for long enough that it may be degraded, while other faults continue. */
-export const sickMachine: Fault = {
-  name: "sick machine",
+/** Degrades a machine for long enough that the controller may notice it, amid other faults. */
+export const degradedMachine: Fault = {
+  name: "degraded machine",
   weight: 1,
   inject(nemesis, chance) {
     const { cluster } = nemesis;
@@ -43,9 +43,11 @@ export const sickMachine: Fault = {
     const peers = cluster.brokerIds.filter((id) => id !== nodeId);
     if (peers.length === 0) return null;
     const victim = { nodeId, peerId: chance.pick(peers) };
-    const name = chance.pick(sicknessNames);
-    sicknesses[name](cluster, victim);
-    nemesis.later(chance.pick([2_500, 4_000]), `${name} ends`, () => endSickness(cluster, victim));
+    const name = chance.pick(degradationNames);
+    degradations[name](cluster, victim);
+    nemesis.later(chance.pick([2_500, 4_000]), `${name} ends`, () =>
+      endDegradation(cluster, victim),
+    );
     return `n${nodeId}, ${name}`;
   },
 };

@@ -9,17 +9,17 @@ import {
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { CorruptionBudget } from "../faults/corruption-budget.ts";
 
-/** Ends a run whose faults have exceeded the promise. */
-export class PromiseExceeded extends Error {
-  override readonly name = "PromiseExceeded";
+/** Ends a run whose faults have exceeded the fault model. */
+export class FaultModelExceeded extends Error {
+  override readonly name = "FaultModelExceeded";
 }
 
 /**
- * Ends the run at an election that the promise excludes: a replica with a stale disk was eligible,
- * and every intact eligible replica stayed away for the whole wait. The controller then has no way
- * to notice the missing records (docs/adr/0016).
+ * Ends the run at an election that the fault model excludes: a replica with a stale disk was
+ * eligible, and every intact eligible replica stayed away for the whole wait. The controller then
+ * has no way to notice the missing records (docs/adr/0016).
  */
-export function watchUnpromisedElections(cluster: SimCluster, budget: CorruptionBudget): void {
+export function watchExemptElections(cluster: SimCluster, budget: CorruptionBudget): void {
   const reportedAtMs = new Map<string, Millis>();
   let before = cluster.image;
   const keyOf = (partition: LeaderlessPartition, id: NodeId) => {
@@ -43,8 +43,8 @@ export function watchUnpromisedElections(cluster: SimCluster, budget: Corruption
         (reportedAtMs.get(keyOf(state, id)) ?? Infinity) < deadlineMs;
       const present = completeReplicas(state).filter(wasPresent);
       if (cluster.nowMs < deadlineMs || present.join() !== String(staleNodeId)) continue;
-      cluster.counts.add("runs ended by an election outside the promise");
-      throw new PromiseExceeded();
+      cluster.counts.add("runs ended by an election outside the fault model");
+      throw new FaultModelExceeded();
     }
     before = cluster.image;
   });

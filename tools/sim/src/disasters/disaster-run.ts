@@ -13,7 +13,7 @@ const waitMsMax = 60_000;
 const context = { caller: callerNamed("producer"), timeoutMs: 500 };
 
 /** Three brokers with one partition, to which a client keeps writing. */
-export class DisasterCluster {
+export class DisasterRun {
   readonly cluster: SimCluster;
   readonly client: ClusterClient;
   readonly chance: Chance;
@@ -59,10 +59,10 @@ export class DisasterCluster {
 
   /** Only the longest of these durations lets the replicas store their high watermarks. */
   writeForAWhile(): Promise<void> {
-    return this.pass(this.chance.pick([0, 100, 400, 1_500]));
+    return this.advance(this.chance.pick([0, 100, 400, 1_500]));
   }
 
-  async pass(forMs: Millis): Promise<void> {
+  async advance(forMs: Millis): Promise<void> {
     await this.cluster.world.run(this.cluster.nowMs + forMs);
   }
 

@@ -6,22 +6,22 @@ import { checkNoneDegraded, checkWriteTime } from "../checkers/write-liveness.ts
 import { hasManyPartitions } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import {
-  endSickness,
-  type Sickness,
-  sicknesses,
-  sicknessNames,
+  endDegradation,
+  type Degradation,
+  degradations,
+  degradationNames,
   type Victim,
-} from "../faults/sick-faults.ts";
+} from "../faults/degradation-faults.ts";
 import { createSdk } from "../workload/sdk-client.ts";
 
 const topic = "liveness";
 const writeIntervalMs = 400;
 
 /**
- * A late phase of a run: one machine of the recovered cluster becomes sick, or all disks become
+ * A late phase of a run: one machine of the recovered cluster degrades, or all disks become
  * slow. It needs a cluster that can spare any one node.
  */
-export async function checkSickMachine(cluster: SimCluster): Promise<void> {
+export async function checkDegradedMachine(cluster: SimCluster): Promise<void> {
   const { world, shape, image } = cluster;
   const brokers = brokersOf(image).filter((each) => isLive(each) && each.mode === undefined);
   const isComplete = cluster.nodes().length === cluster.machines.size;
@@ -34,7 +34,7 @@ export async function checkSickMachine(cluster: SimCluster): Promise<void> {
   // A short replica.lag.time.max.ms would shrink the ISR before any broker could be degraded.
   if (shape.replicaLagMs < 5_000 || hasManyPartitions(shape)) return;
   if (brokers.length < 3 || !isComplete || !hasSpareVoter) return;
-  const chance = new Chance(world.stream("sick machine"));
+  const chance = new Chance(world.stream("degraded machine"));
   const candidates = shuffled(chance.rng, brokers);
   // The replicas span as many hosts as possible, as those that the controller places do (I71).
   const onePerHost = new Map(candidates.map((each) => [hostOf(each), each])).values();
@@ -44,11 +44,11 @@ export async function checkSickMachine(cluster: SimCluster): Promise<void> {
   const [nodeId, peerId] = replicas as [NodeId, NodeId];
   const writes = new TimedWrites(cluster);
   await writes.prepare(replicas);
-  const sickness = chance.pick([...sicknessNames, null]);
-  cluster.counts.add("liveness checks with a sick machine");
-  if (sickness === null) return writes.withAllDisksSlow(300);
-  await writes.withSickness(sickness, { nodeId, peerId });
-  endSickness(cluster, { nodeId, peerId });
+  const degradation = chance.pick([...degradationNames, null]);
+  cluster.counts.add("liveness checks with a degraded machine");
+  if (degradation === null) return writes.withAllDisksSlow(300);
+  await writes.withDegradation(degradation, { nodeId, peerId });
+  endDegradation(cluster, { nodeId, peerId });
   await writes.awaitRecovery();
 }
 
@@ -82,12 +82,12 @@ export class TimedWrites {
   }
 
   /** Starts the fault, and writes for longer than a probation. Returns the longest write's time. */
-  async withSickness(sickness: Sickness, victim: Victim): Promise<Millis> {
+  async withDegradation(degradation: Degradation, victim: Victim): Promise<Millis> {
     const { world, shape } = this.#cluster;
-    const description = `${sickness} on n${victim.nodeId} (peer n${victim.peerId})`;
+    const description = `${degradation} on n${victim.nodeId} (peer n${victim.peerId})`;
     const fault = { description, atMs: world.nowMs };
     world.note(`FAULT ${description}`);
-    sicknesses[sickness](this.#cluster, victim);
+    degradations[degradation](this.#cluster, victim);
     let longestMs = 0;
     while (world.nowMs < fault.atMs + 8_000 + 5 * shape.controller.sessionTimeoutMs) {
       const startMs = world.nowMs;
