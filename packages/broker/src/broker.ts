@@ -121,11 +121,6 @@ export class Broker {
     return this.#session?.fenced ?? true;
   }
 
-  /** Whether other nodes have yet to confirm this broker's wall clock, or disagree with it. */
-  get isClockSuspect(): boolean {
-    return this.#components.clock.isSuspect;
-  }
-
   /** The event log of this node. */
   get events(): EventLog {
     return this.#options.events;
@@ -151,6 +146,7 @@ export class Broker {
     const logs = await ReplicaLogs.open(this.#options.directories, events, this.#components.clock);
     if (isFailure<ReplicaLogs>(logs)) return logs;
     this.#logs = logs;
+    this.#components.clock.restore(logs);
     this.#manager = this.#createManager(logs);
     this.#components.active.setVoters(logs.voters);
     this.#session = this.#createSession(logs, this.#manager);

@@ -37,6 +37,7 @@ import { submitInParts } from "./plan/parts.ts";
 import { Planner } from "./plan/planner.ts";
 import { redirectTo, throttled } from "./plan/replies.ts";
 import { type PeerLevels, unsupportedLevelMessage } from "./quorum/peer-levels.ts";
+import type { VoterClocks } from "./quorum/voter-clocks.ts";
 import { voterAddresses } from "./quorum/voter-endpoints.ts";
 import type { RaftNode } from "./raft-node/raft-node.ts";
 import type { BrokerProbe } from "./sessions/absent-brokers.ts";
@@ -47,6 +48,7 @@ export interface ActiveControllerOptions {
   readonly node: RaftNode;
   readonly metadata: MetadataState;
   readonly peerLevels: PeerLevels;
+  readonly voterClocks: VoterClocks;
   readonly probe: BrokerProbe;
   /** Called when all brokers on other nodes are silent, although this process is not stalled. */
   readonly onIsolated: () => void;
@@ -117,6 +119,7 @@ export class ActiveController {
       log,
       config,
       probe,
+      voterClocks: options.voterClocks,
       onIsolated: options.onIsolated,
       committed: () => ({ log: node.entries, applied: metadata.applied, image: metadata.image }),
       voters: () => voterAddresses(node.core),

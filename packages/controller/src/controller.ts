@@ -61,12 +61,20 @@ import { RaftNode, type StateMachine } from "./raft-node/raft-node.ts";
 import type { OpenedRaftStore } from "./raft-store/open.ts";
 import { validateRegistration } from "./sessions/registration-checks.ts";
 import { changeVoters } from "./quorum/voter-changes.ts";
+import { VoterClocks } from "./quorum/voter-clocks.ts";
 import { movedVoters } from "./quorum/voter-endpoints.ts";
 import { noopHandle, WaitingSessions } from "./sessions/waiting-sessions.ts";
 
 /** Carries messages between controllers. It may lose and delay them, but never changes them. */
 export interface RaftTransport {
-  send(to: ControllerAddress, message: Uint8Array): void;
+  /** `wallMs` is the sender's wall clock, which is delivered with the message. */
+  send(to: ControllerAddress, message: Uint8Array, wallMs: Millis): void;
+}
+
+/** What the sender of a Raft message reports about itself. An older release reports less. */
+export interface SenderReport {
+  readonly advertised?: Endpoint | undefined;
+  readonly wallMs?: Millis | undefined;
 }
 
 export interface ControllerOptions {
@@ -109,6 +117,7 @@ export class Controller {
   readonly #addresses: AddressBook;
   readonly #waiting = new WaitingSessions();
   readonly #peerLevels = new PeerLevels();
+  readonly #voterClocks: VoterClocks;
   readonly #metadata: MetadataState;
   #active: ActiveController | null = null;
   #uncleanElectionCount = 0;
@@ -122,12 +131,13 @@ export class Controller {
     const voters = () => currentVoters(this.#node.core);
     const silenceMs = options.raft.electionTimeoutMs.min;
     this.#addresses = new AddressBook({ configured, voters, silenceMs, clock, log });
+    this.#voterClocks = new VoterClocks(clock, voters);
     this.#node = new RaftNode({
       ...options,
       bootstrapVoters: configured.map(({ nodeId }) => ({ nodeId, directoryId: null })),
       send: (to, message) => {
         for (const { host, port } of this.#addresses.endpointsOf(to)) {
-          transport.send({ nodeId: to.nodeId, host, port }, message);
+          transport.send({ nodeId: to.nodeId, host, port }, message, Math.floor(clock.wallMs()));
         }
       },
       machine: this.#machine(),
@@ -214,12 +224,12 @@ export class Controller {
   }
 
   /**
-   * Handles a message from another controller. `advertised` is the endpoint that the sender
-   * advertises, if any. Throws MalformedError, in which case the transport must close the
-   * connection.
+   * Handles a message from another controller. Throws MalformedError, in which case the transport
+   * must close the connection.
    */
-  receive(from: Peer, message: Uint8Array, advertised?: Endpoint): void {
+  receive(from: Peer, message: Uint8Array, { advertised, wallMs }: SenderReport = {}): void {
     if (advertised !== undefined && !this.#addresses.noteAdvertised(from, advertised)) return;
+    if (wallMs !== undefined) this.#voterClocks.record(from, wallMs);
     this.#node.receive(from, message);
     this.#monitor.recordMessage(from);
     this.#recordEndpoints();
@@ -410,6 +420,7 @@ export class Controller {
       node: this.#node,
       metadata: this.#metadata,
       peerLevels: this.#peerLevels,
+      voterClocks: this.#voterClocks,
       onIsolated: () => this.#onIsolated(),
       events: { record: (event) => this.#recordEvent(event) },
     });

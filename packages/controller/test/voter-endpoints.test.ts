@@ -142,7 +142,7 @@ describe("voter endpoints", () => {
     const forged = { nodeId: 2, directoryId: "F".repeat(22) };
     const to = { nodeId: 1, directoryId: null };
     const bytes = encodeMessage({ to, message: { kind: "observe", term: 1 } });
-    world.node(1).controller.receive(forged, bytes, { host: "attacker", port: 1 });
+    world.node(1).controller.receive(forged, bytes, { advertised: { host: "attacker", port: 1 } });
     await world.time.runFor(500);
     expect(loggedHosts(world.node(1))).toContain("2@host-2");
     expect(world.node(2).controller.raft.leader?.nodeId).toBe(1);
@@ -158,7 +158,9 @@ describe("voter endpoints", () => {
     const message = { kind: "preVote", term: last.term + 1, last } as const;
     const bytes = encodeMessage({ to: self, message });
     for (let i = 0; i < 10; i++) {
-      leader.controller.receive(world.node(2).controller.self, bytes, { host: "copy", port: 9093 });
+      leader.controller.receive(world.node(2).controller.self, bytes, {
+        advertised: { host: "copy", port: 9093 },
+      });
       await world.time.runFor(50);
     }
     expect(loggedHosts(leader)).toContain("2@host-2");

@@ -122,7 +122,7 @@ export class World {
       }
       if (receiver.running && receiver.incarnation === incarnation) {
         receiver.controller.peerFound(from.nodeId, this.node(from.nodeId).supportedLevel);
-        receiver.controller.receive(from, bytes, advertised);
+        receiver.controller.receive(from, bytes, { advertised });
       }
     });
   }

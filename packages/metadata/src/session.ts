@@ -55,7 +55,7 @@ export const clockErrorMsMax = 10_000;
 export interface ClusterTime {
   /** The median of the clocks, as Unix time. */
   readonly wallMs: Millis;
-  /** Whether most clocks agree with the median. It is "unverified" if only one has reported. */
+  /** Whether most clocks agree with the median. It is "unverified" if they may share a host. */
   readonly agreement: "majority" | "disputed" | "unverified";
   readonly controllerId: NodeId;
   readonly controllerWallMs: Millis;

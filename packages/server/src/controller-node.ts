@@ -127,7 +127,7 @@ export class ControllerNode {
         raftHandlers({
           clusterId,
           nodeId,
-          receive: (from, message, advertised) => controller.receive(from, message, advertised),
+          receive: (from, message, sender) => controller.receive(from, message, sender),
           onPeerFound: ({ nodeId: peer }, supportedLevel) => {
             controller.peerFound(peer, supportedLevel);
             transport.peerFound(peer);

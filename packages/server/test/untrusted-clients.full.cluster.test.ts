@@ -71,7 +71,7 @@ async function expectHealthy(): Promise<void> {
 
 test("a malformed Raft message closes its stream without crashing a process", async () => {
   const raft = forgedRaftTransport(2);
-  for (const to of [1, 3]) raft.send(controllerAt(to), Uint8Array.of(9));
+  for (const to of [1, 3]) raft.send(controllerAt(to), Uint8Array.of(9), Date.now());
   await expect.poll(() => lines.join("\n")).toContain("it carried a malformed message");
   raft.close();
   await expectHealthy();
@@ -89,8 +89,8 @@ test("a forged leader cannot delete a topic", async () => {
     for (const to of [1, 2, 3]) {
       const bytes = (directoryId: string | null) =>
         encodeMessage({ to: { nodeId: to, directoryId }, message });
-      raft.send(controllerAt(to), bytes(null));
-      raft.send(controllerAt(to), bytes(forgedId));
+      raft.send(controllerAt(to), bytes(null), Date.now());
+      raft.send(controllerAt(to), bytes(forgedId), Date.now());
     }
     await new Promise((resolve) => setTimeout(resolve, 100));
     raft.close();

@@ -416,6 +416,10 @@ export interface LogDirectory {
   readonly voters: readonly ControllerAddress[];
   /** Stores the voters in the background, so that the broker finds them after a restart. */
   recordVoters(voters: readonly ControllerAddress[]): void;
+  /** The last recorded Unix time of the cluster, or 0 if there is none (docs/adr/0081). */
+  readonly clusterTimeMs: Millis;
+  /** Stores the cluster's time in the background, if it has changed by a minute or more. */
+  recordClusterTime(wallMs: Millis): void;
   readonly online: boolean;
   /** Null while the directory is online, and after a normal close. */
   readonly outage: Outage | null;

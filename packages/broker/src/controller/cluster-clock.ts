@@ -1,6 +1,7 @@
 import type { Clock, LogSink, Millis, NodeId } from "@sordini/base";
 import type { WrongClock } from "@sordini/base/health";
 import { clockErrorMsMax, type ClusterTime } from "@sordini/metadata";
+import type { LogDirectory } from "@sordini/storage";
 
 export interface ClusterClockOptions {
   readonly nodeId: NodeId;
@@ -8,6 +9,8 @@ export interface ClusterClockOptions {
   readonly local: Clock;
   readonly log: LogSink;
 }
+
+type TimeStore = Pick<LogDirectory, "clusterTimeMs" | "recordClusterTime">;
 
 /** What the local wall clock is compared with. */
 type Reference =
@@ -30,10 +33,19 @@ export class ClusterClock implements Clock {
   #reference: Reference = { agreement: "unknown" };
   #wrongController: WrongClock | null = null;
   #hasWarned = false;
+  #store: TimeStore | null = null;
+  /** The offset of the last time that came from several clocks. One clock cannot lower it. */
+  #knownOffsetMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ClusterClockOptions) {
     this.local = options.local;
     this.#options = options;
+  }
+
+  /** Takes the time that an earlier process stored as a lower bound, and stores later times. */
+  restore(store: TimeStore): void {
+    this.#store = store;
+    this.#knownOffsetMs = store.clusterTimeMs - this.monotonicMs();
   }
 
   monotonicMs(): Millis {
@@ -63,7 +75,13 @@ export class ClusterClock implements Clock {
     // The time of an earlier majority stays valid, and decides between two clocks that disagree.
     if (time === undefined) this.#reference = { agreement: "standalone" };
     else if (time.agreement === "majority" || this.#reference.agreement !== "majority") {
-      this.#reference = { agreement: time.agreement, offsetMs: time.wallMs - this.monotonicMs() };
+      const offsetMs = time.wallMs - this.monotonicMs();
+      const { agreement } = time;
+      if (agreement !== "unverified") this.#knownOffsetMs = offsetMs;
+      this.#reference = { agreement, offsetMs: Math.max(offsetMs, this.#knownOffsetMs) };
+    }
+    if (time !== undefined) {
+      this.#store?.recordClusterTime(Math.floor(this.monotonicMs() + this.#knownOffsetMs));
     }
     this.#wrongController =
       time === undefined

@@ -145,6 +145,16 @@ export class ReplicaLogs {
     for (const directory of this.#directories) directory.recordVoters(voters);
   }
 
+  /** The latest Unix time of the cluster that any directory has recorded, or 0. */
+  get clusterTimeMs(): number {
+    return Math.max(...this.#directories.map((each) => each.clusterTimeMs));
+  }
+
+  /** Stores the cluster's time in every log directory, in the background. */
+  recordClusterTime(wallMs: number): void {
+    for (const directory of this.#directories) directory.recordClusterTime(wallMs);
+  }
+
   /** Returns undefined if the log does not exist or is being created, deleted or quarantined. */
   find(id: LogId): PartitionLog | undefined {
     return this.#operations.has(id) ? undefined : this.#directoryOf(id)?.get(id);

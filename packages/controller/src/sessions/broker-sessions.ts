@@ -35,6 +35,7 @@ import { reconnectRoundTrips } from "../limits.ts";
 import { DegradedBrokers } from "./degraded-brokers.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
 import { submitUntilDone } from "../plan/submit-until-done.ts";
+import type { VoterClocks } from "../quorum/voter-clocks.ts";
 import type { CommittedLog } from "./session-feed.ts";
 import { SharedSnapshot } from "./shared-snapshot.ts";
 
@@ -44,6 +45,7 @@ export interface BrokerSessionsOptions {
   readonly timers: Timers;
   readonly log: LogSink;
   readonly config: ControllerConfig;
+  readonly voterClocks: VoterClocks;
   readonly probe: BrokerProbe;
   /** Called when all brokers on other nodes are silent, although this process is not stalled. */
   readonly onIsolated: () => void;

@@ -1,11 +1,13 @@
 import type { Clock, Millis, NodeId } from "@sordini/base";
 import { brokersOf, clockErrorMsMax, type ClusterTime, type Image } from "@sordini/metadata";
+import type { VoterClocks } from "../quorum/voter-clocks.ts";
 
 export interface ClockSurveyOptions {
   readonly nodeId: NodeId;
   /** This controller's `sordini.host.id`. */
   readonly hostId: string | undefined;
   readonly clock: Clock;
+  readonly voterClocks: VoterClocks;
   readonly image: () => Image;
 }
 
@@ -44,7 +46,7 @@ export class ClockSurvey {
     if (this.#offsetsMs.delete(nodeId)) this.#cached = null;
   }
 
-  /** Returns the cluster's time, or undefined if this node is the only registered broker. */
+  /** Returns the cluster's time, or undefined if the cluster has no other broker or voter. */
   time(): ClusterTime | undefined {
     const { nodeId, clock } = this.#options;
     const controllerWallMs = Math.floor(clock.wallMs());
@@ -53,10 +55,23 @@ export class ClockSurvey {
     if (this.#cached?.brokers !== image.brokers) {
       this.#cached = { brokers: image.brokers, median: this.#median(image) };
     }
-    if (this.#cached.median === null) return undefined;
-    const { offsetMs, agreement } = this.#cached.median;
+    const median = this.#withVoters(this.#cached.median);
+    if (median === null) return undefined;
+    const { offsetMs, agreement } = median;
     const wallMs = Math.floor(clock.monotonicMs() + offsetMs);
     return { wallMs, agreement, controllerId: nodeId, controllerWallMs };
+  }
+
+  /** Consults the other voters while no broker provides a second clock. */
+  #withVoters(ofBrokers: Median | null): Median | null {
+    if (ofBrokers !== null && ofBrokers.agreement !== "unverified") return ofBrokers;
+    const { clock, voterClocks } = this.#options;
+    const { offsetsMs } = voterClocks;
+    if (offsetsMs.length === 0) return ofBrokers;
+    if (ofBrokers === null) return medianOf([clock.wallMs() - clock.monotonicMs(), ...offsetsMs]);
+    const median = medianOf([ofBrokers.offsetMs, ...offsetsMs]);
+    // A voter may share this host's clock, so deletions still wait for another host's broker.
+    return median.agreement === "majority" ? { ...median, agreement: "unverified" } : median;
   }
 
   #median(image: Image): Median | null {
@@ -70,11 +85,15 @@ export class ClockSurvey {
       const voter = votesByHost ? (hosts.get(nodeId) ?? nodeId) : nodeId;
       votes.set(voter, Math.max(offsetMs, votes.get(voter) ?? offsetMs));
     }
-    const sorted = [...votes.values()].sort((a, b) => a - b);
-    // Of two clocks this picks the later one, because a late timestamp only delays a deletion.
-    const offsetMs = sorted[Math.floor(sorted.length / 2)] as Millis;
-    if (sorted.length === 1) return { offsetMs, agreement: "unverified" };
-    const close = sorted.filter((each) => Math.abs(each - offsetMs) <= clockErrorMsMax);
-    return { offsetMs, agreement: close.length > sorted.length / 2 ? "majority" : "disputed" };
+    return medianOf([...votes.values()]);
   }
+}
+
+function medianOf(offsetsMs: readonly Millis[]): Median {
+  const sorted = offsetsMs.toSorted((a, b) => a - b);
+  // Of two clocks this picks the later one, because a late timestamp only delays a deletion.
+  const offsetMs = sorted[Math.floor(sorted.length / 2)] as Millis;
+  if (sorted.length === 1) return { offsetMs, agreement: "unverified" };
+  const close = sorted.filter((each) => Math.abs(each - offsetMs) <= clockErrorMsMax);
+  return { offsetMs, agreement: close.length > sorted.length / 2 ? "majority" : "disputed" };
 }

@@ -3,6 +3,7 @@ import {
   type Endpoint,
   formatEndpoint,
   type LogSink,
+  type Millis,
   type NodeId,
 } from "@sordini/base";
 import { raftAddressesMax } from "@sordini/controller";
@@ -53,10 +54,10 @@ export class GrpcRaftTransport {
     this.#channels = new Channels("controller", options);
   }
 
-  send(to: ControllerAddress, message: Uint8Array): void {
+  send(to: ControllerAddress, message: Uint8Array, wallMs: Millis): void {
     const link = this.#use(to);
     link.stream ??= this.#open(link);
-    if (link.stream.writableLength < raftQueuedMessagesMax) link.stream.write({ message });
+    if (link.stream.writableLength < raftQueuedMessagesMax) link.stream.write({ message, wallMs });
   }
 
   /** Skips the reconnect backoff for a controller that has just opened a stream to this one. */

@@ -1,4 +1,5 @@
 import { type Endpoint, formatEndpoint, isFailure, isValidEndpoint, quoted } from "@sordini/base";
+import type { SenderReport } from "@sordini/controller";
 import { type Handlers, type raftService } from "@sordini/rpc";
 import { identifyPeer } from "../peer-identity.ts";
 import { refuse, refuseWith } from "../translate/refuse.ts";
@@ -12,8 +13,8 @@ export interface RaftSender {
 export interface RaftServiceOptions {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** `advertised` is the sender's endpoint. A MalformedError from this function ends the stream. */
-  readonly receive: (from: RaftSender, message: Uint8Array, advertised?: Endpoint) => void;
+  /** A MalformedError from this function ends the stream. */
+  readonly receive: (from: RaftSender, message: Uint8Array, sender: SenderReport) => void;
   /**
    * Called when a controller opens its stream. `supportedLevel` is the highest `metadata.version`
    * that it can read.
@@ -31,7 +32,7 @@ export function raftHandlers(options: RaftServiceOptions): Handlers<typeof raftS
       let from: RaftSender | null = null;
       let advertised: Endpoint | undefined;
       const cancelHelloTimeout = awaitHello(stream, options.timers);
-      stream.on("data", ({ hello, message }) => {
+      stream.on("data", ({ hello, message, wallMs }) => {
         if (hello !== null && from === null) {
           const { fromNodeId, fromDirectoryId, toNodeId } = hello;
           const claim = { nodeId: fromNodeId, directoryIds: [fromDirectoryId], toNodeId };
@@ -51,7 +52,8 @@ export function raftHandlers(options: RaftServiceOptions): Handlers<typeof raftS
           stream.write({ errorCode: 0 });
           options.onPeerFound(from, hello.supportedLevel);
         }
-        if (from !== null && message.length > 0) options.receive(from, message, advertised);
+        if (from === null || message.length === 0) return;
+        options.receive(from, message, { advertised, wallMs: wallMs ?? undefined });
       });
       const ended = (): void => {
         cancelHelloTimeout();

@@ -20727,6 +20727,9 @@ export namespace sordini {
                 /** DeliverRequest message. */
                 message: Uint8Array;
 
+                /** DeliverRequest wallMs. */
+                wallMs?: (number|null);
+
                 /**
                  * Creates a new DeliverRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -20764,6 +20767,9 @@ export namespace sordini {
 
                     /** DeliverRequest message */
                     message?: (Uint8Array|null);
+
+                    /** DeliverRequest wallMs */
+                    wallMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

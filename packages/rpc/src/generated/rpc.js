@@ -30133,6 +30133,15 @@ export const sordini = $root.sordini = (() => {
 
                 DeliverRequest.prototype.hello = null;
                 DeliverRequest.prototype.message = $util.newBuffer([]);
+                DeliverRequest.prototype.wallMs = null;
+
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(DeliverRequest.prototype, "_wallMs", {
+                    get: $util.oneOfGetter($oneOfFields = ["wallMs"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
 
                 DeliverRequest.create = function(properties) {
                     return new DeliverRequest(properties);
@@ -30149,6 +30158,8 @@ export const sordini = $root.sordini = (() => {
                         $root.sordini.peer.v1.RaftHello.encode(message.hello, writer.uint32(10).fork(), _depth + 1).ldelim();
                     if (message.message != null && $Object.hasOwnProperty.call(message, "message") && message.message.length)
                         writer.uint32(18).bytes(message.message);
+                    if (message.wallMs != null && $Object.hasOwnProperty.call(message, "wallMs"))
+                        writer.uint32(24).int64(message.wallMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -30195,6 +30206,13 @@ export const sordini = $root.sordini = (() => {
                                     message.message = value;
                                 else
                                     delete message.message;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                message.wallMs = reader.int64();
+                                message._wallMs = "wallMs";
                                 continue;
                             }
                         }

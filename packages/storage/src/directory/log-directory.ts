@@ -210,6 +210,14 @@ export class DiskLogDirectory implements LogDirectory {
     if (formatVoters(voters) !== formatVoters(this.voters)) this.#meta.change({ voters });
   }
 
+  get clusterTimeMs(): number {
+    return this.#meta.current.clusterTimeMs ?? 0;
+  }
+
+  recordClusterTime(wallMs: number): void {
+    this.#meta.recordClusterTime(wallMs);
+  }
+
   get queuedBytes(): number {
     return this.#shared.commits.queuedBytes;
   }

@@ -5,6 +5,7 @@ import {
   failure,
   formatEndpoint,
   isUuid,
+  type Millis,
   type NodeId,
   parseEndpoint,
   type Rng,
@@ -13,7 +14,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from "@sordini/base";
-import { FileError, type Files, readWhole, replaceFile } from "../ports/files.ts";
+import { FileError, type Files, isExhaustion, readWhole, replaceFile } from "../ports/files.ts";
 
 /** The contents of meta.properties: Kafka's version 1 fields and a few of Sordini's own. */
 export interface MetaProperties {
@@ -27,9 +28,13 @@ export interface MetaProperties {
   readonly inventoryLoss: string | null;
   /** The latest voters that the broker has received. Its settings may list older ones. */
   readonly voters: readonly ControllerAddress[];
+  /** See `LogDirectory.clusterTimeMs`. */
+  readonly clusterTimeMs?: Millis | undefined;
 }
 
 const fileName = "meta.properties";
+/** The stored cluster time is replaced when it is off by this much. */
+const clusterTimeStepMs = 60_000;
 
 /** Reads meta.properties. Returns null if the file is missing, and a Failure if it is invalid. */
 export async function readMetaProperties(
@@ -65,8 +70,9 @@ export async function createMetaProperties(
 /** Replaces the file atomically and durably. Rejects with FileError. */
 export async function writeMetaProperties(
   { files, directory }: { readonly files: Files; readonly directory: string },
-  { clusterId, nodeId, directoryId, brokerEpoch, inventoryLoss, voters }: MetaProperties,
+  meta: MetaProperties,
 ): Promise<void> {
+  const { clusterId, nodeId, directoryId, brokerEpoch, inventoryLoss, voters } = meta;
   const lines = [
     "version=1",
     `cluster.id=${clusterId}`,
@@ -75,6 +81,7 @@ export async function writeMetaProperties(
     `broker.epoch=${brokerEpoch}`,
     ...(inventoryLoss === null ? [] : [`lost.track=${inventoryLoss}`]),
     ...(voters.length === 0 ? [] : [`quorum.voters=${formatVoters(voters)}`]),
+    ...(meta.clusterTimeMs === undefined ? [] : [`cluster.time.ms=${meta.clusterTimeMs}`]),
   ];
   const bytes = utf8Encode(`${lines.join("\n")}\n`);
   await replaceFile(files, { directory, name: fileName, bytes });
@@ -114,13 +121,21 @@ export class MetaPropertiesWriter {
     this.#written = this.#written.then(() => this.#write(meta));
   }
 
-  async #write(meta: MetaProperties): Promise<void> {
+  /** Stores the time about once a minute. A lack of space or descriptors only skips one write. */
+  recordClusterTime(clusterTimeMs: Millis): void {
+    if (Math.abs(clusterTimeMs - (this.#current.clusterTimeMs ?? 0)) < clusterTimeStepMs) return;
+    const meta = { ...this.#current, clusterTimeMs };
+    this.#current = meta;
+    this.#written = this.#written.then(() => this.#write(meta, { isRequired: false }));
+  }
+
+  async #write(meta: MetaProperties, { isRequired } = { isRequired: true }): Promise<void> {
     const { commits } = this.#owner;
     try {
       if (commits.online) await writeMetaProperties(this.#owner, meta);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      commits.goOffline(error);
+      if (isRequired || !isExhaustion(error)) commits.goOffline(error);
     }
   }
 }
@@ -163,7 +178,9 @@ function parse(text: string): MetaProperties | undefined {
   const inventoryLoss = values.get("lost.track") ?? null;
   const owner = { clusterId, nodeId: Number(nodeId), directoryId };
   const voters = parseVoters(values.get("quorum.voters") ?? "");
-  return { ...owner, brokerEpoch: Number(brokerEpoch), inventoryLoss, voters };
+  const time = values.get("cluster.time.ms") ?? "";
+  const clusterTimeMs = /^\d{1,15}$/.test(time) ? Number(time) : undefined;
+  return { ...owner, brokerEpoch: Number(brokerEpoch), inventoryLoss, voters, clusterTimeMs };
 }
 
 /** Formats voters as `id@host:port,...`, as in `controller.quorum.voters`. */

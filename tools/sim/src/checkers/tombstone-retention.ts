@@ -11,15 +11,17 @@ export interface FetchedRecord extends KeyedRecord {
 
 /**
  * Checks that a consumer that has read a value has `delete.retention.ms` to reach the tombstone
- * that deletes it (I44). Each method returns a description of the violation, or null. The checks
- * assume correct clocks.
+ * that deletes it (I44). Each method returns a description of the violation, or null.
  */
 export class TombstoneRetentionChecker {
   readonly #retentionMs: Millis;
+  readonly #skewMs: () => Millis;
   /** By key and offset: the latest fetch of a value, or the earliest horizon of a tombstone. */
   readonly #fetches = new Map<string, Map<Offset, FetchedRecord>>();
 
-  constructor(retentionMs: Millis) {
+  /** `skewMs` returns by how much errors of several clocks may shorten the retention. */
+  constructor(retentionMs: Millis, skewMs: () => Millis = () => 0) {
+    this.#skewMs = skewMs;
     this.#retentionMs = retentionMs;
   }
 
@@ -52,7 +54,7 @@ export class TombstoneRetentionChecker {
     },
     acknowledged: Iterable<KeyedRecord>,
   ): string | null {
-    if (read.tookMs >= this.#retentionMs) return null;
+    if (read.tookMs >= this.#retentionMs - this.#skewMs()) return null;
     const last = new Map(read.records.map((record) => [record.key, record]));
     for (const { key, offset } of acknowledged) {
       const found = last.get(key);
@@ -68,7 +70,7 @@ export class TombstoneRetentionChecker {
       return null;
     }
     const leftMs = (tombstone.deleteHorizonMs ?? Number.POSITIVE_INFINITY) - value.fetchedAtMs;
-    if (leftMs >= this.#retentionMs) return null;
+    if (leftMs >= this.#retentionMs - this.#skewMs()) return null;
     return (
       `the tombstone of ${value.key} at ${tombstone.offset} expires ${leftMs} ms after the value ` +
       `at ${value.offset} was read, but delete.retention.ms is ${this.#retentionMs}`

@@ -96,6 +96,8 @@ export class SimCluster implements ClusterView, Listeners {
   image: Image = emptyImage;
   /** The nodes whose disks have returned to an earlier state. */
   readonly rolledBackNodes = new Set<NodeId>();
+  /** How far clocks may be off without being outvoted. One wrong clock does not count (I81). */
+  clockSkewMs = 0;
   #imageAt = 0;
   /** The committed voter set, which is kept even while no running controller knows it. */
   #committedVoters: VotersAt = { index: -1, voters: [] };

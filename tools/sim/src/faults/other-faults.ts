@@ -7,12 +7,14 @@ import { wrongClock } from "./wrong-clock.ts";
 const clock: Fault = {
   name: "clock",
   weight: 2,
-  inject({ awake }, chance) {
+  inject({ awake, cluster }, chance) {
     const target = awake.length === 0 ? undefined : chance.pick(awake);
     if (target?.process === undefined || target.process === null) return null;
     const rate = chance.pick([0.7, 0.95, 1, 1.05, clockRateMax]);
     const wallOffsetMs = chance.pick([0, 3_600_000, -3_600_000]);
     target.process.clock = { rate, wallOffsetMs };
+    // This fault can hit most nodes, and its drift is too small for the brokers to detect.
+    cluster.clockSkewMs = 3 * 3_600_000;
     return `n${target.nodeId} at ${rate}, ${wallOffsetMs} ms off`;
   },
 };

@@ -1,4 +1,4 @@
-import type { ControllerAddress, Endpoint } from "@sordini/base";
+import type { ControllerAddress, Endpoint, Millis } from "@sordini/base";
 import type { RaftTransport } from "@sordini/controller";
 import type { Peer } from "@sordini/raft";
 import type { SimProcess } from "../world/sim-process.ts";
@@ -31,7 +31,7 @@ export class RaftLinks implements RaftTransport {
     this.#options = options;
   }
 
-  send(address: ControllerAddress, message: Uint8Array): void {
+  send(address: ControllerAddress, message: Uint8Array, wallMs: Millis): void {
     const { network, process, listeners, self, endpoint, onSend, lossProbability } = this.#options;
     const to = address.nodeId;
     onSend(message);
@@ -39,7 +39,8 @@ export class RaftLinks implements RaftTransport {
     const stream = this.#streams.get(address.host) ?? this.#open(address);
     if (stream.inFlight("server") >= this.#options.queuedMessagesMax) return;
     const from = self();
-    stream.deliver("server", () => listeners.controllerAt(to)?.receive(from, message, endpoint));
+    const sender = { advertised: endpoint, wallMs };
+    stream.deliver("server", () => listeners.controllerAt(to)?.receive(from, message, sender));
   }
 
   #open(address: ControllerAddress): Connection {

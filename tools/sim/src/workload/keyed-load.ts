@@ -57,7 +57,10 @@ export class KeyedLoad {
   constructor({ cluster, thinkMs }: { readonly cluster: SimCluster; readonly thinkMs: number }) {
     this.#cluster = cluster;
     this.#thinkMs = thinkMs;
-    this.#retention = new TombstoneRetentionChecker(cluster.shape.tombstoneMs);
+    this.#retention = new TombstoneRetentionChecker(
+      cluster.shape.tombstoneMs,
+      () => cluster.clockSkewMs,
+    );
     this.#writer = new ClusterClient(cluster);
     this.#reader = new ClusterClient(cluster);
   }
@@ -212,9 +215,8 @@ export class KeyedLoad {
     }
   }
 
-  /** A wrong clock may shorten a consumer's time to reach a tombstone. */
   #failRetention(violation: string | null): void {
-    if (violation === null || this.#cluster.world.hasClockFaults) return;
+    if (violation === null) return;
     throw new InvariantViolation("I44", `${keyedTopic}: ${violation}`);
   }
 

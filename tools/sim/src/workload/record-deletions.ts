@@ -1,7 +1,13 @@
-import { isFailure } from "@sordini/base";
+import { type EpochEnd, isFailure } from "@sordini/base";
 import type { DeletedRecords } from "@sordini/broker";
+import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
-import { callerNamed, type ClusterClient, type PartitionName } from "./cluster-client.ts";
+import {
+  callerNamed,
+  type ClusterClient,
+  type Location,
+  type PartitionName,
+} from "./cluster-client.ts";
 import type { Recorder } from "./recorder.ts";
 import { LoadLoop } from "./load-loop.ts";
 
@@ -60,6 +66,27 @@ export class RecordDeletions extends LoadLoop {
     if (!isFailure<{ readonly lowWatermark: number }>(reply)) {
       client.cluster.counts.add("records deleted");
       replication.onDeletionAcknowledged(location, reply.lowWatermark);
+      await this.#checkEpochEnd(location);
     } else if (reply.error !== "OFFSET_OUT_OF_RANGE") client.invalidateMetadata(name.topic);
+  }
+
+  /** A consumer resets its position if an epoch whose records were deleted has no end (KIP-320). */
+  async #checkEpochEnd({ topicId, partition, leader, leaderEpoch }: Location): Promise<void> {
+    const { client, recorder } = this.#options;
+    const epoch = client.chance.between(0, leaderEpoch);
+    recorder.pending += 1;
+    const result = await client.request(leader, "find epoch end", async (broker) => {
+      const call = { caller: callerNamed("administrator"), timeoutMs: 1_000 };
+      const ends = await broker.api.findEpochEnds(
+        [{ topicId, partition, leaderEpoch, epoch }],
+        call,
+      );
+      return isFailure(ends) ? undefined : ends[0];
+    });
+    recorder.pending -= 1;
+    const found = result.outcome === "responded" ? result.reply : undefined;
+    if (found === undefined || isFailure<EpochEnd>(found) || found.end >= 0) return;
+    const where = `${topicId}-${partition} on leader ${leader} in epoch ${leaderEpoch}`;
+    throw new InvariantViolation("I43", `${where} reports no end offset for epoch ${epoch}`);
   }
 }

@@ -118,6 +118,40 @@ describe.each(["the active controller", "another node"])("I81: the leader is %s"
     }));
 });
 
+test.each([
+  { source: "the stored time", brokers: 2, controllers: 1, downtimeMs: 0 },
+  { source: "the other voters' time", brokers: 2, controllers: 3, downtimeMs: monthMs },
+  { source: "the other voters' time", brokers: 1, controllers: 3, downtimeMs: monthMs },
+])(
+  "an active controller whose clock is behind uses $source as the only live broker of $brokers",
+  ({ brokers, controllers, downtimeMs }) =>
+    run(
+      async (fixture) => {
+        const { cluster } = fixture.small;
+        const { process } = fixture;
+        const node = cluster.node(1);
+        await fixture.createOn(node, { "message.timestamp.type": "LogAppendTime" });
+        if (brokers > 1) cluster.kill(cluster.node(2));
+        await process.sleep(checksMs);
+        const returning = cluster.nodes();
+        do {
+          for (const each of cluster.nodes()) cluster.kill(each);
+          await process.sleep(100);
+          for (const each of returning) {
+            each.clockErrorMs = each === node ? -monthMs : downtimeMs;
+            each.start();
+          }
+          await fixture.until(() => node.broker?.isFenced === false);
+        } while (cluster.active !== node);
+        await fixture.send(1);
+        const earliestMs = process.wallMs() + downtimeMs - 60_000;
+        const found = await fixture.logs[0]!.offsetOfLargestTimestamp({ end: 1 });
+        expect(found).toMatchObject({ timestampMs: expect.toSatisfy((ms) => ms > earliestMs) });
+      },
+      { brokers, controllers, replicationFactor: brokers, minInsync: 1 },
+    ),
+);
+
 test("a follower with a wrong clock deletes nothing, and health names it", () =>
   run(async (fixture) => {
     const { controller, others } = fixture;
