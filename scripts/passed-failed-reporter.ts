@@ -31,7 +31,8 @@ function warningsOf({ children, relativeModuleId: file }: TestModule): string[] 
   const warnings = [...children.allTests("passed")]
     .filter((test) => test.diagnostic()?.flaky === true)
     .map((test) => {
-      const reason = test.result().errors?.[0]?.message.split("\n")[0];
+      // Nothing else prints this error, and its later lines may hold a node's last output.
+      const reason = test.result().errors?.[0]?.message.replaceAll("\n", "\n    ");
       return `FLAKY: ${file} > ${test.fullName} passed only when retried, after: ${reason}`;
     });
   const skipped = [...children.allTests("skipped")].length;

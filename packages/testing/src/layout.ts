@@ -39,7 +39,12 @@ export async function chooseLayouts(
 ): Promise<NodeLayout[]> {
   // In a secure cluster, clients and nodes authenticate differently, and on separate listeners.
   const [clientName, ...internalNames] = isSecure ? ["CLIENT", "INTERNAL"] : ["PLAINTEXT"];
-  const ports = await freePorts(nodeIds.length * (2 * (2 + internalNames.length) + 1));
+  // The ports that the caller has chosen are free too, and must not be given to another listener.
+  const chosen = [firstPort, typeof http === "boolean" ? undefined : http.port].flatMap((first) =>
+    first === undefined ? [] : nodeIds.map((nodeId) => first + nodeId - 1),
+  );
+  const count = nodeIds.length * (2 * (2 + internalNames.length) + 1);
+  const ports = (await freePorts(count)).filter((port) => !chosen.includes(port));
   const takePort = (): number => ports.pop() as number;
   const listener = (name: string, port = takePort()): ListenerLayout => {
     return { name, port, advertisedPort: hasProxy ? takePort() : port };
