@@ -45,6 +45,21 @@ test("replicas that are all corrupt in different batches repair each other unask
   expect(cluster.state(ref)).toEqual(before);
 });
 
+test("a corrupt batch that a background job reads is repaired without an error", async () => {
+  const { cluster, ref, mover, corrupt } = await start([1, 2]);
+  mover.logOn(2, ref)!.sealBelow(values.length);
+  await cluster.at(1).produce(ref, ["f"]);
+  await cluster.shutdown(2, 100);
+  const snapshots = mover.filesOn(2, ref).filter((path) => /snapshot|producers/.test(path));
+  for (const path of snapshots) cluster.disks.get(2)!.unlink(path);
+  corrupt(2, 2);
+  await cluster.startBroker(2);
+  await cluster.time.until(() => countsOn(cluster, 2).repairedRanges === 1, 5_000);
+  const messages = cluster.log.lines.map(({ message }) => message);
+  expect(messages).toContain("A read has met a corrupt batch");
+  expect(messages).not.toContain("A background job on a log failed");
+});
+
 test("a range is reported, and the log stays writable, until a copy is available", async () => {
   const { cluster, ref, corrupt, findingsOn } = await start([1, 2]);
   await cluster.shutdown(2);

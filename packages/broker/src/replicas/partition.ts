@@ -181,6 +181,11 @@ export class Partition implements ReplicaView {
   failed(error: unknown): void {
     // The log is being removed, or the broker is stopping.
     if (error instanceof LogClosedError) return;
+    // The read has already logged the corrupt batch and started its repair.
+    if (error instanceof LogCorruptError && this.log?.online === true) {
+      const { hasSuspects, corruptRanges } = this.log.integrity;
+      if (hasSuspects || corruptRanges.length > 0) return;
+    }
     this.#host.failed(this, asStorageError(error));
   }
 
