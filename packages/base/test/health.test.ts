@@ -67,6 +67,24 @@ describe("assessHealth", () => {
     expect(assess({})).toEqual({ status: "healthy", findings: [], skipped: [] });
   });
 
+  test("does not ask to start a controller that is running with a new disk", () => {
+    const voters = [voter(1), voter(2), voter(3, { lastContactMs: 5_000 })];
+    expect(assess(withVoters(voters, [voter(3)])).findings).toMatchObject([
+      { code: "voters-missing", message: "Controller 3 has a new disk and no vote." },
+    ]);
+  });
+
+  test.each([
+    [[1, 3], /should elect a leader within seconds/],
+    [[3], /^Start broker 3, .*--unclean/],
+  ])("advises on an election that waits for %j while broker 3 is down", (isr, advice) => {
+    const { findings } = assess({
+      ...withBroker3({ isFenced: true, probe: silent }),
+      ...withPartitions({ hasLeader: false, isr }),
+    });
+    expect(findings[0]?.advice).toMatch(advice);
+  });
+
   test.each<[string, Partial<ClusterFacts>]>([
     [
       "cluster-unreachable",

@@ -1,7 +1,14 @@
 import type { NodeId } from "../types.ts";
 import type { BrokerFacts, MetadataSource, QuorumFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
-import { findMissingVoter, findReplacedVoters, isDown, isLagging, majorityOf } from "./voters.ts";
+import {
+  findMissingVoter,
+  findReplacedVoters,
+  hasNewDisk,
+  isDown,
+  isLagging,
+  majorityOf,
+} from "./voters.ts";
 import { nodes, sampleOf, verb } from "./wording.ts";
 
 const wholeCluster = { count: 1, examples: [] };
@@ -32,15 +39,17 @@ function noActiveController(): Finding[] {
 
 function checkVoters(quorum: QuorumFacts): Finding[] {
   const { voters } = quorum;
-  const down = idsOf(voters.filter(isDown));
+  const silent = voters.filter(isDown);
+  // A node with a new disk is running, and `voters-missing` says how to restore its vote.
+  const down = idsOf(silent.filter((voter) => !hasNewDisk(voter, quorum)));
   const lagging = idsOf(voters.filter((voter) => isLagging(voter, quorum)));
-  const up = `${voters.length - down.length} of ${voters.length} voters are up`;
+  const up = `${voters.length - silent.length} of ${voters.length} voters are up`;
   return [
     ...finding("voters-down", sampleOf(down), {
       message: `${are("controller", down)} down. ${up}, and ${majorityOf(quorum)} are needed.`,
       advice:
         `Start ${nodes("node", down)}. \`sordini quorum status\` shows the last contact. ` +
-        "A controller whose disk hangs or was replaced also counts as down.",
+        "A controller whose disk hangs also counts as down.",
     }),
     ...finding("voters-lagging", sampleOf(lagging), {
       message: `${are("controller", lagging)} behind in the metadata log.`,

@@ -1,23 +1,19 @@
 import { counted } from "../counted.ts";
 import type { NodeId } from "../types.ts";
-import type { ClusterFacts, PartitionGroup, Sample } from "./facts.ts";
+import type { BrokerFacts, ClusterFacts, PartitionGroup, Sample } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { listed, merged, nodes, verb } from "./wording.ts";
 
 /** Checks leaders and ISRs. A partition is counted only under the worst of its three states. */
-export function checkPartitions({ partitions }: ClusterFacts): Finding[] {
+export function checkPartitions({ brokers, partitions }: ClusterFacts): Finding[] {
   const byState = Map.groupBy(partitions, stateOf);
   const offline = byState.get("offline") ?? [];
   const underMinIsr = byState.get("underMinIsr") ?? [];
   const underReplicated = byState.get("underReplicated") ?? [];
-  const lastInSync = offline.flatMap(({ isr }) => isr);
   return [
     ...finding("partitions-offline", merged(offline), {
       message: describe(offline, "offline"),
-      advice:
-        `Start ${nodes("broker", lastInSync)}, where the last in-sync replicas are. If those are ` +
-        "gone for good, `sordini cluster elect-leaders --unclean --topic TOPIC` elects a " +
-        "replica that may lack acknowledged records.",
+      advice: electionAdvice(offline, brokers),
     }),
     ...finding("partitions-under-min-isr", merged(underMinIsr), {
       message: describe(underMinIsr, "below min.insync.replicas, so producers cannot commit"),
@@ -51,6 +47,29 @@ export function checkHosts({ sharingHosts }: ClusterFacts): Finding[] {
     message: describe([sharingHosts], "spread over fewer hosts than possible"),
     advice: "Move the replicas that share a host with `sordini cluster balance`.",
   });
+}
+
+/** Suggests an unclean election only for partitions whose eligible replicas are all down. */
+function electionAdvice(
+  offline: readonly PartitionGroup[],
+  brokers: readonly BrokerFacts[],
+): string {
+  const running = new Set(
+    brokers.filter(({ probe }) => probe.kind !== "silent").map(({ nodeId }) => nodeId),
+  );
+  const stranded = offline.filter(({ isr }) => !isr.some((nodeId) => running.has(nodeId)));
+  if (stranded.length === 0) {
+    return (
+      "A broker with an eligible replica is running, so the controller should elect a leader " +
+      "within seconds. If it does not, resolve the other findings."
+    );
+  }
+  const lastInSync = stranded.flatMap(({ isr }) => isr);
+  return (
+    `Start ${nodes("broker", lastInSync)}, where the last in-sync replicas are. If those are ` +
+    "gone for good, `sordini cluster elect-leaders --unclean --topic TOPIC` elects a " +
+    "replica that may lack acknowledged records."
+  );
 }
 
 function stateOf(group: PartitionGroup) {

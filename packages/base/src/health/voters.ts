@@ -26,11 +26,15 @@ export function isLagging(controller: ControllerFacts, { highWatermark }: Quorum
   return !isDown(controller) && logEndOffset < highWatermark && isLate;
 }
 
-/** Returns a problem for each voter whose node has returned with a new disk, as an observer. */
-export function findReplacedVoters({ voters, observers }: QuorumFacts): VoterProblem[] {
-  const isBack = (id: number) => observers.some((each) => each.nodeId === id && !isDown(each));
-  return voters
-    .filter(({ nodeId }) => isBack(nodeId))
+/** Returns whether a voter's node has returned with a new disk, as an observer. */
+export function hasNewDisk({ nodeId }: ControllerFacts, { observers }: QuorumFacts): boolean {
+  return observers.some((each) => each.nodeId === nodeId && !isDown(each));
+}
+
+/** Returns a problem for each voter whose node has returned with a new disk. */
+export function findReplacedVoters(quorum: QuorumFacts): VoterProblem[] {
+  return quorum.voters
+    .filter((voter) => hasNewDisk(voter, quorum))
     .map(({ nodeId }) => ({
       problem: `controller ${nodeId} has a new disk and no vote`,
       fix: `\`sordini quorum remove ${nodeId}\`, then \`sordini quorum add ${nodeId}\``,
