@@ -63,6 +63,7 @@ export interface RangeCopy {
   readonly batches: Uint8Array;
   /** The log's `cleanedEnd` before the batches were read. */
   readonly cleanedEnd: Offset;
+  readonly logStart: Offset;
 }
 
 /** Another replica of the partition. */

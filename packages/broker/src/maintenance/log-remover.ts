@@ -15,6 +15,7 @@ import {
   provenRemovalEpochOf,
   recoveryEpochGap,
 } from "@sordini/metadata";
+import { recordsAtRisk } from "@sordini/replication";
 import { asStorageError, type LogId, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { delay } from "../delay.ts";
@@ -44,7 +45,7 @@ interface LogEnd {
  * absence of an assignment proves nothing: after a quorum recovery, or in a directory from another
  * cluster, such a log may be the only copy. It is deleted only if the metadata records its removal,
  * and is quarantined otherwise. Until the remaining replicas have verified their logs, it is kept
- * as a source for their repairs (I78).
+ * as a source for their repairs (I78). Records that an election has lost are quarantined (I80).
  */
 export class LogRemover {
   readonly #options: LogRemoverOptions;
@@ -132,6 +133,7 @@ export class LogRemover {
     const { view, nodeId, clock, timers, otherReplicas, log } = this.#options;
     const sinceMs = clock.monotonicMs();
     const intact = new Set<NodeId>();
+    let comparedEpoch = Math.max(this.#endOf(id).lastEpoch, 0);
     log.info("Keeping a removed replica until the remaining ones have verified their logs", {
       partition: this.#nameOf(id),
     });
@@ -141,7 +143,13 @@ export class LogRemover {
       // An unclean election can make a returning replica the leader, which then needs its log.
       const isNeeded = state?.isr.includes(nodeId) === true;
       const unverified = state?.isr.filter((member) => !intact.has(member)) ?? [];
-      if (state === undefined || isNeeded || (state.leader >= 0 && unverified.length === 0)) {
+      const isVerified = state !== undefined && state.leader >= 0 && unverified.length === 0;
+      if (isVerified && !isNeeded && comparedEpoch < (state.recoveryEpoch ?? 0)) {
+        if (await this.#quarantineLostRecords(id, state)) comparedEpoch = state.leaderEpoch;
+        else await delay(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
+        continue;
+      }
+      if (state === undefined || isNeeded || isVerified) {
         this.#waiting.delete(partitionKey(id));
         return isNeeded ? undefined : this.#delete(id);
       }
@@ -150,6 +158,35 @@ export class LogRemover {
       }
       if (state.leader >= 0 && unverified.every((member) => intact.has(member))) continue;
       await delay(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
+    }
+  }
+
+  /**
+   * A leader from outside the ISR may lack committed records, and a removed replica never attaches
+   * to find that out. Returns false if the comparison or the copy has to be retried.
+   */
+  async #quarantineLostRecords(id: LogId, state: PartitionState): Promise<boolean> {
+    const { logs, otherReplicas, log } = this.#options;
+    const { leader, recoveryEpoch = 0 } = state;
+    const found = logs.find(id);
+    if (found === undefined || logs.corruptionOf(id) !== undefined) return true;
+    const at = await otherReplicas.firstMissingOffset(leader, found);
+    if (at === null || this.#isStopped) return false;
+    const atRisk = recordsAtRisk(found, { at, recoveryEpoch });
+    if (atRisk === null) return true;
+    const fields = { partition: this.#nameOf(id), leader, at, logEnd: found.logEnd };
+    try {
+      const path = await found.quarantineRecords(atRisk);
+      log.warn("Quarantined records that the leader lacks", {
+        ...fields,
+        status: atRisk.status,
+        path,
+      });
+      return true;
+    } catch (error) {
+      const reason = asStorageError(error).message;
+      log.error("Cannot quarantine records that the leader lacks; retrying", { ...fields, reason });
+      return false;
     }
   }
 

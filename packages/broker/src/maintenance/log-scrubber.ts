@@ -85,7 +85,7 @@ export class LogScrubber implements RepairPeer {
     const partition = partitions.get(request);
     if (partition !== undefined) cleaner.request(partition, request.cleanedEndMin);
     const log = partition?.log ?? logs.find(request);
-    if (log === undefined) return { batches: new Uint8Array(0), cleanedEnd: 0 };
+    if (log === undefined) return { batches: new Uint8Array(0), cleanedEnd: 0, logStart: 0 };
     try {
       return await log.integrity.readRange(request);
     } catch (error) {

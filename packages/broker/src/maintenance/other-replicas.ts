@@ -1,6 +1,6 @@
-import type { Clock, Millis, NodeId, Timers } from "@sordini/base";
+import type { Clock, Millis, NodeId, Offset, Timers } from "@sordini/base";
 import { partitionOf, type PartitionRef, type PartitionState } from "@sordini/metadata";
-import type { RangeCopy } from "@sordini/storage";
+import type { PartitionLog, RangeCopy } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { delay } from "../delay.ts";
 import { slowRetryMs } from "../limits.ts";
@@ -64,6 +64,23 @@ export class OtherReplicas {
     if (state && (await this.isIntact(state.leader, state, this.#startedAtMs))) return true;
     await delay(timers, slowRetryMs);
     return false;
+  }
+
+  /**
+   * Returns the first offset of `log` that the broker neither has nor has deleted, or else the log
+   * end. Resolves to null if the broker does not respond. Logs with the same epoch at an offset are
+   * identical up to it (KIP-101), which allows a binary search.
+   */
+  async firstMissingOffset(nodeId: NodeId, log: PartitionLog): Promise<Offset | null> {
+    let { logStart: low, logEnd: high } = log;
+    for (let from = high - 1; low < high; from = Math.floor((low + high) / 2)) {
+      const range = { from, to: from + 1, epoch: log.epochs.epochOf(from) };
+      const copy = await this.readRange(nodeId, { ...log.id, ...range, cleanedEndMin: 0 });
+      if (copy === null) return null;
+      if (copy.batches.length > 0 || from < copy.logStart) low = from + 1;
+      else high = from;
+    }
+    return low;
   }
 
   #peer(nodeId: NodeId): RepairPeer | undefined {

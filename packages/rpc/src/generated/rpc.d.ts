@@ -22244,6 +22244,9 @@ export namespace sordini {
                 /** ReadRangeResponse cleanedEnd. */
                 cleanedEnd: number;
 
+                /** ReadRangeResponse logStart. */
+                logStart: number;
+
                 /**
                  * Creates a new ReadRangeResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -22281,6 +22284,9 @@ export namespace sordini {
 
                     /** ReadRangeResponse cleanedEnd */
                     cleanedEnd?: (number|null);
+
+                    /** ReadRangeResponse logStart */
+                    logStart?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -32338,6 +32338,7 @@ export const sordini = $root.sordini = (() => {
 
                 ReadRangeResponse.prototype.batches = $util.newBuffer([]);
                 ReadRangeResponse.prototype.cleanedEnd = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReadRangeResponse.prototype.logStart = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 ReadRangeResponse.create = function(properties) {
                     return new ReadRangeResponse(properties);
@@ -32354,6 +32355,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(10).bytes(message.batches);
                     if (message.cleanedEnd != null && $Object.hasOwnProperty.call(message, "cleanedEnd") && (typeof message.cleanedEnd === "object" ? message.cleanedEnd.low || message.cleanedEnd.high : message.cleanedEnd !== 0))
                         writer.uint32(16).int64(message.cleanedEnd);
+                    if (message.logStart != null && $Object.hasOwnProperty.call(message, "logStart") && (typeof message.logStart === "object" ? message.logStart.low || message.logStart.high : message.logStart !== 0))
+                        writer.uint32(24).int64(message.logStart);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -32403,6 +32406,15 @@ export const sordini = $root.sordini = (() => {
                                     message.cleanedEnd = value;
                                 else
                                     delete message.cleanedEnd;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.logStart = value;
+                                else
+                                    delete message.logStart;
                                 continue;
                             }
                         }

@@ -65,7 +65,7 @@ export class LogVerifier {
       const segment = segments.all.findLast(({ baseOffset }) => baseOffset <= from);
       const hasRange = logStart <= from && from < to && to <= writtenEnd;
       if (segment === undefined || !hasRange || epochs.epochOf(to - 1) !== epoch) {
-        return { batches: new Uint8Array(0), cleanedEnd };
+        return { batches: new Uint8Array(0), cleanedEnd, logStart };
       }
       const batches: Uint8Array[] = [];
       let sizeBytes = 0;
@@ -80,7 +80,7 @@ export class LogVerifier {
         batches.push(found.bytes);
         if (found.nextOffset >= to) break;
       }
-      return { batches: joinBytes(batches), cleanedEnd };
+      return { batches: joinBytes(batches), cleanedEnd, logStart };
     });
   }
 

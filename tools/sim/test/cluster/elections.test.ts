@@ -1,8 +1,10 @@
 import type { NodeId } from "@sordini/base";
 import { type AdminCommand, type PartitionState, topicByName } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
+import { logDirectoryName } from "@sordini/storage";
 import { assert, describe, expect, test } from "vitest";
 import type { Shape } from "../../src/cluster/shape.ts";
+import { logDirectory } from "../../src/cluster/sim-node.ts";
 import { restoreLogs } from "../../src/faults/stale-disk-faults.ts";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { permanentTopic as topic } from "../../src/workload/topics.ts";
@@ -86,10 +88,32 @@ test("a rolled-back disk that leads while the others are away destroys nothing",
   await partition.awaitIsr([3]);
   partition.restart(1, 2);
   await partition.expectRecords(5, [1, 2, 3]);
-  for (const { files } of [partition.node(1).disk, partition.node(2).disk]) {
-    const copies = files.paths().filter((path) => /quarantine.*\.log$/.test(path));
-    const batches = copies.flatMap((path) => [...iterateBatches(files.bytesOf(path))]);
-    expect([batches[0]?.header.baseOffset, batches.at(-1)?.header.nextOffset]).toEqual([5, 10]);
+  for (const id of [1, 2]) expect(partition.quarantinedOffsets(id)).toEqual([5, 10]);
+});
+
+test.each([
+  { isRolledBack: true, kept: [5, 10] },
+  { isRolledBack: false, kept: [] },
+])("a move deletes only records that the leader has (%o)", async ({ isRolledBack, kept }) => {
+  const partition = await Partition.start();
+  await partition.write(5);
+  const backup = partition.node(3).disk.files.image();
+  await partition.write(5);
+  await partition.fail(1, 2, 3);
+  if (isRolledBack) restoreLogs(partition.node(3), backup);
+  partition.restart(3);
+  await partition.awaitIsr([3]);
+  await partition.submit({
+    kind: "alterReassignments",
+    partitions: [{ topic, partition: 0, replicas: [3] }],
+    allowReplicationFactorChange: true,
+    validateOnly: false,
+  });
+  await partition.write(5);
+  partition.restart(1, 2);
+  for (const id of [1, 2]) {
+    await partition.awaitRemoval(id);
+    expect(partition.quarantinedOffsets(id)).toEqual(kept);
   }
 });
 
@@ -166,6 +190,21 @@ class Partition {
   configure(key: string, value: string): Promise<void> {
     const changes = [{ resource: { type: "topic", name: topic }, key, value }] as const;
     return this.submit({ kind: "alterConfigs", changes, validateOnly: false });
+  }
+
+  /** Returns the first and the end offset of the quarantined records, if there are any. */
+  quarantinedOffsets(id: NodeId): (number | undefined)[] {
+    const { files } = this.node(id).disk;
+    const copies = files.paths().filter((path) => /quarantine.*\.log$/.test(path));
+    const batches = copies.flatMap((path) => [...iterateBatches(files.bytesOf(path))]);
+    if (batches.length === 0) return [];
+    return [batches[0]?.header.baseOffset, batches.at(-1)?.header.nextOffset];
+  }
+
+  awaitRemoval(id: NodeId): Promise<void> {
+    const prefix = `${logDirectory}/${logDirectoryName(this.state)}/`;
+    const { files } = this.node(id).disk;
+    return this.#small.until(() => !files.paths().some((path) => path.startsWith(prefix)));
   }
 
   async expectOffline(): Promise<void> {
