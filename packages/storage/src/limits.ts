@@ -126,3 +126,9 @@ export const corruptRangesPerSegmentMax = 64;
 
 /** The shortest time between two writes of a directory's high watermarks. */
 export const highWatermarkDelayMsMin = 1_000;
+
+/**
+ * The `createdMs` of a segment that recovery has found. Recovery runs before the node's clock is
+ * compared with the others (I81). The value is in the future, so no version takes it for expired.
+ */
+export const undatedMs = Number.MAX_SAFE_INTEGER;

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type RetainedSegment, retentionStart } from "../src/log/retention.ts";
+import * as world from "./world.ts";
 
 const keepAll = { retentionMs: -1, retentionBytes: -1 };
 
@@ -68,4 +69,23 @@ describe("retention", () => {
     expect(retentionStart(untimed, { ...limits, logEnd: 20, config })).toBe(10);
     expect(retentionStart(untimed, { ...limits, logEnd: 20, config, nowMs: 10_002 })).toBe(20);
   });
+});
+
+test("I81: a clock that is behind during recovery expires no record early", async () => {
+  const time = new world.TestClock();
+  const files = world.memoryFiles();
+  const before = await world.openOn(files, { clock: time });
+  const written = await world.createLog(before, world.logId(0), { segmentBytesMax: 200 });
+  world.appendMany(written, 3, { timestamp: -1 });
+  await before.directory.flush();
+
+  let errorMs = -86_400_000;
+  const clock = { monotonicMs: () => time.nowMs, wallMs: () => time.nowMs + errorMs };
+  const { directory } = await world.openOn(files.kill(), { clock });
+  errorMs = 0;
+  const log = directory.get(written.id);
+  log?.reconfigure({ ...world.config, retentionMs: 1000 });
+  expect(log?.sealExpired(3)).toBe(0);
+  time.nowMs += 1001;
+  expect(log?.sealExpired(3)).toBe(3);
 });

@@ -14,7 +14,7 @@ export interface SegmentState {
   readonly sizeBytes: number;
   /** The largest record timestamp, or -1 if there is none. */
   readonly maxTimestamp: Millis;
-  /** The wall-clock time at which the segment was created. */
+  /** The wall-clock time at which the segment was created, or `undatedMs`. */
   readonly createdMs: Millis;
   /**
    * Ties index files to this segment's content. A truncation changes it, which invalidates the old

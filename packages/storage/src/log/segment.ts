@@ -4,6 +4,7 @@ import { SegmentChecksum } from "../cleaning/segment-checksum.ts";
 import { LogCorruptError } from "../errors.ts";
 import type { SegmentState } from "../journal/log-state.ts";
 import type { CommittedSegment } from "../journal/queued-append.ts";
+import { undatedMs } from "../limits.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import { FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
@@ -26,7 +27,6 @@ export interface SharedBySegments extends Pick<StoragePorts, "files" | "clock" |
 /** One segment file and its index. The log and the group commit decide what is written to it. */
 export class Segment implements CommittedSegment {
   readonly baseOffset: Offset;
-  readonly createdMs: Millis;
   readonly generation: number;
   readonly #logPath: string;
   readonly #shared: SharedBySegments;
@@ -38,6 +38,7 @@ export class Segment implements CommittedSegment {
   maxTimestamp: Millis;
   /** The monotonic time of the last append. After a restart it is the time of opening. */
   #appendedAtMs: Millis;
+  #createdMs: Millis;
   /** True if the file exists, at least in the page cache. */
   exists: boolean;
   /** True if the file was created, written or truncated since its last sync. */
@@ -81,7 +82,7 @@ export class Segment implements CommittedSegment {
     this.#logPath = options.logPath;
     this.#intervalBytes = options.intervalBytes;
     this.baseOffset = baseOffset;
-    this.createdMs = createdMs;
+    this.#createdMs = createdMs;
     this.generation = options.state.generation;
     this.sizeBytes = sizeBytes;
     this.writtenBytes = sizeBytes;
@@ -99,6 +100,12 @@ export class Segment implements CommittedSegment {
     return clock.wallMs() - (clock.monotonicMs() - this.#appendedAtMs);
   }
 
+  /** The wall-clock time of the creation. A recovered segment is dated when it is first used. */
+  get createdMs(): Millis {
+    if (this.#createdMs === undatedMs) this.#createdMs = Math.round(this.appendedMs);
+    return this.#createdMs;
+  }
+
   get path(): string {
     this.#path ??= this.#pathOf("log");
     return this.#path;
@@ -106,7 +113,8 @@ export class Segment implements CommittedSegment {
 
   /** The state of the written part of the file. */
   get writtenState(): SegmentState {
-    const { baseOffset, writtenBytes: sizeBytes, maxTimestamp, createdMs, generation } = this;
+    const { baseOffset, writtenBytes: sizeBytes, maxTimestamp, generation } = this;
+    const createdMs = this.#createdMs;
     const identity = this.#identity;
     return { baseOffset, sizeBytes, maxTimestamp, createdMs, identity, generation };
   }

@@ -10,7 +10,7 @@ import { LogCorruptError } from "../errors.ts";
 import { prefixCrcOf, isRecordSetIntact, type JournalEntry } from "../journal/journal-format.ts";
 import { readJournaledAppend } from "../journal/journal-scan.ts";
 import { emptyLogState, type LogState, type SegmentState } from "../journal/log-state.ts";
-import { ioBytesMin } from "../limits.ts";
+import { ioBytesMin, undatedMs } from "../limits.ts";
 import { type ScannedBatch, scanBatches } from "../log/batch-scan.ts";
 import { logDirectoryName } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
@@ -313,7 +313,7 @@ class LogRecovery {
       position = batch.position + batch.sizeBytes;
       maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp);
     }
-    const createdMs = known?.createdMs ?? this.#context.clock.wallMs();
+    const createdMs = known?.createdMs ?? undatedMs;
     const identity = known?.sizeBytes === position ? known.identity : 0;
     this.#scanned.set(segmentBase, {
       baseOffset: segmentBase,
