@@ -96,6 +96,7 @@ describe("assessHealth", () => {
       { source: { kind: "public", reason: "denied", hasController: false } },
     ],
     ["voters-down", deadVoter],
+    ["voters-diverged", withVoters([voter(1), voter(2), voter(3, { hasDiverged: true })])],
     ["voters-lagging", slowVoter],
     ["voters-missing", withVoters([voter(1), voter(2)], [voter(3)])],
     ["brokers-down", withBroker3({ isFenced: true, probe: silent })],

@@ -58,7 +58,7 @@ describe("topic creation and deletion", () => {
     const nextOffset = cluster.controller.entries.length + 1;
     for (const records of [oneReplicaOn(1), [{ kind: "topicRemoved", v: 1, topicId } as const]]) {
       const applied = applyBatch(image, records);
-      manager.apply({ ...applied, nextOffset });
+      manager.apply({ isSnapshot: false, ...applied, nextOffset });
       image = applied.image;
     }
     await cluster.time.advance(50);

@@ -79,3 +79,6 @@ export const leaseExtensionsMax = 12;
 export const isolatedResignationIntervalMs = 60_000;
 /** The round trips that a broker may need to find a new active controller and register. */
 export const reconnectRoundTrips = 3;
+
+/** The copies of Raft entries kept per status. Each holds at most one log and its snapshot. */
+export const quarantinedCopiesMax = 16;

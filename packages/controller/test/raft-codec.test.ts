@@ -40,6 +40,7 @@ const messages: readonly Message[] = [
     done: true,
   },
   { kind: "snapshotChunkReply", term: 10, snapshot: last, position: -1 },
+  { kind: "diverged", term: 10, index: 7 },
   { kind: "timeoutNow", term: 10 },
   { kind: "observe", term: 10 },
   { kind: "observeReply", term: 10, leaderId: 4, leaderEndpoint: { host: "::1", port: 9093 } },

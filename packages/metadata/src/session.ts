@@ -132,6 +132,8 @@ export interface QuorumReplica {
   readonly lastContactMs: Millis;
   /** Milliseconds since it was last fully caught up with the leader; -1 for never. */
   readonly lastCaughtUpMs: Millis;
+  /** True while this controller holds committed entries that the leader lacks. */
+  readonly hasDiverged?: boolean;
 }
 
 /** The identity of a voter: its node id and the id of its metadata directory (KIP-853). */

@@ -30,6 +30,7 @@ export function createProgress(options: {
     sentAt: options.now,
     contactAt: options.now,
     hasResponded: false,
+    divergedAt: 0,
     caughtUpAt: Number.NEGATIVE_INFINITY,
     goal: { index: options.next - 1, setAt: options.now },
     roundSent: 0,

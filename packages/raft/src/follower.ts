@@ -10,7 +10,7 @@ import {
   type RaftState,
   randomElectionTimeout,
 } from "./state.ts";
-import type { AppendMessage, Entry, Index, Peer, Term } from "./types.ts";
+import type { AppendMessage, Entry, Index, LogId, Peer, Term } from "./types.ts";
 import type { StepContext } from "./step-context.ts";
 
 /** Becomes a follower in the current or a higher `term`. `leader` is null if it is unknown. */
@@ -98,6 +98,9 @@ export function followerAppend(context: StepContext, role: Follower, message: Ap
   // consistency check.
   const isBelowSnapshot = message.prev.index < log.snapshot.index;
   if (!isBelowSnapshot && !log.holds(message.prev)) {
+    // The logs diverge within the snapshot, so a probe at an earlier index cannot succeed.
+    const isAtSnapshot = message.prev.index === log.snapshot.index && log.snapshot.index > 0;
+    if (isAtSnapshot) return refuseConflict(context, leader, message.prev);
     context.send(leader, {
       kind: "appendRejected",
       term: message.term,
@@ -108,13 +111,7 @@ export function followerAppend(context: StepContext, role: Follower, message: Ap
     return;
   }
   const contradicted = message.entries.find((entry) => contradicts(context.state, entry));
-  if (contradicted !== undefined) {
-    // Committed entries are never truncated, even at the leader's request (I5).
-    const { index, term } = contradicted;
-    const reason = `I5: entry ${index} of term ${term} conflicts with a committed entry`;
-    context.events.push({ kind: "refused", from: leader, reason });
-    return;
-  }
+  if (contradicted !== undefined) return refuseConflict(context, leader, contradicted);
   const appended = followerStore(
     context,
     message.entries.filter((entry) => entry.index > log.snapshot.index),
@@ -125,6 +122,13 @@ export function followerAppend(context: StepContext, role: Follower, message: Ap
   // immediately, so that the leader does not mistake a slow disk for a lost follower.
   if (!appended)
     acknowledge(context, role, Math.max(end, isBelowSnapshot ? log.snapshot.index : 0));
+}
+
+/** Committed entries are never truncated, even at the leader's request (I5). */
+function refuseConflict(context: StepContext, leader: Peer, { index, term }: LogId): void {
+  const reason = `I5: entry ${index} of term ${term} conflicts with a committed entry`;
+  context.events.push({ kind: "refused", from: leader, reason, conflictAt: index });
+  context.send(leader, { kind: "diverged", term: currentTerm(context.state), index });
 }
 
 function contradicts({ log, commit }: RaftState, entry: Entry): boolean {

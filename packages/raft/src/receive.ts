@@ -16,6 +16,7 @@ import type {
   AppendAccepted,
   AppendMessage,
   AppendRejected,
+  DivergedMessage,
   Input,
   Peer,
   PreVoteMessage,
@@ -43,6 +44,8 @@ export function receive(context: StepContext, received: Received): Transition | 
       return receiveFromLeader(context, from, message);
     case "observe":
       return receiveObserve(context, from);
+    case "diverged":
+      return receiveDiverged(context, from, message);
     case "observeReply":
       noteLeaderHint(context, message);
       return null;
@@ -120,6 +123,14 @@ function idOf({ index, term }: { readonly index: number; readonly term: number }
   term: number;
 } {
   return { index, term };
+}
+
+/** The report only informs the operator. It does not affect replication. */
+function receiveDiverged({ state }: StepContext, from: Peer, message: DivergedMessage): null {
+  if (state.role.kind !== "leader" || message.term !== currentTerm(state)) return null;
+  const progress = state.role.followers.get(peerKey(from));
+  if (progress !== undefined) progress.divergedAt = message.index;
+  return null;
 }
 
 function receiveObserve(context: StepContext, from: Peer): null {

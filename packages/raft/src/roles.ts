@@ -106,6 +106,8 @@ export interface Progress {
   /** When the follower last responded in this term, or else when replication to it started. */
   contactAt: Millis;
   hasResponded: boolean;
+  /** The index at which the follower has reported a different committed entry, or 0. */
+  divergedAt: Index;
   /** The latest time at which the follower is known to have had the whole log, or -Infinity. */
   caughtUpAt: Millis;
   /** The current catch-up round. `index` was the leader's last index at the time `setAt`. */

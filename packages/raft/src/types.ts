@@ -193,6 +193,7 @@ export type Message =
   | AppendRejected
   | SnapshotChunkMessage
   | SnapshotChunkReply
+  | DivergedMessage
   | TimeoutNowMessage
   | ObserveMessage
   | ObserveReply;
@@ -288,6 +289,13 @@ export interface Persist {
   readonly truncateFrom: Index | null;
   /** Consecutive entries to append at the end of the log. */
   readonly entries: readonly Entry[];
+}
+
+/** Tells the leader that it lacks an entry that the follower knows to be committed (I5). */
+export interface DivergedMessage {
+  readonly kind: "diverged";
+  readonly term: Term;
+  readonly index: Index;
 }
 
 /** An append whose entries the driver reads from its log, whether or not they are synced. */
@@ -390,7 +398,13 @@ export type RaftEvent =
   | { readonly kind: "voters"; readonly index: Index; readonly voters: readonly Voter[] }
   | { readonly kind: "truncated"; readonly from: Index; readonly term: Term }
   /** A message was ignored because it is invalid or untrusted. */
-  | { readonly kind: "refused"; readonly from: Peer; readonly reason: string }
+  | {
+      readonly kind: "refused";
+      readonly from: Peer;
+      readonly reason: string;
+      /** The index of a committed entry that the leader has tried to replace. */
+      readonly conflictAt?: Index;
+    }
   | { readonly kind: "transferFailed"; readonly to: NodeId; readonly reason: string }
   /** A follower has lost entries that it had acknowledged (B22). */
   | { readonly kind: "followerRegressed"; readonly peer: Voter; readonly match: Index };

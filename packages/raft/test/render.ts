@@ -48,6 +48,8 @@ export function renderMessage(message: Message): string {
     }
     case "snapshotChunkReply":
       return `${head} snapshot ${id(message.snapshot)} wants ${message.position}`;
+    case "diverged":
+      return `${head} at ${message.index}`;
     case "observeReply":
       return `${head} leader ${message.leaderId}`;
     case "timeoutNow":

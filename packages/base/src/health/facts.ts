@@ -36,6 +36,8 @@ export interface ControllerFacts {
   readonly logEndOffset: Offset;
   readonly lastContactMs: Millis | null;
   readonly lastCaughtUpMs: Millis | null;
+  /** True while this controller holds committed entries that the leader lacks. */
+  readonly hasDiverged?: boolean;
 }
 
 export interface BrokerFacts {

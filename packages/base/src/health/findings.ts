@@ -20,6 +20,7 @@ export const severities = {
   "brokers-fenced": "warning",
   "brokers-degraded": "warning",
   "voters-down": "warning",
+  "voters-diverged": "warning",
   "voters-lagging": "warning",
   "voters-missing": "warning",
   "partitions-under-replicated": "warning",

@@ -44,12 +44,19 @@ function checkVoters(quorum: QuorumFacts): Finding[] {
   const down = idsOf(silent.filter((voter) => !hasNewDisk(voter, quorum)));
   const lagging = idsOf(voters.filter((voter) => isLagging(voter, quorum)));
   const up = `${voters.length - silent.length} of ${voters.length} voters are up`;
+  const diverged = idsOf(voters.filter(({ hasDiverged }) => hasDiverged === true));
   return [
     ...finding("voters-down", sampleOf(down), {
       message: `${are("controller", down)} down. ${up}, and ${majorityOf(quorum)} are needed.`,
       advice:
         `Start ${nodes("node", down)}. \`sordini quorum status\` shows the last contact. ` +
         "A controller whose disk hangs also counts as down.",
+    }),
+    ...finding("voters-diverged", sampleOf(diverged), {
+      message: `The quorum lost committed metadata that ${nodes("controller", diverged)} kept.`,
+      advice:
+        "The `quarantine-*-committed.jsonl` file in that metadata directory lists the changes. " +
+        "Restart that controller and all brokers, and then repeat the changes.",
     }),
     ...finding("voters-lagging", sampleOf(lagging), {
       message: `${are("controller", lagging)} behind in the metadata log.`,

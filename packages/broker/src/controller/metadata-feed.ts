@@ -15,6 +15,8 @@ export interface MetadataChange {
   readonly image: Image;
   /** The offset of the first entry that is not in the image. */
   readonly nextOffset: Offset;
+  /** True if the delta compares two images, so that no record explains what is missing. */
+  readonly isSnapshot: boolean;
 }
 
 export interface MetadataFeedOptions {
@@ -74,7 +76,7 @@ export class MetadataFeed {
     const before = this.#image;
     this.#image = snapshot.image;
     this.#nextOffset = snapshot.nextOffset;
-    this.#publish(deltaBetween({ before, after: this.#image }));
+    this.#publish(deltaBetween({ before, after: this.#image }), { isSnapshot: true });
     this.#onReplayed(this.#nextOffset);
   }
 
@@ -95,13 +97,13 @@ export class MetadataFeed {
     this.#nextOffset = nextOffset;
     if (applied !== null) {
       this.#image = applied.image;
-      this.#publish(applied.delta);
+      this.#publish(applied.delta, { isSnapshot: false });
     }
     this.#onReplayed(nextOffset);
   }
 
-  #publish(delta: MetadataDelta): void {
-    this.#onChange({ delta, image: this.#image, nextOffset: this.#nextOffset });
+  #publish(delta: MetadataDelta, { isSnapshot }: Pick<MetadataChange, "isSnapshot">): void {
+    this.#onChange({ delta, image: this.#image, nextOffset: this.#nextOffset, isSnapshot });
   }
 }
 

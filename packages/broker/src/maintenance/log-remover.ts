@@ -51,6 +51,8 @@ export class LogRemover {
   readonly #options: LogRemoverOptions;
   /** The deletions that wait for the remaining replicas. */
   readonly #waiting = new Map<PartitionKey, Promise<void>>();
+  /** The logs whose partitions have disappeared without a record of their deletion. */
+  readonly #vanished = new Set<PartitionKey>();
   #isStopped = false;
 
   constructor(options: LogRemoverOptions) {
@@ -65,6 +67,25 @@ export class LogRemover {
   /** Returns true if the log is kept only until the remaining replicas have verified theirs. */
   isWaiting(id: LogId): boolean {
     return this.#waiting.has(partitionKey(id));
+  }
+
+  /**
+   * Call it when a snapshot has replaced the image. A partition that the snapshot lacks may not
+   * have been deleted: the quorum may have lost the entry that created it (docs/adr/0077).
+   */
+  onSnapshot(): void {
+    const { logs, view } = this.#options;
+    const corrupt = [...logs.corruptLogs()].map(({ log }) => log);
+    this.#vanished.clear();
+    for (const { id } of [...logs.all(), ...corrupt]) {
+      if (partitionOf(view.image, id) === undefined) this.#vanished.add(partitionKey(id));
+    }
+  }
+
+  /** Disposes of the log of a partition that has left the image. Rejects on a storage error. */
+  removeUnlisted(id: LogId): Promise<void> {
+    if (this.#vanished.delete(partitionKey(id))) return this.#quarantine(id);
+    return this.#options.logs.delete(id);
   }
 
   /** Disposes of every log that has no replica. Call it once all assigned logs have one. */
@@ -86,7 +107,7 @@ export class LogRemover {
    * that returns meanwhile waits for it (`isLeftOver`). Rejects on a storage error.
    */
   async remove(id: LogId): Promise<void> {
-    const { logs, view, log } = this.#options;
+    const { logs, view } = this.#options;
     const waiting = this.#waiting.get(partitionKey(id));
     if (waiting !== undefined) return waiting;
     const state = partitionOf(view.image, id);
@@ -98,6 +119,12 @@ export class LogRemover {
       this.#waiting.set(partitionKey(id), deleted);
       return deleted;
     }
+    return this.#quarantine(id);
+  }
+
+  async #quarantine(id: LogId): Promise<void> {
+    const { logs, log } = this.#options;
+    const { endOffset } = this.#endOf(id);
     const path = await logs.quarantine(id, "stray");
     if (path !== null) log.warn("Quarantined a stray log", { ...id, endOffset, path });
   }
@@ -151,6 +178,7 @@ export class LogRemover {
       }
       if (state === undefined || isNeeded || isVerified) {
         this.#waiting.delete(partitionKey(id));
+        if (state === undefined) return this.removeUnlisted(id);
         return isNeeded ? undefined : this.#delete(id);
       }
       for (const member of unverified) {

@@ -94,9 +94,10 @@ export class PartitionManager {
   }
 
   /** Publishes a new metadata image and updates the replicas that it affects. */
-  apply({ delta, image, nextOffset }: MetadataChange): void {
+  apply({ delta, image, nextOffset, isSnapshot }: MetadataChange): void {
     const isUpgrade = image.features !== this.#options.view.image.features;
     this.#options.view.image = image;
+    if (isSnapshot) this.#remover.onSnapshot();
     if (isUpgrade) this.#reporter.reportAll();
     this.#options.view.metadataOffset = nextOffset;
     this.#applyBrokers(delta.brokers, image);
@@ -475,14 +476,14 @@ export class PartitionManager {
 
   /** Ends a replica. `state` is undefined if its topic has been deleted. */
   #remove(partition: Partition, state: PartitionState | undefined): void {
-    const { partitions, logs, log, view } = this.#options;
+    const { partitions, log, view } = this.#options;
     partitions.delete(partition.ref);
     this.#reporter.update(partition);
     const message = `This broker is no longer a replica of ${partition.name}`;
     partition.goOffline(view.withLeader(failure("NOT_LEADER_OR_FOLLOWER", message), partition.ref));
     if (state !== undefined) return this.#removeLog(partition);
     log.debug("Deleting a log", { partition: partition.name });
-    const deleted = logs.delete(partition.ref);
+    const deleted = this.#remover.removeUnlisted(partition.ref);
     partition.exclusively(() => deleted);
   }
 

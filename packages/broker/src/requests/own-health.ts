@@ -91,5 +91,6 @@ function toControllerFacts(replica: QuorumReplica): ControllerFacts {
     logEndOffset: logEnd,
     lastContactMs: lastContactMs < 0 ? null : lastContactMs,
     lastCaughtUpMs: lastCaughtUpMs < 0 ? null : lastCaughtUpMs,
+    hasDiverged: replica.hasDiverged === true,
   };
 }

@@ -188,6 +188,7 @@ function toReplica(replica: Quorum["voters"][number]): QuorumReplica {
     logEndOffset,
     lastContactMs: lastContactMs < 0 ? null : lastContactMs,
     lastCaughtUpMs: lastCaughtUpMs < 0 ? null : lastCaughtUpMs,
+    ...(replica.hasDiverged && { hasDiverged: true }),
   };
 }
 

@@ -214,6 +214,8 @@ export interface QuorumReplica {
   readonly lastContactMs: number | null;
   /** Milliseconds since it was last fully caught up with the leader, or null for never. */
   readonly lastCaughtUpMs: number | null;
+  /** True while this controller holds committed entries that the leader lacks. */
+  readonly hasDiverged?: boolean;
 }
 
 /** Options for `listOffsets`. */

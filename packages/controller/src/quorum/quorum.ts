@@ -58,5 +58,7 @@ function describeFollower(progress: Progress, now: Millis): ReplicaProgress {
     logEnd: match + 1,
     lastContactMs: now - contactAt,
     lastCaughtUpMs: caughtUpAt === Number.NEGATIVE_INFINITY ? -1 : now - caughtUpAt,
+    // A follower acknowledges the index of its snapshot without comparing it.
+    hasDiverged: progress.divergedAt > 0 && match <= progress.divergedAt,
   };
 }

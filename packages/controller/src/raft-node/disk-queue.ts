@@ -1,5 +1,6 @@
 import type { Index, Persist } from "@sordini/raft";
 import { gatedMessagesMax } from "../limits.ts";
+import type { EntriesAtRisk } from "../raft-store/quarantined-entries.ts";
 import type { RaftStore } from "../raft-store/raft-store.ts";
 
 /**
@@ -10,6 +11,8 @@ export class DiskQueue {
   readonly #store: RaftStore;
   readonly #events: DiskQueueEvents;
   #units: Persist[] = [];
+  readonly #quarantines: { readonly atRisk: EntriesAtRisk; readonly waiting: (() => void)[] }[] =
+    [];
   #persisted = 0;
   #gated: { readonly after: number; readonly send: () => void }[] = [];
   #compactTo: Index = 0;
@@ -26,6 +29,19 @@ export class DiskQueue {
   persist(unit: Persist): void {
     this.#units.push(unit);
     this.#start();
+  }
+
+  /** Queues a copy, which is durable before any later write or compaction starts. */
+  quarantine(atRisk: EntriesAtRisk): void {
+    this.#quarantines.push({ atRisk, waiting: [] });
+    this.#start();
+  }
+
+  /** Runs the callback once all queued copies are durable, unless the queue stops first. */
+  afterQuarantines(callback: () => void): void {
+    const last = this.#quarantines.at(-1);
+    if (last === undefined) callback();
+    else last.waiting.push(callback);
   }
 
   /** Sends a message once the write with the sequence number `after` is synced. */
@@ -81,7 +97,12 @@ export class DiskQueue {
   async #drain(): Promise<void> {
     while (!this.#stopped) {
       const last = this.#units.at(-1);
-      if (last !== undefined) {
+      const [copy] = this.#quarantines;
+      if (copy !== undefined) {
+        await this.#store.quarantine(copy.atRisk);
+        this.#quarantines.shift();
+        if (!this.#stopped) for (const callback of copy.waiting) callback();
+      } else if (last !== undefined) {
         const units = this.#units;
         this.#units = [];
         await this.#store.persist(units);

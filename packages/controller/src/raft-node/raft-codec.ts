@@ -41,6 +41,8 @@ const kinds = {
   observe: 10,
   // This message repeats an endpoint from the log, so it is never sent before metadata.version 2.
   observeReply: 11,
+  // An older leader rejects this message. It could not replicate to the sender in any case.
+  diverged: 12,
 } as const satisfies Record<Message["kind"], number>;
 
 const kindNames = Object.keys(kinds) as Message["kind"][];
@@ -120,6 +122,9 @@ function writeFields(writer: ByteWriter, message: Message): void {
       writer.int64(message.position).int8(message.done ? 1 : 0);
       writer.uint32(message.bytes.length).raw(message.bytes);
       return;
+    case "diverged":
+      writer.int64(message.index);
+      return;
     case "snapshotChunkReply":
       writeLogId(writer, message.snapshot);
       writer.int64(message.position);
@@ -162,6 +167,8 @@ function readMessage(
       const done = readFlag(reader);
       return { kind, term, snapshot, position, done, bytes: reader.view(reader.uint32()) };
     }
+    case "diverged":
+      return { kind, term, index: readCount(reader) };
     case "snapshotChunkReply":
       return { kind, term, snapshot: readLogId(reader), position: reader.int64() };
     case "observeReply":

@@ -41,6 +41,7 @@ import { Alarm } from "./alarm.ts";
 import { fillAppend } from "./append-split.ts";
 import { DiskQueue } from "./disk-queue.ts";
 import { EntryLog } from "./entry-log.ts";
+import { EntryQuarantine } from "./entry-quarantine.ts";
 import { RaftEventLog } from "./event-log.ts";
 import { IncomingSnapshot } from "./incoming-snapshot.ts";
 import {
@@ -120,6 +121,7 @@ export class RaftNode {
   readonly #core: RaftState;
   readonly #alarm: Alarm;
   readonly #eventLog: RaftEventLog;
+  readonly #quarantine: EntryQuarantine;
   #running = false;
   #stopped = false;
   #applied: Index;
@@ -162,6 +164,8 @@ export class RaftNode {
       options: options.raft,
       now: this.#alarm.now(),
     });
+    const parts = { core: this.#core, entries: this.entries, disk: this.#disk, log: options.log };
+    this.#quarantine = new EntryQuarantine(parts);
   }
 
   /** Restores the state machine from the snapshot and starts the node. */
@@ -291,6 +295,7 @@ export class RaftNode {
   #step(input: Input, { proposals, change }: Waiting): void {
     this.#core.overloadMs = Math.min(this.#alarm.starvedMs / 2, raftOverloadMsMax);
     const output = step(this.#core, input, this.#alarm.now());
+    this.#quarantine.beforeOutput(output);
     if (output.persist !== null) {
       this.entries.apply(output.persist);
       this.#disk.persist(output.persist);
@@ -412,6 +417,10 @@ export class RaftNode {
       this.#handle({ kind: "snapshotFailed", snapshot });
       return;
     }
+    this.#quarantine.beforeSnapshot(snapshot, () => this.#install(snapshot, file));
+  }
+
+  #install(snapshot: Snapshot, file: Uint8Array): void {
     this.#store.writeSnapshotFile(snapshot, file).then(
       (payload) => this.#load(snapshot, payload),
       (error: unknown) => {

@@ -4,6 +4,7 @@ import type { KeyValueOperation, KeyValueStore } from "@sordini/storage";
 import type { Chain } from "./chain.ts";
 import { encodeEntry } from "./entry-codec.ts";
 import { entryKey, stateKey } from "./keys.ts";
+import { type EntriesAtRisk, quarantineEntries } from "./quarantined-entries.ts";
 import type { RaftFiles } from "./raft-files.ts";
 import { writeSlot } from "./slots.ts";
 import { decodeSnapshot, encodeSnapshot, snapshotIdOf, snapshotName } from "./snapshot-file.ts";
@@ -72,6 +73,11 @@ export class RaftStore {
       this.#apply(unit, changes);
     }
     await this.#write({ ...this.#state, hardState }, changes);
+  }
+
+  /** See `quarantineEntries`. */
+  quarantine(atRisk: EntriesAtRisk): Promise<void> {
+    return quarantineEntries(this.#files, atRisk);
   }
 
   /** Drops the entries up to `index`. A verified snapshot must exist at that index (I9, B20). */

@@ -28,6 +28,7 @@ export function toQuorumDescription(quorum: ReceivedResponseOf<DescribeQuorum>):
     logEnd: replica.logEndOffset,
     lastContactMs: replica.lastContactMs,
     lastCaughtUpMs: replica.lastCaughtUpMs,
+    hasDiverged: replica.hasDiverged,
   });
   return {
     leaderId: quorum.leaderId,

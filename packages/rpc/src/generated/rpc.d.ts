@@ -7876,6 +7876,9 @@ export namespace sordini {
                 /** QuorumReplica endpoint. */
                 endpoint?: (sordini.admin.v1.ControllerEndpoint.$Properties|null);
 
+                /** QuorumReplica hasDiverged. */
+                hasDiverged: boolean;
+
                 /**
                  * Creates a new QuorumReplica instance using the specified properties.
                  * @param [properties] Properties to set
@@ -7925,6 +7928,9 @@ export namespace sordini {
 
                     /** QuorumReplica endpoint */
                     endpoint?: (sordini.admin.v1.ControllerEndpoint.$Properties|null);
+
+                    /** QuorumReplica hasDiverged */
+                    hasDiverged?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -11456,6 +11456,7 @@ export const sordini = $root.sordini = (() => {
                 QuorumReplica.prototype.lastContactMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 QuorumReplica.prototype.lastCaughtUpMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 QuorumReplica.prototype.endpoint = null;
+                QuorumReplica.prototype.hasDiverged = false;
 
                 QuorumReplica.create = function(properties) {
                     return new QuorumReplica(properties);
@@ -11480,6 +11481,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(40).int64(message.lastCaughtUpMs);
                     if (message.endpoint != null && $Object.hasOwnProperty.call(message, "endpoint"))
                         $root.sordini.admin.v1.ControllerEndpoint.encode(message.endpoint, writer.uint32(50).fork(), _depth + 1).ldelim();
+                    if (message.hasDiverged != null && $Object.hasOwnProperty.call(message, "hasDiverged") && message.hasDiverged !== false)
+                        writer.uint32(56).bool(message.hasDiverged);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -11562,6 +11565,15 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.endpoint = $root.sordini.admin.v1.ControllerEndpoint.decode(reader, reader.size(), $undefined, _depth + 1, message.endpoint);
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.hasDiverged = value;
+                                else
+                                    delete message.hasDiverged;
                                 continue;
                             }
                         }

@@ -22,6 +22,7 @@ export class DisasterRun {
   /** The highest offset of any DeleteRecords request. */
   deletedTo: Offset = 0;
   imageWithoutTopic: Image = emptyImage;
+  #isWriting = true;
   #nextName: RecordName = 0;
 
   constructor(cluster: SimCluster) {
@@ -36,13 +37,21 @@ export class DisasterRun {
     return state;
   }
 
-  async start(): Promise<void> {
+  async startNodes(): Promise<void> {
     const { cluster } = this;
     cluster.startFirst();
     await this.until("the start", () => this.#areBrokersUp());
     this.imageWithoutTopic = cluster.image;
-    await this.complete("the topic", new Topics(cluster).createPermanent());
+  }
+
+  /** Creates the topic and starts to write to it. */
+  async createTopic(): Promise<void> {
+    await this.complete("the topic", new Topics(this.cluster).createPermanent());
     void this.#write();
+  }
+
+  stopWriting(): void {
+    this.#isWriting = false;
   }
 
   /** Starts the stopped nodes, and waits until all replicas are in sync. */
@@ -87,7 +96,7 @@ export class DisasterRun {
 
   async #write(): Promise<void> {
     const { chance, process } = this.client;
-    for (;;) {
+    while (this.#isWriting) {
       await process.sleep(chance.within(0, 80));
       if (this.state.leader === -1) continue;
       if (this.cluster.shape.deleters > 0 && chance.isHit(0.05)) this.#deleteRecords();

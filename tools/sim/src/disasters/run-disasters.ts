@@ -6,18 +6,32 @@ import type { RecordName } from "../checkers/history.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { DisasterRun } from "./disaster-run.ts";
 import { type Disaster, disasters } from "./disasters.ts";
+import { loseMetadata } from "./lost-metadata.ts";
 
 // These runs go beyond the fault model, so a partition may lose acknowledged records, and the other
 // checkers do not apply. No process may crash, all replicas must be in sync again, and every
 // acknowledged record must be in the partition or in a quarantine (I80).
 
 const disastersPerRun = 3;
+/** Filling a longer snapshot interval with entries would make a run slow. */
+const fillerEntriesMax = 500;
 const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
 /** Starts the cluster and injects random disasters. Throws InvariantViolation. */
 export async function runDisasters(cluster: SimCluster): Promise<void> {
   const run = new DisasterRun(cluster);
-  await run.start();
+  if (cluster.shape.controllers > 1) {
+    cluster.counts.add("disaster: lost metadata");
+    const { chance } = run;
+    const canCompact = cluster.shape.controller.snapshotIntervalEntries <= fillerEntriesMax;
+    await loseMetadata(run, {
+      restarts: chance.isHit(0.5),
+      compacts: canCompact && chance.isHit(0.5),
+    });
+    return;
+  }
+  await run.startNodes();
+  await run.createTopic();
   for (let round = 1; round <= disastersPerRun; round++) {
     await run.recover();
     await run.writeForAWhile();

@@ -22,6 +22,9 @@ const manyPartitionsEvery = 250;
 /** One in this many seeds goes beyond the fault model. */
 const disastersEvery = 20;
 
+/** In one of this many disaster seeds, a quorum of three loses committed entries. */
+const lostMetadataEvery = 3;
+
 /** Returns the scenario of a seed. */
 export function drawScenario(seed: number): Scenario {
   const hasDisasters = seed % disastersEvery === disastersEvery - 2;
@@ -31,8 +34,9 @@ export function drawScenario(seed: number): Scenario {
 /** Returns a scenario with unclean elections, double disk faults and rebuilds of the metadata. */
 export function drawDisasterScenario(seed: number): Scenario {
   const chance = new Chance(new World({ seed }).stream("shape"));
+  const losesMetadata = seed % lostMetadataEvery === 0;
   const shape = drawShape(chance, {
-    controllers: 1,
+    controllers: losesMetadata ? 3 : 1,
     spareControllers: 0,
     combined: false,
     brokers: 3,
@@ -41,7 +45,7 @@ export function drawDisasterScenario(seed: number): Scenario {
     partitions: 1,
     durability: "fsync",
     retention: { retentionMs: -1, retentionBytes: -1 },
-    deleters: chance.pick([0, 1]),
+    deleters: losesMetadata ? 0 : chance.pick([0, 1]),
     moveIntervalMs: 0,
   });
   return { seed, shape, faultsMs: 0, actions: [], hasDisasters: true };

@@ -35,6 +35,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "brokers-fenced": brokers,
   "brokers-degraded": brokers,
   "voters-down": quorum,
+  "voters-diverged": quorum,
   "voters-lagging": quorum,
   "voters-missing": quorum,
   "partitions-under-replicated": topics,

@@ -1,0 +1,62 @@
+import { utf8Decode } from "@sordini/base";
+import { defaultControllerConfig } from "@sordini/controller";
+import { expect, test } from "vitest";
+import { DisasterRun } from "../../src/disasters/disaster-run.ts";
+import { checkLogKept, loseMetadata } from "../../src/disasters/lost-metadata.ts";
+import { copyMetadata } from "../../src/faults/metadata-rollback.ts";
+import { permanentTopic as topic } from "../../src/workload/topics.ts";
+import { SmallCluster } from "./small-cluster.ts";
+
+test.each([
+  { restarts: true, compacts: false, status: "unconfirmed" },
+  { restarts: true, compacts: true, status: "unconfirmed" },
+  { restarts: false, compacts: false, status: "committed" },
+  { restarts: false, compacts: true, status: "unconfirmed" },
+])("a forgotten topic is kept (restarts: $restarts, compacts: $compacts)", async (loss) => {
+  const { cluster } = new SmallCluster({
+    deleters: 0,
+    retention: { retentionMs: -1, retentionBytes: -1 },
+    controller: { ...defaultControllerConfig, snapshotIntervalEntries: 100 },
+  });
+  const run = new DisasterRun(cluster);
+  const intact = await loseMetadata(run, loss, async () => {
+    const health = cluster.node(1).broker?.checkHealth(async () => true);
+    const findings = (await run.complete("the findings", Promise.resolve(health))) ?? [];
+    const isReported = findings.some(({ code }) => code === "voters-diverged");
+    expect(isReported).toBe(loss.status === "committed");
+  });
+  const { files } = intact.disk;
+  const copies = files.paths().filter((path) => path.includes("quarantine-"));
+  expect(copies).toEqual([expect.stringContaining(`-${loss.status}.jsonl`)]);
+  const lines = copies.flatMap((path) => utf8Decode(files.bytesOf(path)).trim().split("\n"));
+  expect(lines.map((line): unknown => JSON.parse(line))).toContainEqual(
+    expect.objectContaining({ records: expect.any(Array) }),
+  );
+});
+
+test("a forgotten move back to a former replica does not delete the only copy", async () => {
+  const retention = { retentionMs: -1, retentionBytes: -1 };
+  const { cluster } = new SmallCluster({ controllers: 1, deleters: 0, retention });
+  const run = new DisasterRun(cluster);
+  await run.startNodes();
+  await run.createTopic();
+  await run.until("a record", () => run.acknowledged.size > 0);
+  run.stopWriting();
+  await run.advance(1_000);
+  const { topicId } = run.state;
+  const moveTo = async (brokerId: number) => {
+    const partitions = [{ topic, partition: 0, replicas: [brokerId] }];
+    const move = { partitions, allowReplicationFactorChange: true, validateOnly: false };
+    await run.complete("a move", run.client.submit({ kind: "alterReassignments", ...move }, 1_000));
+    await run.advance(5_000);
+    expect(run.state.replicas).toEqual([brokerId]);
+  };
+  await moveTo(1);
+  const restore = copyMetadata(cluster, cluster.node(cluster.controllerIds[0] as number));
+  await moveTo(3);
+  run.losePower([...cluster.machines.keys()]);
+  restore();
+  for (const node of cluster.machines.values()) node.start();
+  await run.advance(15_000);
+  expect(() => checkLogKept(cluster.node(3), topicId)).not.toThrow();
+});
