@@ -22,6 +22,7 @@ import { type Components, createComponents } from "./components.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
 import { ProgressMonitor } from "./controller/progress-monitor.ts";
+import { createRecoveryReporter } from "./controller/recovery-reporter.ts";
 import type { GroupsApi } from "./groups/api.ts";
 import { diskReadsMax, shutdownMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
@@ -139,6 +140,7 @@ export class Broker {
   /** Opens and recovers the log directories, then registers. Returns the first error, or null. */
   async start(): Promise<Failure | null> {
     const events: LogDirectoryEvents = {
+      onRecoveryProgress: createRecoveryReporter(this.#options, this.#components.active.voters),
       onProgress: (changed) => this.#onProgress(changed),
       onCorruptRead: (log) => this.#scrubber.onCorruptRead(log),
       onOffline: (reason) => this.#onOffline(reason),

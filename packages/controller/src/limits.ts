@@ -69,6 +69,8 @@ export const plannedMovesListedMax = 1_000;
 export const dryRunsMax = 16;
 /** The longest that an election by log comparison waits for replicas that are away. */
 export const logElectionWaitMsMax = 5_000;
+/** The longest that it waits for a broker whose log recovery is making progress. */
+export const logRecoveryWaitMsMax = 60_000;
 /** The most that CPU starvation adds to Raft's timeouts. */
 export const raftOverloadMsMax = 2_000;
 /** The Raft messages that may wait for a sync. Further ones are dropped, as a transport may do. */

@@ -25,6 +25,7 @@ import {
   unreportedReplicas,
 } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
+import { logRecoveryWaitMsMax } from "./limits.ts";
 
 export interface LogElectionsOptions {
   readonly image: () => Image;
@@ -55,6 +56,8 @@ export class LogElections {
   readonly #options: LogElectionsOptions;
   readonly #pending = new Map<PartitionKey, PendingElection>();
   readonly #due = new Set<PartitionKey>();
+  /** When each broker last reported progress in its log recovery. */
+  readonly #recoveringAtMs = new Map<NodeId, Millis>();
   #brokers: Image["brokers"] | null = null;
   #timer: Timer | null = null;
   #isChecking = false;
@@ -70,9 +73,14 @@ export class LogElections {
     return pending?.partition.leaderEpoch === partition.leaderEpoch ? pending.logs : undefined;
   };
 
-  /** Stores a report. Returns an error if its sender is not the registered process. */
+  /** Stores a report. Returns an error unless its sender is registered or recovering. */
   onReport(report: LogReport): Failure | null {
     const image = this.#options.image();
+    const isRecovering = report.brokerEpoch === -1 && report.partitions.length === 0;
+    if (isRecovering && image.brokers.has(report.brokerId)) {
+      this.#recoveringAtMs.set(report.brokerId, this.#options.clock.monotonicMs());
+      return null;
+    }
     const sender = registeredProcess(image, report);
     if (isFailure(sender)) return sender;
     if (!comparesLogs(image)) return null;
@@ -169,7 +177,12 @@ export class LogElections {
     }
     const now = this.#options.clock.monotonicMs();
     pending.possibleSinceMs ??= now;
-    const hasAll = unreportedReplicas(image, state, this.#context).length === 0;
-    return hasAll || now - pending.possibleSinceMs >= this.#options.waitMs ? partition : null;
+    const missing = unreportedReplicas(image, state, this.#context);
+    if (missing.length === 0) return partition;
+    if (now - pending.possibleSinceMs >= logRecoveryWaitMsMax) return partition;
+    // A recovering broker may have the only intact copy, so its progress restarts the wait.
+    const progressMs = missing.flatMap((id) => this.#recoveringAtMs.get(id) ?? []);
+    const sinceMs = Math.max(pending.possibleSinceMs, ...progressMs);
+    return now - sinceMs >= this.#options.waitMs ? partition : null;
   }
 }

@@ -62,7 +62,12 @@ test("only the election of a replica outside the ISR is counted as unclean", asy
     ...brokers[1].registration(),
     brokerEpoch: brokers[1].brokerEpoch,
     partitions: [
-      { topicId, partition: 0, leaderEpoch, log: { logStart: 0, logEnd: 0, epochs: [] } },
+      {
+        topicId,
+        partition: 0,
+        leaderEpoch,
+        log: { logStart: 0, logEnd: 1, epochs: [{ epoch: 0, start: 0 }] },
+      },
     ],
   });
   await resolved(world.time, elected);

@@ -24,6 +24,7 @@ export interface LeaderlessPartition extends PartitionRef {
 /** A broker's logs of partitions without a leader. They cannot change until there is one. */
 export interface LogReport {
   readonly brokerId: NodeId;
+  /** It is -1, with no partitions, while the broker is recovering its logs before it registers. */
   readonly brokerEpoch: BrokerEpoch;
   /** Authenticates the sender, as in AlterPartition. */
   readonly incarnationId: Uuid;
@@ -66,6 +67,17 @@ export function mostCompleteLog<T extends LogSummary>(
   const extensions = withoutPrefixes(candidates.filter((log) => containsLog(log, latest)));
   const [best = latest] = extensions.sort(byEpochAndEnd);
   return references.find((log) => containsLog(log, best)) ?? best;
+}
+
+/**
+ * Returns the logs that an unclean election may choose from. A log that has never had a record, as
+ * on a new disk, would erase the partition. It counts only if no registered replica is `away`.
+ */
+export function uncleanCandidates(
+  logs: readonly LogSummary[],
+  away: readonly NodeId[],
+): readonly LogSummary[] {
+  return away.length === 0 ? logs : logs.filter(({ logEnd }) => logEnd > 0);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, inject, test } from "vitest";
-import { mostCompleteLog } from "../src/log-comparison.ts";
+import { mostCompleteLog, uncleanCandidates } from "../src/log-comparison.ts";
 import { explore } from "./election-model.ts";
 
 const bounds =
@@ -8,7 +8,7 @@ const bounds =
 test.each(["replaced", "shortened", "rolledBack"] as const)(
   "no election loses a committed record if one disk is %s",
   (fault) => {
-    const { states, loss } = explore({ ...bounds, fault });
+    const { states, loss } = explore({ ...bounds, fault, unclean: uncleanCandidates });
     expect(loss).toBeNull();
     expect(states).toBeGreaterThan(5_000);
   },
@@ -24,4 +24,8 @@ test("the model finds a loss if the latest epoch wins without extending an eligi
   const choose: typeof mostCompleteLog = (logs, eligible) =>
     logs.some(({ brokerId }) => eligible?.includes(brokerId)) ? mostCompleteLog(logs) : undefined;
   expect(explore({ ...bounds, fault: "none", choose }).loss).not.toBeNull();
+});
+
+test("the model finds a loss if an unclean election may choose any live log", () => {
+  expect(explore({ ...bounds, fault: "replaced", unclean: (logs) => logs }).loss).not.toBeNull();
 });

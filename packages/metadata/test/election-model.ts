@@ -1,6 +1,6 @@
 import { EpochHistory, type NodeId } from "@sordini/base";
 import { completeReplicas, eligibilityAfter, type Membership } from "../src/eligibility.ts";
-import { type LogSummary, mostCompleteLog } from "../src/log-comparison.ts";
+import { type LogSummary, mostCompleteLog, type uncleanCandidates } from "../src/log-comparison.ts";
 
 // This is a model of one partition with three replicas and min.insync.replicas=2. It visits every
 // order of writes, replication, commits, crashes and elections within its bounds, and checks that
@@ -12,6 +12,8 @@ export interface ModelOptions {
   /** What may happen once to the disk of replica 0, while its process is down. */
   readonly fault: "none" | "replaced" | "shortened" | "rolledBack";
   readonly choose?: typeof mostCompleteLog;
+  /** If set, it is also a loss if an unclean election among these logs could erase the log. */
+  readonly unclean?: typeof uncleanCandidates;
 }
 
 interface Log {
@@ -58,12 +60,24 @@ export function explore(options: ModelOptions): { states: number; loss: string[]
       const key = keyOf(next);
       if (seen.has(key)) continue;
       seen.add(key);
-      const isLost = next.logs[next.leader]?.records.startsWith(next.committed) === false;
+      const isLost =
+        next.logs[next.leader]?.records.startsWith(next.committed) === false ||
+        canBeErased(next, options);
       if (isLost) return { states: seen.size, loss: `${history}${action}`.split("\n") };
       queue.push({ state: next, history: `${history}${action}\n` });
     }
   }
   return { states: seen.size, loss: null };
+}
+
+/** Returns true if an unclean election could choose an empty log after a commit. */
+function canBeErased(state: State, { unclean }: ModelOptions): boolean {
+  if (unclean === undefined || state.isr.length > 0 || state.committed === "") return false;
+  return subsets.some((present) => {
+    const logs = present.map((id) => summaryOf(state, id));
+    const away = replicas.filter((id) => !present.includes(id));
+    return mostCompleteLog(unclean(logs, away))?.logEnd === 0;
+  });
 }
 
 function* stepsOf(state: State, options: ModelOptions): Generator<Step> {

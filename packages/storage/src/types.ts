@@ -371,6 +371,8 @@ export interface QuarantinedRecords extends Pick<QuarantineRequest, "status"> {
 }
 
 export interface LogDirectoryEvents {
+  /** Called after each step of opening the directory. The calls stop if the disk hangs. */
+  onRecoveryProgress?(): void;
   /**
    * Called when the writtenEnd or durableEnd of these logs has advanced (in group order), when
    * their logStart has advanced (before any file is removed), or when they were found corrupt and

@@ -1,5 +1,5 @@
 import { Prng } from "@sordini/base";
-import { batchSizeAt } from "@sordini/records";
+import { batchSizeAt, leaderEpochAt } from "@sordini/records";
 import { expect, test } from "vitest";
 import { LogCorruptError, type PartitionLog, type RangeSource } from "../src/index.ts";
 import {
@@ -200,4 +200,17 @@ test("bad sectors block only their own batches, and one repair replaces them all
   expect(await readAll(own.log, { end: 12 })).toEqual(await readAll(other.log, { end: 12 }));
   await repair(own, other);
   expect(await recordsIn(own.log)).toEqual(await recordsIn(other.log));
+});
+
+test("a gap in the source is filled separately for each leader epoch", async () => {
+  const [own, other] = [await replicaWith(4000, keys), await replicaWith(4000, keys)];
+  const size = batchSizeAt(own.files.bytesOf(own.first()), 0);
+  for (const batch of [1, 2]) own.flip((batch + 1) * size - 1);
+  const [range] = await verify(own.log);
+  expect(range).toMatchObject({ from: 1, to: 3 });
+  const read = () => other.log.integrity.readRange({ from: 3, to: 4, epoch: 3 });
+  expect(await own.log.integrity.repair(range!, [{ ...sourceOf(other), read }])).toBe(true);
+  expect(await verify(own.log)).toEqual([]);
+  const { batches } = await own.log.integrity.readRange({ from: 1, to: 3, epoch: 3 });
+  expect([0, batchSizeAt(batches, 0)].map((at) => leaderEpochAt(batches, at))).toEqual([0, 3]);
 });

@@ -28,7 +28,7 @@ import {
   type Leadership,
   leaderAfterHandover,
 } from "../plan/elections.ts";
-import { forcedElection } from "../plan/log-elections.ts";
+import { checkOnlyEmptyLogs, forcedElection } from "../plan/log-elections.ts";
 import { type PartitionChange, updatePartition } from "../plan/partition-updates.ts";
 import type { BrokerMode, PartitionState } from "../records.ts";
 import { topicWithId } from "../replay-partitions.ts";
@@ -152,7 +152,9 @@ function elect(
   const elected = election === "preferred" ? electPreferred(image, state) : electAny(image, state);
   if (!("error" in elected)) return { state, next: { ...state, ...elected } };
   if (election === "preferred" || state.leader !== -1) return elected;
-  return forcedElection(image, state, context) ?? elected;
+  return (
+    forcedElection(image, state, context) ?? checkOnlyEmptyLogs(image, state, context) ?? elected
+  );
 }
 
 /**

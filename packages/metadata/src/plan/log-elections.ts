@@ -1,8 +1,13 @@
-import type { NodeId, Steps } from "@sordini/base";
+import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
 import type { ElectByLogs, ElectByLogsReply } from "../broker-commands.ts";
 import { awaitedReplicas, completeReplicas } from "../eligibility.ts";
 import { type Image, isLive, partitionOf } from "../image.ts";
-import { containsLog, type LogSummary, mostCompleteLog } from "../log-comparison.ts";
+import {
+  containsLog,
+  type LogSummary,
+  mostCompleteLog,
+  uncleanCandidates,
+} from "../log-comparison.ts";
 import { originalReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
@@ -48,8 +53,9 @@ export function automaticElection(
     completeReplicas(state).length > 0 || !awaited.some((id) => missing.includes(id));
   const clean = hasEnough ? elect(state, logs, awaited) : null;
   if (clean !== null || !uncleanAllowed(image, state, context)) return clean;
+  const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));
   // A replica that a move is adding may still be empty, so it cannot decide an election alone.
-  return elect(state, logs, originalReplicas(state));
+  return elect(state, candidates, originalReplicas(state));
 }
 
 /** Returns the election of the most complete live log, eligible or not, or null. */
@@ -59,7 +65,29 @@ export function forcedElection(
   context: ElectionContext,
 ): PartitionChange | null {
   const logs = usableLogs(image, state, context);
-  return elect(state, logs, completeReplicas(state)) ?? elect(state, logs, state.replicas);
+  const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));
+  return elect(state, logs, completeReplicas(state)) ?? elect(state, candidates, state.replicas);
+}
+
+/** Returns an error if the live replicas are empty, while another one may still have records. */
+export function checkOnlyEmptyLogs(
+  image: Image,
+  state: PartitionState,
+  context: ElectionContext,
+): Failure | null {
+  const logs = usableLogs(image, state, context);
+  const away = awayReplicas(image, state, context);
+  if (logs.length === 0 || uncleanCandidates(logs, away).length > 0) return null;
+  return failure(
+    "ELIGIBLE_LEADERS_NOT_AVAILABLE",
+    `The available replicas are empty, and these brokers may have records: ${away.join(", ")}. ` +
+      "Start them, or unregister them if their data is lost",
+  );
+}
+
+/** An operator gives up a broker's copies by unregistering it, so it no longer counts as away. */
+function awayReplicas(image: Image, state: PartitionState, context: ElectionContext): NodeId[] {
+  return unreportedReplicas(image, state, context).filter((id) => image.brokers.has(id));
 }
 
 /** Returns the replicas that are not live, or whose current process has not reported its log. */

@@ -35,6 +35,7 @@ import {
   recoverLog,
   fullySynced,
 } from "../recovery/log-recovery.ts";
+import { observedFiles } from "../recovery/observed-files.ts";
 import { planRecovery } from "../recovery/recovery-plan.ts";
 import { journalUnsyncedTails, removeOldTailJournals } from "../recovery/unsynced-tails.ts";
 import type { LogConfig, LogDirectory, LogDirectoryEvents, LogId } from "../types.ts";
@@ -140,20 +141,23 @@ async function openLocked(
   options: LogDirectoryOptions,
   lock: FileLock,
 ): Promise<LogDirectory | Failure> {
-  const { ports, directory } = options;
+  const { directory } = options;
+  const onProgress = () => options.events.onRecoveryProgress?.();
+  // The cache and the open directory get the original port, because they serve the data path.
+  const ports = { ...options.ports, files: observedFiles(options.ports.files, onProgress) };
   const limits = { ...defaultLimits, ...options.limits };
   const entries = await ports.files.list(directory);
   const owner = await identify(options, entries);
   if (isFailure(owner)) return owner;
 
-  const cache = new FileCache(ports.files, limits.openFilesMax);
+  const cache = new FileCache(options.ports.files, limits.openFilesMax);
   const fileCount = limits.journalFileCount;
   const subdirectories = new Set(
     entries.filter((each) => each.isDirectory).map(({ name }) => name),
   );
   const repairsRanges = options.events.onCorruptRead !== undefined;
   const context = { ...ports, directory, cache, subdirectories, repairsRanges };
-  const recovered = await recoverLogs({ context, limits }, entries);
+  const recovered = await recoverLogs({ context, limits }, entries, onProgress);
   const { logs, wasClean } = recovered;
   const meta = { ...owner, inventoryLoss: recovered.corruption ?? owner.inventoryLoss };
   // The loss must be recorded first, because the new checkpoint will look like a complete list.
@@ -184,7 +188,7 @@ async function openLocked(
   if (subdirectories.has(quarantineDirectoryName)) await removeIncompleteCopies(context);
   const reserve = await allocateReserve(options, limits);
   return DiskLogDirectory.start({
-    ports,
+    ports: options.ports,
     directory,
     meta,
     limits,
@@ -275,6 +279,7 @@ interface RecoveredLogs {
 async function recoverLogs(
   { context, limits }: { readonly context: RecoveryContext; readonly limits: StorageLimits },
   entries: readonly DirectoryEntry[],
+  onProgress: () => void,
 ): Promise<RecoveredLogs> {
   const { files, directory, log } = context;
   const checkpoint = await readCheckpoint(files, directory);
@@ -311,6 +316,7 @@ async function recoverLogs(
   const budget = { bytesLeft: Math.min(limits.unsyncedTailsTotalBytesMax, spareBytes) };
   await inParallel(plans.values(), concurrentLogJobsMax, async (plan) => {
     logs.push(await recoverLog(context, plan, budget));
+    onProgress();
   });
   return { logs, wasClean: false, corruption };
 }

@@ -63,6 +63,12 @@ export const disasters: readonly Disaster[] = [
 /** Stops a broker while the other two keep writing. Returns all three, with that one first. */
 async function withStaleReplica(run: DisasterRun): Promise<[NodeId, NodeId, NodeId]> {
   const ids = shuffled(run.chance.rng, run.cluster.brokerIds) as [NodeId, NodeId, NodeId];
+  // An unclean election refuses an empty replica.
+  await run.until("a durable record", () =>
+    [...(run.cluster.brokerAt(ids[0])?.replicas ?? [])].some(
+      ({ log }) => (log?.durableEnd ?? 0) > 0,
+    ),
+  );
   run.losePower([ids[0]]);
   await run.until("a smaller ISR", () => !run.state.isr.includes(ids[0]));
   await run.writeForAWhile();

@@ -77,6 +77,52 @@ test.each(["request", "setting"])("an unclean election by %s picks the best log"
   await partition.expectRecords(6, [first, second]);
 });
 
+test.each(["request", "setting"])("an unclean election by %s refuses a new disk", async (by) => {
+  const partition = await Partition.start();
+  const elect = () =>
+    by === "setting"
+      ? partition.configure("unclean.leader.election.enable", "true")
+      : partition.submit({ kind: "electLeaders", election: "unclean", partitions: null });
+  await partition.write(10);
+  await partition.fail(1, 2, 3);
+  for (const id of [2, 3]) partition.node(id).disk.replace();
+  await partition.submit({ kind: "unregisterBroker", brokerId: 2 });
+  await partition.submit({ kind: "unregisterBroker", brokerId: 3 });
+  partition.restart(2, 3);
+  await partition.expectOffline();
+  await elect();
+  await partition.expectOffline();
+  await partition.submit({ kind: "unregisterBroker", brokerId: 1 });
+  await elect();
+  await partition.expectRecords(0, [2, 3]);
+});
+
+test("an election waits for brokers whose log recovery is slow", async () => {
+  const partition = await Partition.start();
+  await partition.write(5);
+  const backup = partition.node(3).disk.files.image();
+  await partition.write(5);
+  await partition.fail(1, 2, 3);
+  restoreLogs(partition.node(3), backup);
+  partition.restart(1, 2, 3);
+  for (const id of [1, 2]) partition.node(id).disk.slowDown(500);
+  await partition.awaitIsr([3]);
+  for (const id of [1, 2]) partition.node(id).disk.recover();
+  await partition.expectRecords(10, [1, 2, 3]);
+});
+
+test("an election does not wait for a disk that hangs during log recovery", async () => {
+  const partition = await Partition.start();
+  await partition.write(10);
+  await partition.fail(1, 2, 3);
+  partition.restart(1, 2, 3);
+  partition.node(3).disk.slowDown(500);
+  await partition.pass(1_200);
+  partition.node(3).disk.hang();
+  await partition.pass(6_000);
+  expect(partition.state.leader).not.toBe(-1);
+});
+
 test("a rolled-back disk that leads while the others are away destroys nothing", async () => {
   const partition = await Partition.start();
   await partition.write(5);
@@ -205,6 +251,10 @@ class Partition {
     const prefix = `${logDirectory}/${logDirectoryName(this.state)}/`;
     const { files } = this.node(id).disk;
     return this.#small.until(() => !files.paths().some((path) => path.startsWith(prefix)));
+  }
+
+  async pass(durationMs: number): Promise<void> {
+    await this.#small.pass(durationMs);
   }
 
   async expectOffline(): Promise<void> {

@@ -1,0 +1,26 @@
+import type { ControllerAddress } from "@sordini/base";
+import type { BrokerOptions } from "../broker-options.ts";
+import { internalTimeoutMs } from "../limits.ts";
+
+const reportIntervalMsMin = 200;
+
+/**
+ * Returns a callback for each step of log recovery. It tells the controllers that this broker is
+ * about to register, so that elections wait for its logs (docs/adr/0074). It uses no timer, because
+ * the reports must stop if the disk hangs.
+ */
+export function createRecoveryReporter(
+  { config, peers, clock }: Pick<BrokerOptions, "config" | "peers" | "clock">,
+  voters: readonly ControllerAddress[],
+): () => void {
+  const { nodeId: brokerId, incarnationId } = config;
+  const report = { brokerId, brokerEpoch: -1, incarnationId, partitions: [] };
+  let reportedAtMs = clock.monotonicMs();
+  return () => {
+    const now = clock.monotonicMs();
+    if (now - reportedAtMs < reportIntervalMsMin) return;
+    reportedAtMs = now;
+    // The active controller is not known yet. The others refuse the report, which is expected.
+    for (const voter of voters) void peers.reportLogs(voter, report, internalTimeoutMs);
+  };
+}
