@@ -404,7 +404,7 @@ export class Broker {
         timers,
         follow: (follower) => receivers.follow(follower),
         unfollow: (follower) => receivers.unfollow(follower),
-        verifyLeader: ({ ref }) => this.#components.otherReplicas.verifyLeader(ref),
+        verifyLeader: (follower) => this.#components.otherReplicas.verifyLeader(follower),
         report: (follower) => receivers.report(follower),
       },
     };

@@ -1,4 +1,5 @@
 import type { NodeId } from "@sordini/base";
+import { faultToleranceLevel } from "@sordini/metadata";
 import { FileError } from "@sordini/storage";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
@@ -235,4 +236,38 @@ test("a salvaged log does not offer its holes as a repair", async () => {
   });
   await cluster.time.advance(10);
   expect(sizeBytes).toBe(batchBytes);
+});
+
+test("a move keeps the records that a salvage has dropped from the leader (I80)", async () => {
+  const { cluster, ref, mover, corrupt } = await start([1, 2]);
+  const level = faultToleranceLevel;
+  cluster.controller.run({ kind: "finalizeMetadataVersion", level });
+  for (const id of [2, 1]) await cluster.shutdown(id, 100);
+  corrupt(1, 2);
+  await cluster.change(1, ref, (_, directory) => directory.repair(ref));
+  await cluster.time.advance(10);
+  await cluster.startBroker(1);
+  await cluster.time.advance(500);
+  // The scripted controller does not compare logs, so the test commits that election.
+  const leaderEpoch = cluster.state(ref).leaderEpoch + 1;
+  const partitionEpoch = cluster.state(ref).partitionEpoch + 1;
+  const elected = { leader: 1, isr: [1], leaderEpoch, partitionEpoch, recoveryEpoch: leaderEpoch };
+  cluster.controller.commit([{ kind: "partitionChanged", v: 1, ...ref, ...elected }]);
+  await mover.move(ref, [1, 3]);
+  await cluster.startBroker(2);
+  await cluster.time.advance(10_000);
+  expect(cluster.disks.get(2)!.paths().join()).toMatch(/quarantine\/[^/]+\.2-4\./);
+});
+
+test("a move keeps a removed log that is corrupt (I80)", async () => {
+  const { cluster, ref, mover } = await start([1, 2]);
+  const log = mover.logOn(2, ref)!;
+  const reads = Promise.withResolvers<undefined>();
+  cluster.disks.get(1)!.onOperation = ({ kind }) => (kind === "read" ? reads.promise : undefined);
+  await mover.move(ref, [1]);
+  await cluster.time.advance(50);
+  log.integrity.markCorrupt("a test has corrupted it");
+  reads.resolve(undefined);
+  await cluster.time.advance(10_000);
+  expect(cluster.disks.get(2)!.paths().join()).toMatch(/-damaged\/\d+\.log/);
 });

@@ -78,6 +78,20 @@ test("a copy includes queued appends, and is listed until it is removed", async 
   expect(await opened.quarantinedRecords()).toEqual([]);
 });
 
+test("a bad sector costs the copy one page, and leaves the log online", async () => {
+  const files = new MemoryFiles();
+  const world = await openOn(files);
+  const log = await createLog(world, logId(0), { segmentBytesMax: 1 << 20 });
+  appendMany(log, 200);
+  await world.directory.flush();
+  const expected = Uint8Array.from(await readAll(log, { from: 0 })).fill(0, 4096, 8192);
+  files.makeUnreadable(files.paths().find((path) => path.endsWith("0.log")) as string, 5_000);
+  await log.quarantineRecords({ ...request, from: 0 });
+  await log.truncateTo(0);
+  expect(quarantinedBytes(files)).toEqual(expected);
+  expect(log.online).toBe(true);
+});
+
 test("a copy that does not fit leaves the log online and frees its space", async () => {
   const { files, log } = await withLog();
   files.onOperation = ({ kind, path }) => {

@@ -15,11 +15,12 @@ import {
   provenRemovalEpochOf,
   recoveryEpochGap,
 } from "@sordini/metadata";
-import { recordsAtRisk } from "@sordini/replication";
 import { asStorageError, type LogId, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { delay } from "../delay.ts";
+import { assignmentOf } from "../replicas/change-role.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import { prepareDiscard } from "../replicas/quarantine.ts";
 import { type OtherReplicas, pollDelayMs } from "./other-replicas.ts";
 import type { ReplicaLogs } from "./replica-logs.ts";
 
@@ -122,10 +123,10 @@ export class LogRemover {
     return this.#quarantine(id);
   }
 
-  async #quarantine(id: LogId): Promise<void> {
+  async #quarantine(id: LogId, reason: "stray" | "damaged" = "stray"): Promise<void> {
     const { logs, log } = this.#options;
     const { endOffset } = this.#endOf(id);
-    const path = await logs.quarantine(id, "stray");
+    const path = await logs.quarantine(id, reason);
     if (path !== null) log.warn("Quarantined a stray log", { ...id, endOffset, path });
   }
 
@@ -160,7 +161,7 @@ export class LogRemover {
     const { view, nodeId, clock, timers, otherReplicas, log } = this.#options;
     const sinceMs = clock.monotonicMs();
     const intact = new Set<NodeId>();
-    let comparedEpoch = Math.max(this.#endOf(id).lastEpoch, 0);
+    let preparedEpoch = -1;
     log.info("Keeping a removed replica until the remaining ones have verified their logs", {
       partition: this.#nameOf(id),
     });
@@ -171,8 +172,8 @@ export class LogRemover {
       const isNeeded = state?.isr.includes(nodeId) === true;
       const unverified = state?.isr.filter((member) => !intact.has(member)) ?? [];
       const isVerified = state !== undefined && state.leader >= 0 && unverified.length === 0;
-      if (isVerified && !isNeeded && comparedEpoch < (state.recoveryEpoch ?? 0)) {
-        if (await this.#quarantineLostRecords(id, state)) comparedEpoch = state.leaderEpoch;
+      if (isVerified && !isNeeded && preparedEpoch < (assignmentOf(state).recoveryEpoch ?? 0)) {
+        if (await this.#prepareDeletion(id, state)) preparedEpoch = state.leaderEpoch;
         else await delay(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
         continue;
       }
@@ -193,24 +194,21 @@ export class LogRemover {
    * A leader from outside the ISR may lack committed records, and a removed replica never attaches
    * to find that out. Returns false if the comparison or the copy has to be retried.
    */
-  async #quarantineLostRecords(id: LogId, state: PartitionState): Promise<boolean> {
+  async #prepareDeletion(id: LogId, state: PartitionState): Promise<boolean> {
     const { logs, otherReplicas, log } = this.#options;
-    const { leader, recoveryEpoch = 0 } = state;
+    const { leader } = state;
+    const { recoveryEpoch = 0 } = assignmentOf(state);
     const found = logs.find(id);
     if (found === undefined || logs.corruptionOf(id) !== undefined) return true;
-    const at = await otherReplicas.firstMissingOffset(leader, found);
-    if (at === null || this.#isStopped) return false;
-    const atRisk = recordsAtRisk(found, { at, recoveryEpoch });
-    if (atRisk === null) return true;
-    const fields = { partition: this.#nameOf(id), leader, at, logEnd: found.logEnd };
+    // A log that has followed a leader since that election was compared when it attached.
+    const wasCompared = Math.max(found.epochs.lastEpoch, 0) >= recoveryEpoch;
+    const evidence = wasCompared
+      ? { at: found.logEnd, provenEnd: found.logEnd }
+      : await otherReplicas.compare(leader, found);
+    if (evidence === null || this.#isStopped) return false;
+    const fields = { partition: this.#nameOf(id), leader, ...evidence };
     try {
-      const path = await found.quarantineRecords(atRisk);
-      log.warn("Quarantined records that the leader lacks", {
-        ...fields,
-        status: atRisk.status,
-        path,
-      });
-      return true;
+      return await prepareDiscard({ ...fields, log: found, recoveryEpoch }, this.#options);
     } catch (error) {
       const reason = asStorageError(error).message;
       log.error("Cannot quarantine records that the leader lacks; retrying", { ...fields, reason });
@@ -220,6 +218,8 @@ export class LogRemover {
 
   #delete(id: LogId): Promise<void> {
     const { logs, log } = this.#options;
+    // A corrupt log cannot be compared, so nothing proves that the leader has its records.
+    if (logs.corruptionOf(id) !== undefined) return this.#quarantine(id, "damaged");
     const fields = { partition: this.#nameOf(id), endOffset: this.#endOf(id).endOffset };
     log.info("Deleting a replica that a reassignment has removed", fields);
     return logs.delete(id);

@@ -1,11 +1,14 @@
-import type { Clock, Millis, NodeId, Offset, Timers } from "@sordini/base";
-import { partitionOf, type PartitionRef, type PartitionState } from "@sordini/metadata";
+import type { Clock, Epoch, Millis, NodeId, Offset, Timers } from "@sordini/base";
+import { partitionOf, type PartitionState } from "@sordini/metadata";
+import { iterateBatches } from "@sordini/records";
 import type { PartitionLog, RangeCopy } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { delay } from "../delay.ts";
 import { slowRetryMs } from "../limits.ts";
 import type { Peers } from "../ports.ts";
 import type { ReadRangeRequest, RepairPeer } from "../repair-ports.ts";
+import type { FollowerReplica } from "../replicas/follower-replica.ts";
+import type { LeaderEvidence } from "../replicas/quarantine.ts";
 
 const timeoutMs = 5_000;
 
@@ -22,11 +25,11 @@ export interface OtherReplicasOptions {
 /** Calls the other brokers that hold a partition, to repair a log or before deleting one. */
 export class OtherReplicas {
   readonly #options: OtherReplicasOptions;
-  readonly #startedAtMs: Millis;
+  /** When each follower began to wait for the verification of its current leader. */
+  readonly #waits = new WeakMap<FollowerReplica, { leaderEpoch: Epoch; sinceMs: Millis }>();
 
   constructor(options: OtherReplicasOptions) {
     this.#options = options;
-    this.#startedAtMs = options.clock.monotonicMs();
   }
 
   /** Resolves to null if the broker cannot be reached, or cannot read its disk. */
@@ -55,15 +58,44 @@ export class OtherReplicas {
   }
 
   /**
-   * Resolves to true if the partition's leader has verified its log since this broker started.
+   * Resolves to true if the leader has verified its log since the follower first requested that.
    * Otherwise it resolves to false after a backoff, during which that verification runs.
    */
-  async verifyLeader(ref: PartitionRef): Promise<boolean> {
-    const { view, timers } = this.#options;
-    const state = partitionOf(view.image, ref);
-    if (state && (await this.isIntact(state.leader, state, this.#startedAtMs))) return true;
+  async verifyLeader(follower: FollowerReplica): Promise<boolean> {
+    const { view, timers, clock } = this.#options;
+    const { leaderEpoch } = follower.state;
+    const wait = this.#waits.get(follower);
+    const sinceMs = wait?.leaderEpoch === leaderEpoch ? wait.sinceMs : clock.monotonicMs();
+    this.#waits.set(follower, { leaderEpoch, sinceMs });
+    const state = partitionOf(view.image, follower.ref);
+    if (state?.leaderEpoch === leaderEpoch && (await this.isIntact(state.leader, state, sinceMs))) {
+      this.#waits.delete(follower);
+      return true;
+    }
     await delay(timers, slowRetryMs);
     return false;
+  }
+
+  /**
+   * Compares `log` with the leader's, or resolves to null if the leader does not respond. Equal
+   * epochs do not reveal the empty batches that a salvage leaves, so the shared offsets are read.
+   */
+  async compare(leader: NodeId, log: PartitionLog): Promise<LeaderEvidence | null> {
+    const at = await this.#firstMissingOffset(leader, log);
+    if (at === null) return null;
+    let provenEnd = log.logStart;
+    while (provenEnd < at) {
+      const range = { from: provenEnd, to: at, epoch: log.epochs.epochOf(at - 1) };
+      const copy = await this.readRange(leader, { ...log.id, ...range, cleanedEndMin: 0 });
+      if (copy === null) return null;
+      provenEnd = Math.max(provenEnd, copy.logStart);
+      for (const { header } of iterateBatches(copy.batches)) {
+        if (header.recordCount === 0) return { at, provenEnd };
+        provenEnd = header.nextOffset;
+      }
+      if (provenEnd <= range.from) break;
+    }
+    return { at, provenEnd };
   }
 
   /**
@@ -71,7 +103,7 @@ export class OtherReplicas {
    * end. Resolves to null if the broker does not respond. Logs with the same epoch at an offset are
    * identical up to it (KIP-101), which allows a binary search.
    */
-  async firstMissingOffset(nodeId: NodeId, log: PartitionLog): Promise<Offset | null> {
+  async #firstMissingOffset(nodeId: NodeId, log: PartitionLog): Promise<Offset | null> {
     let { logStart: low, logEnd: high } = log;
     for (let from = high - 1; low < high; from = Math.floor((low + high) / 2)) {
       const range = { from, to: from + 1, epoch: log.epochs.epochOf(from) };

@@ -43,7 +43,7 @@ import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replic
 import { readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
 import type { ProducerStateManager } from "./producer-state-manager.ts";
-import { prepareTruncation } from "./quarantine.ts";
+import { prepareDiscard } from "./quarantine.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** The services that a follower replica needs from the broker, mainly the replication stream. */
@@ -353,14 +353,17 @@ export class FollowerReplica implements Role, ReadableReplica {
     const follower = this.#state;
     const at = action.kind === "truncate" ? action.to : action.at;
     this.#partition.exclusively(async () => {
-      const planned = { partition: this.name, log, follower, at };
+      const fields = { partition: this.name, leader: follower.leader, at, logEnd: log.logEnd };
+      const { recoveryEpoch } = follower;
+      const evidence = { at: isOutdated ? log.logEnd : at, provenEnd: at };
+      const planned = { ...fields, ...evidence, log, recoveryEpoch };
       let isPrepared = false;
       // This also cancels a pending deletion, which must not remove what is being quarantined.
       await this.#producers.whileTruncating(async () => {
-        isPrepared = await (isOutdated
-          ? this.#host.verifyLeader(this)
-          : prepareTruncation(planned, this.#host));
+        if (isOutdated && !(await this.#host.verifyLeader(this))) return;
+        isPrepared = await prepareDiscard(planned, this.#host);
         if (!isPrepared) return;
+        this.#host.log.info("Truncating the log to match the leader", fields);
         if (action.kind === "restart") return log.truncateFullyAndStartAt(at, producers);
         await log.truncateTo(at).catch((error: unknown) => this.#partition.awaitRepair(error));
       });
@@ -456,7 +459,7 @@ interface TruncationOptions {
   readonly producers?: LogSnapshot | null;
   /** Appends batches right after the truncation. */
   readonly fill?: () => void;
-  /** Skips the quarantine, because the leader has every record that compaction has kept. */
+  /** True if the log matches the leader's, and is emptied only to be copied again. */
   readonly isOutdated?: boolean;
 }
 

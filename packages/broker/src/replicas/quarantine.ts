@@ -1,35 +1,46 @@
-import type { LogSink, Offset, Timers } from "@sordini/base";
-import { type Follower, recordsAtRisk } from "@sordini/replication";
+import type { Epoch, LogSink, NodeId, Offset, Timers } from "@sordini/base";
+import { recordsAtRisk } from "@sordini/replication";
 import { FileError, type PartitionLog } from "@sordini/storage";
 import { delay } from "../delay.ts";
 import { slowRetryMs } from "../limits.ts";
 
-interface PlannedTruncation {
+/** What a replica knows about the leader's log when it is about to discard records. */
+export interface LeaderEvidence {
+  /** The leader lacks the records from this offset on. */
+  readonly at: Offset;
+  /** Below this offset, the records stay in the log, or the leader has them or has deleted them. */
+  readonly provenEnd: Offset;
+}
+
+interface PlannedDiscard extends LeaderEvidence {
   /** The partition's name. */
   readonly partition: string;
   readonly log: PartitionLog;
-  readonly follower: Follower;
-  /** The offset at which the log is truncated or restarted. */
-  readonly at: Offset;
+  readonly leader: NodeId;
+  /** See `PartitionAssignment.recoveryEpoch`. */
+  readonly recoveryEpoch: Epoch;
 }
 
 /**
- * Quarantines the records that a truncation would remove if they may have been committed (I80).
- * Returns true if the truncation may proceed. If the copy does not fit on the disk, it returns
+ * Must precede every truncation, restart and removal of a replica's log. It quarantines the records
+ * unless they are proven to be on the leader or to be uncommitted (I80).
+ *
+ * Returns true if the records may be discarded. If the copy does not fit on the disk, it returns
  * false after a backoff. Rejects if the log has gone offline.
  */
-export async function prepareTruncation(
-  { partition, log, follower, at }: PlannedTruncation,
+export async function prepareDiscard(
+  planned: PlannedDiscard,
   host: { readonly log: LogSink; readonly timers: Timers },
 ): Promise<boolean> {
-  const fields = { partition, leader: follower.leader, at, logEnd: log.logEnd };
-  const atRisk = recordsAtRisk(log, { at, recoveryEpoch: follower.recoveryEpoch });
+  const { partition, log, leader } = planned;
+  const request = recordsToQuarantine(planned);
+  if (request === null) return true;
+  const fields = { partition, leader, at: request.from, logEnd: log.logEnd };
   try {
-    if (atRisk !== null) {
-      const path = await log.quarantineRecords(atRisk);
-      const details = { ...fields, status: atRisk.status, path };
-      host.log.warn("Quarantined records that the leader lacks", details);
-    }
+    const path = await log.quarantineRecords(request);
+    const details = { ...fields, status: request.status, path };
+    host.log.warn("Quarantined records that the leader lacks", details);
+    return true;
   } catch (error) {
     if (!(error instanceof FileError) || !log.online) throw error;
     const details = { ...fields, reason: error.message };
@@ -37,6 +48,17 @@ export async function prepareTruncation(
     await delay(host.timers, slowRetryMs);
     return false;
   }
-  host.log.info("Truncating the log to match the leader", fields);
-  return true;
+}
+
+/**
+ * Between `provenEnd` and `at`, the leader has the offsets, but a salvage may have dropped their
+ * records. The only other proof is that every election since then has handed over within the ISR.
+ */
+function recordsToQuarantine(planned: PlannedDiscard): ReturnType<typeof recordsAtRisk> {
+  const { log, at, provenEnd, recoveryEpoch } = planned;
+  const missing = recordsAtRisk(log, { at, recoveryEpoch });
+  const from = Math.max(provenEnd, log.logStart);
+  if (from >= Math.min(at, log.logEnd)) return missing;
+  if (Math.max(log.epochs.epochOf(from), 0) >= recoveryEpoch) return missing;
+  return { from, status: missing?.status ?? "unconfirmed" };
 }

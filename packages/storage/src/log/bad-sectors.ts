@@ -29,3 +29,24 @@ export async function readUntilError(
   }
   return { bytes: joinBytes(pages), error: null };
 }
+
+/** Reads a range with zeros in place of its unreadable pages, so that later bytes are not lost. */
+export async function readAroundErrors(
+  file: ScannedFile,
+  range: { readonly position: number; readonly length: number },
+): Promise<Uint8Array> {
+  try {
+    return await file.read(range);
+  } catch (error) {
+    if (!isUnreadable(error)) throw error;
+  }
+  const result = new Uint8Array(range.length);
+  const end = range.position + range.length;
+  for (let { position } = range; position < end; ) {
+    const { bytes } = await readUntilError(file, { position, length: end - position });
+    result.set(bytes, position - range.position);
+    position += bytes.length;
+    position += pageBytes - (position % pageBytes);
+  }
+  return result;
+}

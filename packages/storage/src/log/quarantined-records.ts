@@ -3,6 +3,7 @@ import { LogClosedError, LogCorruptError } from "../errors.ts";
 import { cleaningFreeBytesMin } from "../limits.ts";
 import { FileError, type Files, isExhaustion, withFile } from "../ports/files.ts";
 import type { QuarantinedRecords, QuarantineRequest } from "../types.ts";
+import { readAroundErrors } from "./bad-sectors.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import type { BatchLocation, LogReader } from "./log-reader.ts";
 import type { LogView } from "./log-views.ts";
@@ -125,7 +126,8 @@ function copy(
       // A shutdown does not wait for a long copy.
       if (lifecycle.phase === "closing") throw new LogClosedError(`The log ${name} is closed`);
       const length = Math.min(chunkBytesMax, segment.writtenBytes - position);
-      await file.write([await segment.file.read({ position, length })], position - start);
+      const bytes = await readAroundErrors(segment.file, { position, length });
+      await file.write([bytes], position - start);
     }
     await file.sync();
   });

@@ -1,5 +1,6 @@
 import { type NodeId, shuffled } from "@sordini/base";
 import { MemoryFiles } from "@sordini/storage-testing";
+import { permanentTopic } from "../workload/topics.ts";
 import type { DisasterRun } from "./disaster-run.ts";
 import { rebuildTopic } from "./rebuild-topic.ts";
 
@@ -46,6 +47,7 @@ export const disasters: readonly Disaster[] = [
       run.losePower([rolledBack, away]);
       disk.files = new MemoryFiles(backup);
       await electAmong(run, [stale, rolledBack]);
+      if (run.chance.isHit(0.6)) await moveAwayAndBack(run, away);
     },
   },
   {
@@ -88,4 +90,35 @@ async function electAmong(run: DisasterRun, ids: readonly NodeId[]): Promise<voi
   };
   await run.complete("an unclean election", elect());
   await run.writeForAWhile();
+}
+
+/** Removes a stopped broker's replica, and adds it again before or after its log is deleted. */
+async function moveAwayAndBack(run: DisasterRun, away: NodeId): Promise<void> {
+  const { replicas } = run.state;
+  const remaining = replicas.filter((id) => id !== away);
+  await reassign(run, remaining);
+  run.cluster.counts.add("disaster: move");
+  await run.writeForAWhile();
+  if (run.chance.isHit(0.7)) {
+    await run.recover();
+    const node = run.cluster.node(away);
+    await run.until("the removal", () => node.logDirectory?.get(run.state) === undefined);
+  }
+  await reassign(run, replicas);
+}
+
+function reassign(run: DisasterRun, replicas: readonly NodeId[]): Promise<void> {
+  const command = {
+    kind: "alterReassignments",
+    partitions: [{ topic: permanentTopic, partition: 0, replicas }],
+    allowReplicationFactorChange: true,
+    validateOnly: false,
+  } as const;
+  const submit = async () => {
+    while (run.state.replicas.length !== replicas.length) {
+      await run.client.submit(command, 1_000);
+      await run.client.process.sleep(200);
+    }
+  };
+  return run.complete("a reassignment", submit());
 }

@@ -1,0 +1,15 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "move-deletes-without-comparison",
+  what: "A removed replica assumes that a leader from outside the ISR has all of its records.",
+  focus: "disasters",
+  breaks: ["I80"],
+  edits: [
+    {
+      file: "packages/broker/src/maintenance/log-remover.ts",
+      fragment: "Math.max(found.epochs.lastEpoch, 0) >= recoveryEpoch",
+      replacement: "true",
+    },
+  ],
+} satisfies Mutant;
