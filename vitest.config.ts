@@ -1,3 +1,4 @@
+import { randomInt } from "node:crypto";
 import { devNull } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
@@ -53,7 +54,28 @@ const projects = [
   },
 ];
 
-export default configOf("quick");
+/** These tests need a container engine or Prometheus, so each project is a mode of its own. */
+export const externalProjects = [
+  { name: "docker", include: ["tools/*/test/**/*.docker.test.ts"], fileParallelism: false },
+  { name: "monitoring", include: ["scripts/monitoring/*.test.ts"] },
+];
+
+// `vitest run` runs the quick tier, and `vitest run --mode MODE` selects other tests. Vitest's
+// default mode is "test".
+export default defineConfig(({ mode }) => {
+  if (mode === "test") return configOf("quick");
+  if (mode === "full") return configOf("full");
+  if (mode === "nightly") return configOf("nightly", nightlySeed());
+  const project = externalProjects.find(({ name }) => name === mode);
+  if (project === undefined) {
+    throw new Error(`Unknown mode "${mode}". Use full, nightly, docker or monitoring.`);
+  }
+  // The first run pulls the base images and builds ours.
+  const timeouts = { testTimeout: 900_000, hookTimeout: 900_000 };
+  const expect = { poll: { timeout: 120_000, interval: 250 } };
+  const reporters = ["verbose", "./scripts/passed-failed-reporter.ts"];
+  return { test: { ...project, ...timeouts, expect, reporters } };
+});
 
 /**
  * Returns the Vitest configuration of one tier. The quick tier leaves out the files with `.full.`
@@ -104,4 +126,18 @@ function filesOf(tier: Tier, { include, exclude = [] }: (typeof projects)[number
     case "nightly":
       return { include, exclude };
   }
+}
+
+/** Returns TEST_SEED. If it is not set, this chooses a seed and prints it. */
+function nightlySeed(): number {
+  let seed = process.env["TEST_SEED"];
+  if (!seed) {
+    seed = String(randomInt(2 ** 31));
+    process.env["TEST_SEED"] = seed;
+    process.stdout.write(`To repeat a test: TEST_SEED=${seed} npx vitest --mode nightly FILE\n`);
+  }
+  if (!/^\d{1,10}$/.test(seed)) {
+    throw new Error(`TEST_SEED must be a whole number of at most ten digits, but is "${seed}".`);
+  }
+  return Number(seed);
 }

@@ -20,6 +20,7 @@ import { sections } from "./docs/sidebar.ts";
 import { commandsIn } from "./docs/source-advice.ts";
 import { Terminal } from "./docs/terminal.ts";
 import { testCommand, walkthroughsOf } from "./docs/walkthrough.ts";
+import tasks from "./tasks.json" with { type: "json" };
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -71,6 +72,7 @@ test("commands, options, scripts and paths that are mentioned in the text exist"
   const unknownIn = (text: string): string[] => [
     ...unknownWordsIn(text),
     ...(text.match(/(?<=npm run )[\w:-]+/g) ?? []).filter((name) => !(name in scripts)),
+    ...(text.match(/(?<=npm run task )[\w:-]+/g) ?? []).filter((name) => !(name in tasks)),
     ...(text.match(/^(?:packages|tools|examples|deploy|docs)\/[\w./-]+$/g) ?? []).filter(
       (path) => !existsSync(join(root, path)),
     ),

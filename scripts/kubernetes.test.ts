@@ -1,4 +1,4 @@
-// `npm run chaos:kubernetes` has the tests that need helm or a cluster.
+// `npm run task chaos:kubernetes` has the tests that need helm or a cluster.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { chartDirectory, headerOf, manifestsPath } from "./kubernetes/manifests.
 
 const read = (path: string): string => readFileSync(join(chartDirectory, path), "utf8");
 
-test("the plain manifests are current; if not, run `npm run gen:kubernetes`", () => {
+test("the plain manifests are current; if not, run `npm run task gen:kubernetes`", () => {
   const text = readFileSync(manifestsPath, "utf8");
   const start = text.indexOf("---\n");
   expect(text.slice(0, start)).toBe(headerOf(text.slice(start)));

@@ -13,7 +13,7 @@ import {
   root,
 } from "./monitoring/files.ts";
 
-// These tests check deploy/monitoring without Prometheus. `npm run test:monitoring` runs it.
+// These tests check deploy/monitoring without Prometheus. `npm run task test:monitoring` runs it.
 
 const definitions = new Map<string, MetricDefinition>(Object.entries(metrics));
 

@@ -1,8 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { configOf } from "../vitest.config.ts";
-import dockerConfig from "../vitest.docker.config.ts";
-import monitoringConfig from "../vitest.monitoring.config.ts";
+import { configOf, externalProjects } from "../vitest.config.ts";
 import { wordsAreStandard } from "./tidy/dialect.ts";
 import * as imports from "./tidy/imports.ts";
 import { readRepository } from "./tidy/repository.ts";
@@ -69,9 +67,8 @@ describe("text", () => {
   test("nothing is unfinished", () => check(text.nothingIsUnfinished(repository)));
   test("every package has a README", () => check(text.packagesHaveReadmes(repository)));
   test("every test file is run by one vitest project", () => {
-    const configs = [configOf("nightly"), dockerConfig, monitoringConfig];
-    const projects = configs.flatMap((config) => config.test?.projects ?? []);
-    check(text.testsAreRun(repository, projects.map(testProject)));
+    const projects = (configOf("nightly").test?.projects ?? []).map(testProject);
+    check(text.testsAreRun(repository, [...projects, ...externalProjects]));
   });
 });
 

@@ -50,8 +50,8 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but the packages have version $version."
             exit 1
           fi
-      - run: npm run chaos:kubernetes # Without a cluster, it checks how the chart renders.
-      - run: npm run test:packed
+      - run: npm run task chaos:kubernetes # Without a cluster, it checks how the chart renders.
+      - run: npm run task test:packed
       - run: npm run chaos:docker
 
   publish-packages:

@@ -1,5 +1,5 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
-# `npm run gen:kubernetes` renders this file from deploy/helm/sordini, so do not edit it.
+# `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
 # Digest: d5f630c1ffb3ebab
 ---
 # Source: sordini/templates/pdb.yaml

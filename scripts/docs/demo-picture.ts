@@ -1,4 +1,4 @@
-// `npm run docs:picture`: runs the demo and draws what it printed as docs/images/demo.svg.
+// `npm run task docs:picture`: runs the demo and draws what it printed as docs/images/demo.svg.
 
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// Runs the code blocks that need only Node and bash. `npm run docs:examples` runs all of them.
+// Runs the code blocks that need only Node and bash. `npm run task docs:examples` runs all of them.
 
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";

@@ -15,7 +15,7 @@ export interface Installation {
 export interface Prerequisite {
   /** A shell command that succeeds if the prerequisite is available. */
   readonly probe: string;
-  /** Only `npm run compat:integrations` installs prerequisites. */
+  /** Only `npm run task compat:integrations` installs prerequisites. */
   readonly installer?: {
     /** A shell command that succeeds if the machine has the tools that `install` runs. */
     readonly probe: string;

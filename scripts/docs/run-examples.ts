@@ -1,6 +1,6 @@
-// `npm run docs:examples [-- PART-OF-A-PATH...]` runs every code block of the README and docs/,
-// including those that need the npm registry, Python or Docker. `npm run compat` also runs it.
-// The pages that run other systems are left to `npm run compat:integrations`.
+// `npm run task docs:examples [-- PART-OF-A-PATH...]` runs every code block of the README and
+// docs/, including those that need the npm registry, Python or Docker. `npm run compat` also runs
+// it. The pages that run other systems are left to `npm run task compat:integrations`.
 
 import { spawnSync } from "node:child_process";
 import { follow, needsOf } from "./follow.ts";
@@ -14,7 +14,8 @@ const parts = process.argv.slice(2);
 const chosen = chooseWalkthroughs(all, parts);
 
 if (parts.length === 0) {
-  process.exitCode = spawnSync("npm", ["run", "docs:build"], { stdio: "inherit" }).status ?? 1;
+  process.exitCode =
+    spawnSync("npm", ["run", "task", "docs:build"], { stdio: "inherit" }).status ?? 1;
 }
 
 const sharedPort = await findPorts();

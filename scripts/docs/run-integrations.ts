@@ -1,4 +1,4 @@
-// `npm run compat:integrations [-- PART-OF-A-PATH...]` runs the code blocks of the pages that
+// `npm run task compat:integrations [-- PART-OF-A-PATH...]` runs the code blocks of the pages that
 // connect Sordini to other systems, and installs what they need. Each page gets a new cluster.
 
 import { follow, needsOf } from "./follow.ts";

@@ -1,6 +1,7 @@
-// `npm run docs:screenshots`: runs `sordini dev --sample --secure` on its default ports, and saves
-// the pictures of docs/console.md. It needs Chromium on PATH. With a directory as its argument, it
-// also saves every view there in both themes and at 400 px, for a review of the design.
+// `npm run task docs:screenshots`: runs `sordini dev --sample --secure` on its default ports, and
+// saves the pictures of docs/console.md. It needs Chromium on PATH. With a directory as its
+// argument, it also saves every view there in both themes and at 400 px, for a review of the
+// design.
 
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";

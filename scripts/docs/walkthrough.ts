@@ -53,7 +53,7 @@ export function walkthroughsOf(pages: readonly Page[]): Walkthrough[] {
   });
 }
 
-/** Whether a walkthrough runs other systems, and is left to `npm run compat:integrations`. */
+/** Whether a walkthrough runs other systems, and is left to `npm run task compat:integrations`. */
 export function isIntegration({ name }: Walkthrough): boolean {
   return name.startsWith("docs/integrations/") || name === "docs/migrate/live-migration.md";
 }

@@ -1,4 +1,4 @@
-// `npm run gen:kubernetes` needs helm, so it is not part of `npm run gen`.
+// `npm run task gen:kubernetes` needs helm, so it is not part of `npm run gen`.
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { chartDirectory, headerOf, manifestsPath } from "./manifests.ts";

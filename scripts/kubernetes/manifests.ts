@@ -16,7 +16,7 @@ export function headerOf(objects: string): string {
   }
   return [
     "# Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.",
-    "# `npm run gen:kubernetes` renders this file from deploy/helm/sordini, so do not edit it.",
+    "# `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.",
     `# Digest: ${hash.digest("hex").slice(0, 16)}`,
     "",
   ].join("\n");

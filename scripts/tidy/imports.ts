@@ -1,5 +1,6 @@
 // These rules restrict imports. Each takes the repository and returns one message per violation.
 
+import tasks from "../tasks.json" with { type: "json" };
 import { cyclesOf, reachableFrom, type Graph } from "./graph.ts";
 import {
   exportedFiles,
@@ -308,6 +309,7 @@ function entriesOf(user: Package, root: Package): string[] {
     ...Object.values(user.manifest.bin ?? {}).map((path) => prefix + path.replace(/^\.\//, "")),
     ...scriptFiles(user.manifest.scripts).map((path) => prefix + path.replace(/^\.\//, "")),
     ...scriptFiles(root.manifest.scripts),
+    ...Object.values(tasks).flatMap(({ command }) => scriptFiles({ command })),
     ...toolEntries.filter(() => user.directory === ""),
     ...user.files.map(({ path }) => path).filter((path) => path.startsWith(plantedBugs)),
   ];

@@ -9,15 +9,15 @@ const java = "javac -version && mvn --version";
 /** `.github/workflows/nightly.yml` runs each part on its own machine. */
 const parts: Readonly<Record<string, readonly Step[]>> = {
   tests: [
-    { command: "npx vitest run --config vitest.nightly.config.ts" },
-    { command: "npm run fuzz -- --runs 1000000" },
-    { command: "npm run test:monitoring" },
+    { command: "npx vitest run --mode nightly" },
+    { command: "npm run task fuzz -- --runs 1000000" },
+    { command: "npm run task test:monitoring" },
   ],
   simulator: [
     { command: "npm run sim -- --minutes 60" },
     { command: "npm run sim -- --minutes 10 --streams" },
   ],
-  "planted-bugs": [{ command: "npm run sim:mutants" }],
+  "planted-bugs": [{ command: "npm run task sim:mutants" }],
   chaos: [
     { command: "npm run chaos -- --minutes 30 --faults all" },
     { command: "npm run chaos -- --minutes 10 --secure" },
@@ -25,21 +25,21 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run chaos -- --workload transactions --minutes 10" },
     { command: "npm run chaos -- --workload scale" },
     { command: "npm run chaos -- --workload streams" },
-    { command: "npm run chaos:security" },
+    { command: "npm run task chaos:security" },
   ],
   containers: [
     { command: "npm run chaos:docker", needs: docker },
-    { command: "npm run compat:testcontainers", needs: docker },
-    { command: "npm run chaos:kubernetes", needs: "helm version" },
+    { command: "npm run task compat:testcontainers", needs: docker },
+    { command: "npm run task chaos:kubernetes", needs: "helm version" },
   ],
   clients: [
     { command: "npm run compat" },
-    { command: "npm run compat:exactly-once" },
-    { command: "npm run compat:schemas" },
+    { command: "npm run task compat:exactly-once" },
+    { command: "npm run task compat:schemas" },
     { command: "npm run compat:diff", needs: java },
-    { command: "npm run compat:scripts", needs: java },
-    { command: "npm run compat:streams", needs: java },
-    { command: "npm run compat:integrations" },
+    { command: "npm run task compat:scripts", needs: java },
+    { command: "npm run task compat:streams", needs: java },
+    { command: "npm run task compat:integrations" },
   ],
 };
 

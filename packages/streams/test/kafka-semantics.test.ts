@@ -1,5 +1,5 @@
-// `npm run compat:streams` compares the operators with Kafka Streams. These tests state the rules
-// that are easiest to get wrong.
+// `npm run task compat:streams` compares the operators with Kafka Streams. These tests state the
+// rules that are easiest to get wrong.
 
 import { string } from "@sordini/client";
 import { expect, test } from "vitest";

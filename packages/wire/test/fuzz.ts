@@ -12,7 +12,7 @@ import {
 } from "../src/index.ts";
 import { messageOf } from "./message-arbitrary.ts";
 
-// `npm run fuzz -- --runs N --seed S` corrupts requests of every API and version. Each must be
+// `npm run task fuzz -- --runs N --seed S` corrupts requests of every API and version. Each must be
 // decoded or rejected with MalformedError, in bounded time and with memory proportional to its
 // size.
 
@@ -153,7 +153,7 @@ function countValues(value: unknown): number {
 }
 
 if (import.meta.main && process.argv.includes("--help")) {
-  process.stdout.write("Usage: npm run fuzz -- [--runs 100000] [--seed N]\n");
+  process.stdout.write("Usage: npm run task fuzz -- [--runs 100000] [--seed N]\n");
 } else if (import.meta.main) {
   const { values } = parseArgs({
     options: {

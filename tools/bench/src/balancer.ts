@@ -1,5 +1,6 @@
-// `npm run bench:balancer -- [part of a case's name]`: measures the balancer's planner with 100
-// brokers and 100,000 partitions. Prints a JSON line per case, with its CPU time and longest step.
+// `npm run task bench:balancer -- [part of a case's name]`: measures the balancer's planner with
+// 100 brokers and 100,000 partitions. Prints a JSON line per case, with its CPU time and longest
+// step.
 
 import { Prng, randomUuid } from "@sordini/base";
 import {

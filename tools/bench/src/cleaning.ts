@@ -1,5 +1,5 @@
-// `npm run bench:cleaning`: measures the log cleaner's throughput and memory, and its effect on the
-// event loop and on a concurrent writer to the same log directory.
+// `npm run task bench:cleaning`: measures the log cleaner's throughput and memory, and its effect
+// on the event loop and on a concurrent writer to the same log directory.
 
 import fs from "node:fs/promises";
 import path from "node:path";
@@ -13,7 +13,7 @@ import { diskArguments } from "./disk-arguments.ts";
 import { KeyedBatches, ConcurrentWriter } from "./keyed-writers.ts";
 import { rounded } from "./latency.ts";
 
-const usage = `Usage: npm run bench:cleaning -- [directory] [MiB]
+const usage = `Usage: npm run task bench:cleaning -- [directory] [MiB]
 
 Compacts a log of the given size (default: 1024 MiB) while another log is written to. Prints a JSON
 line per case with the MB/s cleaned, the memory used and the writer's latency. Uses a temporary

@@ -1,4 +1,5 @@
-// `npm run bench:drain`: compares a producer's latency before and during the drain of a broker.
+// `npm run task bench:drain`: compares a producer's latency before and during the drain of a
+// broker.
 
 import "./tune-client.ts";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -22,7 +23,7 @@ const ratioMax = 1.5;
 const help = `Drains one of four brokers under a steady load, and compares the producer's p99 with
 its p99 before the drain. The target is at most ${ratioMax} times as high.
 
-Usage: npm run bench:drain [-- options]
+Usage: npm run task bench:drain [-- options]
 
 Options:
   --rate R        Records per second (default: 200). They must leave CPU time unused.

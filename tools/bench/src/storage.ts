@@ -1,5 +1,5 @@
-// `npm run bench:storage`: measures the write throughput of a log directory. The CPU time includes
-// system time and the thread pool. As in a broker, at most `inFlightBytes` are queued.
+// `npm run task bench:storage`: measures the write throughput of a log directory. The CPU time
+// includes system time and the thread pool. As in a broker, at most `inFlightBytes` are queued.
 
 import fs from "node:fs/promises";
 import path from "node:path";
@@ -10,7 +10,7 @@ import type { LogConfig, LogDirectory, PartitionLog } from "@sordini/storage";
 import { configWith, openDirectory } from "./bench-directory.ts";
 import { diskArguments } from "./disk-arguments.ts";
 
-const { parentDirectory } = diskArguments(`Usage: npm run bench:storage -- [directory]
+const { parentDirectory } = diskArguments(`Usage: npm run task bench:storage -- [directory]
 
 Appends up to 1 GiB to a log directory, with few and many partitions, with and without fsync. Prints
 a JSON line per case with the MB/s until all data is durable, and the CPU seconds per GB. Uses a

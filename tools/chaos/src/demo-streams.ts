@@ -1,4 +1,4 @@
-// The entry point of `npm run demo:streams`.
+// The entry point of `npm run task demo:streams`.
 
 import { runDemoCommand } from "./demo-command.ts";
 import { runStreamsDemo } from "./streams/demo-run.ts";
@@ -7,7 +7,7 @@ const help = `Runs examples/flight-delays on three instances and a three-node cl
 20,000 flights are produced. Kills an instance and a broker, and compares the delays of every
 airport and hour with a direct computation.
 
-Usage: npm run demo:streams [-- --json]
+Usage: npm run task demo:streams [-- --json]
 
   --json      Print { "records": N, "windows": N, "wrong": N } on the last line of stdout
   -h, --help  Print this help

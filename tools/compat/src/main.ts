@@ -39,7 +39,7 @@ else process.exitCode = Math.max(await main(), runDocumentation());
 /** A full run also tests the documentation's examples, because some need Python or containers. */
 function runDocumentation(): number {
   if (Object.keys(values).length > 0) return 0;
-  return spawnSync("npm", ["run", "docs:examples"], { stdio: "inherit" }).status ?? 1;
+  return spawnSync("npm", ["run", "task", "docs:examples"], { stdio: "inherit" }).status ?? 1;
 }
 
 async function main(): Promise<number> {

@@ -1,5 +1,5 @@
-// The entry point of `npm run sim:mutants`, which checks that the simulator finds known bugs. The
-// options are defined in mutants/options.ts.
+// The entry point of `npm run task sim:mutants`, which checks that the simulator finds known bugs.
+// The options are defined in mutants/options.ts.
 
 import { UsageError } from "./cli/flags.ts";
 import { mutants } from "./mutants/all.ts";
@@ -33,7 +33,7 @@ async function main(args: readonly string[]): Promise<number> {
   } catch (error) {
     process.stderr.write(`sim:mutants: ${(error as Error).message}\n`);
     if (!(error instanceof UsageError)) return 1;
-    process.stderr.write("`npm run sim:mutants -- --help` lists the options.\n");
+    process.stderr.write("`npm run task sim:mutants -- --help` lists the options.\n");
     return 2;
   }
 }

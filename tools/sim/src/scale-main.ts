@@ -1,4 +1,5 @@
-// The entry point of `npm run bench:control-plane`. tools/bench/README.md explains the columns.
+// The entry point of `npm run task bench:control-plane`. tools/bench/README.md explains the
+// columns.
 
 import { UsageError, wholeNumber } from "./cli/flags.ts";
 import { type ClusterSize, topicPartitions } from "./scale/large-cluster.ts";
@@ -11,7 +12,7 @@ import { type Row, tableOf } from "./scale/table.ts";
  */
 const defaultSizes = ["10x10000", "30x30000", "100x10000"];
 
-const help = `Usage: npm run bench:control-plane -- [BROKERSxPARTITIONS]...
+const help = `Usage: npm run task bench:control-plane -- [BROKERSxPARTITIONS]...
 
 Simulates a cluster of each size, and prints the work that a metadata change, a broker failure
 and a controller failover cause. The default sizes are ${defaultSizes.join(", ")}.

@@ -7,7 +7,7 @@ import { type Context, processContext } from "../../src/context.ts";
 import { run } from "../../src/run.ts";
 import { contextOf, type Fixture, Recorder } from "../support/console.ts";
 
-// `npm run compat:scripts` compares the output with Kafka's. These tests cover what it cannot.
+// `npm run task compat:scripts` compares the output with Kafka's. These tests cover what it cannot.
 
 let cluster: Cluster;
 let client: Client;

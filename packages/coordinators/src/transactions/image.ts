@@ -73,8 +73,8 @@ export function resultOf({ state }: TransactionMetadata): TransactionResult | nu
 }
 
 /**
- * The memory of an id without its text, as `npm run bench:transactions` measures it: its timer, and
- * its entries in the planned and the committed image.
+ * The memory of an id without its text, as `npm run task bench:transactions` measures it: its
+ * timer, and its entries in the planned and the committed image.
  */
 const bytesPerId = 950;
 const bytesPerTopic = 100;

@@ -1,4 +1,4 @@
-// `npm run bench:acls`: measures the share of a broker's CPU profile that authorization takes.
+// `npm run task bench:acls`: measures the share of a broker's CPU profile that authorization takes.
 
 import { mkdtempDisposableSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -17,7 +17,7 @@ const loadMsAtScale1 = 15_000;
 const help = `Loads ${aclCount} ACLs into one broker, produces and fetches as an ordinary user, and
 prints the share of the broker's CPU profile that authorization takes.
 
-Usage: npm run bench:acls [-- options]
+Usage: npm run task bench:acls [-- options]
 
 Options:
   --scale FACTOR  Multiply the duration of each load by FACTOR, at most 10 (default: 1)

@@ -1,4 +1,5 @@
-// `npm run bench:transactions`: measures transactions on Apache Kafka and on Sordini in one run.
+// `npm run task bench:transactions`: measures transactions on Apache Kafka and on Sordini in one
+// run.
 
 import { type ApacheKafka, startApacheKafka } from "@sordini/compat/apache-kafka";
 import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
@@ -16,7 +17,7 @@ import { SdkDriver } from "./sdk-driver.ts";
 const help = `Measures transactions on Apache Kafka and on Sordini, in about four minutes.
 Needs a JDK 17 or newer, and Maven to download Kafka ${kafkaVersion} once.
 
-Usage: npm run bench:transactions [-- options]
+Usage: npm run task bench:transactions [-- options]
 
 Options:
   --only PART     Run only latency, throughput or ids; can be repeated

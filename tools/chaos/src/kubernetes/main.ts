@@ -1,4 +1,4 @@
-// `npm run chaos:kubernetes`
+// `npm run task chaos:kubernetes`
 import { parseArgs } from "node:util";
 import { closeOnInterrupt } from "../interruption.ts";
 import { errorMessageOf } from "../waiting.ts";
@@ -7,7 +7,7 @@ import { run } from "./command.ts";
 import { Namespace } from "./namespace.ts";
 import { runScenario } from "./scenario.ts";
 
-const help = `Usage: npm run chaos:kubernetes -- --context NAME --image REPOSITORY:TAG
+const help = `Usage: npm run task chaos:kubernetes -- --context NAME --image REPOSITORY:TAG
 
 Tests the Helm chart. It installs the chart in a new namespace, injects faults under load, checks
 that no record was lost or duplicated, and deletes the namespace. It needs helm, kubectl, openssl,

@@ -1,4 +1,4 @@
-// The entry point of `npm run chaos:table`, which runs the same faults against either product.
+// The entry point of `npm run task chaos:table`, which runs the same faults against either product.
 
 import { execFileSync } from "node:child_process";
 import { kafkaVersion } from "@sordini/compat/java";
@@ -9,7 +9,7 @@ import { products } from "./products.ts";
 import { saveResult } from "./results.ts";
 import { scenarios } from "./scenarios.ts";
 
-const usage = `Usage: npm run chaos:table -- sordini|kafka [FAULT...]
+const usage = `Usage: npm run task chaos:table -- sordini|kafka [FAULT...]
 
 Measures the records lost and the seconds without writes under each fault (default: all), and
 updates the table in docs/how-we-test.md. It needs Linux and cc, and for Kafka also Java and Maven.

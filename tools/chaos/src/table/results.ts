@@ -14,7 +14,7 @@ const names = { sordini: "Sordini", kafka: "Kafka" } as const;
 export function saveResult(product: Product, scenario: string, result: Result): void {
   const results = { ...readResults(product), [scenario]: result };
   writeFileSync(pathOf(product), `${JSON.stringify(results, null, 2)}\n`);
-  const section = /(?<=<!-- npm run chaos:table -->\n).*(?=<!-- end of faults -->)/s;
+  const section = /(?<=<!-- npm run task chaos:table -->\n).*(?=<!-- end of faults -->)/s;
   writeFileSync(
     pagePath,
     readFileSync(pagePath, "utf8").replace(section, `\n${formatTable()}\n\n`),

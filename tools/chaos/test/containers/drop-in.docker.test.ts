@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { buildImage, docker, hasEngineFor, imageName, inspect } from "./engine.ts";
 
 // Tests the ways in which users of Kafka's images start and call a container (docs/adr/0067).
-// `npm run compat:testcontainers` covers Testcontainers' Kafka modules.
+// `npm run task compat:testcontainers` covers Testcontainers' Kafka modules.
 
 /** Starts a container that is removed after the test, and waits until it is healthy. */
 async function start(options: readonly string[], command: readonly string[] = []) {

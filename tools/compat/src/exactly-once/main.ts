@@ -1,4 +1,4 @@
-// `npm run compat:exactly-once`: consume-process-produce while brokers and workers are killed.
+// `npm run task compat:exactly-once`: consume-process-produce while brokers and workers are killed.
 
 import { parseArgs } from "node:util";
 import { UsageError, wholeNumber } from "@sordini/sim";
@@ -11,7 +11,7 @@ const names = workerPrograms.map(({ name }) => name).join(", ");
 const help = `Copies a topic in transactions while workers, coordinators and brokers are killed with
 SIGKILL, and checks that the output equals the input.
 
-Usage: npm run compat:exactly-once -- [options]
+Usage: npm run task compat:exactly-once -- [options]
 
   --client NAME   Run only this client: ${names}
   --kills N       Number of kills for each client (default: 30)

@@ -57,7 +57,7 @@ Kafka's.
 
 ${featureTable()}
 
-MirrorMaker 2 works in both directions, with the offsets of groups. \`npm run compat:integrations\`
+MirrorMaker 2 works in both directions, with group offsets. \`npm run task compat:integrations\`
 runs the [live migration](./migrate/live-migration.md) against Apache Kafka.
 
 ## Clients

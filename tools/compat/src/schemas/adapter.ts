@@ -1,4 +1,4 @@
-// What the checks of `npm run compat:schemas` need from a client of the schema registry.
+// What the checks of `npm run task compat:schemas` need from a client of the schema registry.
 
 import type { CompatibilityLevel, RegistryMode } from "@sordini/base/schemas";
 import type { ClusterUser } from "@sordini/testing";

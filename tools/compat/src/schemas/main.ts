@@ -1,4 +1,4 @@
-// `npm run compat:schemas`: Sordini's schema registry with the SDK and three other clients.
+// `npm run task compat:schemas`: Sordini's schema registry with the SDK and three other clients.
 
 import { parseArgs } from "node:util";
 import { MissingRuntimeError } from "../adapter.ts";
@@ -16,7 +16,7 @@ const names = clients.map(({ name }) => name);
 const help = `Lets each client of the schema registry read what each client has written, in Avro,
 JSON Schema and Protobuf, and checks their administrative calls and their logins.
 
-Usage: npm run compat:schemas -- [options]
+Usage: npm run task compat:schemas -- [options]
 
   --client NAME   Use only this client. You can repeat the option.
                   ${names.join(", ")}

@@ -1,4 +1,4 @@
-// `npm run compat:scripts`: compares `sordini kafka TOOL` with Kafka's own shell tools.
+// `npm run task compat:scripts`: compares `sordini kafka TOOL` with Kafka's own shell tools.
 
 import { parseArgs } from "node:util";
 import { MissingRuntimeError } from "../adapter.ts";
@@ -11,7 +11,7 @@ import { kafkaToolRunner } from "./tool-runners.ts";
 const help = `Runs the shell tools of Kafka ${kafkaVersion} and \`sordini kafka\` against
 the same Sordini cluster, compares their output and exit codes, and records Kafka's for the tests.
 
-Usage: npm run compat:scripts -- [options]
+Usage: npm run task compat:scripts -- [options]
 
   --scenario NAME   Run only this scenario; repeatable
   --recorded        Compare with the recordings, which needs neither Java nor Maven

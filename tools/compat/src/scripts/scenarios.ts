@@ -8,7 +8,7 @@ import { initContainer, topicErrors, topics } from "./scenarios/topics.ts";
 /** The one scenario that `npm run test:full` runs. */
 export const quickScenario = initContainer;
 
-/** To add a scenario, list it here and run `npm run compat:scripts -- --scenario NAME`. */
+/** To add a scenario, list it here and run `npm run task compat:scripts -- --scenario NAME`. */
 export const scenarios: readonly Scenario[] = [
   initContainer,
   topics,

@@ -1,4 +1,5 @@
-// `npm run compat:streams`: runs generated topologies in Kafka Streams and in `@sordini/streams`.
+// `npm run task compat:streams`: runs generated topologies in Kafka Streams and in
+// `@sordini/streams`.
 
 import { parseArgs } from "node:util";
 import { refuse, wholeNumber } from "@sordini/sim";
@@ -17,7 +18,7 @@ import { runInSordini } from "./sordini.ts";
 const help = `Runs generated topologies in the TopologyTestDriver of Kafka Streams ${kafkaVersion}
 and in @sordini/streams, and compares what every operator emits after every record.
 
-Usage: npm run compat:streams -- [options]
+Usage: npm run task compat:streams -- [options]
 
   --cases N   Number of cases (default: 10000)
   --seed S    Seed of the first case; each further case has the next seed (default: 1)

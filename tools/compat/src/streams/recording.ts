@@ -37,7 +37,7 @@ export function replayRecording(): Runner {
     if (trace !== undefined) return trace;
     throw new Error(
       "This case is not recorded, so an operator or the generator has changed. " +
-        "Run npm run compat:streams -- --record, which prints any mismatch.",
+        "Run npm run task compat:streams -- --record, which prints any mismatch.",
     );
   };
 }

@@ -1,4 +1,4 @@
-// `npm run compat:testcontainers [-- --image NAME:8.0.0] [MODULE]...` starts the image with
+// `npm run task compat:testcontainers [-- --image NAME:8.0.0] [MODULE]...` starts the image with
 // Testcontainers' own Kafka modules, and sends a record through each container. It exits with 1 if
 // a module fails or none could run.
 import assert from "node:assert/strict";

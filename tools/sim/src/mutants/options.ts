@@ -16,7 +16,7 @@ export interface MutantsOptions {
 
 export const help = `Plants known bugs in the code and checks that the simulator finds them.
 
-Usage: npm run sim:mutants -- [options]
+Usage: npm run task sim:mutants -- [options]
 
 Options:
   --only NAME[,NAME]  plant only these bugs; may be repeated

@@ -1,3 +1,0 @@
-import { configOf } from "./vitest.config.ts";
-
-export default configOf("full");
