@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { type DirectoryLock, lockDirectory } from "@sordini/server/directory-lock";
 import { type ClientSettings, plaintextSettings } from "./client-settings.ts";
 import { ExitCleanup } from "./exit-cleanup.ts";
+import { FaultInjector } from "./faults/fault-injector.ts";
+import type { ClusterFaults } from "./faults/types.ts";
 import { bootstrapOf } from "./layout.ts";
 import { layoutsFor, NodeFactory } from "./node-factory.ts";
 import type { NodeProcess } from "./node-process.ts";
@@ -31,7 +33,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     const cluster = await createCluster(options);
     for (const node of cluster.nodes) node.unref();
     try {
-      await Promise.all(cluster.nodes.map((node) => node.start()));
+      await cluster.start();
       return cluster;
     } catch (error) {
       await cluster.close();
@@ -73,11 +75,13 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
   }
 }
 
-async function configure(directory: string, options: ClusterOptions, cleanup: ExitCleanup) {
+async function configure(directory: string, given: ClusterOptions, cleanup: ExitCleanup) {
+  const nodes: NodeProcess[] = [];
+  const faults = given.faults === true ? new FaultInjector(nodes) : null;
+  const options = faults === null ? given : { ...given, proxy: faults.createProxy };
   const { brokers: count = 3, secure = false } = options;
   const nodeIds = Array.from({ length: count }, (_, index) => index + 1);
   const controllers = await layoutsFor(nodeIds, options, { isController: true });
-  const nodes: NodeProcess[] = [];
   let security: SecureCluster | null = null;
   if (secure !== false) {
     const { secureCluster } = await import("./secure-cluster.ts");
@@ -87,9 +91,9 @@ async function configure(directory: string, options: ClusterOptions, cleanup: Ex
       nodes: () => nodes,
     });
   }
-  const factory = new NodeFactory({ directory, options, cleanup, controllers, security });
+  const factory = new NodeFactory({ directory, options, cleanup, controllers, security, faults });
   for (const layout of controllers) nodes.push(await factory.create(layout));
-  return { nodes, factory, security };
+  return { nodes, factory, security, faults };
 }
 
 function lockOrThrow(directory: string): DirectoryLock {
@@ -104,6 +108,7 @@ interface ClusterParts {
   readonly nodes: NodeProcess[];
   readonly factory: NodeFactory;
   readonly security: ClusterSecurity | null;
+  readonly faults: FaultInjector | null;
   /** Unlocks the directory, and deletes it if it is temporary. */
   readonly release: () => void;
 }
@@ -115,17 +120,19 @@ export class Cluster implements ClientSettings, AsyncDisposable {
   readonly #nodes: NodeProcess[];
   readonly #factory: NodeFactory;
   readonly #security: ClusterSecurity | null;
+  readonly #faults: FaultInjector | null;
   readonly #release: () => void;
   /** Resolves once the latest `addBroker` call has settled. Brokers are added one at a time. */
   #adding: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
   /** @internal */
-  constructor({ directory, nodes, factory, security, release }: ClusterParts) {
+  constructor({ directory, nodes, factory, security, faults, release }: ClusterParts) {
     this.directory = directory;
     this.#nodes = nodes;
     this.#factory = factory;
     this.#security = security;
+    this.#faults = faults;
     this.#release = release;
   }
 
@@ -165,6 +172,12 @@ export class Cluster implements ClientSettings, AsyncDisposable {
     throw new Error("This cluster is not secure. Start it with { secure: true }.");
   }
 
+  /** Network, disk and power faults. Throws unless the cluster was created with `faults`. */
+  get faults(): ClusterFaults {
+    if (this.#faults !== null) return this.#faults;
+    throw new Error("This cluster cannot inject faults. Start it with { faults: true }.");
+  }
+
   /** Returns the node with this id. Ids start at 1. Throws if there is no such node. */
   node(nodeId: number): NodeProcess {
     const found = this.nodes.find((node) => node.nodeId === nodeId);
@@ -189,6 +202,12 @@ export class Cluster implements ClientSettings, AsyncDisposable {
     return added;
   }
 
+  /** Starts all nodes that are not running, in parallel, and resolves once they are serving. */
+  async start(): Promise<void> {
+    if (this.#isClosed) throw new Error("Cannot start the cluster, because it is closed");
+    await Promise.all(this.nodes.filter((node) => !node.isRunning).map((node) => node.start()));
+  }
+
   /** Shuts down all nodes gracefully and in parallel. Their data is kept for a later start. */
   async stop(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.stop()));
@@ -199,6 +218,7 @@ export class Cluster implements ClientSettings, AsyncDisposable {
     this.#isClosed = true;
     await Promise.all(this.nodes.map((node) => node.kill()));
     await this.#adding;
+    this.#faults?.close();
     this.#release();
   }
 

@@ -46,8 +46,8 @@ export async function chooseLayouts(
   const count = nodeIds.length * (2 * (2 + internalNames.length) + 1);
   const ports = (await freePorts(count)).filter((port) => !chosen.includes(port));
   const takePort = (): number => ports.pop() as number;
-  const listener = (name: string, port = takePort()): ListenerLayout => {
-    return { name, port, advertisedPort: hasProxy ? takePort() : port };
+  const listener = (name: string, advertisedPort = takePort()): ListenerLayout => {
+    return { name, port: hasProxy ? takePort() : advertisedPort, advertisedPort };
   };
   return nodeIds.map((nodeId) => {
     const clientPort = firstPort === undefined ? undefined : firstPort + nodeId - 1;

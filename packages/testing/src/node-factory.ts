@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ExitCleanup } from "./exit-cleanup.ts";
+import type { FaultInjector } from "./faults/fault-injector.ts";
 import { chooseLayouts, listenersText, type NodeLayout } from "./layout.ts";
 import { NodeProcess } from "./node-process.ts";
 import type { BrokerOptions, ClusterOptions } from "./options.ts";
@@ -17,6 +18,7 @@ export interface NodeFactoryOptions {
   /** The layouts of the cluster's first nodes, which are its controllers. */
   readonly controllers: readonly NodeLayout[];
   readonly security: SecureCluster | null;
+  readonly faults: FaultInjector | null;
 }
 
 /** Writes the configuration of a cluster's nodes, and creates them without starting them. */
@@ -38,7 +40,7 @@ export class NodeFactory {
 
   /** Creates a node. `overrides` takes precedence over all of the cluster's settings. */
   async create(layout: NodeLayout, overrides: Settings = {}): Promise<NodeProcess> {
-    const { directory, options, cleanup, security } = this.#parts;
+    const { directory, options, cleanup, security, faults } = this.#parts;
     const { onLogLine = warnOfUnknownKey } = options;
     const { nodeId } = layout;
     const nodeDirectory = join(directory, `node-${nodeId}`);
@@ -63,12 +65,15 @@ export class NodeFactory {
     // A secure cluster's settings contain a password, and only a new file gets the given mode.
     if (security !== null) rmSync(configFile, { force: true });
     writeFileSync(configFile, `${lines.join("\n")}\n`, { mode: security === null ? 0o666 : 0o600 });
+    const proxies = createProxies(layout, options);
+    const agent = await faults?.addNode(nodeId, join(nodeDirectory, "faults"));
     return new NodeProcess({
       nodeId,
       address: layout.address,
       httpUrl: layout.httpUrl,
       configFile,
-      proxies: createProxies(layout, options),
+      proxies,
+      entryFileOf: (program) => agent?.wrap(program) ?? program,
       launcher: options.launcher ?? [],
       onSpawn: (child) => cleanup.add(child),
       logFile: join(nodeDirectory, "server.log"),

@@ -21,6 +21,8 @@ export interface NodeProcessOptions {
   readonly proxies: readonly ListenerProxy[];
   /** A prefix for the command that starts the process. */
   readonly launcher: readonly string[];
+  /** Returns the entry file that runs `program`. */
+  readonly entryFileOf: (program: string) => string;
   /** Called with each process that is started. */
   readonly onSpawn: (child: ChildProcess) => void;
   /** Called with each line that is written to `logFile`. */
@@ -48,6 +50,7 @@ export class NodeProcess {
   readonly #configFile: string;
   readonly #proxies: readonly ListenerProxy[];
   readonly #launcher: readonly string[];
+  readonly #entryFileOf: (program: string) => string;
   readonly #onLogLine: (line: string) => void;
   readonly #onSpawn: (child: ChildProcess) => void;
   #keepsParentAlive = true;
@@ -67,6 +70,7 @@ export class NodeProcess {
     this.#proxies = proxies;
     this.#onSpawn = options.onSpawn;
     this.#launcher = options.launcher;
+    this.#entryFileOf = options.entryFileOf;
     this.#onLogLine = onLogLine;
   }
 
@@ -102,7 +106,7 @@ export class NodeProcess {
     if (this.#child !== null) throw new Error(`Node ${this.nodeId} is already running`);
     await Promise.all(this.#proxies.map((proxy) => proxy.open()));
     const options = ["--config", this.#configFile, "--end-with-stdin"];
-    const server = [process.execPath, ...serverNodeFlags, program, ...options];
+    const server = [process.execPath, ...serverNodeFlags, this.#entryFileOf(program), ...options];
     const [command = process.execPath, ...args] = [...this.#launcher, ...server];
     const child = spawn(command, args, { stdio: ["pipe", "pipe", "pipe"] });
     this.#child = child;

@@ -26,6 +26,11 @@ export interface ClusterOptions {
    * secure cluster uses HTTPS, and requires a login for all but the probes. Default: false.
    */
   readonly http?: boolean | { readonly port: number };
+  /**
+   * Enables `cluster.faults`. All traffic then passes through proxies in the current process, so
+   * the cluster stalls while that process is blocked. Default: false.
+   */
+  readonly faults?: boolean;
   /** Server settings (`server.properties` keys) for every node. They override the defaults. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Returns settings for one node. They override `settings`. */
@@ -37,7 +42,7 @@ export interface ClusterOptions {
   readonly onLogLine?: (nodeId: number, line: string) => void;
   /** A command prefix for starting a node, such as `["nice"]`. The command must `exec` the node. */
   readonly launcher?: readonly string[];
-  /** Creates a proxy in front of a listener, to inject faults. Called once for each listener. */
+  /** Creates your own proxy in front of each listener, for faults that `faults` lacks. */
   readonly proxy?: (listener: ProxiedListener) => ListenerProxy;
 }
 
@@ -55,6 +60,7 @@ const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {
   port: true,
   secure: true,
   http: true,
+  faults: true,
   settings: true,
   nodeSettings: true,
   onLogLine: true,
@@ -76,6 +82,11 @@ export function validateOptions(options: ClusterOptions): void {
   const { secure = false } = options;
   if (typeof secure !== "boolean" && !isSecureOptions(secure)) {
     throw new TypeError('secure must be a boolean or { authentication: "sasl" | "mtls" }');
+  }
+  const { faults = false, proxy } = options;
+  if (typeof faults !== "boolean") throw new TypeError("faults must be a boolean");
+  if (faults && proxy !== undefined) {
+    throw new TypeError("faults uses proxies of its own. Set either faults or proxy.");
   }
   const { http = false } = options;
   if (typeof http !== "boolean" && !Number.isSafeInteger(http?.port)) {

@@ -1,8 +1,7 @@
 import type { Socket } from "node:net";
 import type { ListenerProxy, ProxiedListener } from "@sordini/testing";
+import { Link, type LinkTraffic, type Route, TcpProxy } from "@sordini/testing/proxies";
 import type { Machine } from "../disks/machine.ts";
-import { Link, type LinkTraffic } from "./link.ts";
-import { TcpProxy, type Route } from "./tcp-proxy.ts";
 import { socketOwner } from "./socket-owner.ts";
 
 /** The pseudo node id of every process that is not a node: producers, readers and the nemesis. */

@@ -5,7 +5,7 @@ import type { ClusterView } from "../../src/cluster-view.ts";
 import { faultKinds } from "../../src/faults/catalogue.ts";
 import type { FaultContext } from "../../src/faults/fault.ts";
 import { affectedBy, pickVictim } from "../../src/faults/victims.ts";
-import { normalConditions } from "../../src/network/link.ts";
+import { normalConditions } from "@sordini/testing/proxies";
 import { Network } from "../../src/network/network.ts";
 
 const nodeIds = [1, 2, 3];

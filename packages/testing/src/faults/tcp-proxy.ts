@@ -1,5 +1,5 @@
 import { connect, createServer, type Server, type Socket } from "node:net";
-import type { ListenerProxy, ProxiedListener } from "@sordini/testing";
+import type { ListenerProxy, ProxiedListener } from "../proxy.ts";
 import type { Link } from "./link.ts";
 import { Pipe, resetSocket } from "./pipe.ts";
 
@@ -31,7 +31,8 @@ export class TcpProxy implements ListenerProxy {
       { allowHalfOpen: true, pauseOnConnect: true, noDelay: true },
       (socket) => void this.#accept(socket),
     );
-    this.#server = server;
+    // Like the nodes behind it, the proxy does not keep this process alive.
+    this.#server = server.unref();
     return new Promise((resolve, reject) => {
       server.once("error", reject);
       server.listen(port, host, resolve);
@@ -45,6 +46,7 @@ export class TcpProxy implements ListenerProxy {
   }
 
   async #accept(downstream: Socket): Promise<void> {
+    downstream.unref();
     downstream.on("error", () => undefined); // The "close" event that follows handles the error.
     const route = await this.#options.routeOf(downstream);
     if (route === null || downstream.destroyed) {
@@ -64,6 +66,7 @@ export class TcpProxy implements ListenerProxy {
         resetSocket(upstream);
       }),
     );
+    upstream.unref();
     upstream.on("error", () => undefined);
     // If the node refuses the connection, its "close" event resets the client's side.
     new Pipe({ from: downstream, to: upstream, link: route.outbound }).start();

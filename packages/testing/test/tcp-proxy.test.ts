@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
-import { freePorts } from "@sordini/testing";
+import { freePorts } from "../src/ports.ts";
 import { afterEach, expect, test } from "vitest";
-import { Link, type LinkConditions } from "../../src/network/link.ts";
-import { TcpProxy } from "../../src/network/tcp-proxy.ts";
+import { Link, type LinkConditions } from "../src/faults/link.ts";
+import { TcpProxy } from "../src/faults/tcp-proxy.ts";
 
 /** An echo server behind a proxy whose two links the test controls. */
 class Environment {
