@@ -218,7 +218,8 @@ export function dependenciesAreDeclared(repository: Repository): string[] {
   const shared = Object.keys(repository.root.manifest.devDependencies ?? {});
   return [...repository.packages, ...repository.examples].flatMap((user) => {
     const { dependencies = {}, devDependencies = {}, peerDependencies = {} } = user.manifest;
-    const runtime = [...Object.keys(dependencies), ...Object.keys(peerDependencies)];
+    const { optionalDependencies = {} } = user.manifest;
+    const runtime = Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies });
     const development = [...runtime, ...Object.keys(devDependencies), ...shared];
     const uses = usesOf(user).filter((use) => isExternal(use, user));
     // A generated declaration file may import the transitive dependencies of its library.

@@ -26,6 +26,10 @@ const ownRewrites: readonly Rewrite[] = [
     pattern: /createRequire\(import\.meta\.url\)\.resolve\("(@sordini\/server\/main)"\)/g,
     replace: () => `createRequire(import.meta.url).resolve("sordini/server")`,
   },
+  {
+    pattern: /createRequire\(import\.meta\.url\)\("(@node-rs\/crc32)"\)/g,
+    replace: () => `createRequire(import.meta.url)("@node-rs/crc32")`,
+  },
   // The bundler follows the global `require`, and still evaluates the module on first use.
   { pattern: /const (require) = createRequire\(import\.meta\.url\);/g, replace: () => "" },
 ];

@@ -9,7 +9,7 @@ import {
   recordBytesOf,
 } from "@sordini/records";
 import type { ConsumedPartitionMessage } from "@sordini/rpc";
-import { systemCrc32c } from "../crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { SordiniError } from "../errors.ts";
 import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
 import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";

@@ -11,7 +11,7 @@ import {
   type RecordContent,
   sealBatch,
 } from "@sordini/records";
-import { systemCrc32c } from "../crc.ts";
+import { systemCrc32c } from "@sordini/compression/crc";
 import { SordiniError } from "../errors.ts";
 import { batchesPerRequestMax, sequenceConfirmedMsMax } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";

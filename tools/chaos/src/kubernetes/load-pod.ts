@@ -8,7 +8,6 @@ import type { LoadReport, LoadSettings, LoadVerdict } from "./load-process.ts";
 import type { Namespace } from "./namespace.ts";
 
 const name = "load";
-const nativeModule = "@node-rs/crc32";
 const programPath = "/tmp/load.mjs";
 
 /** Prints the serial number of the certificate that a host presents on the client port. */
@@ -34,7 +33,7 @@ export class LoadPod implements Disposable {
     this.#lines = createInterface({ input: this.#process.stdout })[Symbol.asyncIterator]();
   }
 
-  /** Creates the pod, and copies the program into it. `image` provides Node and `nativeModule`. */
+  /** Creates the pod, and copies the program into it. `image` provides Node and the native CRC. */
   static async create(namespace: Namespace, image: string): Promise<LoadPod> {
     await namespace.apply(podWith(image));
     const program = await bundleProgram();
@@ -86,7 +85,6 @@ async function bundleProgram(): Promise<string> {
   const { output } = await build({
     input: join(import.meta.dirname, "load-process.ts"),
     platform: "node",
-    external: [nativeModule],
     tsconfig: false,
     logLevel: "silent",
     write: false,
