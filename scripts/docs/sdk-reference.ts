@@ -86,6 +86,7 @@ export function testingPage(): string {
     "Client settings": ["./client-settings.ts"],
     Security: ["./security.ts"],
     Nodes: ["./node-process.ts"],
+    Faults: ["./faults/types.ts"],
     "Proxies and ports": ["./proxy.ts", "./ports.ts"],
   });
 }

@@ -1,7 +1,8 @@
 /** The site's navigation. Each section maps page titles to paths relative to docs/. */
 export const sections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "Get started": {
-    Overview: "index",
+    Home: "index",
+    Overview: "overview",
     Install: "start/install",
     kafkajs: "start/kafkajs",
     Python: "start/python",

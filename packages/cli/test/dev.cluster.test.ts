@@ -26,7 +26,7 @@ test("a taken HTTP port stops the cluster only if the user has chosen it", async
   );
 });
 
-test("runs the README's example, and resumes from --data after a restart", async () => {
+test("produces and consumes, and resumes from --data after a restart", async () => {
   const port = await freePortRow(3);
   await using dev = new Sordini(["dev", "--data", join(data, "walk"), "--port", String(port)]);
   const bootstrap = await served(dev);

@@ -12,7 +12,7 @@ import {
 } from "./capacity.ts";
 import { chartOf } from "./chart.ts";
 import { readResults } from "./results.ts";
-import { conditionsOf, costTable, ratioTable, summaryTable } from "./tables.ts";
+import { conditionsOf, costTable, ratioTable } from "./tables.ts";
 
 const resultsFile = "tools/bench/results/kafka.json";
 
@@ -26,7 +26,6 @@ export function benchmarkDocuments(root: string): ReadonlyMap<string, string> {
   const chart = chartOf(results);
   if (chart === null) throw new Error(`${resultsFile} has no results of Apache Kafka`);
   const sectionsByPath = {
-    "README.md": { summary: summaryTable(results) },
     "docs/how-we-test.md": { ratios: ratioTable(results), conditions: conditionsOf(results) },
     "tools/bench/README.md": { costs: costTable(results) },
     "docs/operations/sizing.md": {

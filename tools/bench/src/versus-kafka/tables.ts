@@ -1,14 +1,7 @@
 // This file formats results as Markdown whose columns are aligned, so it also reads well as text.
 
 import { markdownTable } from "@sordini/sim/markdown-table";
-import {
-  advantageOf,
-  type Comparison,
-  compare,
-  describeAdvantage,
-  type Figure,
-  formatNumber,
-} from "./comparisons.ts";
+import { advantageOf, type Comparison, compare, type Figure, formatNumber } from "./comparisons.ts";
 import { type Invocation, type Metrics, type Results, summarize } from "./results.ts";
 import { loads, variants } from "./workloads.ts";
 
@@ -53,22 +46,6 @@ function formatTarget(comparison: Comparison): string {
   if (sordini === null || sordini.ratio === null) return bound;
   const isMet = advantageOf(comparison, sordini.ratio) >= advantageOf(comparison, target);
   return `${bound}: ${isMet ? "met" : "MISSED"}`;
-}
-
-/** Returns the README's table, which says in words how each figure compares. Losses are bold. */
-export function summaryTable(results: Results): string {
-  const rows = compare(results).map((comparison) => {
-    const { label, unit, kafka, sordini, pageCache } = comparison;
-    const describe = (figure: Figure | null): string => {
-      if (figure === null) return "";
-      if (figure.ratio === null) return formatNumber(figure.value);
-      const words = describeAdvantage(advantageOf(comparison, figure.ratio));
-      return `${formatNumber(figure.value)} (${words.endsWith("worse") ? `**${words}**` : words})`;
-    };
-    const theirs = kafka === null ? "" : formatNumber(kafka);
-    return [`${label} (${unit})`, theirs, describe(sordini), describe(pageCache)];
-  });
-  return markdownTable([["", "Kafka", "Sordini, synced", "Sordini, page cache"], ...rows]);
 }
 
 const costColumns: readonly (readonly [title: string, metric: keyof Metrics])[] = [

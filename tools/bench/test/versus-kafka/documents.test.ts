@@ -8,7 +8,6 @@ import {
   machinesFor,
 } from "../../src/versus-kafka/capacity.ts";
 import { replaceSections } from "../../src/versus-kafka/documents.ts";
-import { summaryTable } from "../../src/versus-kafka/tables.ts";
 import { loads } from "../../src/versus-kafka/workloads.ts";
 import { resultsOf, runsOf } from "./fixtures.ts";
 
@@ -43,17 +42,6 @@ describe("the capacity model", () => {
   test("the error for a missing workload names it", () => {
     expect(() => costsOf(resultsOf())).toThrow("needs results of bulk-rf1");
   });
-});
-
-test("the summary shows a loss in bold", () => {
-  const table = summaryTable(
-    resultsOf(
-      runsOf("steady", "kafka", { p50Ms: 2, p99Ms: 40 }),
-      runsOf("steady", "sordini", { p50Ms: 4, p99Ms: 20 }),
-    ),
-  );
-  expect(table).toContain("4 (**2.0× worse**)");
-  expect(table).toContain("20 (2.0× better)");
 });
 
 test("only the text between a section's markers is replaced", () => {
