@@ -1,7 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import { type ConnectionIdentity, principalOf } from "@sordini/security";
 import type { Rejection } from "./connections/stream-guard.ts";
-import { callsBeforeLoginMax } from "./limits.ts";
 import type { RegisteredMethod } from "./methods.ts";
 import { initialClaimOf, type PeerCheck } from "./node-claims.ts";
 
@@ -9,8 +8,6 @@ import { initialClaimOf, type PeerCheck } from "./node-claims.ts";
 export interface CallingConnection {
   readonly identity: ConnectionIdentity;
   readonly address: string;
-  /** The number of its calls that were admitted and are still open. */
-  readonly openCalls: number;
 }
 
 /**
@@ -22,13 +19,10 @@ export interface CallingConnection {
  */
 export function checkCall(
   method: RegisteredMethod | undefined,
-  { identity, address, openCalls }: CallingConnection,
+  { identity, address }: CallingConnection,
   checkPeer: PeerCheck | null,
 ): Rejection | null {
-  if (principalOf(identity) === null) {
-    if (method?.audience !== "anyone") return loginRequired;
-    return openCalls < callsBeforeLoginMax ? null : tooManyCalls;
-  }
+  if (principalOf(identity) === null) return method?.audience === "anyone" ? null : loginRequired;
   if (method === undefined) return unknownMethod;
   if (method.audience !== "peers" || checkPeer === null) return null;
   const { definition } = method;
@@ -44,11 +38,6 @@ export function checkCall(
 const loginRequired: Rejection = {
   code: status.UNAUTHENTICATED,
   details: "This listener requires SASL; log in with sordini.security.v1.AuthenticationService",
-};
-
-const tooManyCalls: Rejection = {
-  code: status.RESOURCE_EXHAUSTED,
-  details: `A connection may have only ${callsBeforeLoginMax} open calls until it has logged in`,
 };
 
 const unknownMethod: Rejection = {

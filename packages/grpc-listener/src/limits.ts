@@ -26,8 +26,6 @@ export const headerBytesMax = 16 << 10;
  * producers and cost more CPU. The budget for received bytes bounds all windows together.
  */
 export const receiveWindowBytes = 4 << 20;
-/** The most calls that a connection to a SASL listener may have open before it has logged in. */
-export const callsBeforeLoginMax = 4;
 /** The largest request of a method that needs no login. A token must fit into it. */
 export const publicMessageBytesMax = 64 << 10;
 
@@ -49,6 +47,12 @@ export const stallMsMax = 60_000;
 export const inboundBytesPerTickMax = 512 << 10;
 /** Opening a stream counts as this many bytes. */
 export const openedStreamBytes = 4 << 10;
+/** The memory of the objects that describe one received chunk or message. */
+export const chunkOverheadBytes = 512;
+/** A chunk below this size is copied if it would keep at least as many other bytes alive. */
+export const pinnedBytesMin = 4 << 10;
+/** Larger chunks are copied while a stream retains this share more than its payload. */
+export const pinnedShareMax = 1 / 8;
 /** A rejected stream whose status has not been sent within this time is reset. */
 export const statusMsMax = 1_000;
 

@@ -28,7 +28,11 @@ import {
 import { principalOf, type SaslSession } from "@sordini/security";
 import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
-import { installHttp2Hooks, sendFramesInParts } from "./connections/internals.ts";
+import {
+  installHttp2Hooks,
+  releaseDecodedChunks,
+  sendFramesInParts,
+} from "./connections/internals.ts";
 import { compressionUnsupported, type Rejection, StreamGuard } from "./connections/stream-guard.ts";
 import { checkDelegation, type DelegationDecision, type TokenCheck } from "./delegation-gate.ts";
 import { checkCall } from "./gate.ts";
@@ -84,7 +88,7 @@ export class GrpcServer {
   /** The call that is currently being handed to grpc-js. */
   #currentCall: AdmittedCall | null = null;
   /** The connection that is currently being handed to grpc-js. */
-  #accepted: (Accepted & { readonly isPeer: boolean }) | null = null;
+  #accepted: Accepted | null = null;
   readonly #injector: ConnectionInjector;
 
   constructor(options: GrpcServerOptions = {}) {
@@ -165,15 +169,9 @@ export class GrpcServer {
 
   /** Serves a connection, starting with its first byte. */
   serve(accepted: Accepted): void {
-    this.#inject(accepted, false);
-  }
-
-  /**
-   * Like `serve`, for a connection that counts against the limit for other nodes. If the server
-   * also serves clients, the connection is closed as soon as it calls a service for clients.
-   */
-  servePeer(accepted: Accepted): void {
-    this.#inject(accepted, true);
+    this.#accepted = accepted;
+    this.#injector.injectConnection(accepted.stream);
+    this.#accepted = null;
   }
 
   /** Closes all connections immediately. */
@@ -197,12 +195,6 @@ export class GrpcServer {
     const checked = Object.fromEntries(entries) as Handlers<Service>;
     const guarded = this.#inputGuard.guard(service, this.#closeOnError(service, checked));
     this.#server.addService(service as never, implementation(service, guarded, admissionOf));
-  }
-
-  #inject(accepted: Accepted, isPeer: boolean): void {
-    this.#accepted = { ...accepted, isPeer };
-    this.#injector.injectConnection(accepted.stream);
-    this.#accepted = null;
   }
 
   /** Wraps streaming handlers so that a failed stream closes even if its client does not read. */
@@ -244,7 +236,8 @@ export class GrpcServer {
     const method = this.#methods.get(String(headers[":path"]));
     const isDelegated = method?.audience === "delegates";
     const isPeerCall = this.#isForPeers || method?.audience === "peers";
-    if (connection.isPeer && !isPeerCall && !isDelegated && method?.audience !== "anyone") {
+    const { admission } = connection;
+    if (admission.isForNodesOnly && !isPeerCall && !isDelegated && method?.audience !== "anyone") {
       return stream.session?.destroy();
     }
     const { delegation, rejection = null } = this.#decide({ method, headers }, connection);
@@ -258,6 +251,7 @@ export class GrpcServer {
       messageBytesMax: method?.messageBytesMax ?? 0,
       received,
       unread,
+      admission,
       scheduleInput,
     });
     const { identity } = connection;
@@ -271,6 +265,9 @@ export class GrpcServer {
     } else {
       guard.reject(rejection);
     }
+    // An open call keeps its headers, which HPACK can expand from a few bytes.
+    const callBytes = rejection === null ? headerBytesMax : openedStreamBytes;
+    if (!admission.charge(callBytes)) return stream.session?.destroy();
     dropOverflowingTimeout(headers);
     // A delegated call has the same handler as a direct one.
     if (isDelegated) headers[":path"] = method.definition.path;
@@ -306,6 +303,7 @@ export class GrpcServer {
     const admitted = this.#currentCall;
     assert(admitted !== null, "grpc-js receives only the calls that have passed the gate");
     admitted.guard.bind(({ code, details }) => call.sendStatus({ code, details }));
+    releaseDecodedChunks(call);
     if (method.responseStream) sendFramesInParts(call, method.responseSerialize);
     // This is the only per-call value that grpc-js passes on to handlers and a client cannot set.
     const context: AuthContext = { transportSecurityType: "sordini", admitted };

@@ -13,8 +13,8 @@ export {
 export const frameGrowth = 4;
 /** The initial size of a request's buffer, unless the request is smaller. */
 export const frameBytesMin = 1 << 10;
-/** The largest request of a client that has not logged in yet. Large tokens have about 16 KiB. */
-export const loginRequestBytesMax = 64 << 10;
+/** Before authentication, each request is charged this much on top of its bytes. */
+export const requestOverheadBytes = 4 << 10;
 /**
  * No further request starts while running requests and queued responses take this many bytes. A
  * decoded request takes up to 50 times its size. The broker core counts Produce requests.

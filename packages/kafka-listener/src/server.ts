@@ -8,7 +8,11 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { BrokerApi } from "@sordini/broker";
-import type { ConnectionIdentity } from "@sordini/security";
+import {
+  alreadyAdmitted,
+  type ConnectionAdmission,
+  type ConnectionIdentity,
+} from "@sordini/security";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
 import { ConnectionLogin } from "./connections/login.ts";
 import { RequestGate } from "./connections/request-gate.ts";
@@ -51,6 +55,8 @@ export interface Accepted {
   /** The client's `host:port`. */
   readonly address: string;
   readonly identity: ConnectionIdentity;
+  /** Default: `alreadyAdmitted`. */
+  readonly admission?: ConnectionAdmission;
   /**
    * Called with true when the connection becomes idle, and with false when it has a request in
    * flight again. It starts idle.
@@ -92,6 +98,7 @@ export class KafkaServer {
     transport,
     address,
     identity,
+    admission = alreadyAdmitted,
     onIdle,
     onClientId,
   }: Accepted): Pick<Connection, "receive" | "closed"> {
@@ -113,7 +120,7 @@ export class KafkaServer {
       transport,
       budgets,
       requestBytesMax,
-      hasLoggedIn: () => login.hasLoggedIn,
+      admission,
       serve: (frame, pipelining) => {
         const response = dispatch(frame, shared, pipelining);
         onClientId?.(login.caller.clientId);

@@ -72,6 +72,26 @@ export interface SaslChallenge {
   readonly lifetimeMs: Millis;
 }
 
+/** What a protocol needs to know about the limits of its connection (docs/adr/0083). */
+export interface ConnectionAdmission {
+  /** True until the client has authenticated. Until then it must not use any shared budget. */
+  readonly isPending: boolean;
+  /** Whether the clients' quota was full, so that only the calls of nodes may be served. */
+  readonly isForNodesOnly: boolean;
+  /**
+   * Reports memory that a pending connection has caused to be allocated. It is never refunded.
+   * Returns false if the connection has been closed. Does nothing after authentication.
+   */
+  charge(bytes: number): boolean;
+}
+
+/** The admission of a connection that has no stage before authentication. */
+export const alreadyAdmitted: ConnectionAdmission = {
+  isPending: false,
+  isForNodesOnly: false,
+  charge: () => true,
+};
+
 /** The identity of a connection on a PLAINTEXT listener. */
 export const plaintextIdentity: ConnectionIdentity = {
   isEncrypted: false,

@@ -6,7 +6,8 @@ import { requiresAuthentication } from "./config/listener-security.ts";
 import { isLoopback } from "./config/machine.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { type ClientServers, serveBothProtocols } from "./connections/both-protocols.ts";
-import { Acceptor, type ConnectionPool, type Serve } from "./connections/acceptor.ts";
+import { Acceptor, type Serve } from "./connections/acceptor.ts";
+import type { ConnectionPools } from "./connections/admission.ts";
 import { LazyKafkaServer } from "./connections/lazy-kafka-server.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
 import { serveTls } from "./connections/serve-tls.ts";
@@ -63,14 +64,16 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     ...(servesClients ? { idleMsMax } : { isForPeers: true }),
   });
   const kafka = servesClients ? new LazyKafkaServer({ listener: name, ...listenerContext }) : null;
-  const pools = poolsOf(audience, { name, server, kafka }, listenerContext).map(
-    ({ quota, serve }) => ({
-      quota,
-      serve: withSecurity(serve, name, listenerContext),
-    }),
-  );
+  const register: ClientServers["register"] = (connection) =>
+    listenerContext.connections.add({ ...connection, listener: name });
+  const serve = serveBothProtocols({ grpc: server, kafka, register }, listenerContext);
+  const accepting = {
+    ...poolsOf(audience, listenerContext),
+    listener: name,
+    serve: withSecurity(withAdmission(serve, audience), name, listenerContext),
+  };
   try {
-    const acceptor = await Acceptor.open({ host, port: listener.port }, pools);
+    const acceptor = await Acceptor.open({ host, port: listener.port }, accepting);
     const { port } = acceptor;
     const published = advertised?.port === 0 ? { ...advertised, port } : advertised;
     log.info("Listening", { listener: name, host, port, advertised: published });
@@ -84,27 +87,27 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
 
 function poolsOf(
   audience: Audience,
-  { name, server, kafka }: Pick<OpenListener, "name" | "server" | "kafka">,
-  shared: ListenOptions["listenerContext"],
-): ConnectionPool[] {
-  const register: ClientServers["register"] = (connection) =>
-    shared.connections.add({ ...connection, listener: name });
-  const servePeer: GrpcServer["servePeer"] = (accepted) => server.servePeer(accepted);
-  const peers = {
-    quota: shared.peers,
-    serve: serveBothProtocols({ grpc: { serve: servePeer }, kafka: null, register }, shared),
-  };
-  if (audience === "peers") return [peers];
-  const clients = {
-    quota: shared.clients,
-    serve: serveBothProtocols({ grpc: server, kafka, register }, shared),
-  };
-  if (audience === "clients") return [clients];
+  { pending, clients, peers }: ListenerContext,
+): ConnectionPools {
+  if (audience === "peers") return { pending, quota: peers };
   // Followers can still connect when clients have reached max.connections.
-  return [clients, peers];
+  return { pending, quota: clients, nodeQuota: audience === "both" ? peers : undefined };
 }
 
-/** After its admission, a connection passes the TLS handshake and then gets its SASL session. */
+/**
+ * Admits a connection that has nothing left to prove. Any other stays pending until it logs in, or
+ * until it is allowed to make a call as a node.
+ */
+function withAdmission(serve: Serve, audience: Audience): Serve {
+  return (connection) => {
+    const { isEncrypted, certificate, sasl } = connection.identity;
+    const lacksCertificate = audience === "peers" && isEncrypted && certificate === null;
+    const staysPending = sasl !== null || lacksCertificate;
+    if (staysPending || connection.admission.complete()) serve(connection);
+  };
+}
+
+/** A new connection passes the TLS handshake and then gets its SASL session. */
 function withSecurity(serveProtocols: Serve, listener: string, context: ListenerContext): Serve {
   const { tls, sasl, log, logins: audit } = context;
   const serve = sasl.withSessions(listener, serveProtocols);

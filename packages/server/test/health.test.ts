@@ -12,6 +12,7 @@ import { NodeFiles } from "../src/files-node.ts";
 import { checkServerHealth } from "../src/health.ts";
 import { LevelStoreLocation } from "../src/level-store.ts";
 import { systemCrc32c } from "../src/ports/crc.ts";
+import { admittingAll } from "./connections/admissions.ts";
 
 // The health check locates the server from its settings alone.
 
@@ -42,9 +43,10 @@ async function startServer(given: Partial<NodeIdentity> = {}): Promise<number> {
   const limits = { connectionsMax: 9, connectionsPerAddressMax: 9 };
   const limitNames = { connectionsMax: "", connectionsPerAddressMax: "" };
   const quota = new ConnectionQuota({ ...limits, limitNames }, log);
-  acceptor = await Acceptor.open({ host: "127.0.0.1", port: 0 }, [
-    { quota, serve: (accepted) => server.serve(accepted) },
-  ]);
+  acceptor = await Acceptor.open(
+    { host: "127.0.0.1", port: 0 },
+    admittingAll(quota, (accepted) => server.serve(accepted)),
+  );
   return acceptor.port;
 }
 

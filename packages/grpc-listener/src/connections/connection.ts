@@ -1,7 +1,11 @@
 import type { ServerHttp2Session } from "node:http2";
 import type { Duplex } from "node:stream";
 import type { Delegation } from "@sordini/rpc";
-import type { ConnectionIdentity } from "@sordini/security";
+import {
+  alreadyAdmitted,
+  type ConnectionAdmission,
+  type ConnectionIdentity,
+} from "@sordini/security";
 import { responsesInFlightMax, statusMsMax } from "../limits.ts";
 import type { Audience } from "../methods.ts";
 import type { Budgets } from "./budgets.ts";
@@ -11,6 +15,8 @@ import { pauseReading, resumeReading } from "./internals.ts";
 export interface Accepted {
   readonly stream: Duplex;
   readonly identity: ConnectionIdentity;
+  /** Default: `alreadyAdmitted`. */
+  readonly admission?: ConnectionAdmission;
   /**
    * Called with true when the connection becomes idle, and with false when it has a call in flight
    * again. It starts idle.
@@ -26,8 +32,7 @@ export interface Accepted {
 
 /** One HTTP/2 connection. Decides when its input is processed and when its unary calls start. */
 export class Connection {
-  /** Whether it was admitted as the connection of another node. */
-  readonly isPeer: boolean;
+  readonly admission: ConnectionAdmission;
   /** The client's `host:port`. */
   readonly address: string;
   readonly #session: ServerHttp2Session;
@@ -41,12 +46,8 @@ export class Connection {
   #openCalls = 0;
   #isWaitingForCapacity = false;
 
-  constructor(
-    session: ServerHttp2Session,
-    budgets: Budgets,
-    accepted: Accepted & { readonly isPeer: boolean },
-  ) {
-    this.isPeer = accepted.isPeer;
+  constructor(session: ServerHttp2Session, budgets: Budgets, accepted: Accepted) {
+    this.admission = accepted.admission ?? alreadyAdmitted;
     this.address = `${session.socket.remoteAddress}:${session.socket.remotePort}`;
     this.#session = session;
     this.#budgets = budgets;
@@ -55,10 +56,6 @@ export class Connection {
 
   get identity(): ConnectionIdentity {
     return this.#accepted.identity;
-  }
-
-  get openCalls(): number {
-    return this.#openCalls;
   }
 
   /**
@@ -72,7 +69,7 @@ export class Connection {
     const onIdle = (isIdle: boolean): void => {
       if (isIdle) this.#shares.delete(user);
     };
-    const accepted = { ...this.#accepted, isPeer: this.isPeer, onIdle };
+    const accepted = { ...this.#accepted, onIdle };
     const share = new Connection(this.#session, this.#budgets, accepted);
     this.#shares.set(user, share);
     return share;
@@ -108,7 +105,7 @@ export class Connection {
   }
 
   onCallOpened(audience: Audience | undefined): void {
-    if (audience === "peers") this.#accepted.onPeerCall?.();
+    if (audience === "peers" || audience === "delegates") this.#accepted.onPeerCall?.();
     this.#openCalls += 1;
     if (this.#openCalls === 1) this.#accepted.onIdle(false);
   }

@@ -52,6 +52,36 @@ export function installHttp2Hooks(server: Server, hooks: Http2Hooks): boolean {
 
 interface CallInternals {
   serializeMessage?: (message: unknown) => unknown;
+  readonly decoder?: {
+    /** This is 0 between messages. */
+    readonly readState?: number;
+    readCompressFlag: Buffer;
+    readPartialMessage: Buffer[];
+    write: (chunk: Buffer) => Buffer[];
+  };
+}
+
+const noBytes = Buffer.alloc(0);
+
+/**
+ * Makes grpc-js drop the chunks of a message as soon as it has assembled them. It would keep them
+ * until the next message starts, so an idle stream could retain 128 MiB that no budget counts.
+ *
+ * Returns false, and changes nothing, if this version of grpc-js lacks the expected fields.
+ */
+export function releaseDecodedChunks(call: object): boolean {
+  const { decoder } = call as CallInternals;
+  if (decoder?.readState !== 0) return false;
+  const write = decoder.write.bind(decoder);
+  decoder.write = (chunk) => {
+    const messages = write(chunk);
+    if (decoder.readState === 0) {
+      decoder.readCompressFlag = noBytes;
+      decoder.readPartialMessage = [];
+    }
+    return messages;
+  };
+  return true;
 }
 
 /**

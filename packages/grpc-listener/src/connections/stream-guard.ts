@@ -2,8 +2,10 @@ import { type Budget, createLease, type Lease } from "@sordini/base";
 import { constants, type ServerHttp2Stream } from "node:http2";
 import { status } from "@grpc/grpc-js";
 import { FrameInParts } from "@sordini/rpc";
-import { statusMsMax } from "../limits.ts";
+import type { ConnectionAdmission } from "@sordini/security";
+import { chunkOverheadBytes, statusMsMax } from "../limits.ts";
 import { FrameTracker } from "./frames.ts";
+import { RetainedInput } from "./retained-input.ts";
 
 export interface Rejection {
   readonly code: status;
@@ -15,6 +17,8 @@ export interface GuardOptions {
   readonly messageBytesMax: number;
   readonly received: Budget<object>;
   readonly unread: Budget<object>;
+  /** Is charged instead of the budgets until the client has authenticated. */
+  readonly admission: ConnectionAdmission;
   /** Calls `deliver` now and returns its result, or calls it in a later tick and returns false. */
   readonly scheduleInput: (bytes: number, deliver: () => boolean) => boolean;
 }
@@ -29,6 +33,7 @@ export class StreamGuard {
   readonly #stream: ServerHttp2Stream;
   readonly #options: GuardOptions;
   readonly #frames: FrameTracker;
+  readonly #retained = new RetainedInput();
   readonly #incoming: Lease<object>;
   readonly #outgoing: Lease<object>;
   /** Ends the call with a status in its trailers. Null until grpc-js has the call. */
@@ -44,7 +49,8 @@ export class StreamGuard {
     this.#frames = new FrameTracker({
       onHeader: (bytes, isCompressed) => this.#onHeader(bytes, isCompressed),
       onComplete: (bytes) => {
-        this.#options.received.resize(this.#incoming, Math.max(0, this.#incoming.bytes - bytes));
+        this.#retained.release(bytes);
+        this.#chargeInput(chunkOverheadBytes);
       },
     });
     const onEvicted = (details: string): void =>
@@ -113,13 +119,25 @@ export class StreamGuard {
       return next === undefined || push(next);
     };
     stream.push = (chunk: Buffer | null) => {
-      const bytes = chunk?.length ?? 0;
-      if (bytes > 0 && !this.#isEnded)
-        this.#options.received.resize(this.#incoming, this.#incoming.bytes + bytes);
+      const kept = chunk === null || this.#isEnded ? chunk : this.#retain(chunk);
       if (this.#isEnded && chunk !== null) return false;
-      this.#queued.push(chunk);
-      return this.#options.scheduleInput(bytes, deliver);
+      this.#queued.push(kept);
+      return this.#options.scheduleInput(chunk?.length ?? 0, deliver);
     };
+  }
+
+  #retain(chunk: Buffer): Buffer {
+    const bytesBefore = this.#retained.bytes;
+    const kept = this.#retained.add(chunk);
+    this.#chargeInput(this.#retained.bytes - bytesBefore);
+    return kept;
+  }
+
+  /** A pending connection pays for each allocation, and any other for what it retains now. */
+  #chargeInput(allocatedBytes: number): void {
+    const { admission, received } = this.#options;
+    if (!admission.isPending) received.resize(this.#incoming, this.#retained.bytes);
+    else if (!admission.charge(allocatedBytes)) this.#end();
   }
 
   #interceptOutput(): void {
@@ -136,7 +154,7 @@ export class StreamGuard {
       return !stream.writableNeedDrain;
     };
     const countingWrite = (chunk: Buffer | FrameInParts, done?: WriteDone): boolean => {
-      const bytes = this.#isEnded ? 0 : chunk.length;
+      const bytes = this.#isEnded || this.#options.admission.isPending ? 0 : chunk.length;
       if (bytes > 0) this.#options.unread.resize(this.#outgoing, this.#outgoing.bytes + bytes);
       return writeFrame(chunk, (error) => {
         this.#options.unread.resize(this.#outgoing, Math.max(0, this.#outgoing.bytes - bytes));
@@ -155,6 +173,7 @@ export class StreamGuard {
   #end(): void {
     this.#isEnded = true;
     this.#queued = [];
+    this.#retained.clear();
     const { received, unread } = this.#options;
     received.resize(this.#incoming, 0);
     unread.resize(this.#outgoing, 0);

@@ -3,7 +3,7 @@ import * as rpc from "@sordini/rpc";
 import { clientService, healthService, type Method } from "@sordini/rpc";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { callsBeforeLoginMax, publicMessageBytesMax } from "../../src/limits.ts";
+import { publicMessageBytesMax } from "../../src/limits.ts";
 import { GrpcServer } from "../../src/server.ts";
 import { Health } from "../../src/services/health.ts";
 import { contextsOn } from "../../src/services/request-context.ts";
@@ -95,12 +95,10 @@ describe("before a login", () => {
     expect(calls).toEqual([]);
   });
 
-  test("a connection gets only small messages and few streams", async () => {
+  test("a connection gets only small messages", async () => {
     const client = new RawClient((await servingSasl(recordingServer().server)).port);
     const large = new Uint8Array(publicMessageBytesMax + 1);
     expect(await client.call(healthService.check.path, large)).toBe(status.RESOURCE_EXHAUSTED);
-    for (let count = 0; count < callsBeforeLoginMax; count++) client.open(healthService.watch.path);
-    expect(await client.call(healthService.check.path)).toBe(status.RESOURCE_EXHAUSTED);
   });
 });
 

@@ -6,7 +6,8 @@ import {
   type Lease,
   MalformedError,
 } from "@sordini/base";
-import { requestsPerConnectionMax } from "../limits.ts";
+import type { ConnectionAdmission } from "@sordini/security";
+import { requestOverheadBytes, requestsPerConnectionMax } from "../limits.ts";
 import { ClosingError } from "./closing-error.ts";
 import { FrameReader } from "./frames.ts";
 
@@ -65,8 +66,8 @@ export interface ConnectionOptions {
   readonly transport: Transport;
   readonly budgets: Budgets;
   readonly requestBytesMax: number;
-  /** Until this returns true, only small requests are accepted. */
-  readonly hasLoggedIn: () => boolean;
+  /** Is charged instead of the budgets until the client has authenticated. */
+  readonly admission: ConnectionAdmission;
   readonly serve: Serve;
   readonly isProduce: (frame: Uint8Array) => boolean;
   /** Calls back once the broker core accepts more requests from this client. */
@@ -131,7 +132,7 @@ export class Connection {
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
-    this.#frames = new FrameReader(options.requestBytesMax, options.hasLoggedIn);
+    this.#frames = new FrameReader(options.requestBytesMax);
     const evict = (reason: string): void => this.reject(reason);
     const lease = () => createLease(this, evict);
     [this.#received, this.#inFlight, this.#unread] = [lease(), lease(), lease()];
@@ -143,7 +144,8 @@ export class Connection {
 
   /** Processes received bytes. The caller may reuse their memory afterwards. */
   receive(chunk: Uint8Array): void {
-    if (!this.#isOpen) return;
+    // The bytes are copied into a request, and again when that is decoded.
+    if (!this.#isOpen || !this.#chargeAdmission(2 * chunk.length)) return;
     this.#unparsed = this.#unparsed.length === 0 ? chunk : Buffer.concat([this.#unparsed, chunk]);
     this.#advance();
     if (this.#unparsed.buffer === chunk.buffer) this.#unparsed = copyOf(this.#unparsed);
@@ -227,6 +229,7 @@ export class Connection {
     });
     const frame = this.#isOpen ? this.#frames.take() : null;
     if (frame === null) return this.#isOpen;
+    if (!this.#chargeAdmission(requestOverheadBytes)) return false;
     if (this.isIdle) this.#options.onIdle(false);
     this.#next = frame;
     const { inbound } = this.#options.budgets;
@@ -246,7 +249,7 @@ export class Connection {
     if (!this.#isAdmitted) return false;
     const isProduce = this.#options.isProduce(frame);
     if (isProduce ? this.#exclusive !== null : this.#runningCount > 0) return false;
-    const chargedBytes = isProduce ? 0 : frame.length;
+    const chargedBytes = isProduce || this.#options.admission.isPending ? 0 : frame.length;
     if (!this.#canStart(chargedBytes)) return false;
     this.#next = null;
     this.#isProducing = isProduce;
@@ -351,8 +354,9 @@ export class Connection {
   }
 
   #send({ parts, onSent }: EncodedResponse): void {
-    const { transport, budgets } = this.#options;
-    const bytes = bytesOf(parts);
+    const { transport, budgets, admission } = this.#options;
+    if (admission.isPending && !this.#chargeAdmission(bytesOf(parts))) return;
+    const bytes = admission.isPending ? 0 : bytesOf(parts);
     budgets.unread.resize(this.#unread, this.#unread.bytes + bytes);
     if (!this.#isOpen) return; // The budget has evicted this connection.
     const sent = (): void => {
@@ -365,7 +369,15 @@ export class Connection {
       transport.write(part, index < last ? ignore : sent);
   }
 
+  /** Returns false if the client has exceeded the limits that apply before authentication. */
+  #chargeAdmission(bytes: number): boolean {
+    if (this.#options.admission.charge(bytes)) return true;
+    this.#close();
+    return false;
+  }
+
   #countReceived(): void {
+    if (this.#options.admission.isPending) return;
     const { received } = this.#options.budgets;
     const bytes = this.#frames.allocatedBytes + this.#unparsed.length + (this.#next?.length ?? 0);
     received.resize(this.#received, bytes);

@@ -1,5 +1,5 @@
 import { MalformedError } from "@sordini/base";
-import { frameBytesMin, frameGrowth, loginRequestBytesMax } from "../limits.ts";
+import { frameBytesMin, frameGrowth } from "../limits.ts";
 
 /** The size of the length prefix of each request and response. */
 export const lengthBytes = 4;
@@ -11,16 +11,14 @@ export const lengthBytes = 4;
  */
 export class FrameReader {
   readonly #bytesMax: number;
-  readonly #hasLoggedIn: () => boolean;
   #prefixBytesRead = 0;
   #frame: Buffer | null = null;
   /** The request's length. It is valid once the whole prefix has been read. */
   #length = 0;
   #filled = 0;
 
-  constructor(bytesMax: number, hasLoggedIn: () => boolean) {
+  constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
-    this.#hasLoggedIn = hasLoggedIn;
   }
 
   /** Whether no byte of the next request has arrived yet. */
@@ -71,11 +69,6 @@ export class FrameReader {
   }
 
   #checkLength(): void {
-    if (!this.#hasLoggedIn() && this.#length > loginRequestBytesMax) {
-      throw new MalformedError(
-        `Invalid request size ${this.#length}: the limit before a login is ${loginRequestBytesMax}`,
-      );
-    }
     if (this.#length > 0 && this.#length <= this.#bytesMax) return;
     throw new MalformedError(
       `Invalid request size ${this.#length}: socket.request.max.bytes is ${this.#bytesMax}`,

@@ -1,4 +1,5 @@
 import { Budget, FairScheduler, MalformedError } from "@sordini/base";
+import { alreadyAdmitted } from "@sordini/security";
 import { expect, test } from "vitest";
 import {
   type EncodedResponse,
@@ -42,7 +43,7 @@ class TestConnection {
       },
       budgets: { received: this.received, inFlight: this.inFlight, unread: this.unread, inbound },
       requestBytesMax: 1_000,
-      hasLoggedIn: () => true,
+      admission: alreadyAdmitted,
       serve: (frame, pipelining) => this.#serve(Buffer.from(frame).toString(), pipelining),
       isProduce: (frame) => !otherRequests.includes(String.fromCharCode(frame[0] ?? 0)),
       canAccept: () => this.accepts,

@@ -18,7 +18,7 @@ test("requests are assembled regardless of chunk boundaries", () => {
   const stream = Buffer.concat(sent.map(framed));
   for (const chunkBytesMax of [1 << 20, 65_536, 5]) {
     const received: Buffer[] = [];
-    const reader = new FrameReader(bytesMax, () => true);
+    const reader = new FrameReader(bytesMax);
     for (let at = 0; at < stream.length; ) {
       const end = Math.min(stream.length, at + 1 + randomBelow(prng, chunkBytesMax));
       const chunk = Buffer.from(stream.subarray(at, end));
@@ -39,11 +39,11 @@ test("requests are assembled regardless of chunk boundaries", () => {
 test.each([0, -1, bytesMax + 1, 0x7fff_ffff])("a length of %d is rejected", (length) => {
   const prefix = Buffer.alloc(4);
   prefix.writeInt32BE(length);
-  expect(() => new FrameReader(bytesMax, () => true).read(prefix)).toThrow(MalformedError);
+  expect(() => new FrameReader(bytesMax).read(prefix)).toThrow(MalformedError);
 });
 
 test("announcing a large request allocates little memory", () => {
-  const reader = new FrameReader(bytesMax, () => true);
+  const reader = new FrameReader(bytesMax);
   const prefix = Buffer.alloc(4);
   prefix.writeInt32BE(bytesMax);
   reader.read(Buffer.concat([prefix, Buffer.of(1)]));

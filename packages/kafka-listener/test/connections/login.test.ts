@@ -6,7 +6,6 @@ import { type Api, apis, decodeResponse, encodeRequest } from "@sordini/wire";
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { handlers } from "../../src/handlers/handlers.ts";
-import { loginRequestBytesMax } from "../../src/limits.ts";
 import { KafkaServer } from "../../src/server.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -259,17 +258,6 @@ test("a version of SaslHandshake that does not exist closes the connection", asy
   frame.writeInt16BE(2, 6);
   expect(await client.send(frame)).toEqual([]);
   expect(client.isOpen).toBe(false);
-});
-
-test("S5: a large request is refused by its length alone, until the client logs in", async () => {
-  const announced = framed("", loginRequestBytesMax + 1);
-  const early = connect();
-  await early.send(announced);
-  expect(early.isOpen).toBe(false);
-  const late = connect();
-  await late.send(handshake(), authenticate());
-  await late.send(announced);
-  expect(late.isOpen).toBe(true);
 });
 
 test("S5: a huge count or length before a login closes the connection", async () => {

@@ -1,7 +1,7 @@
 // The limits of SASL on a listener.
 
-/** How long a client has for its first login, and for each re-authentication that it starts. */
-export const loginDeadlineMs = 10_000;
+/** How long a client has for a re-authentication. The server limits its first login. */
+export const reauthenticationMsMax = 10_000;
 /** The minimum time between two re-authentications of a connection, as in Kafka (KIP-368). */
 export const reauthenticationIntervalMsMin = 1_000;
 /** How long a connection stays open after its login has expired or failed, to send responses. */
@@ -17,6 +17,6 @@ export const reservedPasswordChecks = 500;
 
 /** The minimum time between two downloads of a key set, however many tokens name unknown keys. */
 export const keySetReloadIntervalMsMin = 10_000;
-/** A login may wait for a download, so this is well below `loginDeadlineMs`. */
+/** A login may wait for a download, so this is well below its deadline. */
 export const keySetTimeoutMs = 3_000;
 export const keySetBytesMax = 1 << 20;

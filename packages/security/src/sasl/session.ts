@@ -13,7 +13,7 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { SaslChallenge, SaslLogin, SaslSession } from "../identity.ts";
-import { closingGraceMs, loginDeadlineMs, reauthenticationIntervalMsMin } from "./limits.ts";
+import { closingGraceMs, reauthenticationMsMax, reauthenticationIntervalMsMin } from "./limits.ts";
 import {
   type Accepted,
   invalidCredentials,
@@ -46,6 +46,8 @@ export interface SaslConnection {
   readonly address: string;
   /** Closes the connection immediately. The reason is for the log, not for the client. */
   readonly close: (reason: string) => void;
+  /** Called after each successful login, before the client learns of it. */
+  readonly onLogin?: () => void;
 }
 
 type State =
@@ -77,15 +79,14 @@ export class ServerSession implements SaslSession {
   /** The mechanism of the first handshake, which all later ones must repeat. */
   #mechanism: string | null = null;
   #grant: Grant | null = null;
-  /** Closes the connection unless a login completes first. */
-  #deadline: Timer;
+  /** Closes the connection after a failure, or unless a re-authentication completes first. */
+  #deadline: Timer | null = null;
   #reauthenticatedAtMs = Number.NEGATIVE_INFINITY;
   #isIdle = true;
 
   constructor(context: SessionContext, connection: SaslConnection) {
     this.#context = context;
     this.#connection = connection;
-    this.#deadline = this.#startDeadline();
   }
 
   get mechanisms(): readonly SaslMechanism[] {
@@ -152,7 +153,7 @@ export class ServerSession implements SaslSession {
    */
   closed(): void {
     this.#state = { kind: "ended" };
-    this.#deadline.cancel();
+    this.#deadline?.cancel();
     this.#grant?.stopWatching();
   }
 
@@ -204,7 +205,7 @@ export class ServerSession implements SaslSession {
     const lifetimeMs = Math.max(1, Math.floor(Math.min(lifetimeMsMax, validForMs)));
     const expires = Number.isSafeInteger(lifetimeMs);
     const login = { principal: `User:${user}`, isNode: proof.kind === "nodeSecret" };
-    this.#deadline.cancel();
+    this.#deadline?.cancel();
     this.#grant?.stopWatching();
     this.#grant = {
       login,
@@ -213,6 +214,7 @@ export class ServerSession implements SaslSession {
     };
     this.#state = { kind: "awaitingHandshake" };
     this.#audit("success", { user });
+    this.#connection.onLogin?.();
     return {
       message: Buffer.from(message),
       isComplete: true,
@@ -297,8 +299,8 @@ export class ServerSession implements SaslSession {
   }
 
   #startDeadline(): Timer {
-    return this.#context.timers.after(loginDeadlineMs, () =>
-      this.#close(`It did not complete a SASL login within ${loginDeadlineMs} ms`),
+    return this.#context.timers.after(reauthenticationMsMax, () =>
+      this.#close(`It did not complete a SASL login within ${reauthenticationMsMax} ms`),
     );
   }
 

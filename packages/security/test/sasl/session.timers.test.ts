@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { closingGraceMs, loginDeadlineMs } from "../../src/sasl/limits.ts";
+import { closingGraceMs, reauthenticationMsMax } from "../../src/sasl/limits.ts";
 import { alice, createListener, failed, logIn, passwordMechanisms, say } from "./support.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -38,17 +38,6 @@ test("a connection gets one guess, and closes even if its listener keeps it", as
   expect(close).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(closingGraceMs);
   expect(close).toHaveBeenCalledOnce();
-});
-
-test("a connection closes unless it logs in before the deadline", async () => {
-  const { connect } = await createListener();
-  const [silent, slow, quick] = [connect(), connect(), connect()];
-  await vi.advanceTimersByTimeAsync(loginDeadlineMs - 1);
-  slow.session.handshake("SCRAM-SHA-256");
-  await say(slow.session, "n,,n=alice,r=abc");
-  await logIn(quick.session, plain);
-  await vi.advanceTimersByTimeAsync(1);
-  expect([silent, slow, quick].map(({ close }) => close.mock.calls.length)).toEqual([1, 1, 0]);
 });
 
 test.each(passwordMechanisms)("deleting a user closes its %s connections", async (mechanism) => {
@@ -122,7 +111,7 @@ describe("re-authentication", () => {
     await vi.advanceTimersByTimeAsync(lifetimeMs);
     session.setIdle(false);
     session.handshake("PLAIN");
-    await vi.advanceTimersByTimeAsync(loginDeadlineMs);
+    await vi.advanceTimersByTimeAsync(reauthenticationMsMax);
     expect(close).toHaveBeenCalledOnce();
   });
 

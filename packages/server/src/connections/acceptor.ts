@@ -3,11 +3,11 @@ import { createServer, type ListenOptions, type Server, type Socket } from "node
 import type { Duplex } from "node:stream";
 import type { Endpoint } from "@sordini/broker";
 import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
-import type { ConnectionQuota, QuotaMember } from "./connection-quota.ts";
+import { type Admission, type ConnectionPools, SocketAdmission } from "./admission.ts";
 import { backlogMax } from "./limits.ts";
 
 /**
- * A connection that has been admitted. Everything that needs TCP is a field here, so that `stream`
+ * A connection that has been accepted. Everything that needs TCP is a field here, so that `stream`
  * can be replaced with any Duplex, such as a TLSSocket around it.
  */
 export interface AcceptedConnection {
@@ -15,6 +15,7 @@ export interface AcceptedConnection {
   /** The client's `host:port`. */
   readonly address: string;
   readonly identity: ConnectionIdentity;
+  readonly admission: Admission;
   /** Reports that the connection has no request in flight (true) or has one. It starts idle. */
   readonly onIdle: (isIdle: boolean) => void;
   /** Reports that the connection has been allowed to make a call that only a node may make. */
@@ -28,13 +29,14 @@ export interface AcceptedConnection {
 /** Serves a connection, starting with its first byte. */
 export type Serve = (connection: AcceptedConnection) => void;
 
-/** A connection quota, and the function that serves the connections that it admits. */
-export interface ConnectionPool {
-  readonly quota: ConnectionQuota;
+export interface AcceptorOptions extends ConnectionPools {
+  /** The listener's name. */
+  readonly listener: string;
+  /** A connection is closed at its deadline unless this completes its admission. */
   readonly serve: Serve;
 }
 
-/** A listening port. It hands each connection to the first pool that admits it. */
+/** A listening port. Each of its connections starts in the stage before authentication. */
 export class Acceptor {
   readonly port: number;
   readonly #servers: readonly Server[];
@@ -50,9 +52,9 @@ export class Acceptor {
    * Binds a host as Java does: a name means its IPv4 address if it has one, and 0.0.0.0 includes
    * IPv6. Port 0 lets the kernel choose. Rejects if the port is in use.
    */
-  static async open({ host, port }: Endpoint, pools: readonly ConnectionPool[]): Promise<Acceptor> {
+  static async open({ host, port }: Endpoint, options: AcceptorOptions): Promise<Acceptor> {
     const sockets = new Set<Socket>();
-    const onSocket = (socket: Socket): void => accept(socket, sockets, pools);
+    const onSocket = (socket: Socket): void => accept(socket, sockets, options);
     const { address } = await lookup(host, { order: "ipv4first" });
     const server = await listen({ host: address, port }, onSocket);
     if (address !== "0.0.0.0") return new Acceptor([server], sockets);
@@ -84,45 +86,41 @@ function portOf(server: Server): number {
   return (server.address() as { readonly port: number }).port;
 }
 
-function accept(accepted: Socket, sockets: Set<Socket>, pools: readonly ConnectionPool[]): void {
+function accept(accepted: Socket, sockets: Set<Socket>, options: AcceptorOptions): void {
   // The closures capture only this variable, so that a replaced socket can be garbage collected.
   let socket = accepted;
   socket.on("error", ignoreError);
-  const admitted = admit(pools, {
+  const reset = (): void => {
+    if (!socket.destroyed) socket.resetAndDestroy();
+  };
+  const pending = {
+    listener: options.listener,
     host: socket.remoteAddress ?? "",
-    close: () => socket.destroy(),
-  });
-  if (admitted === null) {
-    socket.resetAndDestroy();
-    return;
-  }
-  const { slot, serve } = admitted;
+    bytesRead: () => socket.bytesRead,
+    close: () => void socket.destroy(),
+    reset,
+  };
+  const admission = SocketAdmission.start(pending, options);
+  if (admission === null) return reset();
   const onClose = (): void => {
     sockets.delete(socket);
-    slot.release();
+    admission.onClosed();
   };
   sockets.add(socket.on("close", onClose));
-  serve({
+  options.serve({
     stream: socket,
     address: `${socket.remoteAddress}:${socket.remotePort}`,
     identity: plaintextIdentity,
-    onIdle: slot.onIdle,
-    onPeerCall: slot.onPeerCall,
-    reset: () => void socket.resetAndDestroy(),
+    admission,
+    onIdle: admission.onIdle,
+    onPeerCall: admission.onPeerCall,
+    reset,
     onSocketReplaced: (replacement) => {
       sockets.delete(socket.off("close", onClose));
       socket = replacement;
       sockets.add(socket.on("close", onClose).on("error", ignoreError));
     },
   });
-}
-
-function admit(pools: readonly ConnectionPool[], connection: QuotaMember) {
-  for (const { quota, serve } of pools) {
-    const slot = quota.admit(connection);
-    if (slot !== null) return { slot, serve };
-  }
-  return null;
 }
 
 function ignoreError(): void {

@@ -74,11 +74,11 @@ function closeAfter(stream: Duplex, delayMs: number): Timer {
 }
 
 function serveGrpc({ grpc, register }: ClientServers, accepted: AcceptedConnection): void {
-  const { stream, identity, onPeerCall } = accepted;
+  const { stream, identity, admission, onPeerCall } = accepted;
   const { onClosed, ...events } = track(accepted, "grpc", register);
   if (stream.destroyed) onClosed();
   else stream.once("close", onClosed);
-  grpc.serve({ stream, identity, onPeerCall, ...events });
+  grpc.serve({ stream, identity, admission, onPeerCall, ...events });
 }
 
 /** Registers the connection, and returns events that reach both the registry and the acceptor. */
@@ -102,8 +102,8 @@ async function serveKafka(
   accepted: AcceptedConnection,
   firstBytes: Uint8Array,
 ): Promise<void> {
-  const { stream, address, identity } = accepted;
-  const server = kafka === null ? null : await kafka.server();
+  const { stream, address, identity, admission } = accepted;
+  const server = kafka === null || !admission.markAsClient() ? null : await kafka.server();
   const laterBytes = stream.read() as Buffer | null;
   if (server === null) {
     // kafkajs tries its next address only after a reset. After a normal close it retries this one.
@@ -116,7 +116,7 @@ async function serveKafka(
     ? stream
     : startReading(accepted, (bytes) => connection.receive(bytes));
   const { onClosed, ...events } = track(accepted, "kafka", register);
-  const connection = server.serve({ transport, address, identity, ...events });
+  const connection = server.serve({ transport, address, identity, admission, ...events });
   const closed = (): void => {
     connection.closed();
     onClosed();

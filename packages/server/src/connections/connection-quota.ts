@@ -19,7 +19,7 @@ export interface ConnectionQuotaOptions extends ConnectionLimits {
   readonly limitNames: Readonly<Record<keyof ConnectionLimits, string>>;
   /**
    * Whether a new connection may replace any that has not made a call as a node yet, even a busy
-   * one. This keeps clients from locking out other nodes and probes. Default: false.
+   * one. This keeps clients from locking out other nodes. Default: false.
    */
   readonly replacesUnverified?: boolean;
 }
@@ -80,18 +80,21 @@ export class ConnectionQuota {
     return this.#count;
   }
 
+  /** Counts a new connection from an IP address. Returns false if it exceeds a rate. */
+  countAttempt(host: string): boolean {
+    const exceededRate = this.#checkRate(host);
+    if (exceededRate === null) return true;
+    this.#warnings.report("rate", {
+      logMessage: "Rejected a connection because new connections arrive too quickly",
+      fields: { address: host, limit: exceededRate },
+    });
+    return false;
+  }
+
   /** Returns the connection's slot, or null if the caller must reject the connection. */
   admit(connection: QuotaMember): ConnectionSlot | null {
     const { connectionsMax, connectionsPerAddressMax } = this.#options;
     const { host } = connection;
-    const exceededRate = this.#checkRate(host);
-    if (exceededRate !== null) {
-      this.#warnings.report("rate", {
-        logMessage: "Rejected a connection because new connections arrive too quickly",
-        fields: { address: host, limit: exceededRate },
-      });
-      return null;
-    }
     if (this.#countOf(host) >= connectionsPerAddressMax && !this.#evict(host)) {
       return this.#reject(host, "connectionsPerAddressMax");
     }

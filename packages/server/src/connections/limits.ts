@@ -13,10 +13,24 @@ export const idleMsMin = 2_000;
 export const backlogMax = 512;
 /** How long a Kafka client waits for a starting broker. Some give up if all brokers reject them. */
 export const metadataWaitMsMax = 2_000;
-/** A connection to a TLS listener is closed unless its handshake completes within this time. */
-export const handshakeMsMax = 10_000;
 /** Each TLS handshake takes 2 to 5 ms of the event loop. */
 export const handshakesPerTickMax = 2;
+
+/** The time in which a new connection must complete its TLS handshake and its login. */
+export const authenticationMsMax = 10_000;
+/**
+ * The bytes that a connection may send until then, plus the memory that they cause to be allocated.
+ * This is enough for a token of 64 KiB, and for what Node reads ahead of an HTTP request's body.
+ */
+export const pendingConnectionBytesMax = 256 << 10;
+/** The memory of all connections that have not authenticated yet. */
+export const pendingPoolBytesMax = 64 << 20;
+/** What each of them is charged for its socket and its TLS state. */
+export const pendingOverheadBytes = 64 << 10;
+/** How many of them may be open even if all other file descriptors for sockets are in use. */
+export const pendingConnectionsMin = 16;
+/** How often their sockets' byte counts are checked while their protocols report no input. */
+export const pendingPollMs = 20;
 
 /** How many plaintext clients are remembered after they have disconnected. */
 export const closedPlaintextMax = 1_000;

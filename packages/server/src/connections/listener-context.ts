@@ -9,10 +9,13 @@ import { ListenerSasl } from "./listener-sasl.ts";
 import { ConnectionRegistry } from "./connection-registry.ts";
 import type { ListenerTls } from "./listener-tls.ts";
 import { LoginAudit } from "./login-audit.ts";
-import { peerConnectionsMax, reservedConnectionShare } from "./limits.ts";
+import { peerConnectionsMax, pendingConnectionsMin, reservedConnectionShare } from "./limits.ts";
+import { PendingConnections } from "./pending-connections.ts";
 
 /** The quotas, budgets and settings that all listeners of a process share. */
 export interface ListenerContext {
+  /** The connections that have not authenticated yet. They count against neither quota. */
+  readonly pending: PendingConnections;
   readonly clients: ConnectionQuota;
   /** Other nodes have their own quota, so that clients cannot lock out controllers or replicas. */
   readonly peers: ConnectionQuota;
@@ -58,7 +61,7 @@ export function createListenerContext(
     },
   };
   // Several nodes may share an address, and each needs a handful of connections.
-  const { peersMax } = socketLimits();
+  const { socketsMax, peersMax } = socketLimits();
   const peerLimits = {
     replacesUnverified: true,
     connectionsMax: peersMax,
@@ -73,9 +76,14 @@ export function createListenerContext(
     audit,
     listeners.map(({ name }) => name),
   );
+  const clients = new ConnectionQuota(clientLimits, log);
+  const peers = new ConnectionQuota(peerLimits, log);
+  const pendingMax = (): number =>
+    Math.max(pendingConnectionsMin, socketsMax - clients.count - peers.count);
   return {
-    clients: new ConnectionQuota(clientLimits, log),
-    peers: new ConnectionQuota(peerLimits, log),
+    pending: new PendingConnections(pendingMax, log),
+    clients,
+    peers,
     budgets: (budgets ??= createBudgets()),
     log,
     audit,

@@ -118,10 +118,11 @@ export class ListenerSasl {
     sasl: SaslListener,
   ): AcceptedConnection {
     // The closures do not capture `connection`, so that a replaced socket can be garbage collected.
-    const { address, identity, onIdle, onSocketReplaced } = connection;
+    const { address, identity, admission, onIdle, onSocketReplaced } = connection;
     let { stream } = connection;
     const session = sasl.open({
       address,
+      onLogin: () => void admission.complete(),
       close: (reason) => {
         stream.destroy();
         const logMessage = "Closed a connection that has no valid SASL login";

@@ -9,7 +9,7 @@ import {
 import type { TlsFailure, TlsServer } from "@sordini/security/tls";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
-import { handshakeMsMax, handshakesPerTickMax, limitLogIntervalMs } from "./limits.ts";
+import { handshakesPerTickMax, limitLogIntervalMs } from "./limits.ts";
 import { refusePlaintext } from "./wrong-transport.ts";
 
 export interface ServeTlsOptions {
@@ -30,7 +30,7 @@ const recordBytesMax = 16 << 10;
 
 /**
  * A handshake takes milliseconds of the event loop, so all listeners share a limit per tick. The
- * connection quota bounds the queue, because each entry is an admitted connection.
+ * pool of pending connections bounds the open connections in the queue.
  */
 const handshakes = new FairScheduler({ timers: systemTimers, costPerTick: handshakesPerTickMax });
 
@@ -39,12 +39,11 @@ export function serveTls(options: ServeTlsOptions): Serve {
   const { listener, server, serveSecure, servePlaintext } = options;
   const reporter = new TlsReporter(options);
 
-  const secure = async (connection: AcceptedConnection, onDone: () => void): Promise<void> => {
+  const secure = async (connection: AcceptedConnection): Promise<void> => {
     const { stream, address } = connection;
     const outcome = await server.accept(stream, (failure) =>
       reporter.invalidated(address, failure),
     );
-    onDone();
     if (outcome.kind !== "secure") return reporter.failed(address, outcome);
     const { socket, certificate } = outcome;
     if (certificate !== null) reporter.authenticated(address, certificate.principal);
@@ -54,17 +53,13 @@ export function serveTls(options: ServeTlsOptions): Serve {
 
   return (connection) => {
     const { stream, address } = connection;
-    const deadline = systemTimers.after(handshakeMsMax, () => stream.destroy());
-    const cancelDeadline = (): void => deadline.cancel();
-    stream.once("close", cancelDeadline);
     detectTls(stream, (isTls) => {
       if (isTls) {
         const host = withoutPort(address);
         handshakes.enqueue(`${listener} ${host}`, () => {
-          if (!stream.destroyed) void secure(connection, cancelDeadline);
+          if (!stream.destroyed) void secure(connection);
         });
       } else if (servePlaintext !== null) {
-        cancelDeadline();
         servePlaintext(connection);
       } else {
         reporter.refusedPlaintext(address);

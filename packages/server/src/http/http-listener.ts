@@ -7,10 +7,11 @@ import {
   urlOf,
 } from "../config/http.ts";
 import type { ServerConfig } from "../config/server-config.ts";
-import { Acceptor, type ConnectionPool, type Serve } from "../connections/acceptor.ts";
+import { Acceptor, type AcceptorOptions, type Serve } from "../connections/acceptor.ts";
 import { ConnectionQuota } from "../connections/connection-quota.ts";
 import { idleMsMaxOf } from "../connections/listener-context.ts";
 import { ListenerTls } from "../connections/listener-tls.ts";
+import { PendingConnections } from "../connections/pending-connections.ts";
 import { serveTls } from "../connections/serve-tls.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
@@ -135,9 +136,12 @@ export class HttpListener {
   async #listen(serve: Serve): Promise<void> {
     const { http, log } = this.#options;
     const quota = new ConnectionQuota(quotaOptions, log);
+    const pending = new PendingConnections(() => connectionsMax, log);
     const serveHttps = http.endpoints.some(isHttps) ? await this.#withTls(serve) : serve;
     for (const endpoint of http.endpoints) {
       const acceptor = await bind(endpoint, {
+        listener: httpListenerName,
+        pending,
         quota,
         serve: isHttps(endpoint) ? serveHttps : serve,
       });
@@ -166,7 +170,7 @@ export class HttpListener {
   }
 }
 
-/** No HTTP connection is ever verified as a node, so a probe can always replace an older one. */
+/** No HTTP connection is ever verified as a node, so a new one can always replace an older one. */
 const quotaOptions = {
   connectionsMax,
   connectionsPerAddressMax,
@@ -177,9 +181,9 @@ const quotaOptions = {
   },
 };
 
-async function bind(endpoint: HttpEndpoint, pool: ConnectionPool): Promise<Acceptor> {
+async function bind(endpoint: HttpEndpoint, options: AcceptorOptions): Promise<Acceptor> {
   try {
-    return await Acceptor.open(endpoint, [pool]);
+    return await Acceptor.open(endpoint, options);
   } catch (error) {
     throw new ServerError(
       `Cannot listen on ${urlOf(endpoint)}: ${(error as Error).message}. ` +

@@ -4,13 +4,7 @@ import { getRequestListener } from "@hono/node-server";
 import type { Millis, Timer, Timers } from "@sordini/base";
 import type { Context, Hono } from "hono";
 import type { AcceptedConnection, Serve } from "../connections/acceptor.ts";
-import {
-  bodyMsMax,
-  chunkBytesMin,
-  firstRequestMsMax,
-  headerBytesMax,
-  smallChunksMax,
-} from "./limits.ts";
+import { bodyMsMax, chunkBytesMin, headerBytesMax, scrapeMsMax, smallChunksMax } from "./limits.ts";
 
 /** What a route knows about its request, as `context.env`. */
 export interface HttpEnv {
@@ -34,14 +28,14 @@ export interface ServeHttpOptions {
 interface ConnectionState {
   readonly connection: AcceptedConnection;
   /** Closes the connection unless the rest of this request, or the next one, arrives first. */
-  deadline: Timer;
+  deadline: Timer | null;
   response: ServerResponse | null;
   /** The number of responses that the operating system has not accepted completely. */
   unsentCount: number;
 }
 
 /**
- * Returns a function that serves HTTP/1.1 on an admitted connection. Node's server never listens
+ * Returns a function that serves HTTP/1.1 on an accepted connection. Node's server never listens
  * itself, so its deadlines for slow requests do not run, and this function sets its own.
  */
 export function serveHttp(app: Hono<HttpEnv>, { idleMsMax, timers }: ServeHttpOptions): Serve {
@@ -58,12 +52,18 @@ export function serveHttp(app: Hono<HttpEnv>, { idleMsMax, timers }: ServeHttpOp
 
   const onRequest = (incoming: IncomingMessage, outgoing: ServerResponse): void => {
     const state = stateOf(incoming);
-    const { stream, onIdle } = state.connection;
+    const { stream, admission, onIdle } = state.connection;
     // Node would run pipelined requests concurrently, without a limit. Browsers do not send them.
     if (stream.destroyed || isPipelining(state)) return closeAndStopParsing(stream);
+    if (admission.isPending) {
+      // Unless this request authenticates, it is the connection's only one. It may be a scrape.
+      if (state.response !== null) return closeAndStopParsing(stream);
+      outgoing.setHeader("Connection", "close");
+      admission.setDeadline(scrapeMsMax);
+    }
     state.response = outgoing;
     state.unsentCount += 1;
-    state.deadline.cancel();
+    state.deadline?.cancel();
     state.deadline = timers.after(bodyMsMax, () => {
       if (!incoming.complete) stream.destroy();
     });
@@ -72,7 +72,7 @@ export function serveHttp(app: Hono<HttpEnv>, { idleMsMax, timers }: ServeHttpOp
       state.unsentCount -= 1;
       if (state.response !== outgoing || stream.destroyed) return;
       onIdle(true);
-      state.deadline.cancel();
+      state.deadline?.cancel();
       state.deadline = timers.after(idleMsMax, () => stream.destroy());
     });
     // HTTP/1.0 needs no `Host`, and HAProxy's health checks send none. Browsers always send one.
@@ -92,12 +92,17 @@ export function serveHttp(app: Hono<HttpEnv>, { idleMsMax, timers }: ServeHttpOp
   return (connection) => {
     const { stream } = connection;
     if (stream.destroyed) return;
-    const deadline = timers.after(firstRequestMsMax, () => stream.destroy());
-    const state: ConnectionState = { connection, deadline, response: null, unsentCount: 0 };
+    const state: ConnectionState = { connection, deadline: null, response: null, unsentCount: 0 };
     states.set(stream, state);
-    stream.once("close", () => state.deadline.cancel());
+    stream.once("close", () => state.deadline?.cancel());
     server.emit("connection", stream);
   };
+}
+
+/** Ends the stage before authentication, once the sender of a request has been identified. */
+export function admitConnection({ env: { connection, outgoing } }: HttpRequest): void {
+  const { admission } = connection;
+  if (admission.isPending && admission.complete()) outgoing.removeHeader("Connection");
 }
 
 /**

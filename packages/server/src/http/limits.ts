@@ -2,11 +2,9 @@
 // work when clients have reached `max.connections`.
 import { scaledToLimit } from "../memory-limit.ts";
 
-/** The open connections of all HTTP listeners. A new one replaces the oldest. */
+/** The authenticated connections of all HTTP listeners, and separately the pending ones. */
 export const connectionsMax = 256;
 export const connectionsPerAddressMax = 192;
-/** A connection is closed unless the headers of its first request arrive within this time. */
-export const firstRequestMsMax = 10_000;
 /** A connection is closed unless the body of a request arrives within this time. */
 export const bodyMsMax = 30_000;
 /** The size of a request's headers. It leaves space for a large token. */

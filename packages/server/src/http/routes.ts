@@ -5,7 +5,7 @@ import type { ServerConfig } from "../config/server-config.ts";
 import { type Access, callerOf } from "./access.ts";
 import type { Apps } from "./apps/apps.ts";
 import { checkHost } from "./host-check.ts";
-import type { HttpEnv } from "./http-server.ts";
+import { admitConnection, type HttpEnv } from "./http-server.ts";
 import type { Readiness } from "./readiness.ts";
 import type { Scrapes } from "./scrapes.ts";
 import type { NodePhase, ServedNode } from "./served-node.ts";
@@ -115,6 +115,7 @@ async function checkScraper(
     const message = `The credentials are missing or invalid; use ${kinds} authentication\n`;
     return context.text(message, 401, { "WWW-Authenticate": access.challenges });
   }
+  admitConnection(context);
   const { principal } = identity;
   if (access.allows(callerOf(context, principal), "describe", node)) return null;
   return context.text(`${principal} lacks the describe permission on the cluster\n`, 403);

@@ -8,6 +8,7 @@ import { ConnectionQuota } from "../../src/connections/connection-quota.ts";
 import { readIntoFixedBuffer } from "../../src/connections/socket-internals.ts";
 import { Acceptor, type Serve } from "../../src/connections/acceptor.ts";
 import type { Duplex } from "node:stream";
+import { admittingAll } from "./admissions.ts";
 
 const silent = (): void => undefined;
 const log = { debug: silent, info: silent, warn: silent, error: silent };
@@ -40,7 +41,7 @@ class EchoServer {
         this.#replaced.resolve();
       });
     };
-    const acceptor = await Acceptor.open(endpoint, [{ quota: this.quota, serve }]);
+    const acceptor = await Acceptor.open(endpoint, admittingAll(this.quota, serve));
     onTestFinished(() => acceptor.close());
     return acceptor;
   }
@@ -91,12 +92,11 @@ const hasIpv6 = Object.values(networkInterfaces()).some((all) =>
 
 test("a connection that the first pool rejects goes to the second, over IPv6 too", async () => {
   const servedBy: string[] = [];
-  const pool = (name: string, connectionsMax: number) => {
-    const limits = { connectionsPerAddressMax: 9, limitNames };
-    const quota = new ConnectionQuota({ ...limits, connectionsMax }, log, () => 0);
-    return { quota, serve: () => void servedBy.push(name) };
-  };
-  const pools = [pool("clients", 1), pool("peers", 1)];
+  const limits = { connectionsMax: 1, connectionsPerAddressMax: 9, limitNames };
+  const newQuota = () => new ConnectionQuota(limits, log, () => 0);
+  const serve: Serve = ({ admission }) =>
+    void servedBy.push(admission.isForNodesOnly ? "peers" : "clients");
+  const pools = { ...admittingAll(newQuota(), serve), nodeQuota: newQuota() };
   const listener = await Acceptor.open({ host: "0.0.0.0", port: 0 }, pools);
   onTestFinished(() => listener.close());
   for (const host of ["127.0.0.1", hasIpv6 ? "::1" : "127.0.0.1"]) {

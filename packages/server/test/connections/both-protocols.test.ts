@@ -13,6 +13,7 @@ import { ConnectionQuota } from "../../src/connections/connection-quota.ts";
 import { ConnectionRegistry } from "../../src/connections/connection-registry.ts";
 import { LazyKafkaServer } from "../../src/connections/lazy-kafka-server.ts";
 import { systemClock } from "../../src/ports/time.ts";
+import { admitted, admittingAll } from "./admissions.ts";
 
 const ignore = (): void => undefined;
 const log = { debug: ignore, info: ignore, warn: ignore, error: ignore };
@@ -46,6 +47,7 @@ function connectInMemory(serve: Serve): Duplex {
     stream,
     address: "memory:1",
     identity: plaintextIdentity,
+    admission: admitted,
     onIdle: ignore,
     reset: ignore,
     onSocketReplaced: ignore,
@@ -64,7 +66,7 @@ async function connectOverTls(serve: Serve): Promise<Duplex> {
   };
   const limitNames = { connectionsMax: "", connectionsPerAddressMax: "" };
   const limits = { connectionsMax: 1, connectionsPerAddressMax: 1, limitNames };
-  const pools = [{ quota: new ConnectionQuota(limits, log), serve: serveTls }];
+  const pools = admittingAll(new ConnectionQuota(limits, log), serveTls);
   const acceptor = await Acceptor.open({ host: "127.0.0.1", port: 0 }, pools);
   onTestFinished(() => acceptor.close());
   const client = connectTls({
@@ -158,6 +160,7 @@ test.each([1_000, 2 ** 32])("a silent connection is closed after exactly %d ms",
     stream,
     address: "memory:1",
     identity: plaintextIdentity,
+    admission: admitted,
     onIdle: ignore,
     reset: ignore,
     onSocketReplaced: ignore,

@@ -8,6 +8,7 @@ import { parseProperties } from "../../src/config/properties.ts";
 import type { AcceptedConnection } from "../../src/connections/acceptor.ts";
 import { ListenerSasl } from "../../src/connections/listener-sasl.ts";
 import { ServerError } from "../../src/server-error.ts";
+import { admitted } from "./admissions.ts";
 
 afterEach(() => void vi.useRealTimers());
 
@@ -35,7 +36,10 @@ async function prepare(more = "") {
     onTestFinished(() => void stream.destroy());
     const identity = { ...plaintextIdentity, isEncrypted };
     const callbacks = { onIdle: vi.fn(), reset: vi.fn(), onSocketReplaced: vi.fn() };
-    sasl.withSessions(listener, serve)({ stream, address: "b:1", identity, ...callbacks });
+    sasl.withSessions(
+      listener,
+      serve,
+    )({ stream, address: "b:1", identity, admission: admitted, ...callbacks });
     return serve.mock.calls[0]?.[0] as AcceptedConnection;
   };
   return { accept, log, sasl };
@@ -60,11 +64,13 @@ test("only plaintext on a SASL_SSL listener is exempt during a migration to TLS"
   expect(accept("OPEN").identity.sasl).not.toBeNull();
 });
 
-test("the login deadline closes the socket that has taken over the connection", async () => {
+test("a failed login closes the socket that has taken over the connection", async () => {
   const { accept } = await prepare();
   vi.useFakeTimers();
   const replacement = new Socket();
-  accept("OPEN").onSocketReplaced(replacement);
+  const connection = accept("OPEN");
+  connection.onSocketReplaced(replacement);
+  connection.identity.sasl?.handshake("UNKNOWN");
   await vi.advanceTimersByTimeAsync(10_000);
   expect(replacement.destroyed).toBe(true);
 });

@@ -12,7 +12,7 @@ import {
 } from "@sordini/security/certificates";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { requiresAuthentication } from "../../src/config/listener-security.ts";
-import { handshakeMsMax, handshakesPerTickMax } from "../../src/connections/limits.ts";
+import { authenticationMsMax, handshakesPerTickMax } from "../../src/connections/limits.ts";
 import { ca, closed, nextReply, node, TlsListener } from "./tls-listener.ts";
 
 const otherCa = await createCa();
@@ -249,7 +249,7 @@ describe("the connection", () => {
     await once(stalled, "connect");
     const complete = listener.connect();
     await nextReply(complete);
-    vi.advanceTimersByTime(handshakeMsMax);
+    vi.advanceTimersByTime(authenticationMsMax);
     await closed(stalled);
     expect(await nextReply(write(complete))).toBe("ping");
   });

@@ -55,12 +55,15 @@ export class TlsListener {
     onTestFinished(() => tls.close());
     const server = tls.serverOf("CLIENT");
     if (server === null) return tls;
-    const serveSecure: Serve = (connection) => (this.serve ?? this.#echo)(connection);
+    const serveSecure: Serve = (connection) => {
+      if (connection.admission.complete()) (this.serve ?? this.#echo)(connection);
+    };
     const servePlaintext = tls.acceptsPlaintext("CLIENT") ? serveSecure : null;
     const serve = serveTls({ listener: "CLIENT", server, serveSecure, servePlaintext, log, audit });
     const nodes = { channelTo: () => ({}), policyOf: () => null };
-    const quota = createListenerContext(config, { log, audit, tls, nodes }).clients;
-    const acceptor = await Acceptor.open({ host: "127.0.0.1", port: 0 }, [{ quota, serve }]);
+    const { pending, clients } = createListenerContext(config, { log, audit, tls, nodes });
+    const options = { listener: "CLIENT", pending, quota: clients, serve };
+    const acceptor = await Acceptor.open({ host: "127.0.0.1", port: 0 }, options);
     onTestFinished(() => acceptor.close());
     this.port = acceptor.port;
     return tls;

@@ -17,6 +17,7 @@ import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { HttpConfig } from "../../src/config/http.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import type { AcceptedConnection } from "../../src/connections/acceptor.ts";
+import { authenticationMsMax } from "../../src/connections/limits.ts";
 import { HttpListener } from "../../src/http/http-listener.ts";
 import { type HttpEnv, serveHttp } from "../../src/http/http-server.ts";
 import * as limits from "../../src/http/limits.ts";
@@ -29,6 +30,7 @@ import {
   storesIn,
 } from "../peers/test-cluster.ts";
 import { get, open } from "./support.ts";
+import { admitted } from "../connections/admissions.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "sordini-http-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -98,7 +100,7 @@ function connectWithoutReading(handler: Handler<HttpEnv>): Duplex {
   const stream = new Duplex({ read() {}, write() {} });
   onTestFinished(() => void stream.destroy());
   const app = new Hono<HttpEnv>().all("/", handler);
-  const connection = { stream, onIdle() {} } as unknown as AcceptedConnection;
+  const connection = { stream, admission: admitted, onIdle() {} } as unknown as AcceptedConnection;
   serveHttp(app, { idleMsMax: Infinity, timers: systemTimers })(connection);
   return stream;
 }
@@ -190,15 +192,18 @@ describe("slow and hostile clients", () => {
   });
 
   const request = "GET /healthz/live HTTP/1.1\r\nHost: localhost\r\n\r\n";
+  const login = `Authorization: Basic ${btoa("bob:b")}`;
+  const scrape = `GET /metrics HTTP/1.1\r\nHost: localhost\r\n${login}\r\n\r\n`;
   test.each([
-    ["incomplete headers", limits.firstRequestMsMax, request.slice(0, -2)],
-    ["an idle connection", 600_000, request],
+    ["incomplete headers", authenticationMsMax, request.slice(0, -2)],
+    ["a request without credentials", -1, request],
+    ["an idle connection", 600_000, scrape],
     ["pipelined requests", -1, request.repeat(100)],
     ["oversized headers", -1, `GET /${"a".repeat(limits.headerBytesMax)} HTTP/1.1\r\n\r\n`],
     ["another protocol", -1, "\0\0\0\n\0\x12\0\0"],
   ])("the listener closes the connection after %s", async (_, delayMs, bytes) => {
     shortenTimers(delayMs);
-    const { url } = await serve({ "connections.max.idle.ms": "600000" });
+    const { url } = await serve({ ...passwords, "connections.max.idle.ms": "600000" });
     const { socket, closed } = connectTo(url);
     socket.write(bytes);
     await closed;

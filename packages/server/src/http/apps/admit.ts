@@ -2,7 +2,7 @@ import { anonymousPrincipal, assert, Budget, withoutPort } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import type { Context, MiddlewareHandler } from "hono";
 import { callerOf } from "../access.ts";
-import type { HttpEnv } from "../http-server.ts";
+import { admitConnection, type HttpEnv } from "../http-server.ts";
 import {
   bodyBytesMax,
   requestBytesMax,
@@ -47,6 +47,7 @@ export function admitUser(users: Users, options: AdmitOptions): MiddlewareHandle
   return async (context, next) => {
     const identity = await users.identify(context, options.sessionSecretOf?.(context));
     if (identity === null) throw await users.unauthenticated(context);
+    admitConnection(context);
     const { principal, isStillValid } = identity;
     const { clientFor } = users.runningNode();
     assert(clientFor !== null, "only brokers serve the console and the schema registry");
