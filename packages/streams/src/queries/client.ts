@@ -2,14 +2,8 @@ import type { IncomingMessage } from "node:http";
 import { Agent, request } from "node:https";
 import type { ConnectionOptions } from "node:tls";
 import type { Endpoint } from "@sordini/base";
-import {
-  pskIdentity,
-  type Query,
-  queryPath,
-  readBody,
-  responseBytesMax,
-  tlsOptions,
-} from "./protocol.ts";
+import { deriveCertificates, serverName } from "./certificates.ts";
+import { type Query, queryPath, readBody, responseBytesMax, tlsOptions } from "./protocol.ts";
 
 const connectionsPerInstanceMax = 16;
 /** A request fails if it receives nothing for this long, which leaves time to find a new owner. */
@@ -22,10 +16,8 @@ export class QueryClient {
   constructor(key: Buffer) {
     const authentication: ConnectionOptions = {
       ...tlsOptions,
-      pskCallback: () => ({ identity: pskIdentity, psk: key }),
-      // A server may ignore the key and present a certificate instead. Node calls this function
-      // only in that case, and no certificate proves that the server knows the secret.
-      checkServerIdentity: () => new Error("The server does not have the app's secret"),
+      ...deriveCertificates(key),
+      servername: serverName,
       rejectUnauthorized: true,
     };
     this.#agent = new Agent({

@@ -1,5 +1,5 @@
-// A query is a POST request with a JSON body, over TLS 1.3 with a pre-shared key (RFC 8446, section
-// 2.2). The handshake proves to each side that the other one has read the app's secret.
+// A query is a POST request with a JSON body, over mutual TLS 1.3 (certificates.ts). The handshake
+// proves to each side that the other one has read the app's secret.
 
 import { createHmac } from "node:crypto";
 import type { Readable } from "node:stream";
@@ -26,15 +26,9 @@ export const pageEntriesMax = 1_000;
 /** This limit fits a full page plus the largest changelog record, both escaped as JSON. */
 export const responseBytesMax = 256 << 20;
 
-export const pskIdentity = "sordini-streams";
+export const tlsOptions = { minVersion: "TLSv1.3" } as const;
 
-/** Node offers a pre-shared key only for the cipher suites that use SHA-256. */
-export const tlsOptions = {
-  minVersion: "TLSv1.3",
-  ciphers: "TLS_AES_128_GCM_SHA256:TLS_CHACHA20_POLY1305_SHA256",
-} as const;
-
-/** Derives the pre-shared key. It includes the app's name, so it is useless for any other app. */
+/** Derives the app's key. It includes the app's name, so it is useless for any other app. */
 export function deriveKey({ app, secret }: { app: string; secret: string }): Buffer {
   return createHmac("sha256", secret).update(`sordini-streams queries ${app}`).digest();
 }

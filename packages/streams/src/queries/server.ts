@@ -4,13 +4,13 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { bounded, type Endpoint, formatEndpoint, hasTooManyJsonValues } from "@sordini/base";
 import { StreamsError } from "../errors.ts";
+import { deriveCertificates } from "./certificates.ts";
 import { ConnectionLimiter } from "./connections.ts";
 import { type LocalStores, queryLocally } from "./local.ts";
 import {
   notOwnerStatus,
   pageEntriesMax,
   parseQuery,
-  pskIdentity,
   queryPath,
   readBody,
   requestBytesMax,
@@ -39,10 +39,11 @@ export async function startQueryServer(
   { host, port }: Endpoint,
   { key, local, connectionsMax = connectionsMaxDefault }: QueryServerOptions,
 ): Promise<QueryServer> {
-  // The server has no certificate, so a handshake without the key cannot succeed.
   const server = createServer({
     ...tlsOptions,
-    pskCallback: (_, identity) => (identity === pskIdentity ? key : null),
+    ...deriveCertificates(key),
+    requestCert: true,
+    rejectUnauthorized: true,
     handshakeTimeout: handshakeTimeoutMs,
     headersTimeout: requestTimeoutMs,
     requestTimeout: requestTimeoutMs,

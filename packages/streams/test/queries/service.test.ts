@@ -8,7 +8,8 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Plan, Subtopology } from "../../src/contracts/plan.ts";
 import { MemoryStore } from "../../src/memory/memory-store.ts";
 import { reachableEndpoint } from "../../src/queries/address.ts";
-import { deriveKey, pskIdentity, tlsOptions } from "../../src/queries/protocol.ts";
+import { deriveCertificates, serverName } from "../../src/queries/certificates.ts";
+import { deriveKey, tlsOptions } from "../../src/queries/protocol.ts";
 import { startQueryServer } from "../../src/queries/server.ts";
 import { type QueryServiceOptions, startQueryService } from "../../src/queries/service.ts";
 import { selfSignedCertificate } from "./certificate.ts";
@@ -20,9 +21,8 @@ const subtopology = {
 const plan: Plan = { name: "shop", subtopologies: [subtopology], tables: new Map() };
 const target = { store: "counts", partition: 0 };
 const secret = "the secret";
-const withKey: ConnectionOptions = {
-  pskCallback: () => ({ identity: pskIdentity, psk: deriveKey({ app: plan.name, secret }) }),
-};
+const keyOf = (owner: { app: string; secret: string }) => deriveCertificates(deriveKey(owner));
+const withKey = { ...keyOf({ app: plan.name, secret }), servername: serverName };
 
 async function storeWith(entries: readonly (readonly [string, string])[]): Promise<MemoryStore> {
   const store = new MemoryStore();
@@ -134,18 +134,18 @@ describe("routing", () => {
 
 describe("authentication", () => {
   const query = post(JSON.stringify({ ...target, key: "k" }));
-  const keyOf = (owner: { app: string; secret: string }): ConnectionOptions => ({
-    pskCallback: () => ({ identity: pskIdentity, psk: deriveKey(owner) }),
-  });
 
   test.each<[string, ConnectionOptions]>([
     ["no key", {}],
+    ["a self-signed certificate", selfSignedCertificate()],
     ["a wrong secret", keyOf({ app: plan.name, secret: "a guess" })],
     ["the key of another app", keyOf({ app: "other", secret })],
-    ["TLS 1.2", { ...withKey, minVersion: "TLSv1.2", maxVersion: "TLSv1.2", ciphers: "PSK" }],
+    ["TLS 1.2", { ...withKey, minVersion: "TLSv1.2", maxVersion: "TLSv1.2" }],
   ])("a client with %s gets nothing", async (_, options) => {
     const owner = await startOwner();
-    await expect(exchange(owner.endpoint, options, query)).rejects.toThrow(/SSL/);
+    // Node refuses an untrusted certificate by closing the connection, without an alert.
+    const outcome = await exchange(owner.endpoint, options, query).catch(String);
+    expect(outcome).toMatch(/^$|SSL|ECONNRESET/);
     expect(owner.local).not.toHaveBeenCalled();
     expect(await exchange(owner.endpoint, withKey, query)).toContain('["k","v"]');
   });
@@ -153,7 +153,7 @@ describe("authentication", () => {
   const certificate = selfSignedCertificate();
 
   test.each<[string, TlsOptions, boolean]>([
-    ["a wrong secret", { pskCallback: () => deriveKey({ app: plan.name, secret: "x" }) }, false],
+    ["a wrong secret", keyOf({ app: plan.name, secret: "x" }), false],
     ["a self-signed certificate", certificate, false],
     ["a trusted certificate", certificate, true],
   ])("a server with %s receives no query", async (_, options, isTrusted) => {
