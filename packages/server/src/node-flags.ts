@@ -1,7 +1,9 @@
 import { setFlagsFromString } from "node:v8";
 
+/** Bun and Deno report a Node version too, but they have other engines and flags. */
+const isNode = !("bun" in process.versions || "deno" in process.versions);
 /** Node 22 does not have the regression described below, and rejects the flag that avoids it. */
-const needsTuning = Number.parseInt(process.versions.node) >= 24;
+const needsTuning = isNode && Number.parseInt(process.versions.node) >= 24;
 
 const collectorFlags = [
   "--external-memory-accounted-in-global-limit",

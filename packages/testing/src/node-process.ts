@@ -6,7 +6,7 @@ import { createInterface } from "node:readline";
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import type { ListenerProxy } from "./proxy.ts";
 
-const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main");
+const serverMain = findServer();
 
 export interface NodeProcessOptions {
   readonly nodeId: number;
@@ -176,5 +176,14 @@ export class NodeProcess {
     const child = this.#child;
     if (child === null) return;
     for (const handle of [child, child.stdout as Socket, child.stderr as Socket]) handle[change]();
+  }
+}
+
+function findServer(): string {
+  try {
+    return createRequire(import.meta.url).resolve("@sordini/server/main");
+  } catch (cause) {
+    const message = '@sordini/testing cannot find the package "sordini". Install its tarball too.';
+    throw new Error(message, { cause });
   }
 }

@@ -26,7 +26,7 @@ export async function buildProduct(product: Product, directory: string): Promise
 }
 
 function manifestOf(product: Product): object {
-  const { name, dependencies, entryFields } = product;
+  const { name, dependencies, optionalDependencies = [], peers = [], entryFields } = product;
   const { version, description, license } = readManifest(installedDirectory(name));
   return {
     name,
@@ -36,21 +36,19 @@ function manifestOf(product: Product): object {
     license,
     engines: { node: supportedNodes },
     ...entryFields,
-    dependencies: Object.fromEntries(
-      dependencies.map((each) => [each, readManifest(installedDirectory(each)).version]),
-    ),
-    ...peerFields(product),
+    dependencies: mapOf(dependencies, versionOf),
+    optionalDependencies: mapOf(optionalDependencies, versionOf),
+    peerDependencies: mapOf(peers, (peer) => `^${versionOf(peer)}`),
+    peerDependenciesMeta: mapOf(peers, () => ({ optional: true })),
   };
 }
 
-function peerFields({ peers = [], optionalPeers = [] }: Product): object {
-  const names = [...peers, ...optionalPeers];
-  if (names.length === 0) return {};
-  const rangeOf = (name: string): string => `^${readManifest(installedDirectory(name)).version}`;
-  return {
-    peerDependencies: Object.fromEntries(names.map((name) => [name, rangeOf(name)])),
-    peerDependenciesMeta: Object.fromEntries(
-      names.map((name) => [name, { optional: optionalPeers.includes(name) }]),
-    ),
-  };
+/** Returns undefined if there are no names, so that JSON leaves the field out. */
+function mapOf(names: readonly string[], valueOf: (name: string) => unknown): object | undefined {
+  if (names.length === 0) return undefined;
+  return Object.fromEntries(names.map((name) => [name, valueOf(name)]));
+}
+
+function versionOf(name: string): string {
+  return readManifest(installedDirectory(name)).version;
 }

@@ -1,8 +1,9 @@
-import { basename, dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative, resolve } from "node:path";
 import { buildAssets } from "@sordini/console/build";
 import { build, type InputOptions, type Plugin, type PreRenderedChunk } from "rolldown";
 import { root } from "./checkout.ts";
 import { nodeVersionCheck, oldestNode } from "./node-version.ts";
+import { levelBindingSource, ownFile, portability } from "./portability.ts";
 import { isPeer, type Product } from "./products.ts";
 import { relocation } from "./relocation.ts";
 
@@ -18,27 +19,33 @@ export async function bundle(product: Product, directory: string): Promise<strin
     input: product.entries,
     platform: "node",
     tsconfig: false,
-    // classic-level is bundled, except for the file that locates its binary (see `levelBinding`).
-    external: (name) =>
-      (product.dependencies.includes(name) && name !== "classic-level") ||
-      isPeer(product, name) ||
-      name === "./code-cache.js",
+    external: (name) => isPeer(product, name) || name === "./code-cache.js",
     makeAbsoluteExternalsRelative: false,
     // This variant of the codecs embeds its WebAssembly instead of loading a separate file.
     resolve: { alias: { "@platformatic/wasm-utils$": "@platformatic/wasm-utils/bundled" } },
-    transform: { target: `node${oldestNode}` },
-    plugins: [stubModules(product), prebuiltConsole(consoleModules), levelBinding(), relocation()],
+    transform: {
+      target: `node${oldestNode}`,
+      // Libraries only pass this URL to `createRequire`, which also takes a path.
+      define: isProgram ? {} : { "import.meta.url": ownFile },
+    },
+    plugins: [
+      stubModules(product),
+      prebuiltConsole(consoleModules),
+      levelBinding(),
+      relocation(),
+      isProgram ? [] : portability(),
+    ],
     // This optimization warns if a package is imported both statically and dynamically.
     experimental: { chunkOptimization: { avoidRedundantChunkLoads: !isProgram } },
     checks: { pluginTimings: false, ineffectiveDynamicImport: false },
     onLog: failOnWarning,
     output: {
       dir: join(directory, "lib"),
-      // Programs are CommonJS because their launcher caches bytecode, which needs `vm.Script`.
-      format: isProgram ? "cjs" : "esm",
+      // A program's bytecode cache needs `vm.Script`, and Jest needs a flag for ES modules.
+      format: "cjs",
       entryFileNames: isProgram ? "[name]-main.js" : "[name].js",
       dynamicImportInCjs: false,
-      strict: isProgram,
+      strict: true,
       assetFileNames: "[name]-[hash][extname]",
       chunkFileNames: (chunk) => `${chunkName(chunk)}-[hash].js`,
       banner: ({ isEntry }) => (isEntry && !isProgram ? nodeVersionCheck(product) : ""),
@@ -87,12 +94,10 @@ function chunkName({ name, moduleIds }: PreRenderedChunk): string {
   return /([\w-]+)(?:[\\/]build)?[\\/]src[\\/]index\./.exec(moduleIds.at(-1) ?? "")?.[1] ?? name;
 }
 
+/** classic-level is bundled, except for its binary. */
 function levelBinding(): Plugin {
   return {
     name: "level-binding",
-    resolveId: (source, importer) =>
-      source === "./binding" && basename(dirname(importer ?? "")) === "classic-level"
-        ? { id: "classic-level/binding.js", external: true }
-        : null,
+    load: (id) => (/classic-level[\\/]binding\.js$/.test(id) ? levelBindingSource : null),
   };
 }

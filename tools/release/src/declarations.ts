@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { build, type Plugin } from "rolldown";
@@ -45,6 +45,17 @@ export async function writeDeclarations(product: Product, directory: string): Pr
     onLog: failOnWarning,
     output: { dir: join(directory, "lib"), postBanner: references },
   });
+  for (const name of Object.keys(entries)) declareEsModule(join(directory, "lib"), name);
+}
+
+/**
+ * Writes the `.d.mts` file of an entry. @bufbuild/protobuf has incompatible types for `import` and
+ * for `require`, so an entry that uses them is copied. It must not declare a class of its own.
+ */
+function declareEsModule(lib: string, name: string): void {
+  const own = readFileSync(join(lib, `${name}.d.ts`), "utf8");
+  const text = own.includes('from "@bufbuild/protobuf') ? own : `export * from "./${name}.js";\n`;
+  writeFileSync(join(lib, `${name}.d.mts`), text);
 }
 
 function declareSources(sources: readonly string[], outDir: string): void {

@@ -1,4 +1,4 @@
-/** A published package. Every import that is neither a dependency nor a peer is bundled into it. */
+/** A published package. Every import that is not a peer is bundled into it. */
 export interface Product {
   /** The npm name. The workspace of that name supplies the version, description and README. */
   readonly name: string;
@@ -8,12 +8,15 @@ export interface Product {
   readonly kind: "library" | "program";
   /** Maps each entry in `lib/`, without `.js`, to its source file relative to the repository. */
   readonly entries: Readonly<Record<string, string>>;
-  /** The packages that npm installs with it, pinned to the versions in the lockfile. */
+  /** The native modules that it needs, pinned to the versions in the lockfile. */
   readonly dependencies: readonly string[];
-  /** Its peer dependencies, which it must share with the user's program. */
+  /** The native modules that only make it faster. */
+  readonly optionalDependencies?: readonly string[];
+  /**
+   * The packages that users install themselves. All are declared as optional peers, because package
+   * managers look up any other kind of dependency on the registry, where our names are not ours.
+   */
   readonly peers?: readonly string[];
-  /** The packages that users install themselves, if they import an entry that needs them. */
-  readonly optionalPeers?: readonly string[];
   /** Maps each module that the package does not need to the source text that replaces it. */
   readonly stubs: Readonly<Record<string, string>>;
   /** The fields of package.json that define the entry points. */
@@ -28,7 +31,8 @@ export const sordini: Product = {
   directory: "sordini",
   kind: "program",
   entries: { sordini: "packages/cli/bin/sordini.js", server: "packages/server/bin/server.js" },
-  dependencies: ["@node-rs/crc32", "classic-level"],
+  dependencies: ["classic-level"],
+  optionalDependencies: ["@node-rs/crc32"],
   stubs: {
     // These modules are needed only to run from TypeScript sources.
     "packages/server/src/own-sources.ts": "export function resolveOwnSources() {}",
@@ -59,13 +63,15 @@ export const client: Product = {
     index: "packages/client/src/index.ts",
     ...Object.fromEntries(serdes.map((name) => [name, `packages/client/src/serdes/${name}.ts`])),
   },
-  dependencies: ["@grpc/grpc-js", "@node-rs/crc32"],
+  dependencies: [],
+  optionalDependencies: ["@node-rs/crc32"],
   // The user's generated code imports it too, and its types are part of our API (docs/adr/0059).
-  optionalPeers: ["@bufbuild/protobuf"],
+  peers: ["@bufbuild/protobuf"],
   // Only servers use these. Tree shaking would drop their code, but not the files they refer to.
   stubs: {
     "packages/rpc/src/descriptors.ts": "export let readDescriptorSet;",
     "packages/compression/src/inspector-thread.ts": "export let InspectorThread;",
+    "node_modules/@grpc/proto-loader/build/src/index.js": "module.exports = {};",
   },
   entryFields: libraryFields(serdes),
 };
@@ -76,7 +82,8 @@ export const testing: Product = {
   directory: "testing",
   kind: "library",
   entries: { index: "packages/testing/src/index.ts" },
-  dependencies: ["sordini", "@sordini/client"],
+  dependencies: [],
+  peers: ["sordini", "@sordini/client"],
   stubs: {},
   entryFields: libraryFields([]),
 };
@@ -97,18 +104,17 @@ export const streams: Product = {
 export const products: readonly Product[] = [sordini, client, testing, streams];
 
 /** Returns true if `specifier` is one of the product's peers, or a path inside one. */
-export function isPeer({ peers = [], optionalPeers = [] }: Product, specifier: string): boolean {
-  const names = [...peers, ...optionalPeers];
-  return names.some((name) => specifier === name || specifier.startsWith(`${name}/`));
+export function isPeer({ peers = [] }: Product, specifier: string): boolean {
+  return peers.some((name) => specifier === name || specifier.startsWith(`${name}/`));
 }
 
-// There is no "import" condition, so `require` loads the same module and the same SordiniError.
+// An ".mjs" file only exports its CommonJS file again, so a process has one copy of each class.
 function libraryFields(subpaths: readonly string[]): Product["entryFields"] {
-  const filesOf = (name: string) => ({ types: `./lib/${name}.d.ts`, default: `./lib/${name}.js` });
+  const filesOf = (name: string) => ({ import: `./lib/${name}.mjs`, default: `./lib/${name}.js` });
   // TypeScript's "node10" resolution ignores `exports`.
-  const types = Object.fromEntries(subpaths.map((name) => [name, [filesOf(name).types]]));
+  const types = Object.fromEntries(subpaths.map((name) => [name, [`./lib/${name}.d.ts`]]));
   return {
-    type: "module",
+    type: "commonjs",
     main: "./lib/index.js",
     types: "./lib/index.d.ts",
     exports: {

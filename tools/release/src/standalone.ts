@@ -10,7 +10,10 @@ import { sordini, testing } from "./products.ts";
  */
 export async function buildStandalone(directory: string): Promise<void> {
   await buildProduct(sordini, directory);
-  for (const name of sordini.dependencies) copyLibrary(name, join(directory, "node_modules"));
+  const { dependencies, optionalDependencies = [] } = sordini;
+  for (const name of [...dependencies, ...optionalDependencies]) {
+    copyLibrary(name, join(directory, "node_modules"));
+  }
 }
 
 /**

@@ -27,13 +27,13 @@ const pathsOf = (...wanted: Product[]) => wanted.map((product) => tarballOf(prod
 /** Creates an empty project with install scripts disabled, because the packages need none. */
 function newProject(name: string, { version }: { version: string }): UserShell {
   const shell = new UserShell(join(scratch, name), { node: installNode(version, { scratch }) });
-  shell.write("package.json", { allowScripts: { "classic-level": false, protobufjs: false } });
+  shell.write("package.json", { allowScripts: { "classic-level": false } });
   return shell;
 }
 
 test.each(products)("$name contains only built files and passes publint", async (product) => {
   const { path, files } = tarballOf(product);
-  const built = /^lib\/[\w.-]+\.(js|js\.map|d\.ts|proto|binpb)$|^THIRD-PARTY-LICENSES$/;
+  const built = /^lib\/[\w.-]+\.(m?js|js\.map|d\.m?ts|proto|binpb)$|^THIRD-PARTY-LICENSES$/;
   const others = files.filter((file) => !built.test(file));
   expect(others.sort()).toEqual(["LICENSE", "README.md", "package.json"]);
   const tarball = new Uint8Array(readFileSync(path)).buffer;
@@ -45,10 +45,7 @@ test.each([client, streams, testing])(
   "the types of $name are found by every resolver",
   async (product) => {
     const packed = createPackageFromTarballData(readFileSync(tarballOf(product).path));
-    // Every ESM-only package has this problem, because Node 16 could not `require` it.
-    const problem = { kind: "CJSResolvesToESM", resolutionKind: "node16-cjs" };
-    const problems = Object.keys(product.entries).map(() => problem);
-    expect(await checkPackage(packed)).toMatchObject({ types: { kind: "included" }, problems });
+    expect(await checkPackage(packed)).toMatchObject({ types: { kind: "included" }, problems: [] });
   },
 );
 
@@ -118,7 +115,7 @@ test("the SDK can be installed alone, and its stack traces point to its sources"
   expect(stderr).toMatch(/at new Client \(.*packages\/client\/src\/client\.ts:\d+/);
   const load = (entry: string) => shell.run("node", "--eval", `require("${client.name}/${entry}")`);
   expect([load("avro").status, load("json-schema").status]).toEqual([0, 0]);
-  expect(load("protobuf").stderr).toContain("Cannot find package '@bufbuild/protobuf'");
+  expect(load("protobuf").stderr).toContain("Cannot find module '@bufbuild/protobuf'");
 });
 
 test("Streams needs only the SDK, checks sinks, and its test driver works without LevelDB", () => {

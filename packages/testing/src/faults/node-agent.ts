@@ -27,7 +27,7 @@ export class NodeAgent {
   /** Writes an entry file that installs the agent and then runs `program`, and returns its path. */
   wrap(program: string): string {
     const calls = [redirectConnections, recordSyncedSizes, delaySyncs].map(
-      (install) => `(${String(install)})(__dirname, ${String(readNumber)});\n`,
+      (install) => `(${String(install)})(module.path, ${String(readNumber)});\n`,
     );
     const url = JSON.stringify(pathToFileURL(program).href);
     this.#write("server.cjs", `${calls.join("")}import(${url});\n`);

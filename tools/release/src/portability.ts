@@ -1,0 +1,61 @@
+// Makes a library's CommonJS files work in Jest's sandbox and inside a user's bundle
+// (docs/adr/0090). The rewrites run on the output, so that they also cover bundled dependencies.
+// They add no line breaks, which would invalidate source maps.
+import { isBuiltin } from "node:module";
+import type { Plugin } from "rolldown";
+
+/**
+ * Jest gives a test its own built-in classes, but Node's functions still create instances of the
+ * original ones. Outside such a sandbox, `anyRealm.Error` is simply `Error`.
+ */
+const anyRealm = `const anyRealm = { Error, TypeError, RangeError, Promise };
+for (const [name, own] of Object.entries(anyRealm)) {
+  const host = process.getBuiltinModule("node:vm").runInThisContext(name);
+  const isInstance = (value) => value instanceof own || value instanceof host;
+  if (own !== host) anyRealm[name] = { [Symbol.hasInstance]: isInstance };
+}`;
+const classTest = /\binstanceof (Error|TypeError|RangeError|Promise)\b/g;
+
+/** An ES module bundle has no `__filename`, and CommonJS cannot mention `import.meta`. */
+export const ownFile =
+  '(typeof __filename === "string" ? __filename : ' +
+  'process.getBuiltinModule("node:util").getCallSites(1, { sourceMap: false })[0].scriptName)';
+
+/** Returns the plugin that applies the rewrites, and adds an ES module for each entry. */
+export function portability(): Plugin {
+  return {
+    name: "portability",
+    intro: ({ modules }) =>
+      Object.values(modules).some(({ code }) => code?.match(classTest)) ? anyRealm : "",
+    renderChunk(source) {
+      // An ES module bundle has no `require` with which it could load Node's own modules.
+      const code = source
+        .replaceAll(/(?<![\w$.])require\("([^"]+)"\)/g, (call, name: string) =>
+          isBuiltin(name) ? `process.getBuiltinModule("${name}")` : call,
+        )
+        .replaceAll(classTest, "instanceof anyRealm.$1");
+      return { code, map: null };
+    },
+    generateBundle(_, files) {
+      for (const file of Object.values(files)) {
+        if (file.type !== "chunk" || !file.isEntry) continue;
+        const source = `export { ${file.exports.join(", ")} } from "./${file.fileName}";\n`;
+        this.emitFile({ type: "asset", fileName: `${file.name}.mjs`, source });
+      }
+    },
+  };
+}
+
+/** Replaces the file of classic-level that loads its binary. Bundlers do not follow this one. */
+export const levelBindingSource = `
+const file = ${ownFile};
+try {
+  const load = process.getBuiltinModule("node:module").createRequire(file);
+  module.exports = load("classic-level/binding.js");
+} catch (cause) {
+  throw new Error(
+    "Cannot load LevelDB's native module from " + file + ". If that file is a bundle, run " +
+      '"npm install classic-level@3" in its directory. Otherwise, run "npm rebuild classic-level".',
+    { cause },
+  );
+}`;
