@@ -64,6 +64,8 @@ export const produceCallerShare = 0.5;
  * Produce requests fail above this multiple of the budget, in case a listener ignores `canAccept`.
  */
 export const produceInFlightOverrunMax = 2;
+/** Small requests share buffers of up to this size, so each is charged only for its batches. */
+export const pooledBufferBytesMax = 64 << 10;
 /** The batches in one produce request, per partition and in total. */
 export const produceBatchCountMax = 1024;
 export const produceRequestBatchCountMax = 16 * produceBatchCountMax;

@@ -306,6 +306,19 @@ describe("memory is bounded", () => {
     expect(broker.api.canAccept(callerAt("a"))).toBe(true);
   });
 
+  test("a small batch counts as much as the request that it keeps in memory", async () => {
+    const cluster = await TestCluster.start([1]);
+    const flights = await cluster.topic("flights");
+    const batch = batchOf(["a"]);
+    const padded = new Uint8Array(4 << 20);
+    padded.set(batch);
+    const sent = cluster.at(1).sendBatches(flights, padded.subarray(0, batch.length));
+    expect(cluster.broker(1).api.canAccept(callerAt("test"))).toBe(false);
+    await cluster.time.settle();
+    expect(sent.responses).toMatchObject([{ baseOffset: 0 }]);
+    expect(cluster.broker(1).api.canAccept(callerAt("test"))).toBe(true);
+  });
+
   test("one caller cannot use all of it, so others can still produce", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");

@@ -18,6 +18,7 @@ import type {
 import { isByTime } from "../fetch/list-offsets.ts";
 import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
+import { withRequestMemory } from "../produce/request-memory.ts";
 import { findActiveProducers } from "../replicas/active-producers.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
@@ -58,11 +59,14 @@ export const produce = operation<AppendRequest, object>({
     if (remaining === 0) return completed;
     const { promise, resolve } = Promise.withResolvers<object>();
     const request = { caller, timeoutMs, acks, partitions, transaction };
-    scheduleProduce(core.produce, request, (index, result) => {
+    const onDone: ProduceDone = (index, result) => {
       onResult(index, result);
       remaining -= 1;
       if (remaining === 0) resolve(completed);
-    });
+    };
+    withRequestMemory({ budget: core.produceBudget, request }, onDone, (done) =>
+      scheduleProduce(core.produce, request, done),
+    );
     return promise;
   },
 });

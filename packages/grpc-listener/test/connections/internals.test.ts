@@ -3,9 +3,15 @@ import { connect, createServer as createHttp2Server } from "node:http2";
 import { connect as connectTcp, createServer, type Socket } from "node:net";
 import { Duplex, duplexPair } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Server, ServerCredentials } from "@grpc/grpc-js";
+import { Server, ServerCredentials, type ServerInterceptor } from "@grpc/grpc-js";
+import { clientService } from "@sordini/rpc";
 import { expect, onTestFinished, test } from "vitest";
-import { installHttp2Hooks, pauseReading, resumeReading } from "../../src/connections/internals.ts";
+import {
+  installHttp2Hooks,
+  pauseReading,
+  releaseDecodedChunks,
+  resumeReading,
+} from "../../src/connections/internals.ts";
 
 // These tests fail when an upgrade of grpc-js or Node changes the private fields that we use.
 
@@ -46,6 +52,29 @@ test("the hooks apply their settings and see each stream before grpc-js does", a
   );
   expect(events).toEqual(["session", "/a/b", false]);
   expect(session.remoteSettings.initialWindowSize).toBe(123_456);
+});
+
+test("grpc-js keeps no chunk of a message that it has assembled", async () => {
+  const intercepted = Promise.withResolvers<object>();
+  const interceptor: ServerInterceptor = (_, call) => {
+    intercepted.resolve(call);
+    return call as ReturnType<ServerInterceptor>;
+  };
+  const server = new Server({ interceptors: [interceptor] });
+  server.addService({ produce: clientService.produce } as never, { produce: () => undefined });
+  const [near, far] = await tcpPair();
+  server.createConnectionInjector(ServerCredentials.createInsecure()).injectConnection(far);
+  const headers = { ":path": clientService.produce.path, "content-type": "application/grpc" };
+  sessionOver(near)
+    .request(headers)
+    .on("error", () => undefined);
+  const call = (await intercepted.promise) as { decoder: { write(chunk: Buffer): Buffer[] } };
+  expect(releaseDecodedChunks(call)).toBe(true);
+  const message = Buffer.alloc(7, "00000000020801", "hex");
+  call.decoder.write(message.subarray(0, 6));
+  expect(call.decoder.write(message.subarray(6))).toEqual([message]);
+  const kept = Object.values<unknown>(call.decoder).flat();
+  expect(kept.some((each) => Buffer.isBuffer(each) && each.buffer === message.buffer)).toBe(false);
 });
 
 test("a server without the expected fields is left unchanged", () => {

@@ -365,8 +365,10 @@ export class Connection {
       onSent?.();
     };
     const last = parts.length - 1;
-    for (const [index, part] of parts.entries())
-      transport.write(part, index < last ? ignore : sent);
+    const isBehindUnsent = this.#unread.bytes > bytes;
+    for (const [index, part] of parts.entries()) {
+      transport.write(isBehindUnsent ? compacted(part) : part, index < last ? ignore : sent);
+    }
   }
 
   /** Returns false if the client has exceeded the limits that apply before authentication. */
@@ -412,6 +414,11 @@ function queuedBytesOf(response: EncodedResponse | null): number {
 
 function bytesOf(parts: readonly Uint8Array[]): number {
   return parts.reduce((sum, { length }) => sum + length, 0);
+}
+
+/** Copies a small view of a large buffer, which a client that does not read would keep alive. */
+function compacted(part: Uint8Array): Uint8Array {
+  return part.length * 4 < part.buffer.byteLength ? copyOf(part) : part;
 }
 
 function copyOf(bytes: Uint8Array): Uint8Array {

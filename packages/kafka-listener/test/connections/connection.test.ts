@@ -11,6 +11,7 @@ import { requestsPerConnectionMax } from "../../src/limits.ts";
 /** A connection whose requests are single letters, and whose handlers finish on demand. */
 class TestConnection {
   readonly written: string[] = [];
+  readonly writtenBufferBytes: number[] = [];
   readonly started: string[] = [];
   readonly rejections: string[] = [];
   readonly idle: boolean[] = [];
@@ -32,6 +33,7 @@ class TestConnection {
       transport: {
         write: (bytes, sent) => {
           this.written.push(Buffer.from(bytes).toString());
+          this.writtenBufferBytes.push(bytes.buffer.byteLength);
           this.#sent.push(sent);
         },
         cork: () => undefined,
@@ -256,4 +258,11 @@ test("an incomplete request is charged until the connection closes", () => {
   expect(client.received.used).toBe(9);
   client.connection.closed();
   expect(client.received.used).toBe(0);
+});
+
+test("a response behind an unsent one does not keep a larger buffer alive", () => {
+  const client = new TestConnection();
+  client.send("11");
+  expect(client.writtenBufferBytes[0]).toBeGreaterThan(1_000); // This is Node's buffer pool.
+  expect(client.writtenBufferBytes[1]).toBe(1);
 });

@@ -29,6 +29,8 @@ interface Usage {
   deadline: Timer;
 }
 
+const poolIsFull = "Too many connections are waiting to authenticate";
+
 /**
  * The stage before authentication, for all protocols (docs/adr/0083). Each connection has a
  * deadline and a limit on its bytes. Together they have a pool of memory and file descriptors that
@@ -118,7 +120,7 @@ export class PendingConnections {
       const ofListener = largestGroup(this.#usages.keys(), ({ listener }) => listener);
       const [oldest] = largestGroup(ofListener, ({ host }) => host);
       if (oldest === undefined) return;
-      this.#close(oldest, "Too many connections are waiting to authenticate");
+      this.#close(oldest, poolIsFull);
     }
   }
 
@@ -130,6 +132,8 @@ export class PendingConnections {
   #close(connection: PendingConnection, reason: string): void {
     this.remove(connection);
     connection.close();
+    // Browsers and load balancers open connections that they never use.
+    if (connection.bytesRead() === 0 && reason !== poolIsFull) return;
     this.#warnings.report(reason, {
       logMessage: "Closed a connection that has not authenticated",
       fields: { listener: connection.listener, address: connection.host, reason },

@@ -102,7 +102,8 @@ export function serveHttp(app: Hono<HttpEnv>, { idleMsMax, timers }: ServeHttpOp
 /** Ends the stage before authentication, once the sender of a request has been identified. */
 export function admitConnection({ env: { connection, outgoing } }: HttpRequest): void {
   const { admission } = connection;
-  if (admission.isPending && admission.complete()) outgoing.removeHeader("Connection");
+  if (!admission.isPending || !admission.complete()) return;
+  if (outgoing.shouldKeepAlive) outgoing.setHeader("Connection", "keep-alive");
 }
 
 /**

@@ -2,10 +2,12 @@ import { generateKeyPairSync, sign } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { request as httpRequest, type IncomingMessage } from "node:http";
+import { request as httpsRequest } from "node:https";
 import { connect } from "node:net";
 import { networkInterfaces, tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { Caller } from "@sordini/broker";
 import type { ClientApi } from "@sordini/client";
@@ -13,6 +15,8 @@ import { emptyImage } from "@sordini/metadata";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { HttpConfig } from "../../src/config/http.ts";
 import { loadConfig } from "../../src/config/load.ts";
+import { pendingPollMs } from "../../src/connections/limits.ts";
+import { Users } from "../../src/http/apps/users.ts";
 import { HttpListener } from "../../src/http/http-listener.ts";
 import * as limits from "../../src/http/limits.ts";
 import { systemClock } from "../../src/ports/time.ts";
@@ -316,6 +320,30 @@ describe("hostile pages and clients", () => {
     await text(socket);
     expect(await logIn()).toBeDefined();
     expect(log.error).not.toHaveBeenCalled();
+  });
+
+  test.each([
+    ["http", httpRequest],
+    ["https", httpsRequest],
+  ])("a large first request over %s survives a slow login", async (scheme, request) => {
+    const { listener } = await serve({
+      ...storesIn(temporaryDirectory(), await nodeCertificate(1)),
+      "sordini.http.listeners": `${scheme}://127.0.0.1:0`,
+    });
+    const identify = vi.spyOn(Users.prototype, "identify").mockImplementation(async () => {
+      await sleep(5 * pendingPollMs);
+      return { kind: "accepted", principal: "User:alice", isStillValid: () => true };
+    });
+    onTestFinished(() => identify.mockRestore());
+    const options = {
+      method: "POST",
+      ca: ca.cert,
+      headers: { "content-type": "application/json" },
+    };
+    const sent = request(`${listener.urls[0]}/subjects/a/versions`, options);
+    sent.end("x".repeat(1 << 20));
+    expect(await once(sent, "response")).toMatchObject([{ statusCode: 400 }]);
+    sent.destroy();
   });
 
   test("an oversized body is refused before it is read", async () => {

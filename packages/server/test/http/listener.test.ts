@@ -266,12 +266,17 @@ describe("slow and hostile clients", () => {
     expect(await get(metrics, { setHost: false })).toMatch(/^400/);
   });
 
-  test("a probe replaces the oldest connection when the listener is full", async () => {
-    const { url } = await serve();
+  test("a flood of connections displaces neither a probe nor a user", async () => {
+    const { url } = await serve(passwords);
+    const user = connectTo(url).socket;
+    user.write(scrape);
+    await once(user, "data");
     const clients = Array.from({ length: limits.connectionsMax }, () => connectTo(url));
     await Promise.all(clients.map(({ socket }) => once(socket, "connect")));
     expect(await get(`${url}/healthz/live`)).toBe("200 live");
     await clients[0]?.closed;
+    user.write(request);
+    expect(String(await once(user, "data"))).toMatch(/^HTTP\/1.1 200 /);
   });
 });
 
