@@ -31,7 +31,7 @@ export interface AttackResult extends Usage {
   readonly acknowledged: number;
   /** The number of acknowledged records that are missing, or null if the final read failed. */
   readonly missing: number | null;
-  /** The first error that the well-behaved clients saw, if any. */
+  /** The first error that the well-behaved clients saw, or a limit that the node exceeded. */
   readonly error: string | null;
 }
 
@@ -44,23 +44,30 @@ const loopWatch = import.meta.resolve("./loop-watch.ts");
 const goodTopic = "good";
 const attackedTopic = "attacked";
 const warmUpMs = 2_000;
+const loginMsMax = 4_000;
 const calmMs = 4_000;
 const recoveryMsMax = 20_000;
+/** The controllers complete a handshake without a certificate, as they do by default. */
+const secured = {
+  secure: true,
+  http: true,
+  config: { "listener.name.controller.ssl.client.auth": "none" },
+};
 
 /**
  * Runs one attack against a new cluster. Measures well-behaved clients before and during the
  * attack, and then checks that the cluster has recovered and lost nothing.
  */
 export async function runAttack(attack: Attack, attackMs: number): Promise<AttackResult> {
-  const { descriptorsMax: limit } = attack;
+  const { descriptorsMax: limit, isSecure = false, growthMiBMax = Infinity } = attack;
   const limited = limit === undefined ? [] : ["prlimit", `--nofile=${limit}:${limit}`];
   const nodeOptions = `${process.env.NODE_OPTIONS ?? ""} --import=${loopWatch}`;
   const launcher = ["env", `NODE_OPTIONS=${nodeOptions}`, ...limited];
-  await using cluster = await createCluster({ brokers: 3, launcher });
+  await using cluster = await createCluster({ brokers: 3, launcher, ...(isSecure ? secured : {}) });
   using _interruption = closeOnInterrupt(cluster);
   await Promise.all(cluster.nodes.map((node) => node.start()));
   const { target, node } = await prepare(cluster, attack);
-  const good = new GoodClients(cluster.bootstrap, goodTopic, attack.goodValueBytes);
+  const good = new GoodClients(cluster.clientOptions, goodTopic, attack.goodValueBytes);
   try {
     await good.start();
     await sleep(warmUpMs);
@@ -70,7 +77,9 @@ export async function runAttack(attack: Attack, attackMs: number): Promise<Attac
     const pid = node.pid as number;
     await takeTickStats(node);
     const loggedBefore = logged(cluster, node);
+    const startMiB = new NodeWatch(pid).stop().rssMiBMax;
     const watch = new NodeWatch(pid);
+    const loginError = isSecure ? sleep(attackMs / 2).then(() => checkLogin(cluster, node)) : null;
     const attackResult = await runAttacker(attack.name, {
       ...target,
       endsAtMs: Date.now() + attackMs,
@@ -80,6 +89,8 @@ export async function runAttack(attack: Attack, attackMs: number): Promise<Attac
     const now = logged(cluster, node);
     const ticks = await takeTickStats(node);
     const hasDied = node.pid !== pid;
+    const growthMiB = usage.rssMiBMax - startMiB;
+    const growthError = growthMiB > growthMiBMax ? `the node grew by ${growthMiB} MiB` : null;
     const end = await checkRecovery(cluster, { node, good });
     return {
       name: attack.name,
@@ -93,10 +104,20 @@ export async function runAttack(attack: Attack, attackMs: number): Promise<Attac
       elections: now.elections - loggedBefore.elections,
       linesPerSecond: (1_000 * (now.lines - loggedBefore.lines)) / attackMs,
       ...end,
+      error: end.error ?? growthError ?? (await loginError),
     };
   } finally {
     await good.close();
   }
+}
+
+/** Returns an error message unless a new client can log in to the attacked node. */
+async function checkLogin(cluster: Cluster, node: NodeProcess): Promise<string | null> {
+  await using client = new Client({ ...cluster.clientOptions, bootstrap: node.address });
+  const startMs = performance.now();
+  const error = await errorMessageOf(async () => void (await client.admin().describeCluster()));
+  const elapsedMs = Math.round(performance.now() - startMs);
+  return error ?? (elapsedMs > loginMsMax ? `a new client needed ${elapsedMs} ms to log in` : null);
 }
 
 async function checkRecovery(
@@ -104,7 +125,7 @@ async function checkRecovery(
   { node, good }: { readonly node: NodeProcess; readonly good: GoodClients },
 ) {
   if (!node.isRunning) await node.start();
-  await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "attacks-after" });
+  await using client = new Client({ ...cluster.clientOptions, clientId: "attacks-after" });
   const view = new ClusterView(client.admin(), goodTopic);
   let read = { acknowledged: 0, missing: null as number | null };
   const error = await errorMessageOf(async () => {
@@ -115,7 +136,7 @@ async function checkRecovery(
 }
 
 async function prepare(cluster: Cluster, attack: Attack) {
-  await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "attacks" });
+  await using client = new Client({ ...cluster.clientOptions, clientId: "attacks" });
   const admin = client.admin();
   const partitions = attack.partitions ?? 6;
   const replicationFactor = attack.replicationFactor ?? 3;
@@ -132,6 +153,7 @@ async function prepare(cluster: Cluster, attack: Attack) {
   const target: Omit<Target, "endsAtMs"> = {
     client: { host: broker?.host ?? "", port: broker?.port ?? 0 },
     controller: { host: "127.0.0.1", port: controllerPort(cluster, nodeId) },
+    secure: attack.isSecure === true ? secureTargetOf(cluster, nodeId) : undefined,
     nodeId,
     clusterId,
     topic: attackedTopic,
@@ -162,6 +184,11 @@ async function fill(client: Client, attack: Attack, partitions: readonly number[
     const partition = partitions[index % partitions.length] ?? 0;
     await producer.send(attackedTopic, { value: Buffer.alloc(bytes), partition });
   }
+}
+
+function secureTargetOf(cluster: Cluster, nodeId: number): Target["secure"] {
+  const { hostname: host, port } = new URL(cluster.node(nodeId).httpUrl);
+  return { ca: cluster.security.ca.cert, http: { host, port: Number(port) } };
 }
 
 function controllerPort(cluster: Cluster, nodeId: number): number {

@@ -5,6 +5,8 @@ export interface Target {
   /** The address of the client listener. */
   readonly client: Endpoint;
   readonly controller: Endpoint;
+  /** The CA's certificate and the HTTPS listener of a secure cluster. */
+  readonly secure?: { readonly ca: string; readonly http: Endpoint } | undefined;
   readonly nodeId: number;
   readonly clusterId: string;
   readonly topic: string;
@@ -35,6 +37,10 @@ export interface Attack {
   readonly goodValueBytes?: number;
   /** The file descriptor limit of each node, for attacks that exhaust descriptors. */
   readonly descriptorsMax?: number;
+  /** If true, the cluster uses TLS and SASL, and the attacker has no credentials. */
+  readonly isSecure?: boolean;
+  /** The attack does harm if the node's memory grows by more than this. Default: no limit. */
+  readonly growthMiBMax?: number;
   /** Runs the attack, bounded in size and time, and returns a short summary. */
   readonly run: (target: Target) => Promise<string>;
 }

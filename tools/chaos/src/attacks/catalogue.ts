@@ -6,6 +6,7 @@ import { malformedAttacks } from "./kafka/malformed.ts";
 import { messageAttacks } from "./messages.ts";
 import { forgeryAttacks } from "./forgeries.ts";
 import { streamAttacks } from "./streams.ts";
+import { unauthenticatedAttacks } from "./unauthenticated.ts";
 
 /** All attacks, in the order in which they run. */
 export const attacks: readonly Attack[] = [
@@ -16,4 +17,5 @@ export const attacks: readonly Attack[] = [
   ...malformedAttacks,
   ...connectionAttacks,
   ...floodAttacks,
+  ...unauthenticatedAttacks,
 ];

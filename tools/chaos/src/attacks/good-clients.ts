@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Client, type Consumer, type Producer, string } from "@sordini/client";
+import { Client, type ClientOptions, type Consumer, type Producer, string } from "@sordini/client";
 
 const periodMs = 10;
 
@@ -30,11 +30,11 @@ export class GoodClients {
   #from = 0;
   failures: string[] = [];
 
-  constructor(bootstrap: string, topic: string, valueBytes = 0) {
+  constructor(options: ClientOptions, topic: string, valueBytes = 0) {
     this.#topic = topic;
     this.#padding = ` ${randomBytes(valueBytes / 2).toString("hex")}`;
-    this.#producing = new Client({ bootstrap, clientId: "good-producer" });
-    this.#consuming = new Client({ bootstrap, clientId: "good-consumer" });
+    this.#producing = new Client({ ...options, clientId: "good-producer" });
+    this.#consuming = new Client({ ...options, clientId: "good-consumer" });
     this.#producer = this.#producing.producer({
       deliveryTimeoutMs: 60_000,
       compression: valueBytes > 0 ? "zstd" : "none",

@@ -10,8 +10,8 @@ import { describeResults, describeRow, isHarmed } from "./table.ts";
 const help = `npm run chaos:attacks -- [--only NAME,NAME] [--seconds N] [--list]
 
 Starts a three-node cluster for each attack, measures a well-behaved producer and consumer before
-and during the attack, and prints a table. Exits with 1 if an attack did harm: a node died, a
-controller session was lost, an election occurred, a client failed or a record was lost.
+and during the attack, and prints a table. Exits with 1 if an attack did harm: a node died or grew
+too much, a controller session was lost, an election occurred, a client failed or a record was lost.
 `;
 const secondsDefault = "10";
 
