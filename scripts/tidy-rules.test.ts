@@ -422,3 +422,12 @@ test("the rules see the code of a TSX file, but not its text", () => {
     "packages/cli/src/a.tsx:1: innerHTML: render the text as a child of an element",
   ]);
 });
+
+test("only the platform package may name a system or its special files", () => {
+  const source = 'if (process.platform === a)\nopen("/dev/null");';
+  const files = { "packages/cli/src/a.ts": source, "packages/platform/src/a.ts": source };
+  check(text.platformStaysConfined, { ...manifest("cli"), ...manifest("platform"), ...files }, [
+    "packages/cli/src/a.ts:1: process.platform: use @sordini/platform",
+    "packages/cli/src/a.ts:2: /dev: use @sordini/platform",
+  ]);
+});

@@ -61,6 +61,9 @@ describe("text", () => {
   test("only edge packages read environment variables", () => {
     check(text.environmentIsReadAtTheEdge(repository));
   });
+  test("only the platform package depends on the operating system", () => {
+    check(text.platformStaysConfined(repository));
+  });
   test("names and text use standard terms", () => check(wordsAreStandard(repository)));
   test("text never becomes markup", () => check(text.textNeverBecomesMarkup(repository)));
   test("no object literal is spread", () => check(text.literalsAreNotSpread(repository)));

@@ -41,9 +41,10 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "ported",
     imports: ["base", "records", "metadata", "replication", "storage", "pipeline", "coordinators"],
   },
+  platform: { purity: "edge", imports: [] },
   compression: { purity: "edge", imports: ["base", "records"] },
   security: { purity: "edge", imports: ["base"] },
-  schemas: { purity: "edge", imports: ["base"] },
+  schemas: { purity: "edge", imports: ["base", "platform"] },
   rpc: { purity: "edge", imports: ["base", "security"] },
   "grpc-listener": {
     purity: "edge",
@@ -66,6 +67,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "edge",
     imports: [
       ...cores,
+      "platform",
       "compression",
       "controller",
       "broker",
@@ -84,12 +86,13 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   registry: { purity: "edge", imports: ["base", "client", "schemas"] },
   console: { purity: "edge", imports: ["base", "records", "compression", "client", "schemas"] },
-  streams: { purity: "edge", imports: ["base", "client"] },
-  testing: { purity: "edge", imports: ["server", "client", "security"] },
+  streams: { purity: "edge", imports: ["base", "platform", "client"] },
+  testing: { purity: "edge", imports: ["platform", "server", "client", "security"] },
   cli: {
     purity: "edge",
     imports: [
       "base",
+      "platform",
       "schemas",
       "client",
       "server",
@@ -150,7 +153,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "sim",
     ],
   },
-  release: { purity: "edge", imports: ["console"] },
+  release: { purity: "edge", imports: ["platform", "console"] },
   bench: { purity: "edge", imports: "anything" },
 };
 
@@ -198,7 +201,7 @@ export const exampleImports: readonly string[] = ["client", "streams"];
 export const testImports: readonly string[] = ["storage-testing"];
 
 /** Tests of edge packages and examples may also start a cluster, call it and check its history. */
-export const edgeTestImports: readonly string[] = ["testing", "sim", "client", "wire"];
+export const edgeTestImports: readonly string[] = ["testing", "sim", "client", "wire", "platform"];
 
 /** A library or Node module that only some packages may import. */
 export interface Confinement {
@@ -286,6 +289,14 @@ export const markupWords: readonly BannedWord[] = [
   {
     pattern: /\b(dangerouslySetInnerHTML|(inner|outer|insertAdjacent)HTML|setHTMLUnsafe|srcdoc)\b/,
     instead: "render the text as a child of an element",
+  },
+];
+
+/** These words are banned in the code and the strings of packages/, except in `platform`. */
+export const platformWords: readonly BannedWord[] = [
+  {
+    pattern: /\b(process|os)\.platform\b|"(win32|darwin)"|(?<=["`])\/(proc|sys|dev|bin)\b/,
+    instead: "use @sordini/platform",
   },
 ];
 

@@ -74,6 +74,14 @@ export function environmentIsReadAtTheEdge({ packages }: Repository): string[] {
     .flatMap(({ path, code }) => occurrences({ path, text: code, words }));
 }
 
+/** Checks that only one shipped package depends on the operating system. */
+export function platformStaysConfined({ packages }: Repository): string[] {
+  return packages
+    .filter(({ id, directory }) => directory.startsWith("packages/") && id !== "platform")
+    .flatMap(({ files }) => files.filter(({ isTest }) => !isTest))
+    .flatMap(({ path, text }) => occurrences({ path, text, words: rules.platformWords }));
+}
+
 /** Checks that no shipped code parses text as HTML. */
 export function textNeverBecomesMarkup({ packages }: Repository): string[] {
   return packages

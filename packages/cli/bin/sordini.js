@@ -10,8 +10,8 @@ async function start() {
   const isServer = command === "server" || (command === "kafka" && tool === "server-start");
   if (isServer) {
     // As process 1 of a container, a server must handle stop signals from the very start.
-    (await import("@sordini/server/stop-signals")).listenForStop();
-    await (await import("@sordini/server/prepare-process")).prepareServerProcess();
+    if (process.pid === 1) (await import("@sordini/server/stop-signals")).listenForStop();
+    (await import("@sordini/server/prepare-process")).prepareServerProcess();
   }
   (await import("@sordini/server/own-sources")).resolveOwnSources();
   await import("../src/main.ts");

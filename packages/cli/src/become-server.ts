@@ -6,7 +6,7 @@ import { Exit } from "./errors.ts";
  * flags. Throws `Exit` when the server has stopped.
  */
 export async function becomeServer(...args: Parameters<typeof runServer>): Promise<never> {
-  await (await import("@sordini/server/prepare-process")).prepareServerProcess();
+  (await import("@sordini/server/prepare-process")).prepareServerProcess();
   const server = await import("@sordini/server/run");
   throw new Exit(await server.runServer(...args));
 }

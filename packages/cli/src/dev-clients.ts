@@ -1,7 +1,9 @@
 // These functions tell the user of `sordini dev` how to connect.
 
 import { join } from "node:path";
+import { setVariableLine } from "@sordini/platform";
 import { writeFileAtomically } from "@sordini/security/atomic-file";
+import { formatProperties } from "@sordini/server/properties";
 import type { Cluster } from "@sordini/testing";
 import { shellWord } from "./output/shell-word.ts";
 
@@ -25,7 +27,7 @@ export function plainInstructions({ bootstrap }: Cluster): string[] {
   return [
     "Any Kafka client, such as kafkajs or kcat, can connect to these addresses.",
     "In another terminal:",
-    `  export SORDINI_BOOTSTRAP=${bootstrap}`,
+    `  ${setVariableLine({ name: "SORDINI_BOOTSTRAP", value: bootstrap })}`,
   ];
 }
 
@@ -34,8 +36,8 @@ export function writeClientFiles(cluster: Cluster): void {
   const files = {
     "sdk.json": JSON.stringify(cluster.clientOptions, null, 2),
     "kafkajs.json": JSON.stringify(cluster.kafkajsOptions, null, 2),
-    "client.properties": propertiesText(cluster.javaProperties).replaceAll("\\", "\\\\"),
-    "kcat.conf": propertiesText(cluster.librdkafkaProperties),
+    "client.properties": formatProperties(cluster.javaProperties).trimEnd(),
+    "kcat.conf": kcatConfigText(cluster.librdkafkaProperties),
   };
   for (const [name, text] of Object.entries(files)) {
     writeFileAtomically(join(cluster.security.directory, name), `${text}\n`, { isSecret: true });
@@ -58,11 +60,12 @@ export function secureInstructions({ bootstrap, security }: Cluster): string[] {
     "",
     "In another terminal:",
     `  npx sordini profile set dev ${commandConfig}`,
-    "  export SORDINI_PROFILE=dev",
+    `  ${setVariableLine({ name: "SORDINI_PROFILE", value: "dev" })}`,
   ];
 }
 
-function propertiesText(properties: Readonly<Record<string, string>>): string {
+/** Unlike Java, kcat does not interpret backslashes. */
+function kcatConfigText(properties: Readonly<Record<string, string>>): string {
   return Object.entries(properties)
     .map(([key, value]) => `${key}=${value}`)
     .join("\n");

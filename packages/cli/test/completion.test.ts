@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { type Admin, SordiniError } from "@sordini/client";
+import { supports } from "@sordini/platform";
 import { expect, test } from "vitest";
 import { completionScript } from "../src/completion/scripts.ts";
 import { run } from "../src/run.ts";
@@ -77,21 +78,24 @@ test("never prompts for a password, even on a terminal", async () => {
   expect([context.stdout.text, context.stderr.text]).toEqual(["words\n", ""]);
 });
 
-test("bash inserts nothing that runs a command, even after an opening quote", () => {
-  // U+0378 is not printable, so bash quotes this id as $'...', which means nothing inside "...".
-  const groups = ["$(echo injected >&3)\u0378", "$(echo injected >&3)"];
-  const script = [
-    completionScript("bash"),
-    `sordini() { printf '%s\\n' words "$GROUP_IDS"; }`,
-    `COMP_LINE='sordini group lag "' COMP_POINT=19`,
-    "_sordini sordini ''",
-    'for word in "${COMPREPLY[@]}"; do eval ": \\"$word\\"" 3>&1; done',
-    'echo "${#COMPREPLY[@]} offered"',
-  ];
-  const env = { PATH: process.env["PATH"], GROUP_IDS: groups.join("\n") };
-  const output = execFileSync("bash", ["--norc", "-c", script.join("\n")], {
-    env,
-    encoding: "utf8",
-  });
-  expect(output).toBe("1 offered\n");
-});
+test.runIf(supports.posixShell)(
+  "bash inserts nothing that runs a command, even after an opening quote",
+  () => {
+    // U+0378 is not printable, so bash quotes this id as $'...', which means nothing inside "...".
+    const groups = ["$(echo injected >&3)\u0378", "$(echo injected >&3)"];
+    const script = [
+      completionScript("bash"),
+      `sordini() { printf '%s\\n' words "$GROUP_IDS"; }`,
+      `COMP_LINE='sordini group lag "' COMP_POINT=19`,
+      "_sordini sordini ''",
+      'for word in "${COMPREPLY[@]}"; do eval ": \\"$word\\"" 3>&1; done',
+      'echo "${#COMPREPLY[@]} offered"',
+    ];
+    const env = { PATH: process.env["PATH"], GROUP_IDS: groups.join("\n") };
+    const output = execFileSync("bash", ["--norc", "-c", script.join("\n")], {
+      env,
+      encoding: "utf8",
+    });
+    expect(output).toBe("1 offered\n");
+  },
+);

@@ -1,6 +1,7 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
+import { supports } from "@sordini/platform";
 import type { SaslOptions } from "@sordini/security";
 import { createCa, issueClientCertificate } from "@sordini/security/certificates";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -152,7 +153,7 @@ describe("profiles", () => {
   });
 
   test("S12: are private to their owner, and no command prints the password", async () => {
-    expect(statSync(file()).mode & 0o777).toBe(0o600);
+    if (supports.fileModes) expect(statSync(file()).mode & 0o777).toBe(0o600);
     for (const format of ["table", "json"]) {
       const { stdout } = await sordini(`profile show prod -o ${format}`);
       expect(stdout).toContain("(hidden)");

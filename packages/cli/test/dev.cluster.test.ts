@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { supports } from "@sordini/platform";
 import kafkajs from "kafkajs";
-import { afterAll, expect, onTestFinished, test } from "vitest";
-import { serverNodeFlags } from "@sordini/server/node-flags";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { chooseHttpPorts, defaultPorts } from "../src/dev-cluster.ts";
 import { binary, Sordini, sordini } from "./support/binary.ts";
 import { runInProcess } from "./support/console.ts";
@@ -70,14 +70,15 @@ test("produces and consumes, and resumes from --data after a restart", async () 
   await expectReplicatedDefaults(bootstrap);
 
   dev.process.kill("SIGINT");
-  expect(await dev.finished).toMatchObject({ exitCode: 0, stderr: "stopping\n" });
+  const interrupted = await dev.finished;
+  if (supports.signals) expect(interrupted).toMatchObject({ exitCode: 0, stderr: "stopping\n" });
 
   await using again = new Sordini(["dev", "--data", join(data, "walk"), "--port", String(port)]);
   await served(again);
   await runInProcess(["cluster", "wait"], on);
   expect(await runInProcess(["consume", "flights", ...format], on)).toEqual(read);
   again.process.kill("SIGTERM");
-  expect((await again.finished).exitCode).toBe(0);
+  expect((await again.finished).exitCode).toBe(supports.signals ? 0 : null);
 });
 
 /** Topics default to three replicas and min.insync.replicas=2. */
@@ -120,21 +121,37 @@ test("rejects a lower broker count for existing data, and a port in use", async 
   await new Promise((resolve) => taken.close(resolve));
 });
 
-// The server re-executes itself with other Node flags, which used to lose a pending signal.
-test("sordini server stops on a signal that arrives during startup", () => {
-  const config = join(data, "by-hand.properties");
-  const voters = "controller.quorum.voters=1@127.0.0.1:1";
-  writeFileSync(config, `process.roles=broker\nnode.id=1\n${voters}\nlog.dirs=${data}/by-hand\n`);
-  const hook =
-    "data:text/javascript,import{registerHooks}from'node:module';registerHooks({load(u,c,n){" +
-    `if(u.endsWith('/node-flags.ts')&&!process.execArgv.includes('${serverNodeFlags[1]}'))` +
-    "process.kill(process.pid,'SIGTERM');return n(u,c)}})";
-  const ended = spawnSync(
-    process.execPath,
-    ["--import", hook, binary, "server", "--config", config],
-    { encoding: "utf8", timeout: 60_000 },
-  );
-  expect(ended).toMatchObject({ status: 0, signal: null, stdout: "" });
+describe.runIf(supports.execve)("sordini server does not lose a SIGTERM", () => {
+  function runServerAfter(preload: string) {
+    const config = join(data, "by-hand.properties");
+    const voters = "controller.quorum.voters=1@127.0.0.1:1";
+    writeFileSync(config, `process.roles=broker\nnode.id=1\n${voters}\nlog.dirs=${data}/by-hand\n`);
+    const url = `data:text/javascript,${encodeURIComponent(preload)}`;
+    const args = ["--import", url, binary, "server", "--config", config];
+    return spawnSync(process.execPath, args, { timeout: 60_000, killSignal: "SIGKILL" });
+  }
+
+  test("that arrives just before it re-executes itself", () => {
+    const ended = runServerAfter(`
+      const { execve } = process;
+      process.execve = (...args) => process.kill(process.pid, "SIGTERM") && execve(...args);`);
+    expect(ended.signal).toBe("SIGTERM");
+  });
+
+  test("as process 1, which must have a handler at all times", () => {
+    const ended = runServerAfter(`
+      import { registerHooks } from "node:module";
+      const { pid } = process;
+      Object.defineProperty(process, "pid", { value: 1 });
+      process.execve = () => process.exit(99);
+      registerHooks({
+        load(url, context, next) {
+          if (url.endsWith("/node-flags.ts")) process.kill(pid, "SIGTERM");
+          return next(url, context);
+        },
+      });`);
+    expect(ended).toMatchObject({ status: 0, signal: null });
+  });
 });
 
 test("sordini server loads neither the other commands nor the SDK", () => {

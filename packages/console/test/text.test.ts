@@ -1,4 +1,5 @@
 import { execFileSync } from "node:child_process";
+import { supports } from "@sordini/platform";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { filterRows, sortRows } from "../src/ui/components/table-rows.ts";
@@ -43,14 +44,17 @@ test("other values go into the query, and short paths lead to a section's first 
   expect(matchPath("/ui/topics/a/b")).toBeNull();
 });
 
-test("a shell receives every name unchanged, and invisible characters are escaped", () => {
-  const words = hostileNames.map(shellQuote).join(" ");
-  const output = execFileSync("bash", ["-c", `printf '%s\\0' ${words}`], { encoding: "utf8" });
-  expect(output.split("\0").slice(0, -1)).toEqual(hostileNames);
-  expect(words).not.toMatch(/\p{C}/u);
-});
+test.runIf(supports.posixShell)(
+  "a shell receives every name unchanged, and invisible characters are escaped",
+  () => {
+    const words = hostileNames.map(shellQuote).join(" ");
+    const output = execFileSync("bash", ["-c", `printf '%s\\0' ${words}`], { encoding: "utf8" });
+    expect(output.split("\0").slice(0, -1)).toEqual(hostileNames);
+    expect(words).not.toMatch(/\p{C}/u);
+  },
+);
 
-test("a NUL does not shorten a name to another one", () => {
+test.runIf(supports.posixShell)("a NUL does not shorten a name to another one", () => {
   const command = `printf %s ${shellQuote("orders\0-old")}`;
   expect(execFileSync("bash", ["-c", command], { encoding: "utf8" })).toBe("orders\\0-old");
 });

@@ -1,6 +1,7 @@
 import fs from "node:fs";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
+import { retryWhileBusy, supports } from "@sordini/platform";
 import {
   type DirectoryEntry,
   type File,
@@ -79,11 +80,12 @@ export class NodeFiles implements Files {
   }
 
   async rename({ from, to }: { readonly from: string; readonly to: string }): Promise<void> {
-    await withFileErrors(from, () => fs.promises.rename(from, to));
+    await withFileErrors(from, () => retryWhileBusy(() => fs.promises.rename(from, to)));
   }
 
   async remove(path: string): Promise<void> {
-    await withFileErrors(path, () => fs.promises.rm(path, { recursive: true, force: true }));
+    const remove = () => fs.promises.rm(path, { recursive: true, force: true });
+    await withFileErrors(path, () => retryWhileBusy(remove));
   }
 
   async freeBytes(directory: string): Promise<number> {
@@ -97,8 +99,7 @@ export class NodeFiles implements Files {
   }
 
   async syncDirectory(directory: string): Promise<void> {
-    // Windows cannot open a directory, and NTFS journals its entries.
-    if (process.platform === "win32") return;
+    if (!supports.directorySync) return;
     await withFileErrors(directory, async () => {
       const descriptor = await descriptorOf(directory, fs.constants.O_DIRECTORY);
       try {

@@ -3,9 +3,11 @@
 import { once } from "node:events";
 import type { Socket } from "node:net";
 import { parseArgs } from "node:util";
+import { supports } from "@sordini/platform";
 import { overridesOf } from "./config/overrides.ts";
 import type { Property } from "./config/properties.ts";
 import { runServer, runSupervised } from "./run-server.ts";
+import { requestStop } from "./stop-signals.ts";
 
 const { values } = parseArgs({
   options: {
@@ -17,9 +19,10 @@ const { values } = parseArgs({
   },
 });
 // Stdin closes when the parent process dies. A server started by a test must not outlive it.
+// Any input requests a controlled shutdown, because Windows has no SIGTERM.
 if (values["end-with-stdin"] === true) {
   const stdin = process.stdin as Socket;
-  stdin.resume();
+  stdin.on("data", requestStop);
   stdin.unref();
   stdin.once("close", () => process.exit(1));
 }
@@ -47,6 +50,11 @@ async function run(): Promise<number> {
 async function joinSupervisor(index: number): Promise<number> {
   process.once("disconnect", () => process.exit(1));
   if (!process.connected) return 1;
+  process.on("message", (message) => {
+    if (message === "stop") requestStop();
+  });
+  // On Windows, this process shares the supervisor's console, and must leave Ctrl-C to it.
+  if (!supports.signals) process.removeAllListeners("SIGINT").on("SIGINT", () => undefined);
   const [properties] = (await once(process, "message")) as [readonly Property[]];
   const onReady = (line: string): void => void process.send?.(line);
   return runSupervised({ properties, environment: process.env }, { index, onReady });

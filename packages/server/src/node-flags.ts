@@ -1,4 +1,5 @@
 import { setFlagsFromString } from "node:v8";
+import { supports } from "@sordini/platform";
 
 /** Bun and Deno report a Node version too, but they have other engines and flags. */
 const isNode = !("bun" in process.versions || "deno" in process.versions);
@@ -56,9 +57,11 @@ export function preloadBuiltins(): void {
 
 /**
  * Re-executes this process with the server flags if any are missing, keeping its process id and
- * arguments. Does nothing on platforms without execve.
+ * arguments. Does nothing on platforms without execve. Process 1 is not re-executed either, because
+ * the kernel would drop its signals until the new program has installed handlers.
  */
 export function restartWithServerFlags(): void {
+  if (!supports.execve || process.pid === 1) return;
   const missing = serverNodeFlags.filter((flag) => !process.execArgv.includes(flag));
   if (missing.length === 0 || process.execve === undefined) return;
   const args = [...missing, ...process.execArgv, ...process.argv.slice(1)];

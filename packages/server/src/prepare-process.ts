@@ -1,23 +1,19 @@
-import { setImmediate } from "node:timers/promises";
 import { preloadBuiltins, restartWithServerFlags } from "./node-flags.ts";
 import { listenForStop } from "./stop-signals.ts";
 
-let prepared: Promise<void> | null = null;
+let isPrepared = false;
 
 /**
- * Installs the stop signal handlers, re-executes this process if it lacks the server's Node flags,
+ * Re-executes this process if it lacks the server's Node flags, installs the stop signal handlers,
  * and preloads Node's built-in modules. Call it before loading other code, which would otherwise be
  * loaded twice. Further calls do nothing.
  */
-export function prepareServerProcess(): Promise<void> {
-  prepared ??= prepare();
-  return prepared;
-}
-
-async function prepare(): Promise<void> {
-  const stop = listenForStop();
-  // Restarting the process would discard a pending stop signal, so let it arrive first.
-  await setImmediate();
-  if (!stop.aborted) restartWithServerFlags();
+export function prepareServerProcess(): void {
+  if (isPrepared) return;
+  isPrepared = true;
+  // The restart would discard a signal that a handler has caught. Without a handler, the signal
+  // ends the process, which has opened no file yet.
+  restartWithServerFlags();
+  listenForStop();
   preloadBuiltins();
 }

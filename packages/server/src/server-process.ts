@@ -1,6 +1,6 @@
-import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
+import { listProcesses, readProcessFile, readProcessLink } from "@sordini/platform";
 import { overridesOf } from "./config/overrides.ts";
 import type { ConfigSources } from "./config/read.ts";
 import { ServerError } from "./server-error.ts";
@@ -21,10 +21,10 @@ export interface ServerProcess {
  */
 export function findServerProcess(): ServerProcess {
   const advice = "Pass --config to check a particular server.";
-  if (process.platform !== "linux") {
+  const pids = listProcesses();
+  if (pids.length === 0) {
     throw new ServerError(`A running server can only be found on Linux. ${advice}`);
   }
-  const pids = readdirSync("/proc").filter((name) => /^\d+$/.test(name));
   const [server, ...others] = pids.flatMap((pid) => readServerProcess(pid) ?? []);
   if (server === undefined) throw new ServerError(`No server is running as this user. ${advice}`);
   if (others.length === 0) return server;
@@ -56,23 +56,16 @@ export function parseServerCommand(
   return { configFile: values.config, overrides };
 }
 
-function readServerProcess(pid: string): ServerProcess | null {
-  const readList = (name: string) => readFileSync(`/proc/${pid}/${name}`, "utf8").split("\0");
-  const isShared = (link: string): boolean =>
-    readlinkSync(`/proc/${pid}/${link}`) === readlinkSync(`/proc/self/${link}`);
-  try {
-    // An init process has the server's arguments too, and containers may share their process ids.
-    if (!isShared("exe") || !isShared("ns/mnt")) return null;
-    const command = parseServerCommand(readList("cmdline"));
-    if (command === null) return null;
-    const variables = readList("environ").map((entry) => entry.split(/=(.*)/s, 2));
-    const environment = Object.fromEntries(variables) as Record<string, string>;
-    const workingDirectory = readlinkSync(`/proc/${pid}/cwd`);
-    return { sources: { ...command, environment }, workingDirectory };
-  } catch (error) {
-    // The process has exited, or belongs to another user.
-    const { code = "" } = error as NodeJS.ErrnoException;
-    if (["ENOENT", "ESRCH", "EACCES", "EPERM"].includes(code)) return null;
-    throw error;
-  }
+function readServerProcess(pid: number): ServerProcess | null {
+  const readList = (name: string) => readProcessFile(pid, name)?.split("\0") ?? [];
+  const isShared = (link: string) => readProcessLink(pid, link) === readProcessLink("self", link);
+  // An init process has the server's arguments too, and containers may share their process ids.
+  if (!isShared("exe") || !isShared("ns/mnt")) return null;
+  const command = parseServerCommand(readList("cmdline"));
+  if (command === null) return null;
+  const variables = readList("environ").map((entry) => entry.split(/=(.*)/s, 2));
+  const environment = Object.fromEntries(variables) as Record<string, string>;
+  const workingDirectory = readProcessLink(pid, "cwd");
+  if (workingDirectory === null) return null; // The process has just exited.
+  return { sources: { ...command, environment }, workingDirectory };
 }

@@ -20,6 +20,12 @@ export function listenForStop(): AbortSignal {
   return stop;
 }
 
+/** Stops this server as SIGTERM does. A parent process that cannot send signals requests this. */
+export function requestStop(): void {
+  listenForStop();
+  process.emit("SIGTERM", "SIGTERM");
+}
+
 /** Resolves once `signal` aborts. */
 export function whenStopped(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {

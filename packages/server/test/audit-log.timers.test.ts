@@ -1,13 +1,14 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { devNull, tmpdir } from "node:os";
 import { join } from "node:path";
 import { type AuditEvent, disabledAudit } from "@sordini/base";
+import { supports } from "@sordini/platform";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { AuditLog, foldLimits, foldWindowMs } from "../src/audit/audit-log.ts";
 import { openAuditLog } from "../src/audit/open-audit-log.ts";
 import { RotatingFile, type RotatingFileOptions } from "../src/audit/rotating-file.ts";
 import { loadConfig } from "../src/config/load.ts";
-import { parseProperties } from "../src/config/properties.ts";
+import { formatProperties, parseProperties } from "../src/config/properties.ts";
 import { systemClock, systemTimers } from "../src/ports/time.ts";
 
 const failedLogin: AuditEvent = {
@@ -115,11 +116,11 @@ describe("RotatingFile", () => {
 
   test("only the owner can read the file, also after another program has removed it", async () => {
     const { path, writeAndWait, read } = await openFile();
-    expect(statSync(path).mode & 0o777).toBe(0o600);
+    if (supports.fileModes) expect(statSync(path).mode & 0o777).toBe(0o600);
     rmSync(path);
     await writeAndWait("a\n");
     expect(read()).toBe("a\n");
-    expect(statSync(path).mode & 0o777).toBe(0o600);
+    if (supports.fileModes) expect(statSync(path).mode & 0o777).toBe(0o600);
   });
 
   test("keeps a bounded number of old files", async () => {
@@ -148,7 +149,7 @@ describe("RotatingFile", () => {
   });
 
   test("refuses a path that it must not rename", async () => {
-    await expect(openFile({ path: "/dev/null" })).rejects.toThrow("not a regular file");
+    await expect(openFile({ path: devNull })).rejects.toThrow("not a regular file");
   });
 });
 
@@ -168,7 +169,9 @@ describe("openAuditLog", () => {
   });
 
   test("a file that cannot be created stops the start", async () => {
-    const opening = open("sordini.audit.log=/dev/null/audit.log");
+    const opening = open(
+      formatProperties({ "sordini.audit.log": join(import.meta.filename, "a") }),
+    );
     await expect(opening).rejects.toThrow(/^Cannot open the audit log .*: set sordini.audit.log/);
   });
 });

@@ -1,5 +1,5 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { devNull, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { LogSink } from "@sordini/base";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -23,7 +23,7 @@ async function processesFor(...extraOverrides: string[]) {
     "sordini.broker.count=2",
     ...extraOverrides,
   ];
-  const settings = readSettings({ configFile: "/dev/null", overrides, environment: {} });
+  const settings = readSettings({ configFile: devNull, overrides, environment: {} });
   const { config } = await loadResolvingHosts(settings);
   return brokerProcesses(processConfigsOf(config), { settings, log: {} as LogSink });
 }

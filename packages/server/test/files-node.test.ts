@@ -3,6 +3,7 @@ import { once } from "node:events";
 import fs from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
+import { supports } from "@sordini/platform";
 import type { File } from "@sordini/storage";
 import { runRandomFileOperations, filesContractTests, MemoryFiles } from "@sordini/storage-testing";
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
@@ -114,12 +115,12 @@ describe("a lock across processes", () => {
     const { files, directory } = await emptyDirectory();
     await fs.writeFile(path.join(directory, `.lock-${process.ppid}-1`), "");
     const lock = await files.lock(directory);
-    expect(lock).toHaveProperty(process.platform === "linux" ? "release" : "heldBy");
+    expect(lock).toHaveProperty("release");
     if ("release" in lock) await lock.release();
   });
 });
 
-describe("links", () => {
+describe.runIf(supports.symbolicLinks)("links", () => {
   test("the error names a broken link anywhere in the path", async () => {
     const { files, directory } = await emptyDirectory();
     const link = path.join(directory, "link");
@@ -149,7 +150,7 @@ describe("links", () => {
   });
 });
 
-const hasPipes = spawnSync("mkfifo", [path.join(root, "pipe")]).status === 0;
+const hasPipes = supports.posixShell && spawnSync("mkfifo", [path.join(root, "pipe")]).status === 0;
 
 describe("special files do not block the process", () => {
   test.skipIf(!hasPipes)("a pipe", async () => {

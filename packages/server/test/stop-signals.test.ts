@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { supports } from "@sordini/platform";
 import { expect, test } from "vitest";
 
 // This program handles stop signals and never exits by itself. Node cannot open a terminal, so the
@@ -51,7 +52,7 @@ async function outputAfter(
   }
 }
 
-test.each([[[0]], [[2]], [[0, 2]]])(
+test.runIf(supports.signals).each([[[0]], [[2]], [[0, 2]]])(
   "a second Ctrl-C in a terminal exits immediately: %j",
   async (terminals) => {
     expect(await outputAfter(["SIGINT", "SIGTERM", "SIGINT"], terminals)).toEqual([
@@ -63,11 +64,14 @@ test.each([[[0]], [[2]], [[0, 2]]])(
   },
 );
 
-test("without a terminal, repeated signals do not cut the shutdown short", async () => {
-  expect(await outputAfter(["SIGINT", "SIGINT", "SIGHUP"], [])).toEqual([
-    "runs",
-    "stops SIGINT",
-    "outlived SIGINT",
-    "outlived SIGHUP",
-  ]);
-});
+test.runIf(supports.signals)(
+  "without a terminal, repeated signals do not cut the shutdown short",
+  async () => {
+    expect(await outputAfter(["SIGINT", "SIGINT", "SIGHUP"], [])).toEqual([
+      "runs",
+      "stops SIGINT",
+      "outlived SIGINT",
+      "outlived SIGHUP",
+    ]);
+  },
+);

@@ -1,19 +1,11 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { rmSync } from "node:fs";
+import { watchdogCommand } from "@sordini/platform";
 
 // A test can end without closing its cluster: on an exception, process.exit, Ctrl-C, or when the
 // runner kills a worker after a timeout. If this process can still run code, its "exit" handler
-// cleans up. Otherwise a watchdog shell in its own process group cleans up when its stdin closes.
+// cleans up. Otherwise a watchdog in its own process group cleans up when its stdin closes.
 // We do not use signal handlers, because they change how the user's program exits and miss SIGKILL.
-
-/** Each input line lists the pids of the running nodes. $1 is the directory to delete, or empty. */
-const watchdogScript = `
-trap '' INT TERM HUP
-pids=
-while read -r line; do pids=$line; done
-[ -z "$pids" ] || kill -9 $pids
-[ -z "$1" ] || rm -rf -- "$1" || { sleep 1; rm -rf -- "$1"; }
-`;
 
 /** Ensures that a cluster's processes and temporary directory do not outlive this process. */
 export class ExitCleanup {
@@ -29,12 +21,11 @@ export class ExitCleanup {
   /** `temporaryDirectory` is null if the user supplied the directory, which is never deleted. */
   constructor(temporaryDirectory: string | null) {
     this.#directory = temporaryDirectory;
-    const args = ["-c", watchdogScript, "sordini-watchdog", temporaryDirectory ?? ""];
-    this.#watchdog = spawn("/bin/sh", args, {
+    this.#watchdog = spawn(...watchdogCommand(temporaryDirectory), {
       detached: true,
       stdio: ["pipe", "ignore", "ignore"],
     });
-    // Windows has no shell. There the "exit" handler still runs, and nodes exit when stdin closes.
+    // In an image without a shell, the "exit" handler still runs, and nodes exit with stdin.
     this.#watchdog.on("error", () => undefined).unref();
     this.#watchdog.stdin?.on("error", () => undefined);
     if (ExitCleanup.#all.size === 0) process.on("exit", ExitCleanup.#removeAll);
@@ -57,8 +48,8 @@ export class ExitCleanup {
     if (!ExitCleanup.#all.delete(this)) return;
     if (ExitCleanup.#all.size === 0) process.off("exit", ExitCleanup.#removeAll);
     for (const child of this.#children) child.kill("SIGKILL");
-    // Retries are needed because a node that is being killed may still create a file.
-    const options = { recursive: true, force: true, maxRetries: 3 };
+    // Retries are needed because a node that is being killed may still create or hold a file.
+    const options = { recursive: true, force: true, maxRetries: 10 };
     if (this.#directory !== null) rmSync(this.#directory, options);
     if (this.#watchdog.pid !== undefined) this.#watchdog.kill("SIGKILL");
   }

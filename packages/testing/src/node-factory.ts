@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { formatProperties } from "@sordini/server/properties";
 import type { ExitCleanup } from "./exit-cleanup.ts";
 import type { FaultInjector } from "./faults/fault-injector.ts";
 import { chooseLayouts, listenersText, type NodeLayout } from "./layout.ts";
@@ -61,10 +62,11 @@ export class NodeFactory {
     };
     mkdirSync(nodeDirectory, { recursive: true });
     const configFile = join(nodeDirectory, "server.properties");
-    const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
     // A secure cluster's settings contain a password, and only a new file gets the given mode.
     if (security !== null) rmSync(configFile, { force: true });
-    writeFileSync(configFile, `${lines.join("\n")}\n`, { mode: security === null ? 0o666 : 0o600 });
+    writeFileSync(configFile, formatProperties(settings), {
+      mode: security === null ? 0o666 : 0o600,
+    });
     const proxies = createProxies(layout, options);
     const agent = await faults?.addNode(nodeId, join(nodeDirectory, "faults"));
     return new NodeProcess({

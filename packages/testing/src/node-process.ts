@@ -3,6 +3,7 @@ import { createWriteStream } from "node:fs";
 import { createRequire } from "node:module";
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
+import { supports } from "@sordini/platform";
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import type { ListenerProxy } from "./proxy.ts";
 
@@ -54,6 +55,7 @@ export class NodeProcess {
   readonly #onLogLine: (line: string) => void;
   readonly #onSpawn: (child: ChildProcess) => void;
   #keepsParentAlive = true;
+  #isStopping = false;
   #child: ChildProcess | null = null;
   #exited: Promise<number | null> = Promise.resolve(null);
   #lastExit: ProcessExit | null = null;
@@ -110,8 +112,10 @@ export class NodeProcess {
     const [command = process.execPath, ...args] = [...this.#launcher, ...server];
     const child = spawn(command, args, { stdio: ["pipe", "pipe", "pipe"] });
     this.#child = child;
+    child.stdin.on("error", () => undefined); // A node may exit before it reads a stop request.
     this.#onSpawn(child);
     this.#lastExit = null;
+    this.#isStopping = false;
     const lastLines: string[] = [];
     const log = createWriteStream(this.logFile, { flags: "a" });
     createInterface({ input: child.stderr }).on("line", (line) => {
@@ -145,7 +149,7 @@ export class NodeProcess {
     await Promise.race([served, ended]);
     // An exit after startup is not a startup failure.
     ended.catch(() => undefined);
-    if (!this.#keepsParentAlive && !child.killed) this.#handles("unref");
+    if (!this.#keepsParentAlive && !child.killed && !this.#isStopping) this.#handles("unref");
   }
 
   /** From the next start on, the node keeps this process alive only while starting or stopping. */
@@ -153,10 +157,12 @@ export class NodeProcess {
     this.#keepsParentAlive = false;
   }
 
-  /** Sends SIGTERM for a controlled shutdown and resolves to the exit code. */
+  /** Performs a controlled shutdown, as SIGTERM does, and resolves to the exit code. */
   stop(): Promise<number | null> {
+    this.#isStopping = true;
     this.#handles("ref");
-    this.#child?.kill("SIGTERM");
+    if (supports.signals) this.#child?.kill("SIGTERM");
+    else this.#child?.stdin?.write("stop\n");
     return this.#exited;
   }
 
@@ -167,8 +173,13 @@ export class NodeProcess {
     await this.#exited;
   }
 
-  /** Sends any signal, such as SIGSTOP to freeze the node or SIGCONT to resume it. */
+  /**
+   * Sends a signal, such as SIGSTOP to freeze the node or SIGCONT to resume it. Throws on Windows.
+   */
   signal(signal: NodeJS.Signals): void {
+    if (!supports.signals) {
+      throw new Error(`Cannot send ${signal}: Windows has no signals. Use stop() or kill().`);
+    }
     this.#child?.kill(signal);
   }
 

@@ -1,6 +1,7 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
+import { supports } from "@sordini/platform";
 import { Kafka, logLevel } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../src/cluster.ts";
@@ -60,7 +61,8 @@ test("only the owner can read the files that contain a secret", () => {
     cluster.security.storesOf(1).keyStoreFile,
     join(cluster.directory, "node-1", "server.properties"),
   ];
-  expect(files.map((file) => statSync(file).mode & 0o777)).toEqual(files.map(() => 0o600));
+  if (supports.fileModes)
+    expect(files.map((file) => statSync(file).mode & 0o777)).toEqual(files.map(() => 0o600));
 });
 
 test("a misspelled permission is refused", async () => {

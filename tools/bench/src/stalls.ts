@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 
 export const stallProbe = fileURLToPath(new URL("./stall-probe.js", import.meta.url));
 
@@ -9,7 +9,8 @@ export const stallProbeLauncher = launcherWith([stallProbe]);
 
 /** Returns a cluster `launcher` that makes each node import the given files first. */
 export function launcherWith(probes: readonly string[]): readonly string[] {
-  const imports = probes.map((probe) => `--import=${probe}`).join(" ");
+  // Unlike a path, a URL contains no spaces, at which Node would split the variable.
+  const imports = probes.map((probe) => `--import=${pathToFileURL(probe).href}`).join(" ");
   return ["env", `NODE_OPTIONS=${process.env.NODE_OPTIONS ?? ""} ${imports}`];
 }
 
@@ -36,7 +37,7 @@ export class IdleProcess implements Disposable {
   readonly stalls = new LongestStall();
   readonly #child = spawn(
     process.execPath,
-    ["--import", stallProbe, "-e", "process.stdin.resume()"],
+    ["--import", pathToFileURL(stallProbe).href, "-e", "process.stdin.resume()"],
     {
       stdio: ["pipe", "ignore", "pipe"],
     },

@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
+import { npmCommand } from "@sordini/platform";
 import { buildProduct } from "./build.ts";
 import { type Product, products } from "./products.ts";
 
@@ -23,7 +24,7 @@ interface PackReport {
 export async function buildTarballs(output: string): Promise<Tarball[]> {
   for (const product of products) await buildProduct(product, join(output, product.directory));
   const args = ["pack", "--json", ...products.map(({ directory }) => `./${directory}`)];
-  const json = execFileSync("npm", args, { cwd: output, encoding: "utf8" });
+  const json = execFileSync(...npmCommand(args), { cwd: output, encoding: "utf8" });
   const reports = Object.values(JSON.parse(json) as Record<string, PackReport>);
   return reports.map(({ filename, size, unpackedSize, files }, index) => ({
     product: products[index] as Product,

@@ -1,3 +1,4 @@
+import { withForwardSlashes } from "@sordini/platform";
 import type { NodeCertificateOptions, StoredCertificate } from "@sordini/security/certificates";
 
 /** Returns the settings with which a node requires mutual TLS on every listener. */
@@ -54,9 +55,9 @@ export function clientAdvice(name: string, files: StoredCertificate): string {
 function storeSettings({ keyStoreFile, trustStoreFile }: StoredCertificate): string[] {
   return [
     "ssl.keystore.type=PEM",
-    `ssl.keystore.location=${keyStoreFile}`,
+    `ssl.keystore.location=${withForwardSlashes(keyStoreFile)}`,
     "ssl.truststore.type=PEM",
-    `ssl.truststore.location=${trustStoreFile}`,
+    `ssl.truststore.location=${withForwardSlashes(trustStoreFile)}`,
   ];
 }
 

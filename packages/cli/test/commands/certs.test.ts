@@ -8,6 +8,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
+import { supports, withForwardSlashes } from "@sordini/platform";
 import { createCa, issueClientCertificate } from "@sordini/security/certificates";
 import { loadConfig, parseProperties } from "@sordini/server";
 import { describe, expect, test } from "vitest";
@@ -25,7 +26,7 @@ function modesIn(directory: string): Record<string, number> {
   return Object.fromEntries(
     files
       .filter(({ stats }) => stats.isFile())
-      .map(({ path, stats }) => [path, stats.mode & 0o777]),
+      .map(({ path, stats }) => [withForwardSlashes(path), stats.mode & 0o777]),
   );
 }
 
@@ -34,13 +35,14 @@ describe("certs create", () => {
     const directory = temporaryDirectory();
     const { exitCode } = await create(directory, "--node 1=kafka-1,10.0.0.1 --client alice");
     expect(exitCode).toBe(0);
+    const ownerOnly: unknown = supports.fileModes ? 0o600 : expect.any(Number);
     expect(modesIn(directory)).toEqual({
       "ca.crt": expect.any(Number),
-      "ca.key": 0o600,
+      "ca.key": ownerOnly,
       "client-alice/ca.crt": expect.any(Number),
-      "client-alice/keystore.pem": 0o600,
+      "client-alice/keystore.pem": ownerOnly,
       "node-1/ca.crt": expect.any(Number),
-      "node-1/keystore.pem": 0o600,
+      "node-1/keystore.pem": ownerOnly,
     });
     const store = read(directory, "node-1/keystore.pem");
     const certificate = new X509Certificate(store);

@@ -1,4 +1,5 @@
 import { type ChildProcess, fork } from "node:child_process";
+import { wasAbortedOrKilled } from "@sordini/platform";
 import type { MemoryLimits } from "./memory-limits.ts";
 import type { Call, HostMessage, Report, ThreadEnd } from "./protocol.ts";
 
@@ -48,8 +49,8 @@ export class IsolatedThread {
     });
     child.on("exit", (code, signal) => {
       this.#exited.resolve();
-      // When memory runs out, V8 sends the first signal, and the kernel or the host the second.
-      const isOutOfMemory = signal === "SIGABRT" || signal === "SIGKILL";
+      // When memory runs out, V8 aborts the process, or the kernel or the host kills it.
+      const isOutOfMemory = wasAbortedOrKilled(code, signal);
       receive({ kind: "ended", isOutOfMemory, reason: `its process ended with ${signal ?? code}` });
     });
     child.unref();

@@ -1,8 +1,8 @@
 // The entry point of an IsolatedThread's process. The work runs in a worker thread, so that the
 // main thread notices when the parent process dies, even if the work never ends.
-import { writeFile } from "node:fs";
 import { serialize } from "node:v8";
 import { Worker } from "node:worker_threads";
+import { raiseOutOfMemoryScore } from "@sordini/platform";
 import type { MemoryLimits } from "./memory-limits.ts";
 import type { Call, HostMessage, Report } from "./protocol.ts";
 
@@ -11,9 +11,8 @@ const memoryCheckMs = 20;
 const { growthMiB, resultMiB } = JSON.parse(process.argv[3] as string) as MemoryLimits;
 const residentBytesMax = process.memoryUsage.rss() + growthMiB * 2 ** 20;
 
-// If memory runs out, Linux should kill this process and not its parent. The write fails on other
-// systems and in some sandboxes, where only the limits apply.
-writeFile("/proc/self/oom_score_adj", "1000", () => undefined);
+// If memory runs out, Linux should kill this process and not its parent.
+raiseOutOfMemoryScore();
 
 const thread = new Worker(new URL(process.argv[2] as string), { execArgv: [] });
 thread.on("message", (report: Report) => send(withinResultLimit(report)));

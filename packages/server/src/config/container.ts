@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
+import { readProcessFile } from "@sordini/platform";
 import { ConfigError } from "./given-settings.ts";
 import type { Notice } from "./notices.ts";
 import type { Property } from "./properties.ts";
@@ -59,7 +60,7 @@ export function thisContainer(environment: Environment): Container | null {
     ["meta.properties", metadataLogName].some((name) => existsSync(`${directory}/${name}`)),
   );
   return {
-    mounts: parseMounts(readFileSync("/proc/self/mountinfo", "utf8")),
+    mounts: parseMounts(readProcessFile("self", "mountinfo") ?? ""),
     directoriesWithData: distinctDirectories(directories),
   };
 }

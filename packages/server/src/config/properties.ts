@@ -44,6 +44,23 @@ export function parseProperties(text: string, file: string): Property[] {
   return properties;
 }
 
+/**
+ * Returns the text of a properties file that `parseProperties` and Java read as these settings.
+ * Backslashes, as in Windows paths, are escaped. So is everything but printable ASCII, because Java
+ * reads such a file as Latin-1.
+ */
+export function formatProperties(settings: Readonly<Record<string, string>>): string {
+  return Object.entries(settings)
+    .map(([key, value]) => `${escape(key).replace(/[=: #!]/g, "\\$&")}=${escape(value)}\n`)
+    .join("");
+}
+
+function escape(text: string): string {
+  return text
+    .replaceAll("\\", "\\\\")
+    .replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
 function endsWithOddBackslashes(line: string): boolean {
   const backslashes = /\\*$/.exec(line)?.[0].length ?? 0;
   return backslashes % 2 === 1;

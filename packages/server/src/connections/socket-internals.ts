@@ -3,6 +3,7 @@
 
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
+import { supports } from "@sordini/platform";
 
 /** Receives the bytes of one read. Their memory is reused after it returns. */
 export type Receive = (bytes: Uint8Array) => void;
@@ -14,7 +15,7 @@ const bufferBytes = 256 << 10;
  * All sockets can share one buffer, because each read is consumed before the next one starts. That
  * is not true on Windows, where a read starts before data has arrived.
  */
-const sharedBuffer = process.platform === "win32" ? null : Buffer.allocUnsafeSlow(bufferBytes);
+const sharedBuffer = supports.nonBlockingIo ? Buffer.allocUnsafeSlow(bufferBytes) : null;
 
 interface SocketInternals {
   _handle?: { readonly useUserBuffer?: unknown } | null;

@@ -1,4 +1,4 @@
-import fs from "node:fs";
+import { openFilesLimit } from "@sordini/platform";
 
 // This module divides the process's file descriptors between segment files and connections, so that
 // a flood of connections cannot take the descriptors that the logs need.
@@ -21,7 +21,7 @@ const limitAssumed = 1024;
 const reservedDescriptors = 96;
 /** The minimum for segment files and for connections, however low the limit is. */
 const shareMin = 16;
-const openFilesLimit = 32_768;
+const segmentFilesMax = 32_768;
 /**
  * Slightly more than half, so that 20,000 descriptors keep the active segments of 10,000 partitions
  * open. Reopening a file takes longer than writing a small batch.
@@ -33,7 +33,7 @@ export function shareDescriptors(limit: number): DescriptorShares {
   const free = Math.max(limit - reservedDescriptors, 0);
   const openFilesMax = Math.min(
     Math.max(Math.floor(free * openFilesShare), shareMin),
-    openFilesLimit,
+    segmentFilesMax,
   );
   const connectionsMax = Math.max(free - openFilesMax, shareMin);
   return { limit, openFilesMax, connectionsMax };
@@ -41,16 +41,5 @@ export function shareDescriptors(limit: number): DescriptorShares {
 
 /** Returns the shares for this process's limit. */
 export function descriptorShares(): DescriptorShares {
-  return shareDescriptors(openFilesLimitOf("/proc/self/limits"));
-}
-
-/** Parses a line such as "Max open files   1024   524288   files". */
-function openFilesLimitOf(path: string): number {
-  try {
-    const line = /^Max open files\s+(\d+|unlimited)/m.exec(fs.readFileSync(path, "latin1"));
-    if (line === null) return limitAssumed;
-    return line[1] === "unlimited" ? Number.MAX_SAFE_INTEGER : Number(line[1]);
-  } catch {
-    return limitAssumed;
-  }
+  return shareDescriptors(openFilesLimit() ?? limitAssumed);
 }

@@ -1,5 +1,6 @@
 import fs from "node:fs";
 import { hostname } from "node:os";
+import { startTimeOf } from "@sordini/platform";
 import { type KernelLock, takeKernelLock } from "./kernel-lock.ts";
 
 /** An exclusive lock on a directory. */
@@ -120,25 +121,13 @@ function parseClaim(name: string): { processId: number; startTime: string } | un
 function isLiveClaim(name: string): boolean {
   const claim = parseClaim(name);
   if (claim === undefined) return false;
-  if (process.platform === "linux") return startTimeOf(claim.processId) === claim.startTime;
+  const hasStartTimes = startTimeOf(process.pid) !== null;
+  if (hasStartTimes) return startTimeOf(claim.processId) === claim.startTime;
   try {
     process.kill(claim.processId, 0);
     return true;
   } catch (error) {
     return error instanceof Error && "code" in error && error.code === "EPERM";
-  }
-}
-
-/** Returns a process's start time in clock ticks since boot, or undefined if it is not running. */
-function startTimeOf(processId: number): string | undefined {
-  try {
-    const stat = fs.readFileSync(`/proc/${processId}/stat`, "latin1");
-    // The command name may contain any character, so fields are counted from its closing
-    // parenthesis.
-    const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-    return fields[0] === "Z" ? undefined : fields[19];
-  } catch {
-    return undefined;
   }
 }
 

@@ -1,5 +1,6 @@
-import { constants, fstatSync, openSync, writeSync } from "node:fs";
+import { fstatSync, writeSync } from "node:fs";
 import { Socket } from "node:net";
+import { reopenNonBlocking, supports } from "@sordini/platform";
 
 // This module writes a server's stdout and stderr. The reader may stall (Ctrl-S in a terminal, a
 // stuck log collector), exit or run out of disk space, and none of that may block or crash the
@@ -120,18 +121,15 @@ const holders: Socket[] = [];
  * do.
  */
 function withoutBlocking(descriptor: number): number {
+  if (!supports.nonBlockingIo) return descriptor;
   try {
     const stat = fstatSync(descriptor);
     if (!stat.isFIFO() && !stat.isCharacterDevice() && !stat.isSocket()) return descriptor;
   } catch {
     return descriptor; // The descriptor is closed, so every line will be dropped.
   }
-  try {
-    const flags = constants.O_WRONLY | constants.O_NONBLOCK | constants.O_NOCTTY;
-    return openSync(`/proc/self/fd/${descriptor}`, flags);
-  } catch {
-    // The destination is a socket or belongs to another user, or this system has no /proc.
-  }
+  const reopened = reopenNonBlocking(descriptor);
+  if (reopened !== null) return reopened;
   try {
     holders.push(new Socket({ fd: descriptor, readable: false, writable: true }));
   } catch {

@@ -1,4 +1,5 @@
 import fs from "node:fs";
+import { devNull } from "node:os";
 
 /** The number of descriptors that are held in reserve for the logs. */
 const sparesMax = 12;
@@ -19,7 +20,7 @@ class SpareDescriptors {
   /** Opens as many spare descriptors as possible, up to the maximum. */
   fill(): void {
     try {
-      while (this.#spares.length < sparesMax) this.#spares.push(fs.openSync("/dev/null", "r"));
+      while (this.#spares.length < sparesMax) this.#spares.push(fs.openSync(devNull, "r"));
     } catch {
       // A partial reserve is still useful.
     }

@@ -5,6 +5,7 @@ import { resolve } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import type { LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
+import { supports } from "@sordini/platform";
 import { adviceFor, FileError } from "@sordini/storage";
 import type { RawSettings } from "../config/read.ts";
 import type { ServerConfig } from "../config/server-config.ts";
@@ -44,7 +45,8 @@ export async function brokerProcesses(
           env: settings.environment,
           stdio: ["ignore", "inherit", "inherit", "ipc"],
           // Ctrl-C would otherwise reach all brokers at once, and stop the controller too early.
-          detached: true,
+          // On Windows, a detached process could not write to the console.
+          detached: supports.signals,
         });
         // Sending fails only if the process is gone, which `waitForExit` reports.
         if (child.connected) child.send(settings.properties, () => undefined);
@@ -93,7 +95,8 @@ function heapFlags(brokerCount: number): string[] {
 async function waitForExit(child: ChildProcess, stop: AbortSignal): Promise<ProcessExit> {
   let timeout: NodeJS.Timeout | undefined;
   const onStop = (): void => {
-    child.kill("SIGTERM");
+    if (supports.signals) child.kill("SIGTERM");
+    else child.send("stop", () => undefined); // This fails only if the process is gone.
     timeout = setTimeout(() => child.kill("SIGKILL"), killAfterMs);
   };
   stop.addEventListener("abort", onStop, { once: true });

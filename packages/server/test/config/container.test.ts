@@ -118,7 +118,7 @@ test("one volume that is visible at two paths counts as one directory", () => {
   mkdirSync(volume);
   mkdirSync(other);
   // Like a second mount, a link leads to the same device and inode, but it needs no privileges.
-  symlinkSync(volume, alias);
+  symlinkSync(volume, alias, "junction");
   expect(distinctDirectories([volume, other, alias])).toEqual([volume, other]);
 });
 

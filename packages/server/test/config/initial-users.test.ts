@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hexDecode, hexEncode, type ScramMechanism } from "@sordini/base";
 import type { InitialCredential } from "@sordini/metadata";
+import { supports } from "@sordini/platform";
 import { saltPassword, scramCredentialOf } from "@sordini/security/sasl-client";
 import { expect, onTestFinished, test } from "vitest";
 import { readInitialUsers } from "../../src/config/initial-users.ts";
@@ -65,23 +66,26 @@ test("a file has one user on each line, so its passwords may contain commas", as
   await expect(readFile()).rejects.toThrow(`Line 2 of ${path} is not valid`);
 });
 
-test("a mounted Kubernetes Secret has one file for each user, with any password", async () => {
-  const directory = mkdtempSync(join(tmpdir(), "sordini-users-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const readDirectory = () => read(directory, "sordini.initial.users.file");
-  mkdirSync(join(directory, "..2026_01_01"));
-  symlinkSync("..2026_01_01", join(directory, "..data"));
-  await expect(readDirectory()).rejects.toThrow(`${directory} lists no user`);
+test.runIf(supports.symbolicLinks)(
+  "a mounted Kubernetes Secret has one file for each user, with any password",
+  async () => {
+    const directory = mkdtempSync(join(tmpdir(), "sordini-users-"));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const readDirectory = () => read(directory, "sordini.initial.users.file");
+    mkdirSync(join(directory, "..2026_01_01"));
+    symlinkSync("..2026_01_01", join(directory, "..data"));
+    await expect(readDirectory()).rejects.toThrow(`${directory} lists no user`);
 
-  writeFileSync(join(directory, "..data/admin"), ' a,b:"c \n');
-  symlinkSync("..data/admin", join(directory, "admin"));
-  const credentials = await readDirectory();
-  expect(credentials.map(({ user }) => user)).toEqual(["admin", "admin"]);
-  expect(await accepts(credentials[0], ' a,b:"c ')).toBe(true);
+    writeFileSync(join(directory, "..data/admin"), ' a,b:"c \n');
+    symlinkSync("..data/admin", join(directory, "admin"));
+    const credentials = await readDirectory();
+    expect(credentials.map(({ user }) => user)).toEqual(["admin", "admin"]);
+    expect(await accepts(credentials[0], ' a,b:"c ')).toBe(true);
 
-  writeFileSync(join(directory, "bob"), "\n");
-  await expect(readDirectory()).rejects.toThrow(`${directory}/bob is not valid`);
-});
+    writeFileSync(join(directory, "bob"), "\n");
+    await expect(readDirectory()).rejects.toThrow(`${directory}/bob is not valid`);
+  },
+);
 
 test.each([
   ["hunter2", "Entry 1 of sordini.initial.users is not valid. Write NAME:PASSWORD"],

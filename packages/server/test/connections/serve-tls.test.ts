@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { connect as connectHttp2, createServer } from "node:http2";
 import { connect } from "node:net";
 import { Duplex } from "node:stream";
+import { supports } from "@sordini/platform";
 import { plaintextIdentity } from "@sordini/security";
 import {
   createCa,
@@ -20,7 +21,9 @@ const alice = await issueClientCertificate(ca, { name: "alice" });
 const forged = await issueClientCertificate(otherCa, { name: "admin" });
 const expired = await issueClientCertificate(ca, { name: "old", notAfter: new Date(2020, 0) });
 const required = { "ssl.client.auth": "required" };
-const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
+// The `openssl` of macOS is LibreSSL, and the one of Windows does not poll a piped stdin.
+const hasOpenssl =
+  supports.nonBlockingIo && String(spawnSync("openssl", ["version"]).stdout).startsWith("OpenSSL");
 
 async function open(settings = {}): Promise<TlsListener> {
   const listener = new TlsListener();

@@ -10,6 +10,7 @@ import { randomUUID } from "node:crypto";
 import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { ClientLogger } from "@sordini/client";
+import { retryWhileBusy } from "@sordini/platform";
 import type { OpenHints, StoreCopy, StorePartition, StoreProvider } from "../contracts/store.ts";
 import { type DirectoryLock, lockDirectory } from "./directory-lock.ts";
 import { codeOf, isCorruption, reasonOf, unusableError } from "./failures.ts";
@@ -108,7 +109,7 @@ class StateDirectory implements StoreProvider {
     return this.#run(async () => {
       this.#copies.delete(path);
       // A database that has lost only some of its files might open, so it is renamed first.
-      await rename(path, deleting).catch(ignoreMissing);
+      await retryWhileBusy(() => rename(path, deleting)).catch(ignoreMissing);
       await rm(deleting, { recursive: true, force: true });
     });
   }
@@ -128,7 +129,7 @@ class StateDirectory implements StoreProvider {
   async #quarantine(target: StorePartition, cause: string): Promise<void> {
     const quarantine = join(this.#path, ".quarantine");
     await rm(quarantine, { recursive: true, force: true });
-    await rename(this.#pathOf(target), quarantine);
+    await retryWhileBusy(() => rename(this.#pathOf(target), quarantine));
     this.#logger?.warn(
       { ...target, reason: `it is corrupt: ${cause}`, quarantine },
       "A local store will be rebuilt from its changelog",

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
+import { supports } from "@sordini/platform";
 import { expect, onTestFinished, test } from "vitest";
 import { imageConfigFile } from "../../../src/config/images/config-files.ts";
 import { containerFiles } from "../../../src/config/read.ts";
@@ -75,19 +76,25 @@ test("a file in UTF-16 stops the start", () => {
   expect(() => loadInImage({}, mounted)).toThrow(`${bitnamiFile} is not a UTF-8 text file`);
 });
 
-test("a file in a directory that cannot be entered does not count as missing", () => {
-  const directory = temporaryDirectory();
-  // Unlike a missing permission, a link to itself also stops root.
-  symlinkSync("config", join(directory, "config"));
-  expect(containerFiles.exists(join(directory, "config/server.properties"))).toBe(true);
-  expect(containerFiles.exists(join(directory, "server.properties"))).toBe(false);
-});
+test.runIf(supports.symbolicLinks)(
+  "a file in a directory that cannot be entered does not count as missing",
+  () => {
+    const directory = temporaryDirectory();
+    // Unlike a missing permission, a link to itself also stops root.
+    symlinkSync("config", join(directory, "config"));
+    expect(containerFiles.exists(join(directory, "config/server.properties"))).toBe(true);
+    expect(containerFiles.exists(join(directory, "server.properties"))).toBe(false);
+  },
+);
 
-test("a link whose target is not mounted does not count as missing", () => {
-  const link = join(temporaryDirectory(), "server.properties");
-  symlinkSync("only-on-the-host.properties", link);
-  expect(containerFiles.exists(link)).toBe(true);
-});
+test.runIf(supports.symbolicLinks)(
+  "a link whose target is not mounted does not count as missing",
+  () => {
+    const link = join(temporaryDirectory(), "server.properties");
+    symlinkSync("only-on-the-host.properties", link);
+    expect(containerFiles.exists(link)).toBe(true);
+  },
+);
 
 test("a mounted file in ISO 8859-1 is read as Kafka reads it", () => {
   const file = join(temporaryDirectory(), "server.properties");

@@ -1,0 +1,4 @@
+export * from "./files.ts";
+export * from "./processes.ts";
+export * from "./procfs.ts";
+export { supports } from "./supports.ts";
