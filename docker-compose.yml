@@ -35,7 +35,7 @@ x-node: &node
   restart: unless-stopped
   stop_grace_period: 35s
   healthcheck:
-    test: ["CMD", "sordini", "health", "--config", "/mnt/shared/config/server.properties"]
+    test: ["CMD", "/opt/sordini/image/health", "--config", "/mnt/shared/config/server.properties"]
     interval: 2s
     timeout: 15s # The node has 3 s to respond. The rest lets the check start on a busy host.
     retries: 5

@@ -50,9 +50,9 @@ VOLUME /var/lib/kafka/data
 EXPOSE 9092 9093 8080
 
 # The exec form delivers SIGTERM directly to the server, which transfers its leaderships and exits
-# within 30 s. Node's flags are given here because `sordini server` re-executes itself to set them,
-# and the kernel drops signals to process 1 in the meantime. The server handles signals from its
-# first statement. Only `docker run --init` covers the 40 ms before that.
+# within 30 s. Node's flags are given here because process 1 cannot re-execute itself to set them:
+# the kernel would drop its signals in the meantime. The server handles signals from its first
+# statement. Only `docker run --init` covers the 40 ms before that.
 STOPSIGNAL SIGTERM
 CMD ["node", "--external-memory-accounted-in-global-limit", "--initial-old-space-size=128", \
   "--max-semi-space-size=16", \

@@ -103,7 +103,7 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
     for (const { service } of nodes) {
       // The services also run as processes of one machine, where a check has to name its server.
       const settings = image.command.slice(-2);
-      expect(service.healthcheck.command).toEqual(["sordini", "health", ...settings]);
+      expect(service.healthcheck.command).toEqual([...image.healthcheck, ...settings]);
       expect(service.stopGraceMs).toBeGreaterThan(30_000);
     }
   });
@@ -200,6 +200,11 @@ test("the image runs as a non-root user, receives signals and keeps data in a vo
 test("the entry point of Kafka's image starts the server as the image's command does", () => {
   const script = readFileSync(join(root, "deploy/image/run"), "utf8").replaceAll(/\\\n\s*/g, "");
   expect(script).toContain(`\nexec ${image.command.join(" ")} "$@"\n`);
+});
+
+test("the image's `sordini` gives a server the flags that process 1 cannot set itself", () => {
+  const script = readFileSync(join(root, "deploy/image/sordini"), "utf8");
+  expect(script.match(/--[\w=-]+/g)).toEqual(serverNodeFlags);
 });
 
 test("the image runs a single-node cluster when given an advertised listener", () => {

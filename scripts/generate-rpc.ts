@@ -39,8 +39,14 @@ export function generate(directory: string): void {
   runPbjs(out, ["--no-comments"]);
   // The gRPC reflection service needs the schemas as data, also in a published package.
   execFileSync(
-    join(root, "node_modules/.bin/buf"),
-    ["build", join(root, "proto"), "-o", join(directory, "descriptors.binpb")],
+    process.execPath,
+    [
+      join(root, "node_modules/@bufbuild/buf/bin/buf"),
+      "build",
+      join(root, "proto"),
+      "-o",
+      join(directory, "descriptors.binpb"),
+    ],
     // The tests have no user configuration directory, and buf fails if it cannot look in one.
     { stdio: ["ignore", "inherit", "inherit"], env: { ...process.env, BUF_CONFIG_DIR: directory } },
   );

@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { supports } from "@sordini/platform";
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
 import { runSteps } from "./tiers/steps.ts";
@@ -13,7 +14,7 @@ test("properties use the seed of the tier", () => {
 const passes = "echo 5 passed, 0 failed, 1 skipped";
 const fails = "echo 3 passed, 2 failed; echo npm error; exit 1";
 
-test.each([
+test.runIf(supports.posixShell).each([
   { quick: passes, full: passes, lastLine: "10 passed, 0 failed", status: 0 },
   { quick: fails, full: passes, lastLine: "8 passed, 2 failed", status: 1 },
   { quick: passes, full: `${passes}; exit 1`, lastLine: "10 passed, 1 failed", status: 1 },
@@ -28,19 +29,22 @@ test.each([
   expect([result.stdout.trimEnd().split("\n").at(-1), result.status]).toEqual([lastLine, status]);
 });
 
-test("the nightly tier continues after a failure, and lists what it has skipped", async () => {
-  const steps = [
-    { command: "exit 1" },
-    { command: "exit 2", needs: "false" },
-    { command: "echo SKIPPED: Go >&2", needs: "true" },
-  ];
-  const lines: string[] = [];
-  expect(await runSteps(steps, (line) => lines.push(line))).toBe(false);
-  expect(lines.slice(-5)).toEqual([
-    "FAILED: exit 1",
-    "SKIPPED: exit 2, because `false` fails on this machine.",
-    "passed: echo SKIPPED: Go >&2",
-    "  SKIPPED: Go",
-    "1 passed, 1 failed, 1 skipped",
-  ]);
-});
+test.runIf(supports.posixShell)(
+  "the nightly tier continues after a failure, and lists what it has skipped",
+  async () => {
+    const steps = [
+      { command: "exit 1" },
+      { command: "exit 2", needs: "false" },
+      { command: "echo SKIPPED: Go >&2", needs: "true" },
+    ];
+    const lines: string[] = [];
+    expect(await runSteps(steps, (line) => lines.push(line))).toBe(false);
+    expect(lines.slice(-5)).toEqual([
+      "FAILED: exit 1",
+      "SKIPPED: exit 2, because `false` fails on this machine.",
+      "passed: echo SKIPPED: Go >&2",
+      "  SKIPPED: Go",
+      "1 passed, 1 failed, 1 skipped",
+    ]);
+  },
+);

@@ -32,6 +32,28 @@ jobs:
         with: { node-version: 24, cache: npm }
       - run: .ci/run
 
+  # This job does what a new user does, in a path with a space. Git's default on Windows is CRLF.
+  test-platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [windows-2025, macos-15]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 40
+    defaults:
+      run:
+        shell: pwsh # Git's bash would supply tools that users of Windows do not have.
+        working-directory: my checkout
+    steps:
+      - uses: actions/checkout@v5
+        with: { path: my checkout }
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - run: npm ci
+      - run: npm run demo
+      - run: npm run build
+      - run: npm test
+
   # A release repeats the nightly tests of what it publishes.
   test-artifacts:
     if: github.ref_type == 'tag'
@@ -56,7 +78,7 @@ jobs:
 
   publish-packages:
     if: github.ref_type == 'tag'
-    needs: [test, test-artifacts]
+    needs: [test, test-platforms, test-artifacts]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     environment: release
@@ -81,7 +103,7 @@ jobs:
   # Each architecture is built on its own machine, because the build runs the server.
   publish-image:
     if: github.ref_type == 'tag'
-    needs: [test, test-artifacts]
+    needs: [test, test-platforms, test-artifacts]
     strategy:
       matrix:
         include:

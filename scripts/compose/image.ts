@@ -47,6 +47,11 @@ const localEquivalents: Readonly<Record<string, readonly string[]>> = {
   node: [process.execPath],
   "/opt/sordini/lib/server.js": [join(root, "packages/server/bin/server.js")],
   sordini: [process.execPath, join(root, "packages/cli/bin/sordini.js")],
+  "/opt/sordini/image/health": [
+    process.execPath,
+    join(root, "packages/cli/bin/sordini.js"),
+    "health",
+  ],
   "/mnt/shared/config/server.properties": [join(root, "deploy/server.properties")],
 };
 

@@ -2,6 +2,7 @@
 
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { withForwardSlashes } from "@sordini/platform";
 import { root } from "./pages.ts";
 
 /** The packages that do not run in a server process. */
@@ -38,7 +39,9 @@ export const computedMessages: Readonly<Record<string, readonly string[]>> = {
 
 /** Returns the server's source files, keyed by path. */
 export function serverSources(): Map<string, string> {
-  const paths = globSync("packages/*/src/**/*.ts", { cwd: root }).filter((p) => !outside.test(p));
+  const paths = globSync("packages/*/src/**/*.ts", { cwd: root })
+    .map(withForwardSlashes)
+    .filter((p) => !outside.test(p));
   return new Map(paths.map((path) => [path, readFileSync(join(root, path), "utf8")]));
 }
 

@@ -2,6 +2,7 @@
 
 import { globSync, readFileSync } from "node:fs";
 import { join, matchesGlob, posix } from "node:path";
+import { withForwardSlashes } from "@sordini/platform";
 import Slugger from "github-slugger";
 import { fromMarkdown } from "mdast-util-from-markdown";
 import { toString } from "mdast-util-to-string";
@@ -36,7 +37,10 @@ export interface Page {
 
 /** Returns README.md and all pages in docs/, sorted by path. */
 export function readPages(): Page[] {
-  return globSync(["README.md", "docs/**/*.md"], { cwd: root }).toSorted().map(readPage);
+  return globSync(["README.md", "docs/**/*.md"], { cwd: root })
+    .map(withForwardSlashes)
+    .toSorted()
+    .map(readPage);
 }
 
 export function readPage(path: string): Page {

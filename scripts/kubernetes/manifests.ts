@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { withForwardSlashes } from "@sordini/platform";
 
 const deployDirectory = join(import.meta.dirname, "../../deploy");
 export const chartDirectory = join(deployDirectory, "helm/sordini");
@@ -11,7 +12,9 @@ export const manifestsPath = join(deployDirectory, "kubernetes/sordini.yaml");
 /** Returns the comment that precedes `objects`, if they were rendered from the current chart. */
 export function headerOf(objects: string): string {
   const hash = createHash("sha256").update(objects);
-  for (const path of globSync("**/*.*", { cwd: chartDirectory }).toSorted()) {
+  for (const path of globSync("**/*.*", { cwd: chartDirectory })
+    .map(withForwardSlashes)
+    .toSorted()) {
     hash.update(readFileSync(join(chartDirectory, path)));
   }
   return [

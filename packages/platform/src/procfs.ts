@@ -1,4 +1,12 @@
-import { constants, openSync, readdirSync, readFileSync, readlinkSync, writeFile } from "node:fs";
+import {
+  constants,
+  openSync,
+  readdir,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  writeFile,
+} from "node:fs";
 
 const isLinux = process.platform === "linux";
 
@@ -41,6 +49,14 @@ export function reopenNonBlocking(descriptor: number): number | null {
   } catch {
     return null;
   }
+}
+
+/** Resolves to the number of open descriptors, or to null if /proc is unreadable. */
+export function countOpenDescriptors(): Promise<number | null> {
+  return new Promise((resolve) => {
+    // The list includes the descriptor through which it is read.
+    readdir("/proc/self/fd", (error, names) => resolve(error === null ? names.length - 1 : null));
+  });
 }
 
 /** Tells Linux to kill this process first if memory runs out. Some sandboxes do not allow it. */

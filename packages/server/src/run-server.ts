@@ -13,6 +13,7 @@ import {
 } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
+import { startHeartbeatFile } from "./heartbeat-file.ts";
 import type { HttpListener } from "./http/http-listener.ts";
 import { collectWithinLimit, shareMemoryLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
@@ -200,7 +201,12 @@ async function runOnce(run: ServerRun): Promise<ServerEnd> {
     onReady(servingLine(server, http?.urls ?? []));
     scheduleCompileCacheFlush();
   }
+  const processCount = config.number("sordini.broker.count");
+  const heartbeat = isInContainer(process.env)
+    ? startHeartbeatFile({ isHealthy: () => isHealthy(server), processCount, log })
+    : null;
   const end = await ended;
+  heartbeat?.stop();
   http?.onStopping();
   const startMs = performance.now();
   log.info("Stopping the server", { reason: end.kind === "stopped" ? stop.reason : end.reason });
@@ -218,6 +224,11 @@ interface ServerRun {
   readonly onReady: (line: string) => void;
   /** Reports why the process is about to exit. */
   readonly onFatal: (reason: string) => void;
+}
+
+/** Applies the rule of `sordini health`. A controller is healthy as soon as it listens. */
+function isHealthy({ served: { broker } }: RunningServer): boolean {
+  return broker === null || (!broker.isFenced && broker.offlineDirectories.length === 0);
 }
 
 function servingLine({ clusterId, nodeId, endpoints }: RunningServer, urls: string[]): string {

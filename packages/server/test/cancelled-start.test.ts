@@ -4,6 +4,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { identify } from "@sordini/grpc-listener";
+import { withForwardSlashes } from "@sordini/platform";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { loadConfig } from "../src/config/load.ts";
 import { parseProperties } from "../src/config/properties.ts";
@@ -23,8 +24,8 @@ test("a start that is cancelled still writes the pending counts of the audit log
     sasl.enabled.mechanisms=PLAIN
     sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \\
       username="node" password="secret";
-    log.dirs=${join(directory, "data")}
-    sordini.audit.log=${auditFile}`;
+    log.dirs=${withForwardSlashes(join(directory, "data"))}
+    sordini.audit.log=${withForwardSlashes(auditFile)}`;
   const { config } = loadConfig(parseProperties(properties, "server.properties"));
   const log = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn(), setLevel: vi.fn() };
   const stop = new AbortController();

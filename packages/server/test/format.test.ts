@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { withForwardSlashes } from "@sordini/platform";
 import { expect, onTestFinished, test } from "vitest";
 import { readBootstrap } from "../src/config/bootstrap-file.ts";
 import { readConfig } from "../src/config/read.ts";
@@ -16,8 +17,8 @@ test.each(["data/__cluster_metadata-0", "metadata"])(
       "node.id=1",
       "listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093",
       "controller.quorum.bootstrap.servers=127.0.0.1:9093,127.0.0.1:9094",
-      `log.dirs=${join(home, "data")}`,
-      ...(lost === "metadata" ? [`metadata.log.dir=${join(home, lost)}`] : []),
+      `log.dirs=${withForwardSlashes(join(home, "data"))}`,
+      ...(lost === "metadata" ? [`metadata.log.dir=${withForwardSlashes(join(home, lost))}`] : []),
     ];
     const sources = { configFile: join(home, "server.properties"), environment: {}, overrides: [] };
     writeFileSync(sources.configFile, settings.join("\n"));

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { isFailure, Prng } from "@sordini/base";
 import { DirectoryRaftFiles, openRaftStore } from "@sordini/controller";
 import { GrpcServer, Health, nodeHandlers, type NodeIdentity } from "@sordini/grpc-listener";
+import { withForwardSlashes } from "@sordini/platform";
 import { healthService, nodeService } from "@sordini/rpc";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { ConnectionQuota } from "../src/connections/connection-quota.ts";
@@ -53,7 +54,7 @@ async function startServer(given: Partial<NodeIdentity> = {}): Promise<number> {
 function check(listeners: string, more: readonly string[] = []): Promise<string | null> {
   const configFile = join(directory, "server.properties");
   const voters = "controller.quorum.voters=9@127.0.0.1:1";
-  const dirs = `log.dirs=${join(directory, "data")}`;
+  const dirs = `log.dirs=${withForwardSlashes(join(directory, "data"))}`;
   const own = ["process.roles=broker", "node.id=1", voters, `listeners=${listeners}`, dirs];
   const settings = [...own, ...more];
   writeFileSync(configFile, settings.join("\n"));

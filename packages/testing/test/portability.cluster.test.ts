@@ -11,7 +11,7 @@ test("a node runs in a path like those of Windows, and stops cleanly without sig
   onTestFinished(() => void Object.assign(supports, { signals }));
   using temporary = mkdtempDisposableSync(join(tmpdir(), "sordini-"));
   const directory = join(temporary.path, "a\\users\\Zoë Smith");
-  await using cluster = await startCluster({ brokers: 1, directory });
+  await using cluster = await startCluster({ brokers: 1, dataDirectory: directory });
   const node = cluster.node(1);
   expect(readdirSync(node.dataDirectory)).toContain("meta.properties");
   expect(() => node.signal("SIGSTOP")).toThrow("Use stop() or kill()");

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { withForwardSlashes } from "@sordini/platform";
 import { describe, expect, test } from "vitest";
 import { runIn } from "../support/console.ts";
 import { temporaryDirectory } from "../support/temporary.ts";
@@ -16,7 +17,7 @@ function newNode(...settings: string[]) {
     "node.id=1",
     "listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093",
     "controller.quorum.bootstrap.servers=127.0.0.1:9093,127.0.0.1:9094",
-    `log.dirs=${directory}`,
+    `log.dirs=${withForwardSlashes(directory)}`,
   ];
   writeFileSync(file, [...lines, ...settings].join("\n"));
   return {

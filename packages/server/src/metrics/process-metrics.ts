@@ -1,6 +1,6 @@
-import { readdir } from "node:fs";
 import { collectDefaultMetrics, Registry } from "@prometheus-io/client";
 import type { Timers } from "@sordini/base";
+import { countOpenDescriptors } from "@sordini/platform";
 import { metrics } from "./definitions.ts";
 import { descriptorsWaitMsMax } from "./limits.ts";
 import { single } from "./text.ts";
@@ -10,7 +10,7 @@ const registry = createRegistry();
 
 /** Returns the text of the metrics that describe this process. */
 export async function processMetricsText(timers: Timers): Promise<string> {
-  const descriptors = single("process_open_fds", await countOpenDescriptors(timers));
+  const descriptors = single("process_open_fds", await countWithTimeout(timers));
   return [await registry.metrics(), ...descriptors].join("");
 }
 
@@ -33,13 +33,12 @@ function createRegistry(): Registry {
  * Resolves to null without /proc, if the process has no descriptor left for reading it, or if a
  * disk that hangs occupies all threads of Node's pool.
  */
-function countOpenDescriptors(timers: Timers): Promise<number | null> {
+function countWithTimeout(timers: Timers): Promise<number | null> {
   return new Promise((resolve) => {
     const timer = timers.after(descriptorsWaitMsMax, () => resolve(null));
-    readdir("/proc/self/fd", (error, descriptors) => {
+    void countOpenDescriptors().then((count) => {
       timer.cancel();
-      // The list includes the descriptor through which it is read.
-      resolve(error === null ? descriptors.length - 1 : null);
+      resolve(count);
     });
   });
 }

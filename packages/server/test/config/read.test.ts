@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { withForwardSlashes } from "@sordini/platform";
 import { expect, onTestFinished, test } from "vitest";
 import { loadResolvingHosts, readSettings } from "../../src/config/read.ts";
 
@@ -14,7 +15,7 @@ test("a controller reads its file once, because a pipe is empty the second time"
     "listeners=CONTROLLER://127.0.0.1:9093",
     "controller.listener.names=CONTROLLER",
     "controller.quorum.bootstrap.servers=127.0.0.1:9093,127.0.0.1:9193",
-    `log.dirs=${join(directory, "data")}`,
+    `log.dirs=${withForwardSlashes(join(directory, "data"))}`,
   ];
   writeFileSync(configFile, settings.join("\n"));
 

@@ -10,7 +10,7 @@ import { writeFileAtomically } from "@sordini/security/atomic-file";
 import { createCa, issueNodeCertificate } from "@sordini/security/certificates";
 import { onTestFinished } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
-import { parseProperties } from "../../src/config/properties.ts";
+import { formatProperties, parseProperties } from "../../src/config/properties.ts";
 import { Acceptor, type Serve } from "../../src/connections/acceptor.ts";
 import { createListenerContext } from "../../src/connections/listener-context.ts";
 import { ListenerTls } from "../../src/connections/listener-tls.ts";
@@ -105,8 +105,7 @@ export class TlsListener {
       "sordini.tls.reload.interval.ms": "10",
       ...settings,
     };
-    const lines = Object.entries(all).map(([key, value]) => `${key}=${value}`);
-    return loadConfig(parseProperties(lines.join("\n"), "server.properties")).config;
+    return loadConfig(parseProperties(formatProperties(all), "server.properties")).config;
   }
 }
 

@@ -5,7 +5,7 @@ import { assert, type Endpoint } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { freePorts } from "@sordini/testing";
 import { loadConfig } from "../../src/config/load.ts";
-import { parseProperties } from "../../src/config/properties.ts";
+import { formatProperties, parseProperties } from "../../src/config/properties.ts";
 import { type RunningServer, startServer } from "../../src/server.ts";
 import type { Settings } from "../peers/test-cluster.ts";
 
@@ -47,8 +47,7 @@ export class InProcessCluster implements AsyncDisposable {
         "sordini.audit.log": cluster.#auditFileOf(nodeId),
         ...(await settingsOf(nodeId, directory)),
       };
-      const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
-      cluster.#properties.set(nodeId, lines.join("\n"));
+      cluster.#properties.set(nodeId, formatProperties(settings));
     }
     for (const nodeId of cluster.#properties.keys()) await cluster.#startNode(nodeId);
     return cluster;

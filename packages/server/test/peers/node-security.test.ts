@@ -6,7 +6,7 @@ import type { TlsOptions } from "@sordini/security";
 import type { CertificateAndKey } from "@sordini/security/certificates";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
-import { parseProperties } from "../../src/config/properties.ts";
+import { formatProperties, parseProperties } from "../../src/config/properties.ts";
 import { ListenerTls } from "../../src/connections/listener-tls.ts";
 import { openNodeSecurity } from "../../src/peers/node-security.ts";
 import { warnAboutOpenPeers } from "../../src/peers/security-warnings.ts";
@@ -35,7 +35,7 @@ function configOf(...settings: Settings[]) {
     "log.dirs": directory,
   };
   const merged = new Map([defaults, ...settings].flatMap((each) => Object.entries(each)));
-  const text = [...merged].map(([key, value]) => `${key}=${value}`).join("\n");
+  const text = formatProperties(Object.fromEntries(merged));
   return loadConfig(parseProperties(text, "server.properties")).config;
 }
 

@@ -10,6 +10,7 @@ import {
 } from "@sordini/security/certificates";
 import type { Cluster } from "@sordini/testing";
 import { expect, vi } from "vitest";
+import { formatProperties, parseProperties } from "../../src/config/properties.ts";
 
 // These helpers change the settings of a cluster from `createCluster`, whose listener for clients
 // is named PLAINTEXT whatever its protocol is.
@@ -53,14 +54,15 @@ export function configure(cluster: Cluster, nodeId: number, ...settings: Setting
   const changes = new Map<string, string>(settings.flatMap(Object.entries));
   const lines = readFileSync(file, "utf8").split("\n");
   const kept = lines.filter((line) => !changes.has(line.slice(0, line.indexOf("="))));
-  const added = [...changes].map(([key, value]) => `${key}=${value}`);
-  writeFileSync(file, [...kept, ...added].join("\n"));
+  const added = formatProperties(Object.fromEntries(changes));
+  writeFileSync(file, [...kept, added].join("\n"));
 }
 
 /** Returns a value from the node's configuration file. */
 export function settingOf(cluster: Cluster, nodeId: number, key: string): string {
-  const lines = readFileSync(configFileOf(cluster, nodeId), "utf8").split("\n");
-  return lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1) ?? "";
+  const file = configFileOf(cluster, nodeId);
+  const properties = parseProperties(readFileSync(file, "utf8"), file);
+  return properties.find((property) => property.key === key)?.value ?? "";
 }
 
 export function logOf(cluster: Cluster, nodeId: number): string {
