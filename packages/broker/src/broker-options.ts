@@ -10,6 +10,7 @@ import type {
   Timers,
   Uuid,
 } from "@sordini/base";
+import type { ConfigReport } from "@sordini/base/health";
 import type { applyEntries, BrokerEndpoint } from "@sordini/metadata";
 import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/resolved-patterns.ts";
@@ -74,6 +75,8 @@ export interface BrokerOptions extends PipelineOptions {
   readonly meter?: BrokerMeter | undefined;
   /** Gives `describeTraffic` what the `meter` and the `observer` have counted. */
   readonly traffic?: TrafficSource | undefined;
+  /** Adds what the process knows about its settings to the health report. */
+  readonly configReport?: (() => ConfigReport) | undefined;
   /** Enables ACLs. Without these settings or an `authorizer`, every client may do everything. */
   readonly aclSettings?: AclSettings | undefined;
   /** Called when another process has registered with this broker's id. This one must shut down. */

@@ -161,6 +161,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     schemas: new LazySchemaRegistry(coordinatorPorts, options.openSchemaRegistry),
     matchTopics: options.matchTopics,
     aclSettings: options.aclSettings,
+    configReport: options.configReport,
     topicCreator: new TopicCreator({ view, sync, groups, transactions, audit: options.audit }),
     connections: options.connections ?? { count: 0, describe: () => [] },
     traffic: options.traffic,

@@ -66,6 +66,7 @@ import {
   openLogDirectory,
 } from "@sordini/storage";
 import type { ServerConfig } from "./config/server-config.ts";
+import type { ConfigWarnings } from "./config-warnings.ts";
 import { clientLimitsOf, type ListenerContext } from "./connections/listener-context.ts";
 import { LazyUserClients } from "./delegation/lazy-user-clients.ts";
 import { createTokenCheck } from "./delegation/token.ts";
@@ -94,6 +95,7 @@ export interface BrokerNodeOptions {
   readonly clusterId: Uuid;
   readonly rng: Rng;
   readonly log: ServerLog;
+  readonly warnings: ConfigWarnings;
   readonly events: EventLog;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
@@ -325,6 +327,7 @@ function createBroker(
     meter: options.metrics?.recorder,
     traffic: options.metrics?.recorder,
     aclSettings: config.acls,
+    configReport: () => ({ configWarnings: options.warnings.current() }),
     onReplaced: onFailed,
     onSpaceFreed: onWantsRestart,
     onSettings: (metadata) => {

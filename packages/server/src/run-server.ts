@@ -5,6 +5,7 @@ import { refuseAbandonedBrokers } from "./abandoned-brokers.ts";
 import { cacheLoadedCode } from "./compile-cache.ts";
 import { processConfigsOf } from "./config/additional-brokers.ts";
 import { isInContainer } from "./config/container.ts";
+import type { Notice } from "./config/notices.ts";
 import {
   type ConfigSources,
   loadResolvingHosts,
@@ -12,6 +13,7 @@ import {
   readSettings,
 } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
+import { ConfigWarnings } from "./config-warnings.ts";
 import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
 import { startHeartbeatFile } from "./heartbeat-file.ts";
 import type { HttpListener } from "./http/http-listener.ts";
@@ -90,7 +92,7 @@ async function runProcess(
     const reason =
       configs.length > 1 && supervised === undefined
         ? await runSupervisor(configs, { settings, log, stop, onReady: print })
-        : await runNode({ config, log, stop, onReady, onFatal });
+        : await runNode({ config, notices, log, stop, onReady, onFatal });
     if (reason === null) return 0;
     onFatal(reason);
     return 1;
@@ -187,7 +189,9 @@ export type ServerEnd =
 async function runOnce(run: ServerRun): Promise<ServerEnd> {
   const { config, log, stop, http, onReady, onFatal } = run;
   http?.onStarting();
-  const server = await startServer(config, { log, stop, httpsTls: http?.tls ?? null });
+  const logged = run.notices.filter(({ level }) => level === "warn").map(({ message }) => message);
+  const warnings = new ConfigWarnings(log, logged);
+  const server = await startServer(config, { log, warnings, stop, httpsTls: http?.tls ?? null });
   if (server === null) return { kind: "stopped" };
   http?.onStarted(server.served);
   const ended: Promise<ServerEnd> = Promise.race([
@@ -218,6 +222,7 @@ async function runOnce(run: ServerRun): Promise<ServerEnd> {
 
 interface ServerRun {
   readonly config: ServerConfig;
+  readonly notices: readonly Notice[];
   readonly log: ServerLog;
   readonly stop: AbortSignal;
   readonly http: HttpListener | null;

@@ -12,6 +12,7 @@ import { type OpenAuditLog, openAuditLog } from "./audit/open-audit-log.ts";
 import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
 import type { ServerConfig } from "./config/server-config.ts";
+import { ConfigWarnings } from "./config-warnings.ts";
 import { createListenerContext, type NodeSecurity } from "./connections/listener-context.ts";
 import { ListenerTls } from "./connections/listener-tls.ts";
 import { ControllerNode } from "./controller-node.ts";
@@ -51,6 +52,8 @@ export interface StartOptions {
   readonly stop: AbortSignal;
   /** The key store of the https listeners, whose expiry the node's metrics include. */
   readonly httpsTls?: ListenerTls | null;
+  /** Has the warnings from reading the settings, and receives those of the start. */
+  readonly warnings?: ConfigWarnings;
 }
 
 /**
@@ -60,7 +63,7 @@ export interface StartOptions {
  */
 export async function startServer(
   config: ServerConfig,
-  { log, stop, httpsTls = null }: StartOptions,
+  { log, stop, httpsTls = null, warnings = new ConfigWarnings(log) }: StartOptions,
 ): Promise<RunningServer | null> {
   const directories = await withFileAdvice(() => acquireDirectories(config));
   let tls: ListenerTls | null = null;
@@ -72,7 +75,7 @@ export async function startServer(
     const storeRequiredSecurity = await withFileAdvice(() =>
       checkRequiredSecurity(requiredSecurityOf(config, directories.first)),
     );
-    warnAboutOpenPeers(config, log);
+    warnAboutOpenPeers(config, warnings);
     audit = await openAuditLog(config, log);
     const voters =
       config.voters.length > 0
@@ -81,7 +84,7 @@ export async function startServer(
             discoverControllers(config, { log, stop, channelTo: nodes.channelTo }),
           );
     if (voters === null) return null;
-    const options = { log, stop, audit, tls, httpsTls, nodes, storeRequiredSecurity };
+    const options = { log, warnings, stop, audit, tls, httpsTls, nodes, storeRequiredSecurity };
     server = await startRoles(directories, { ...config, voters }, options);
     return server;
   } finally {
@@ -103,7 +106,7 @@ interface RoleOptions extends Required<StartOptions> {
 async function startRoles(
   directories: NodeDirectories,
   config: ServerConfig,
-  { log, stop, audit, tls, httpsTls, nodes, storeRequiredSecurity }: RoleOptions,
+  { log, warnings, stop, audit, tls, httpsTls, nodes, storeRequiredSecurity }: RoleOptions,
 ): Promise<RunningServer | null> {
   const { promise: failed, resolve: onFailed } = Promise.withResolvers<string>();
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
@@ -132,7 +135,7 @@ async function startRoles(
   let broker: BrokerNode | null = null;
   try {
     broker = config.isBroker
-      ? await BrokerNode.start({ ...shared, lock: directories.logLock, onWantsRestart })
+      ? await BrokerNode.start({ ...shared, warnings, lock: directories.logLock, onWantsRestart })
       : null;
   } catch (error) {
     await controller?.stop();

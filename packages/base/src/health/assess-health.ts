@@ -1,6 +1,7 @@
 import type { BrokerFacts, ClusterFacts, MetadataSource } from "./facts.ts";
 import { type Finding, severities } from "./findings.ts";
 import { checkClocks } from "./clock-rules.ts";
+import { checkConfigs, checkRefusals } from "./config-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
 import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
@@ -50,6 +51,8 @@ export function assessHealth(
     ...(source.kind === "public" ? [] : checkAssignments(facts)),
     ...checkHosts(facts),
     ...checkClocks(reports),
+    ...checkConfigs(reports),
+    ...checkRefusals(reports),
     ...checkDisks(reports, diskUsedPercentMax),
     ...checkLogs(reports),
     ...checkQuarantines(reports),

@@ -57,8 +57,16 @@ export type BrokerProbe =
   | { readonly kind: "refused"; readonly reason: string }
   | { readonly kind: "silent"; readonly reason: string };
 
+/** What a broker's process knows about its own settings. */
+export interface ConfigReport {
+  /** The settings that are unsafe or have no effect, one sentence each. */
+  readonly configWarnings?: readonly string[];
+  /** Why the other brokers refuse this one. It is empty or absent unless they do. */
+  readonly peerRefusal?: string;
+}
+
 /** The state of one broker's disks and logs, which is not in the metadata. */
-export interface BrokerReport {
+export interface BrokerReport extends ConfigReport {
   /**
    * The clocks of this broker and the active controller, if they disagree with those of the other
    * nodes.

@@ -18,6 +18,7 @@ export const severities = {
   "brokers-down": "warning",
   "brokers-unresponsive": "warning",
   "brokers-fenced": "warning",
+  "brokers-refused": "warning",
   "brokers-degraded": "warning",
   "voters-down": "warning",
   "voters-diverged": "warning",
@@ -32,6 +33,7 @@ export const severities = {
   "unconfirmed-records-quarantined": "info",
   "brokers-in-maintenance": "info",
   "brokers-draining": "info",
+  "config-warnings": "info",
 } as const satisfies Record<string, Severity>;
 
 export type FindingCode = keyof typeof severities;

@@ -1,4 +1,5 @@
 import type { Budget, Timers } from "@sordini/base";
+import type { ConfigReport } from "@sordini/base/health";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { DirectoryDescription } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -58,5 +59,6 @@ export interface BrokerCore {
   readonly connections: ConnectionTable;
   /** Undefined unless the broker counts its traffic. */
   readonly traffic: TrafficSource | undefined;
+  readonly configReport: (() => ConfigReport) | undefined;
   readonly describeDirectories: () => Promise<readonly DirectoryDescription[]>;
 }

@@ -114,6 +114,7 @@ export const describeBrokerHealth = operation<
       if (start !== null) addTo(hangingTransactions, `${name} (start offset ${start})`, isNamed);
     });
     return {
+      ...core.configReport?.(),
       hasSession: core.sync.canCatchUp,
       wrongClocks: core.clock.wrongClocks,
       directories,

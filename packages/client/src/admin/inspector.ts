@@ -118,6 +118,8 @@ export class Inspector {
     const { directories, offlineReplicas, hangingTransactions } = report.value;
     return {
       kind: "report",
+      configWarnings: report.value.configWarnings,
+      peerRefusal: report.value.peerRefusal,
       wrongClocks: report.value.wrongClocks.map(({ nodeId, errorMs }) => ({
         nodeId,
         errorMs: errorMs ?? null,

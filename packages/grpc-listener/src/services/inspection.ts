@@ -34,6 +34,8 @@ export function inspectionHandlers(
       return {
         hasSession: report.hasSession,
         wrongClocks: [...(report.wrongClocks ?? [])],
+        configWarnings: [...(report.configWarnings ?? [])],
+        peerRefusal: report.peerRefusal ?? "",
         directories: [...report.directories],
         corruptReplicas: toSample(report.corruptReplicas),
         quarantinedCommitted: toSample(report.quarantinedCommitted),

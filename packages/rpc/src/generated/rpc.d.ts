@@ -14253,6 +14253,12 @@ export namespace sordini {
                 /** InspectBrokerResponse quarantinedUnconfirmed. */
                 quarantinedUnconfirmed?: (sordini.operations.v1.Sample.$Properties|null);
 
+                /** InspectBrokerResponse configWarnings. */
+                configWarnings: string[];
+
+                /** InspectBrokerResponse peerRefusal. */
+                peerRefusal: string;
+
                 /**
                  * Creates a new InspectBrokerResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -14308,6 +14314,12 @@ export namespace sordini {
 
                     /** InspectBrokerResponse quarantinedUnconfirmed */
                     quarantinedUnconfirmed?: (sordini.operations.v1.Sample.$Properties|null);
+
+                    /** InspectBrokerResponse configWarnings */
+                    configWarnings?: (string[]|null);
+
+                    /** InspectBrokerResponse peerRefusal */
+                    peerRefusal?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

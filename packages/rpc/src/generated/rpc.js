@@ -20625,6 +20625,7 @@ export const sordini = $root.sordini = (() => {
                 const InspectBrokerResponse = function (properties) {
                     this.directories = [];
                     this.wrongClocks = [];
+                    this.configWarnings = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -20639,6 +20640,8 @@ export const sordini = $root.sordini = (() => {
                 InspectBrokerResponse.prototype.corruptReplicas = null;
                 InspectBrokerResponse.prototype.quarantinedCommitted = null;
                 InspectBrokerResponse.prototype.quarantinedUnconfirmed = null;
+                InspectBrokerResponse.prototype.configWarnings = $util.emptyArray;
+                InspectBrokerResponse.prototype.peerRefusal = "";
 
                 InspectBrokerResponse.create = function(properties) {
                     return new InspectBrokerResponse(properties);
@@ -20660,6 +20663,11 @@ export const sordini = $root.sordini = (() => {
                         $root.sordini.operations.v1.Sample.encode(message.offlineReplicas, writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.hangingTransactions != null && $Object.hasOwnProperty.call(message, "hangingTransactions"))
                         $root.sordini.operations.v1.Sample.encode(message.hangingTransactions, writer.uint32(34).fork(), _depth + 1).ldelim();
+                    if (message.configWarnings != null && message.configWarnings.length)
+                        for (let i = 0; i < message.configWarnings.length; ++i)
+                            writer.uint32(42).string(message.configWarnings[i]);
+                    if (message.peerRefusal != null && $Object.hasOwnProperty.call(message, "peerRefusal") && message.peerRefusal !== "")
+                        writer.uint32(50).string(message.peerRefusal);
                     if (message.quarantinedCommitted != null && $Object.hasOwnProperty.call(message, "quarantinedCommitted"))
                         $root.sordini.operations.v1.Sample.encode(message.quarantinedCommitted, writer.uint32(98).fork(), _depth + 1).ldelim();
                     if (message.quarantinedUnconfirmed != null && $Object.hasOwnProperty.call(message, "quarantinedUnconfirmed"))
@@ -20755,6 +20763,23 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.quarantinedUnconfirmed = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.quarantinedUnconfirmed);
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.configWarnings && message.configWarnings.length))
+                                    message.configWarnings = [];
+                                message.configWarnings.push(reader.stringVerify());
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.peerRefusal = value;
+                                else
+                                    delete message.peerRefusal;
                                 continue;
                             }
                         }

@@ -4,7 +4,7 @@ import { isLoopback } from "../config/machine.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 
 /** Warns about settings that let anyone act as a node of a cluster that is meant to be secure. */
-export function warnAboutOpenPeers(config: ServerConfig, log: LogSink): void {
+export function warnAboutOpenPeers(config: ServerConfig, log: Pick<LogSink, "warn">): void {
   for (const listener of exposedPeerListenersOf(config)) {
     const advice = config.brokerListeners.includes(listener)
       ? "Its clients can pose as nodes too. Secure it, or use another inter.broker.listener.name"

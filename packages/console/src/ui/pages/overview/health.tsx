@@ -42,6 +42,8 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "replicas-on-unregistered-brokers": moves,
   "disk-nearly-full": brokers,
   "clocks-wrong": brokers,
+  "brokers-refused": brokers,
+  "config-warnings": brokers,
   "committed-records-quarantined": brokers,
   "unconfirmed-records-quarantined": brokers,
   "brokers-in-maintenance": brokers,
