@@ -51,7 +51,7 @@ const recoveryMsMax = 20_000;
 const secured = {
   secure: true,
   http: true,
-  config: { "listener.name.controller.ssl.client.auth": "none" },
+  settings: { "listener.name.controller.ssl.client.auth": "none" },
 };
 
 /**

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect as connectTcp, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { connect as connectTls } from "node:tls";
+import { connect as connectTls, createSecureContext, type SecureContext } from "node:tls";
 import { type Attack, isOver, leftMs, type Target } from "./attack.ts";
 import { type Endpoint, frameHead } from "./raw-client.ts";
 
@@ -72,8 +72,9 @@ const unfinishedLogins: Attack = {
       [target.secure?.http ?? target.client, `GET /${"a".repeat(15_000)}`],
     ] as const;
     const sockets: Socket[] = [];
+    const senders = Array.from({ length: 8 }, () => starts).flat();
     await Promise.all(
-      starts.map(async ([endpoint, bytes]) => {
+      senders.map(async ([endpoint, bytes]) => {
         while (sockets.length < 3_000 && !isOver(target)) {
           const socket = await open(target, endpoint);
           socket.write(bytes);
@@ -113,9 +114,13 @@ export const unauthenticatedAttacks: readonly Attack[] = [
   unfinishedHandshakes,
 ];
 
+/** Creating a context for each connection would slow down the attacker. */
+let secureContext: SecureContext | undefined;
+
 /** Connects, with TLS if the cluster is secure. A refused socket is returned too. */
 async function open({ secure }: Target, endpoint: Endpoint): Promise<Socket> {
-  const socket = secure ? connectTls({ ...endpoint, ca: secure.ca }) : connectTcp(endpoint);
+  secureContext ??= createSecureContext({ ca: secure?.ca });
+  const socket = secure ? connectTls({ ...endpoint, secureContext }) : connectTcp(endpoint);
   socket.on("error", ignore).resume();
   await once(socket, secure ? "secureConnect" : "connect").catch(ignore);
   return socket;
