@@ -150,6 +150,8 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "streams",
       "testing",
       "cli",
+      "configs",
+      "server",
       "sim",
     ],
   },

@@ -7,8 +7,8 @@ import {
   utf8Encode,
 } from "@sordini/base";
 import { canonicalText, type ConfigType } from "./config-types.ts";
-import { adviceForRefusedKey } from "./unsupported-keys.ts";
-import { consumerGroupConfigs, groupConfigs } from "./group-configs.ts";
+import { classifyUnsupported, isDiscardedKey } from "./unsupported-keys.ts";
+import { consumerGroupConfigs, groupConfigs, internalGroupKeys } from "./group-configs.ts";
 import { configKeyLengthMax } from "./limits.ts";
 import { listenerSecuritySettings, parsePrefixedKey } from "./security-settings.ts";
 import { serverConfigs } from "./server-settings.ts";
@@ -26,12 +26,31 @@ export function checkConfig(
 ): Failure | null {
   const tooLong = checkLengths(key, value);
   if (tooLong !== null) return tooLong;
+  if (isDiscarded(resourceType, { key, value })) return null;
   const type = configTypeOf(resourceType, key);
   if (type === undefined) return unknownKey(resourceType, { key, value });
   if (value === null) return null;
   const checked = type.check(value);
   if ("value" in checked) return null;
   return failure("INVALID_CONFIG", `${key}=${bounded(value)} ${checked.problem}`);
+}
+
+/**
+ * Returns whether a change succeeds without being stored, because Kafka accepts it and it would
+ * have no effect here. Its value may be a secret.
+ */
+export function isDiscarded(
+  resourceType: ConfigResourceType,
+  { key, value }: { readonly key: string; readonly value: string | null },
+): boolean {
+  if (resourceType === "topic") return key === "internal.segment.bytes";
+  if (resourceType === "group") return internalGroupKeys.has(key);
+  if (isDiscardedKey(key)) return true;
+  if (key === "cordoned.log.dirs") return (value ?? "") === "";
+  // No security setting is ever stored, so there is nothing to reset.
+  return (
+    value === null && Object.hasOwn(listenerSecuritySettings, parsePrefixedKey(key)?.key ?? key)
+  );
 }
 
 /** Returns the canonical form in which a value that passed `checkConfig` is stored. */
@@ -86,8 +105,11 @@ function unknownKey(
         : `. A group can set ${supported}`;
     return failure("INVALID_CONFIG", `Unknown group config name: ${key}${hint}`);
   }
-  const refusal = resourceType === "topic" ? null : adviceForRefusedKey(key, value ?? "");
-  if (refusal !== null) return failure("INVALID_CONFIG", `${key}: ${refusal}`);
+  const unsupported = resourceType === "topic" ? null : classifyUnsupported(key, value ?? "");
+  if (unsupported !== null && unsupported.action !== "ignore") {
+    // A response cannot carry a warning, and the caller would rely on the change.
+    return failure("INVALID_CONFIG", `${key}: ${unsupported.advice}`);
+  }
   const unprefixed = parsePrefixedKey(key)?.key ?? key;
   if (resourceType !== "topic" && Object.hasOwn(listenerSecuritySettings, unprefixed)) {
     const advice = "set it in server.properties. Key stores reload when their files change";
@@ -97,7 +119,8 @@ function unknownKey(
   if (update === "cluster-wide") {
     return failure("INVALID_CONFIG", `${key} cannot be set per broker: set it for the cluster`);
   }
-  if (update === "read-only") {
+  const isUnlisted = unsupported !== null && /^(ssl|sasl|principal)\./.test(unprefixed);
+  if (update === "read-only" || isUnlisted) {
     const advice = "set it in server.properties and restart the server";
     return failure("INVALID_CONFIG", `${key} cannot be changed while a server runs: ${advice}`);
   }

@@ -3,7 +3,9 @@ import { parseDouble, parseInteger, parseList, trimValue } from "./java-syntax.t
 // The types of setting values. `check` returns either the parsed value or a problem description,
 // which completes a sentence that starts with "key=value".
 
-export type Checked<T> = { readonly value: T } | { readonly problem: string };
+export type Checked<T> =
+  /** A warning continues the sentence too. It says that a part of the value has no effect. */
+  { readonly value: T; readonly warning?: string } | { readonly problem: string };
 
 export interface ConfigType<T> {
   /** The type that DescribeConfigs reports. */
@@ -90,6 +92,22 @@ export function clamped(
   };
 }
 
+/** Accepts any text, as Kafka does. A value that `supported` refuses acts as `fallback`. */
+export function orElse<T extends string | boolean>(
+  supported: ConfigType<T>,
+  fallback: T,
+): ConfigType<T> {
+  return {
+    ...supported,
+    check(text) {
+      const checked = supported.check(text);
+      if ("value" in checked) return checked;
+      const effect = fallback === "" ? "is ignored" : `acts as ${fallback}`;
+      return { value: fallback, warning: `${checked.problem}, so it ${effect}` };
+    },
+  };
+}
+
 /** A limit, or -1 for none. As in Kafka, any negative number is treated as -1. */
 export function limitOrUnlimited(bound: ConfigType<number>): ConfigType<number> {
   return {
@@ -106,23 +124,31 @@ export function limitOrUnlimited(bound: ConfigType<number>): ConfigType<number> 
 }
 
 /** A double from `min` to `max`. Values above Number.MAX_SAFE_INTEGER are clamped to it. */
-export function double({
-  min,
-  max,
-}: {
-  readonly min: number;
-  readonly max?: number;
-}): ConfigType<number> {
-  const allowed = max === undefined ? `a number >= ${min}` : `a number from ${min} to ${max}`;
+export function double(range?: { readonly min: number; readonly max: number }): ConfigType<number> {
+  const { min, max } = range ?? { min: -Infinity, max: Infinity };
+  const allowed = range === undefined ? "a number" : `a number from ${min} to ${max}`;
   return {
     type: "double",
     allowed,
     check(text) {
       const value = parseDouble(text);
-      if (value === null || value < min || value > (max ?? Infinity)) {
+      if (value === null || value < min || value > max) {
         return { problem: `is not ${allowed}` };
       }
       return { value: Math.min(value, Number.MAX_SAFE_INTEGER) };
+    },
+  };
+}
+
+/** A rate. Less than 1 means no limit, because the work would otherwise never finish. */
+export function rateOrUnlimited(): ConfigType<number> {
+  const { check } = double();
+  return {
+    type: "double",
+    allowed: "a number (less than 1 means no limit)",
+    check(text) {
+      const checked = check(text);
+      return "value" in checked && checked.value < 1 ? { value: Number.MAX_SAFE_INTEGER } : checked;
     },
   };
 }
@@ -214,6 +240,25 @@ export function throttledReplicas(): ConfigType<string> {
       const items = parseList(text);
       const isValid = items.join(",") === "*" || items.every((item) => /^(\d+:\d+)?$/.test(item));
       return isValid ? { value: text } : { problem: `is not ${allowed}` };
+    },
+  };
+}
+
+/** The connection limit of each host name or IP address. */
+export function limitsByHost(): ConfigType<ReadonlyMap<string, number>> {
+  const allowed = "a list of HOST:COUNT";
+  return {
+    type: "string",
+    allowed,
+    check(text) {
+      const value = new Map<string, number>();
+      for (const item of parseList(text)) {
+        const colon = item.lastIndexOf(":");
+        const count = parseInteger(item.slice(colon + 1));
+        if (colon < 1 || count === null) return { problem: `is not ${allowed}` };
+        value.set(trimValue(item.slice(0, colon)).replace(/^\[|\]$/g, ""), Number(count));
+      }
+      return { value };
     },
   };
 }

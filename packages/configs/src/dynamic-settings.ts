@@ -1,5 +1,5 @@
 import { balancerSettings } from "./balancer-settings.ts";
-import { boolean, clamped, double, integer, oneOf } from "./config-types.ts";
+import { boolean, clamped, integer, limitsByHost, oneOf, rateOrUnlimited } from "./config-types.ts";
 import { groupSettings } from "./group-settings.ts";
 import type { ServerSetting, UpdateMode } from "./setting-types.ts";
 import { registrySettings } from "./registry-settings.ts";
@@ -9,7 +9,7 @@ import { transactionSettings } from "./transaction-settings.ts";
 export const dynamicSettings = {
   "num.partitions": define("cluster-wide", {
     defaultValue: "1",
-    type: integer("int", { min: 1, max: 100_000 }),
+    type: clamped(integer("int", { min: 1 }), { max: 100_000 }),
     doc: "The default number of partitions for a new topic.",
   }),
   "default.replication.factor": define("cluster-wide", {
@@ -71,7 +71,7 @@ export const dynamicSettings = {
   }),
   "log.cleaner.io.max.bytes.per.second": define("per-broker", {
     defaultValue: "1.7976931348623157E308",
-    type: double({ min: 1 }),
+    type: rateOrUnlimited(),
     doc: "The maximum number of bytes per second that the log cleaner reads and writes.",
   }),
   "sordini.log.scrubber.bytes.per.second": define("per-broker", {
@@ -113,24 +113,31 @@ export const dynamicSettings = {
   }),
   "max.connection.creation.rate": define("per-broker", {
     defaultValue: "2147483647",
-    type: integer("int", { min: 1 }),
+    type: clamped(integer("int", { min: 0 }), { min: 1 }),
     doc:
       "The maximum number of new client connections per second, averaged over ten seconds. " +
       "The broker closes further connections at once. Other nodes can still connect.",
   }),
   "max.connections": define("per-broker", {
     defaultValue: "16384",
-    type: integer("int", { min: 1 }),
+    type: clamped(integer("int", { min: 0 }), { min: 1 }),
     doc:
       "The maximum number of client connections. The broker lowers it if the open file limit is " +
       "too small. At the maximum, a new connection replaces the one that has been idle longest.",
   }),
   "max.connections.per.ip": define("per-broker", {
     defaultValue: null,
-    type: integer("int", { min: 1 }),
+    type: integer("int", { min: 0 }),
     doc:
       "The maximum number of connections from one IP address. It defaults to three quarters of " +
       "max.connections.",
+  }),
+  "max.connections.per.ip.overrides": define("per-broker", {
+    defaultValue: "",
+    type: limitsByHost(),
+    doc:
+      "Replaces max.connections.per.ip for single hosts, as in `app:100,10.0.0.7:0`. A host name " +
+      "is resolved once. An address with the limit 0 cannot connect, not even as a node.",
   }),
   "sordini.log.level": define("per-broker", {
     defaultValue: "info",

@@ -33,6 +33,8 @@ export type ConsumerGroupConfigKey = keyof typeof consumerGroupConfigs;
 /** These tune Kafka's assignor, or share and streams groups, which Sordini does not have. */
 const ignoredGroupConfigs: Readonly<Record<string, GroupConfigDefinition>> = {
   "consumer.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
+  "errors.deadletterqueue.copy.record.enable": ignored(boolean(), "false"),
+  "errors.deadletterqueue.topic.name": ignored(anyText("string"), ""),
   "share.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
   "share.auto.offset.reset": ignored(anyText("string"), "latest"),
   "share.delivery.count.limit": ignored(integer("int", { min: 2 }), "5"),
@@ -46,11 +48,23 @@ const ignoredGroupConfigs: Readonly<Record<string, GroupConfigDefinition>> = {
   "share.renew.acknowledge.enable": ignored(boolean(), "true"),
   "share.session.timeout.ms": ignored(integer("int", { min: 1 }), "45000"),
   "streams.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
+  "streams.assignor.name": ignored(anyText("string"), "sticky"),
   "streams.heartbeat.interval.ms": ignored(integer("int", { min: 1 }), "5000"),
   "streams.initial.rebalance.delay.ms": ignored(integer("int", { min: 0 }), "3000"),
   "streams.num.standby.replicas": ignored(integer("int", { min: 0 }), "0"),
+  "streams.rack.aware.assignment.tags": ignored(anyText("list"), ""),
   "streams.session.timeout.ms": ignored(integer("int", { min: 1 }), "45000"),
 };
+
+/** Kafka accepts these keys, but neither documents nor describes them. */
+export const internalGroupKeys: ReadonlySet<string> = new Set([
+  "consumer.assignor.offload.enable",
+  "share.assignor.offload.enable",
+  "streams.acceptable.recovery.lag",
+  "streams.assignor.offload.enable",
+  "streams.num.warmup.replicas",
+  "streams.task.offset.interval.ms",
+]);
 
 /** Every group config by key, in order of name. */
 export const groupConfigs: ReadonlyMap<string, GroupConfigDefinition> = new Map(

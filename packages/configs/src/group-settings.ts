@@ -10,11 +10,11 @@ export const groupSettings = {
     doc: "The minimum session timeout that a member of a classic group may request.",
   }),
   "group.max.session.timeout.ms": clusterWide("1800000", {
-    type: integer("int", { min: 1 }),
+    type: clamped(integer("int"), { min: 1 }),
     doc: "The maximum session timeout that a member of a classic group may request.",
   }),
   "group.initial.rebalance.delay.ms": clusterWide("3000", {
-    type: integer("int", { min: 0 }),
+    type: clamped(integer("int"), { min: 0 }),
     doc: "How long the coordinator waits for more members before a new group's first rebalance.",
   }),
   "group.max.size": clusterWide("2147483647", {
@@ -59,7 +59,7 @@ export const groupSettings = {
       "use, new members and transactional offset commits have to wait.",
   }),
   "offset.metadata.max.bytes": clusterWide("4096", {
-    type: integer("int", { min: 0 }),
+    type: clamped(integer("int"), { min: 0 }),
     doc: "The maximum length, in characters, of the metadata committed with an offset.",
   }),
   "offsets.retention.minutes": clusterWide("10080", {
@@ -71,7 +71,7 @@ export const groupSettings = {
     doc: "How often the coordinator checks for expired offsets.",
   }),
   "offsets.topic.num.partitions": clusterWide("50", {
-    type: integer("int", { min: 1, max: 10_000 }),
+    type: clamped(integer("int", { min: 1 }), { max: 10_000 }),
     doc: "The number of partitions of __consumer_offsets. It cannot be changed after creation.",
   }),
   "offsets.topic.replication.factor": clusterWide("3", {

@@ -1,9 +1,9 @@
 import { anyText, boolean, type ConfigType, double, integer } from "./config-types.ts";
 
 // Broker settings that only tune Kafka's internals, or a feature that Sordini does not have. They
-// are validated, stored and described with the types and defaults of Kafka 4.3, so that files and
+// are validated, stored and described with the types and defaults of Kafka 4.4, so that files and
 // tools that use them keep working. None of them has an effect. A setting that promises safety
-// does not belong here: it is honoured, or listed in `refusedKeys`.
+// does not belong here: it is honoured, or listed in unsupported-keys.ts.
 
 type IgnoredSettings = Readonly<
   Record<string, readonly [type: ConfigType<unknown>, defaultValue: string | null]>
@@ -14,12 +14,14 @@ const forever = "9223372036854775807";
 /** The ignored settings that Kafka allows to change at run time. */
 export const ignoredDynamicSettings: IgnoredSettings = {
   "background.threads": [integer("int", { min: 1 }), "10"],
+  "errors.deadletterqueue.auto.create.topics.enable": [boolean(), "false"],
+  "errors.deadletterqueue.topic.name.prefix": [anyText("string"), "dlq."],
   "follower.fetch.last.tiered.offset.enable": [boolean(), "false"],
   "group.consumer.assignment.interval.ms": [integer("int", { min: 0 }), "1000"],
   "group.coordinator.cached.buffer.max.bytes": [integer("int", { min: 524288 }), "1048588"],
   "group.share.assignment.interval.ms": [integer("int", { min: 0 }), "1000"],
   "group.streams.assignment.interval.ms": [integer("int", { min: 0 }), "1000"],
-  "log.cleaner.io.buffer.load.factor": [double({ min: 0 }), "0.9"],
+  "log.cleaner.io.buffer.load.factor": [double(), "0.9"],
   "log.cleaner.io.buffer.size": [integer("int", { min: 0 }), "524288"],
   "log.cleaner.threads": [integer("int", { min: 0 }), "1"],
   "metric.reporters": [anyText("list"), ""],

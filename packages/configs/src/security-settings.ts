@@ -1,5 +1,14 @@
 import { saslMechanisms, securityProtocols } from "@sordini/base";
-import { anyText, boolean, type ConfigType, integer, oneOf, password } from "./config-types.ts";
+import { isBuiltInClass } from "./built-in-classes.ts";
+import {
+  anyText,
+  boolean,
+  type ConfigType,
+  integer,
+  oneOf,
+  orElse,
+  password,
+} from "./config-types.ts";
 import { parseList, trimValue } from "./java-syntax.ts";
 import type { ServerSetting } from "./setting-types.ts";
 
@@ -25,7 +34,7 @@ const text = (doc: string, defaultValue: string | null = null): ServerSetting =>
 };
 const secret = (doc: string): ServerSetting => ({ type: password(), defaultValue: null, doc });
 const storeType = (store: string): ServerSetting => ({
-  type: oneOfAnyCase(["JKS", "PKCS12", "PEM"]),
+  type: orElse(oneOfAnyCase(["JKS", "PKCS12", "PEM"]), ""),
   defaultValue: null,
   doc: `The format of the ${store}. It can be omitted, because it is detected from the contents.`,
 });
@@ -71,7 +80,7 @@ const tlsSettings: Settings = {
     "DEFAULT",
   ),
   "ssl.endpoint.identification.algorithm": {
-    type: oneOfAnyCase(["https", ""]),
+    type: orElse(oneOfAnyCase(["https", ""]), "https"),
     defaultValue: "https",
     doc:
       "With `https`, this node checks that the certificate of another node contains the host " +
@@ -89,8 +98,13 @@ const saslSettings: Settings = {
     "The login module of one mechanism, in Kafka's JAAS syntax. Its `user_NAME` options are the " +
       "users of PLAIN, and its `username` and `password` are this node's own credentials.",
   ),
+  "sasl.server.callback.handler.class": {
+    type: builtInClass(),
+    defaultValue: null,
+    doc: "Selects one of Kafka's two validators for OAUTHBEARER. Signing keys take precedence.",
+  },
   "connections.max.reauth.ms": {
-    type: integer("long", { min: 0 }),
+    type: integer("long"),
     defaultValue: "0",
     doc: "How long a SASL login is valid before the client must repeat it. 0 means no limit.",
   },
@@ -98,17 +112,17 @@ const saslSettings: Settings = {
     "The URL of the identity provider's signing keys, in JWKS format. OAUTHBEARER requires it.",
   ),
   "sasl.oauthbearer.jwks.endpoint.refresh.ms": {
-    type: integer("long", { min: 1 }),
+    type: integer("long"),
     defaultValue: "3600000",
     doc: "How often the node reloads the signing keys.",
   },
   "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms": {
-    type: integer("long", { min: 0 }),
+    type: integer("long"),
     defaultValue: "100",
     doc: "The first delay before a starting node retries the download of the keys. It doubles.",
   },
   "sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms": {
-    type: integer("long", { min: 0 }),
+    type: integer("long"),
     defaultValue: "10000",
     doc: "The start fails when the delay between two downloads would be longer than this.",
   },
@@ -118,9 +132,19 @@ const saslSettings: Settings = {
     defaultValue: null,
     doc: "A token's `aud` claim must contain one of these values. OAUTHBEARER requires it.",
   },
+  "sasl.oauthbearer.allow.unverified.issuer": {
+    type: boolean(),
+    defaultValue: "false",
+    doc: "Whether tokens of any issuer are valid if no expected issuer is set.",
+  },
+  "sasl.oauthbearer.allow.unverified.audience": {
+    type: boolean(),
+    defaultValue: "false",
+    doc: "Whether tokens for any audience are valid if no expected audience is set.",
+  },
   "sasl.oauthbearer.sub.claim.name": text("The claim that holds the user name.", "sub"),
   "sasl.oauthbearer.clock.skew.seconds": {
-    type: integer("int", { min: 0 }),
+    type: integer("int"),
     defaultValue: "30",
     doc: "How far the clocks of this node and of the identity provider may differ.",
   },
@@ -143,12 +167,12 @@ export const nodeSecuritySettings: Settings = {
       "client listener if that is stronger.",
   },
   "sasl.mechanism.inter.broker.protocol": {
-    type: oneOfAnyCase(saslMechanisms),
+    type: orElse(oneOfAnyCase(saslMechanisms), ""),
     defaultValue: null,
     doc: "The mechanism with which this broker logs in to other brokers.",
   },
   "sasl.mechanism.controller.protocol": {
-    type: oneOfAnyCase(saslMechanisms),
+    type: orElse(oneOfAnyCase(saslMechanisms), ""),
     defaultValue: null,
     doc: "The mechanism with which this node logs in to the controllers.",
   },
@@ -224,7 +248,7 @@ export const nodeSecuritySettings: Settings = {
     "The principals that may do everything, separated by semicolons: `User:admin;User:CN=ops`.",
   ),
   "allow.everyone.if.no.acl.found": {
-    type: boolean(),
+    type: orElse(boolean(), false),
     defaultValue: "false",
     doc: "Whether everyone may use a resource for which no ACL exists.",
   },
@@ -256,6 +280,11 @@ export function parsePrefixedKey(text: string): PrefixedKey | null {
   return { listener: listener.toUpperCase(), mechanism: mechanism?.toUpperCase() ?? null, key };
 }
 
+/** Returns whether the key is the location or the type of one listener's key or trust store. */
+export function isListenerStoreKey(key: string): boolean {
+  return /^listener\.name\.[^.]+\.ssl\.(key|trust)store\.(location|type)$/.test(key);
+}
+
 /** One of `allowed`, in any case. The value is stored as `allowed` spells it. */
 function oneOfAnyCase(allowed: readonly string[]): ConfigType<string> {
   const choices = allowed.map((each) => each || "empty").join(" or ");
@@ -276,10 +305,24 @@ function mechanismList(): ConfigType<readonly string[]> {
     type: "list",
     allowed,
     check(given) {
-      const value = parseList(given.toUpperCase());
-      if (value.length > 0 && value.every((each) => known.includes(each))) return { value };
-      const hint = value.includes("GSSAPI") ? " (Kerberos is not supported)" : "";
-      return { problem: `is not ${allowed}${hint}` };
+      const names = parseList(given.toUpperCase());
+      const value = names.filter((name) => known.includes(name));
+      if (value.length === names.length) return { value };
+      const hint = names.includes("GSSAPI") ? " (Kerberos is not supported)" : "";
+      return { value, warning: `is not ${allowed}, and no other mechanism is offered${hint}` };
+    },
+  };
+}
+
+/** A custom class might refuse credentials that Sordini accepts, so it cannot be ignored. */
+function builtInClass(): ConfigType<string> {
+  return {
+    type: "string",
+    allowed: "a class that ships with Kafka",
+    check(given) {
+      const value = trimValue(given);
+      if (isBuiltInClass(value)) return { value };
+      return { problem: "is not supported: custom Java classes cannot be loaded" };
     },
   };
 }

@@ -8,6 +8,7 @@ import {
   integer,
   listOf,
   oneOf,
+  orElse,
 } from "./config-types.ts";
 import { dynamicSettings } from "./dynamic-settings.ts";
 import { parseProtocols } from "./endpoints.ts";
@@ -116,9 +117,11 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "log.dirs",
-    type: oneDirectory(),
+    type: directories(),
     defaultValue: "/tmp/sordini-logs",
-    doc: "The directory that holds the partition logs and, by default, the metadata log.",
+    doc:
+      "The directory that holds the partition logs and, by default, the metadata log. Of several " +
+      "directories, a node uses only one: the first that has data, or else the first.",
     aliases: [{ key: "log.dir" }],
   },
   {
@@ -167,7 +170,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "replica.selector.class",
-    type: oneOf([leaderSelector, rackSelector]),
+    type: orElse(oneOf([leaderSelector, rackSelector]), leaderSelector),
     defaultValue: leaderSelector,
     doc:
       "Selects the replica that Kafka consumers fetch from. LeaderSelector always selects the " +
@@ -200,7 +203,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "broker.heartbeat.interval.ms",
-    type: clamped(integer("int", { min: 1 }), { min: 10 }),
+    type: clamped(integer("int"), { min: 10 }),
     defaultValue: "1000",
     doc:
       "How often a broker sends a heartbeat to the active controller. The effective interval is " +
@@ -208,7 +211,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   },
   {
     key: "broker.session.timeout.ms",
-    type: clamped(integer("int", { min: 1 }), { min: 100 }),
+    type: clamped(integer("int"), { min: 100 }),
     defaultValue: "3000",
     doc:
       "The controller fences a broker that sends no heartbeat for this long. If this is not set, " +
@@ -277,6 +280,22 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     type: clamped(integer("int", { min: 1 }), { min: 1024, max: requestBytesMax }),
     defaultValue: "104857600",
     doc: "The maximum size of a Kafka request. A client that exceeds it is disconnected.",
+  },
+  {
+    key: "config.providers",
+    type: anyText("list"),
+    defaultValue: "",
+    doc:
+      "The names of the config providers, which supply values from files and variables. Each " +
+      "needs `config.providers.NAME.class`.",
+  },
+  {
+    key: "sordini.config.strict",
+    type: boolean(),
+    defaultValue: "false",
+    doc:
+      "Whether a node refuses to start with a setting that is unknown or unsupported, that has " +
+      "an unresolved reference, or that weakens the validation of tokens. By default it warns.",
   },
   {
     key: "sordini.grpc.reflection",
@@ -351,15 +370,15 @@ export function convertAliasValue({ factor }: ConfigAlias, text: string): string
   return factor !== undefined && Number(text) > 0 ? String(Number(text) * factor) : text;
 }
 
-function oneDirectory(): ConfigType<string> {
+function directories(): ConfigType<readonly string[]> {
   return {
     type: "list",
     allowed: "one directory",
     check(text) {
-      const [first, ...others] = new Set(parseList(text));
-      if (first === undefined) return { problem: "does not specify a directory" };
-      if (others.length === 0) return { value: first };
-      return { problem: "is not one directory: several log directories are not supported yet" };
+      const value = [...new Set(parseList(text))];
+      if (value.length === 0) return { problem: "does not specify a directory" };
+      if (value.length === 1) return { value };
+      return { value, warning: "lists several directories, but one of them holds all data" };
     },
   };
 }

@@ -72,6 +72,10 @@ export const effectiveConfigs = {
     type: clamped(integer("int", { min: 0 }), { max: recordBatchBytesMax }),
     doc: "The maximum size of a record batch, after compression.",
   }),
+  "max.decompressed.message.bytes": define("max.decompressed.message.bytes", "2147483639", {
+    type: integer("int", { min: 1, max: 2_147_483_639 }),
+    doc: "The maximum size of one record of a compressed batch, after decompression.",
+  }),
   "min.insync.replicas": define("min.insync.replicas", "1", {
     type: integer("int", { min: 1 }),
     doc:
@@ -139,6 +143,7 @@ export const effectiveConfigs = {
   }),
   "flush.ms": define("log.flush.interval.ms", forever, {
     type: integer("long", { min: 0 }),
+    brokerType: clamped(integer("long"), { min: 0 }),
     doc: "If set, every batch is synced before it is acknowledged, whatever sordini.durability is.",
   }),
   "leader.replication.throttled.replicas": define("leader.replication.throttled.replicas", "", {
@@ -180,6 +185,13 @@ export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = 
   "remote.storage.enable": accept("remote.log.storage.enable", "false", alwaysFalse()),
   "remote.log.copy.disable": accept("remote.log.copy.disable", "false", boolean()),
   "remote.log.delete.on.disable": accept("remote.log.delete.on.disable", "false", boolean()),
+  "remote.copy.lag.ms": accept("log.remote.copy.lag.ms", "0", integer("long", { min: -1 })),
+  "remote.copy.lag.bytes": accept("log.remote.copy.lag.bytes", "-1", integer("long", { min: -1 })),
+  "errors.deadletterqueue.group.enable": accept(
+    "errors.deadletterqueue.group.enable",
+    "false",
+    boolean(),
+  ),
   "local.retention.ms": accept("log.local.retention.ms", "-2", integer("long", { min: -2 })),
   "local.retention.bytes": accept("log.local.retention.bytes", "-2", integer("long", { min: -2 })),
 };

@@ -31,7 +31,7 @@ export const transactionSettings = {
       "POLICY_VIOLATION. The rest is for the partitions of open transactions.",
   }),
   "transaction.state.log.num.partitions": clusterWide("50", {
-    type: integer("int", { min: 1, max: 10_000 }),
+    type: clamped(integer("int", { min: 1 }), { max: 10_000 }),
     doc: "The number of partitions of __transaction_state. It cannot be changed after creation.",
   }),
   "transaction.state.log.replication.factor": clusterWide("3", {

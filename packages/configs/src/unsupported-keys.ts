@@ -1,110 +1,158 @@
-// Keys that Kafka or its Docker images accept but that are not in `serverConfigs`. A key that
-// enables a security or safety feature is refused, because the user would otherwise rely on
-// protection that does not exist. The other keys are ignored with one log line.
+import { isBuiltInClass } from "./built-in-classes.ts";
+import { parseList } from "./java-syntax.ts";
+import { parsePrefixedKey } from "./security-settings.ts";
 
-/** Keys of older versions of Kafka, of its distributions, and of features that Sordini lacks. */
-export const ignoredKeys: readonly RegExp[] = [
-  /^log\.message\.(format\.version|timestamp\.difference\.max\.ms)$/,
-  /^inter\.broker\.protocol\.version$/,
-  /^(confluent|zookeeper|remote|metrics?|kafka\.metrics|unstable)\./,
-  /^(offsets|transaction|group|share|controlled\.shutdown)\./,
-  /\.quota\.window\./,
-  /^(reserved\.broker\.max\.id|broker\.id\.generation\.enable)$/,
-  /^(config\.providers|early\.start\.listeners|leader\.imbalance\.per\.broker\.percentage)\b/,
-  /^ssl\.(protocol|provider|(key|trust)manager\.algorithm|secure\.random\.implementation)$/,
-  /^ssl\.allow\.(dn|san)\.changes$/,
-  /^sasl\.(kerberos\.|login\.(connect|read|refresh|retry)\.|server\.max\.receive\.size$)/,
-  /^sasl\.oauthbearer\.(scope\.claim\.name$|token\.endpoint\.url$)/,
-  /^sasl\.mechanism$/,
-];
+// Kafka or its Docker images accept these keys, but they are not in `serverConfigs`. A key is
+// refused only if ignoring it would leave a node more open, or less durable, than Kafka with the
+// same settings (docs/adr/0086).
 
-/** Returns advice for a setting that Sordini must refuse, or null for any other setting. */
-export function adviceForRefusedKey(key: string, value: string): string | null {
-  return refusedKeys.find((rule) => rule.key.test(key) && rule.when(value.trim()))?.advice ?? null;
+/** How a setting that Sordini does not implement is treated. */
+export type UnsupportedSetting =
+  | { readonly action: "ignore" }
+  | { readonly action: "warn" | "refuse"; readonly advice: string };
+
+/** Classifies a key that is not in `serverConfigs`, with any prefix. Returns null if it is unknown. */
+export function classifyUnsupported(key: string, value: string): UnsupportedSetting | null {
+  const plainKey = parsePrefixedKey(key)?.key ?? key;
+  const rule = rules.find((each) => each.key.test(plainKey) || each.key.test(key));
+  if (rule?.when(value.trim())) return { action: rule.action, advice: rule.advice };
+  const isIgnored = ignoredKeys.some((pattern) => pattern.test(plainKey)) || isDiscardedKey(key);
+  return rule !== undefined || isIgnored ? { action: "ignore" } : null;
 }
 
-/** Keys that enable an unsupported feature when their value satisfies `when`. */
-export const refusedKeys: readonly {
+/** Returns whether a dynamic change of this key succeeds although its value is not stored. */
+export function isDiscardedKey(key: string): boolean {
+  const plainKey = parsePrefixedKey(key)?.key ?? key;
+  if (plainKey === "num.network.threads") return plainKey !== key;
+  return discardedKeys.some((pattern) => pattern.test(plainKey));
+}
+
+/** These keys tune Java or Kerberos, or belong to older versions or other distributions. */
+const discardedKeys: readonly RegExp[] = [
+  /^log\.message\.(format\.version|timestamp\.difference\.max\.ms)$/,
+  /^(confluent|gssapi|sasl\.kerberos|sasl\.login\.(connect|read|refresh|retry))\./,
+  /^config\.providers\b/,
+  /^group\.(consumer|share|streams)\.assignor\.offload\.enable$/,
+  /^ssl\.(protocol|provider|(key|trust)manager\.algorithm|secure\.random\.implementation)$/,
+];
+
+/** These keys have no effect either, and Kafka reads them only at startup. */
+const ignoredKeys: readonly RegExp[] = [
+  /^(inter\.broker\.protocol\.version|reserved\.broker\.max\.id|broker\.id\.generation\.enable)$/,
+  /^(zookeeper|password\.encoder|remote|rsm|rlmm|metrics?|kafka\.(csv\.)?metrics|unstable)\./,
+  /^(offsets|transaction|group|share|controlled\.shutdown|delegation\.token)\./,
+  /^(add\.partitions\.to\.txn|controller\.performance|internal\.metadata)\./,
+  /\.quota\.window\./,
+  /^(early\.start\.listeners|leader\.imbalance\.per\.broker\.percentage)$/,
+  /^(log\.initial\.task\.delay|server\.max\.startup\.time)\.ms$/,
+  /^(producer\.id\.expiration\.check|unclean\.leader\.election)\.interval\.ms$/,
+  /^ssl\.allow\.(dn|san)\.changes$/,
+  /^sasl\.(mechanism(\.(controller|inter\.broker)\.protocol)?|server\.max\.receive\.size)$/,
+  /^sasl\.oauthbearer\.(assertion|client\.credentials|scope|token\.endpoint\.url)\b/,
+];
+
+/** Each rule applies to the keys that enable a feature if their value satisfies `when`. */
+const rules: readonly {
   readonly key: RegExp;
   readonly when: (value: string) => boolean;
+  readonly action: "warn" | "refuse";
   readonly advice: string;
 }[] = [
   {
-    key: /(^|\.)(ssl\.engine\.factory|sasl\.login|sasl\.\w+\.callback\.handler)\.class$/,
-    when: (value) => enablesFeature(value) && !isBuiltInClass(value),
+    key: /(^|\.)(ssl\.engine\.factory|sasl\.oauthbearer\.jwt\.validator)\.class$/,
+    when: isCustomClass,
+    action: "refuse",
     advice: "custom Java classes cannot be loaded: remove the key",
   },
   {
     key: /(^|\.)(security\.providers|principal\.builder\.class)$/,
-    when: (value) => enablesFeature(value) && !isBuiltInClass(value),
+    when: isCustomClass,
+    action: "refuse",
     advice: "custom Java classes cannot be loaded: use ssl.principal.mapping.rules",
+  },
+  {
+    key: /^(create\.topic|alter\.config)\.policy\.class\.name$/,
+    when: enablesFeature,
+    action: "refuse",
+    advice: "policies are not supported: remove the key",
+  },
+  {
+    // Bitnami's image runs these as shell commands. Without them, all nodes would have the same id.
+    key: /^(node\.id|broker\.id|controller\.quorum\.voters)\.command$/,
+    when: (value) => value !== "",
+    action: "refuse",
+    advice: "commands are not run: set the variable without _COMMAND to the value itself",
+  },
+  {
+    // With this variable, older versions of Bitnami's image require certificates.
+    key: /^tls\.inter\.broker\.auth$/,
+    when: enablesFeature,
+    action: "refuse",
+    advice: "use Bitnami's variables for TLS of one listener, such as KAFKA_TLS_NAME_CLIENT_AUTH",
+  },
+  {
+    // These classes obtain the node's own credentials, and do not check those of clients.
+    key: /^sasl\.(login|(login|client)\.callback\.handler|oauthbearer\.jwt\.retriever)\.class$/,
+    when: isCustomClass,
+    action: "warn",
+    advice: "custom Java classes cannot be loaded, so the node logs in with its JAAS options",
+  },
+  {
+    key: /^client\.quota\.callback\.class$/,
+    when: enablesFeature,
+    action: "warn",
+    advice: "custom Java classes cannot be loaded: set quotas with `sordini quota`",
   },
   {
     key: /^delegation\.token\.(master|secret)\.key$/,
     when: enablesFeature,
-    advice: "delegation tokens are not supported: remove the key, and use SCRAM or OAUTHBEARER",
-  },
-  {
-    key: /^password\.encoder\./,
-    when: enablesFeature,
-    advice: "no secret is stored as a dynamic config, so none is encoded: remove the key",
+    action: "warn",
+    advice: "delegation tokens are not supported: use SCRAM or OAUTHBEARER",
   },
   {
     // The server translates the images' variables, such as KAFKA_SSL_KEYSTORE_FILENAME, before it
-    // checks the keys. This rule and the next two refuse every spelling that it has not translated.
+    // checks the keys. This rule and the next two cover the spellings that the images ignore too.
     key: /^ssl\.((key|trust)store\.(filename|credentials)|key\.credentials)$/,
     when: enablesFeature,
+    action: "warn",
     advice: "set the location and password of the store instead, such as ssl.keystore.location",
   },
   {
     key: /^(client|inter\.broker|controller)\.(client\.)?(users?|passwords?|secrets?)$/,
     when: enablesFeature,
+    action: "warn",
     advice:
       "use Kafka's sasl.* settings, or Bitnami's variables for SASL such as KAFKA_CLIENT_USERS",
   },
   {
     key: /^tls\.|^certificate\.password$/,
     when: enablesFeature,
+    action: "warn",
     advice: "use Kafka's ssl.* settings, or Bitnami's variables for TLS such as KAFKA_TLS_TYPE",
   },
   {
-    // Bitnami's image runs these as shell commands. Without them, all nodes would have the same id.
-    key: /^(node\.id|broker\.id|controller\.quorum\.voters)\.command$/,
-    when: (value) => value !== "",
-    advice: "commands are not run: set the variable without _COMMAND to the value itself",
-  },
-  {
-    key: /^(create\.topic|alter\.config)\.policy\.class\.name$/,
-    when: enablesFeature,
-    advice: "policies are not supported: remove the key",
-  },
-  {
-    key: /^max\.connections\.per\.ip\.overrides$/,
-    when: (value) => value !== "",
-    advice: "per-address overrides are not supported: use max.connections.per.ip",
+    key: /^listener\.name\.[^.]+\.max\.connection(s|\.creation\.rate)$/,
+    when: (value) => value !== "2147483647",
+    action: "warn",
+    advice: "all client listeners share one limit: set it without the prefix",
   },
   {
     key: /^cordoned\.log\.dirs$/,
-    when: (value) => value !== "",
-    advice: "log directories cannot be cordoned: remove the key",
+    when: (value) => parseList(value).length > 0,
+    action: "warn",
+    advice: "log directories cannot be cordoned: use `sordini broker drain`",
   },
   {
     key: /^remote\.log\.storage\.system\.enable$/,
     when: (value) => value.toLowerCase() === "true",
-    advice: "tiered storage is not supported: remove the key",
+    action: "warn",
+    advice: "tiered storage is not supported, so all records stay on the local disk",
   },
 ];
 
-/** Returns whether the class is one of Kafka's own, whose behavior is built into Sordini. */
-function isBuiltInClass(name: string): boolean {
-  const builtIn = [
-    "DefaultKafkaPrincipalBuilder",
-    "DefaultSslEngineFactory",
-    "OAuthBearerValidatorCallbackHandler",
-    "PlainServerCallbackHandler",
-    "ScramServerCallbackHandler",
-  ];
-  return name.startsWith("org.apache.kafka.") && builtIn.includes(name.split(".").at(-1) ?? "");
+/** Sordini is at least as strict as each of the security classes that ship with Kafka. */
+function isCustomClass(name: string): boolean {
+  return enablesFeature(name) && !isBuiltInClass(name);
 }
 
 /** In Kafka, an empty value, PLAINTEXT and NONE all disable the feature. */

@@ -65,7 +65,8 @@ describe("checkConfig", () => {
       "cannot be changed while a server runs",
     );
     expect(messageOf("listener.name.a.ssl.keystore.location", "/k")).toContain("Key stores reload");
-    expect(messageOf("max.connections.per.ip.overrides", "a:0")).toContain("not supported");
+    expect(messageOf("max.connections.per.ip.overrides", "a")).toContain("HOST:COUNT");
+    expect(messageOf("cordoned.log.dirs", "*")).toContain("sordini broker drain");
   });
 
   test("rejects huge keys and values with a short message (B23)", () => {

@@ -8,13 +8,15 @@ import {
   type effectiveConfigs,
   groupConfigs,
   convertAliasValue,
+  isListenerStoreKey,
+  parsePrefixedKey,
   serverConfigs,
   type ServerSetting,
   type TopicConfigDefinition,
   topicConfigs,
 } from "@sordini/configs";
 import { compareText, configsOf, type Image } from "./image.ts";
-import type { ConfigResource } from "./records.ts";
+import type { ConfigPair, ConfigResource } from "./records.ts";
 
 // This module resolves the effective value of a setting and its source. The order of precedence is:
 // topic, dynamic broker config, dynamic cluster default, server.properties, built-in default.
@@ -279,4 +281,14 @@ export function effectiveListValue(
           type === "broker" ? { ...defaults, brokerId: Number(name) } : defaults,
         );
   return layers.next().value?.text ?? "";
+}
+
+/** Returns whether a change only repeats the location or type of one of the broker's TLS stores. */
+export function repeatsStoreSetting(
+  { resource, key, value }: ConfigPair & { readonly resource: ConfigResource },
+  { brokerId, staticConfigs }: ConfigDefaults,
+): boolean {
+  if (resource.type !== "broker" || resource.name !== String(brokerId)) return false;
+  if (!isListenerStoreKey(key)) return false;
+  return value === (staticConfigs.get(key) ?? staticConfigs.get(parsePrefixedKey(key)?.key ?? key));
 }

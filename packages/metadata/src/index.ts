@@ -20,6 +20,7 @@ export {
   type TopicConfigKey,
   topicConfigValue,
   type TopicValue,
+  repeatsStoreSetting,
 } from "./effective-configs.ts";
 export * from "./delta.ts";
 export { type DiskReport, type DiskUsage, type DiskUsages, diskUsageOf } from "./disk-usage.ts";

@@ -15,6 +15,7 @@ export interface TopicConfig {
   readonly segmentBytes: number;
   readonly segmentMs: Millis;
   readonly maxMessageBytes: number;
+  readonly decompressedRecordBytesMax: number;
   /** The codec for stored batches. The leader recompresses batches that use another codec. */
   readonly compression: "producer" | "uncompressed" | "gzip" | "snappy" | "lz4" | "zstd";
   /** The level for that codec, or null if the codec has no levels. */
@@ -48,6 +49,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     segmentBytes: value("segment.bytes"),
     segmentMs: value("segment.ms"),
     maxMessageBytes: value("max.message.bytes"),
+    decompressedRecordBytesMax: value("max.decompressed.message.bytes"),
     compression,
     compressionLevel: hasLevel ? value(`compression.${compression}.level`) : null,
     timestampType: value("message.timestamp.type"),

@@ -1,4 +1,5 @@
 import {
+  ByteReader,
   type Failure,
   failure,
   isFailure,
@@ -41,6 +42,8 @@ export interface CheckQuery {
   readonly rules: RecordRules;
   /** The limit on the decompressed size. The default is `producedDecompressedBytesDefault`. */
   readonly decompressedBytesMax?: number;
+  /** The limit on each record of a compressed batch. By default there is none. */
+  readonly decompressedRecordBytesMax?: number;
   /** If the batch uses another codec, its records are recompressed with this one. */
   readonly targetCompression?: TargetCompression;
 }
@@ -116,11 +119,31 @@ export function inspectRecords<Q extends RecordsQuery>(
   const { targetCompression } = query;
   const rules = { ...query.rules, headers: inspection.headers };
   const checked = checkRecords(recordBytes, batch.header, rules);
-  if (isFailure<CheckedRecords>(checked) || !needsRecompression(batch.header, targetCompression)) {
+  if (isFailure<CheckedRecords>(checked)) return checked as RecordsQueryResult<Q>;
+  const tooLarge =
+    batch.header.compression === "none" ? null : checkRecordSizes(recordBytes, query);
+  if (tooLarge !== null) return tooLarge;
+  if (!needsRecompression(batch.header, targetCompression)) {
     return checked as RecordsQueryResult<Q>;
   }
   const block = recompressRecords(recordBytes, targetCompression, inspection.compression);
   return (isFailure<Uint8Array>(block) ? block : { ...checked, block }) as RecordsQueryResult<Q>;
+}
+
+/** The records must be well-formed. A batch within the limit is not read again. */
+function checkRecordSizes(recordBytes: Uint8Array, query: CheckQuery): Failure | null {
+  const bytesMax = query.decompressedRecordBytesMax ?? recordBytes.length;
+  if (recordBytes.length <= bytesMax) return null;
+  const reader = new ByteReader(recordBytes);
+  while (reader.remaining > 0) {
+    const length = reader.varint();
+    if (length > bytesMax) {
+      const message = `A record of ${length} bytes exceeds max.decompressed.message.bytes=${bytesMax}`;
+      return failure("INVALID_RECORD", message);
+    }
+    reader.skip(length);
+  }
+  return null;
 }
 
 function decompressedBytesMaxOf(query: RecordsQuery): number {

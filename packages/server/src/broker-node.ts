@@ -333,8 +333,12 @@ function createBroker(
     onSettings: (metadata) => {
       log.setLevel(metadata.setting("sordini.log.level"));
       const connectionsMax = metadata.setting("max.connections");
-      const perAddressMax = metadata.setting("max.connections.per.ip");
+      const overrides = metadata.setting("max.connections.per.ip.overrides");
+      const perIp = metadata.setting("max.connections.per.ip");
+      // Deleting the overrides of an allow-list must not lock out every client and node for good.
+      const perAddressMax = perIp === 0 && overrides.size === 0 ? null : perIp;
       listenerContext.clients.setLimits(clientLimitsOf({ connectionsMax, perAddressMax }));
+      void listenerContext.addressLimits.set(overrides);
     },
     onFencing,
   });

@@ -3,6 +3,7 @@ export { environmentProperties } from "./config/environment.ts";
 export { applyImageConventions } from "./config/images/apply.ts";
 export { ConfigError, type LoadedConfig, loadConfig } from "./config/load.ts";
 export { parseProperties } from "./config/properties.ts";
+export { readConfig } from "./config/read.ts";
 export type { ServerConfig } from "./config/server-config.ts";
 export { NodeFiles } from "./files-node.ts";
 export { openLogsOffline } from "./offline-logs.ts";

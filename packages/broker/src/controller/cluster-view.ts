@@ -14,11 +14,13 @@ import {
   brokersOf,
   isBalancing,
   checkConfigResource,
+  type ConfigChange,
   type ConfigDefaults,
   type ConfigResource,
   configsOf,
   type DescribedConfig,
   describeConfigs,
+  repeatsStoreSetting,
   type DynamicKey,
   type DynamicValue,
   emptyImage,
@@ -167,6 +169,10 @@ export class ClusterView implements MetadataView {
       `Broker ${brokerId} cannot describe the configuration of broker ${name}. ` +
         "Send the request to that broker.",
     );
+  }
+
+  repeatsStoreSetting(change: ConfigChange): boolean {
+    return repeatsStoreSetting(change, this.#configs);
   }
 
   topicDefaults(): readonly DescribedConfig[] {

@@ -153,6 +153,7 @@ export function validationQueryFor(config: TopicConfig, clock: ClusterClock): Ch
   return {
     kind: "check",
     decompressedBytesMax: Math.max(producedDecompressedBytesDefault, config.maxMessageBytes),
+    decompressedRecordBytesMax: config.decompressedRecordBytesMax,
     rules: {
       requiresKey: config.cleanupPolicy.includes("compact"),
       timestampMin: isCreateTime

@@ -24,7 +24,15 @@ const forwarding: Omit<Operation<AdminCommand, ReplyTo<AdminCommand>>, "authoriz
     return adminCommands[command.kind].audit(command as never, reply as never);
   },
   cost: "command",
-  handle: (command, { core, context }) => core.sync.submit(command, context),
+  handle(command, { core, context }) {
+    if (command.kind !== "alterConfigs") return core.sync.submit(command, context);
+    // Scripts make Kafka reload a key store by setting its location again (KIP-226). Stores reload
+    // by themselves here, so such a change becomes a reset, which succeeds and stores nothing.
+    const changes = command.changes.map((change) =>
+      core.view.repeatsStoreSetting(change) ? { ...change, value: null } : change,
+    );
+    return core.sync.submit({ ...command, changes }, context);
+  },
 };
 
 /** A row for every admin command. Its permissions come from the command's definition. */

@@ -1,5 +1,5 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
-import { checkConfig, configTypeOf, parseList, storedValue } from "@sordini/configs";
+import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
 import { type AuditedChange, auditedCluster, describeConfigPair } from "../audited-changes.ts";
 import { type Decision, type PermissionChecks, resourceOfConfig } from "../authorization.ts";
 import { effectiveListValue } from "../effective-configs.ts";
@@ -172,13 +172,30 @@ function pairsOf(
   }
   const invalid = checkPairs(resource.type, pairs);
   if (invalid !== null) return invalid;
-  const stored = pairs.map(({ key, value }) => {
+  const effective = pairs.filter((pair) => !isDiscarded(resource.type, pair));
+  const stored = effective.map(({ key, value }) => {
     return { key, value: value === null ? null : storedValue(resource.type, { key, value }) };
   });
   if (resource.type === "group") {
     return checkGroupConfigs(image, { resource, pairs: stored }, edits.context) ?? stored;
   }
-  return checkStaysCompacted(resource, stored) ?? stored;
+  if (resource.type === "topic") return checkStaysCompacted(resource, stored) ?? stored;
+  return checkStaysReachable(image, { resource, pairs: stored }, edits.context) ?? stored;
+}
+
+/** Without an override, a limit of 0 for each address would also lock out the operator. */
+function checkStaysReachable(
+  image: Image,
+  { resource, pairs }: { readonly resource: ConfigResource; readonly pairs: readonly ConfigPair[] },
+  context: PlanContext,
+): Failure | null {
+  if (!pairs.some(({ key, value }) => key === "max.connections.per.ip" && value === "0"))
+    return null;
+  const key = "max.connections.per.ip.overrides";
+  const changed = pairs.find((pair) => pair.key === key);
+  const overrides = changed ? changed.value : effectiveListValue(image, { resource, key }, context);
+  if (parseList(overrides ?? "").length > 0) return null;
+  return failure("INVALID_CONFIG", `max.connections.per.ip can be 0 only if ${key} is set`);
 }
 
 /** Replacing the configs of an internal topic must not reset those that the brokers rely on. */
@@ -260,7 +277,8 @@ function auditAlterConfigs(
   }));
   const changes = command.changes.map((change) => {
     const { resource, result } = describe(change.resource);
-    const pair = describeConfigPair(change, result);
+    const isStored = !isDiscarded(change.resource.type, change);
+    const pair = describeConfigPair(change, isStored ? result : undefined);
     return { resource, result, detail: change.items ? `${change.items} ${pair}` : pair };
   });
   return [...replacements, ...changes];

@@ -8,7 +8,7 @@ import {
   type Steps,
   type TopicId,
 } from "@sordini/base";
-import { storedValue } from "@sordini/configs";
+import { isDiscarded, storedValue } from "@sordini/configs";
 import { type AuditedChange, describeConfigPair } from "../audited-changes.ts";
 import { clusterResource, topicResource } from "../authorization.ts";
 import { serverConfigValue } from "../effective-configs.ts";
@@ -201,6 +201,7 @@ function* addTopic(
   draft.add({ kind: "topic", v: 1, topicId, name, internal: isInternalTopic(name) });
   for (const { key, value } of configs) {
     if (value === null) continue;
+    if (isDiscarded("topic", { key, value })) continue;
     const stored = { key, value: storedValue("topic", { key, value }) };
     draft.add({ kind: "configSet", v: 1, resource: { type: "topic", name }, ...stored });
   }

@@ -1,7 +1,7 @@
-// The server's side of OAUTHBEARER (RFC 7628), for tokens that are signed JWTs (KIP-768).
+// The server's side of OAUTHBEARER (RFC 7628), for tokens that are JWTs (KIP-255, KIP-768).
 
 import type { Clock } from "@sordini/base";
-import { type JWTPayload, jwtVerify } from "jose";
+import { type JWTPayload, jwtVerify, UnsecuredJWT } from "jose";
 import { KeySet, type KeySetPorts } from "./key-set.ts";
 import { foreignAuthorizationId, type Outcome, refused, type Step } from "./mechanism.ts";
 import type { TokenSettings } from "./settings.ts";
@@ -19,7 +19,7 @@ export async function oauthBearerMechanism(
   settings: TokenSettings,
   ports: KeySetPorts,
 ): Promise<Step> {
-  const keySet = await KeySet.open(settings.keySet, ports);
+  const keySet = settings.keySet && (await KeySet.open(settings.keySet, ports));
   return async (message) => {
     const first = parseClientFirst(message);
     if (first === null) return refused(null, "The OAUTHBEARER message is malformed");
@@ -44,25 +44,33 @@ function parseClientFirst(message: string) {
 
 interface Verifier {
   readonly settings: TokenSettings;
-  readonly keySet: KeySet;
+  readonly keySet: KeySet | null;
   readonly clock: Clock;
 }
 
 async function verify(token: string, { settings, keySet, clock }: Verifier): Promise<Outcome> {
-  const { issuer, audiences, subjectClaim, clockSkewSeconds } = settings;
+  const { issuer, audiences, subjectClaim, clockSkewSeconds, scope } = settings;
   let claims: JWTPayload;
   try {
-    const verified = await jwtVerify(token, keySet.keyFor, {
-      algorithms,
-      issuer,
-      audience: [...audiences],
+    const checks = {
+      ...(issuer === null ? {} : { issuer }),
+      ...(audiences.length === 0 ? {} : { audience: [...audiences] }),
       requiredClaims: ["exp"],
       clockTolerance: clockSkewSeconds,
       currentDate: new Date(clock.wallMs()),
-    });
+    };
+    const verified =
+      keySet === null
+        ? UnsecuredJWT.decode(token, checks)
+        : await jwtVerify(token, keySet.keyFor, { ...checks, algorithms });
     claims = verified.payload;
   } catch (error) {
     return invalidToken((error as Error).message);
+  }
+  if (scope !== undefined) {
+    const granted = [claims[scope.claim]].flat();
+    const missing = scope.required.find((each) => !granted.includes(each));
+    if (missing !== undefined) return invalidToken(`The token lacks the scope "${missing}"`);
   }
   const user = claims[subjectClaim];
   // JSON can express half of a surrogate pair, which no status message or log can encode.

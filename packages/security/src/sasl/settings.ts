@@ -48,11 +48,16 @@ export interface NodeSecret {
 
 export interface TokenSettings {
   readonly mechanism: "OAUTHBEARER";
-  readonly issuer: string;
+  /** Null if any issuer is valid. */
+  readonly issuer: string | null;
+  /** Empty if any audience is valid. */
   readonly audiences: readonly string[];
   readonly subjectClaim: string;
   readonly clockSkewSeconds: number;
-  readonly keySet: KeySetSettings;
+  /** Null for Kafka's unsecured validator, which accepts unsigned tokens (KIP-255). */
+  readonly keySet: KeySetSettings | null;
+  /** The values that a claim must contain. Only the unsecured validator has this option. */
+  readonly scope?: { readonly claim: string; readonly required: readonly string[] };
 }
 
 export interface KeySetSettings {
@@ -91,9 +96,8 @@ export function readSaslSettings(
   const settings = source.settingsOf();
   const enabledBy = enabled?.source ?? settings.describe("sasl.enabled.mechanisms");
   const names = enabled?.mechanisms ?? enabledMechanisms(settings);
-  const mechanisms = names.map((mechanism): MechanismSettings => {
-    if (mechanism === "OAUTHBEARER")
-      return readTokenSettings(source.settingsOf(mechanism), enabledBy);
+  const mechanisms = names.flatMap((mechanism): MechanismSettings | [] => {
+    if (mechanism === "OAUTHBEARER") return readTokenSettings(source, enabledBy) ?? [];
     const entries = jaasEntriesOf(source, mechanism);
     const nodeSecret = servesNodes ? nodeSecretIn(entries) : null;
     if (mechanism !== "PLAIN") return { mechanism, nodeSecret };
@@ -161,32 +165,39 @@ type PasswordMechanism = keyof typeof clientNames;
 
 const plainModule = "org.apache.kafka.common.security.plain.PlainLoginModule";
 const scramModule = "org.apache.kafka.common.security.scram.ScramLoginModule";
+const tokenModule = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
 
 function moduleOf(mechanism: PasswordMechanism): string {
   return mechanism === "PLAIN" ? plainModule : scramModule;
 }
 
 /**
- * Returns the PLAIN and SCRAM entries for a mechanism, with those of its own module first. As in
- * Kafka, `sasl.jaas.config` takes precedence over the JAAS file.
+ * Returns the PLAIN and SCRAM entries for a mechanism, with those of its own module first. Kafka
+ * ignores a `sasl.jaas.config` without the mechanism's prefix, so here it is only the last resort.
  */
 function jaasEntriesOf(source: ListenerSettings, mechanism: PasswordMechanism): JaasEntry[] {
-  const settings = source.settingsOf(mechanism);
-  const entries = inlineEntries(settings) ?? fileEntries(settings, source.listener);
+  const own = serverEntries(source, mechanism);
+  const entries = own.length > 0 ? own : inlineEntries(source.settingsOf(mechanism));
   const modules = new Set([moduleOf(mechanism), plainModule, scramModule]);
   return [...modules].flatMap((module) => entries.filter((entry) => entry.module === module));
 }
 
-function inlineEntries(settings: SecuritySettings): JaasEntry[] | null {
+/** Returns the entries that Kafka uses: those of the mechanism's own setting, or of the file. */
+function serverEntries(source: ListenerSettings, mechanism: SaslMechanism): JaasEntry[] {
+  const key = "sasl.jaas.config";
+  const [settings, shared] = [source.settingsOf(mechanism), source.settingsOf()];
+  const isOwn = settings.describe(key) !== shared.describe(key);
+  return isOwn ? inlineEntries(settings) : fileEntries(settings, source.listener);
+}
+
+function inlineEntries(settings: SecuritySettings): JaasEntry[] {
   const text = settings.optional("sasl.jaas.config") ?? "";
-  if (text.trim() === "") return null;
+  if (text.trim() === "") return [];
   const source = settings.describe("sasl.jaas.config");
   const entries = withSyntaxAdvice(source, () => parseJaasEntries(text));
-  const isSupported = ({ module }: JaasEntry) => module === plainModule || module === scramModule;
-  if (entries.some(isSupported)) return entries;
-  throw new SaslConfigError(
-    `${source} must name the login module ${plainModule} or ${scramModule}.`,
-  );
+  const supported = [plainModule, scramModule, tokenModule];
+  if (entries.some(({ module }) => supported.includes(module))) return entries;
+  throw new SaslConfigError(`${source} must name the login module ${supported.join(" or ")}.`);
 }
 
 function fileEntries(settings: SecuritySettings, listener: string): JaasEntry[] {
@@ -239,7 +250,43 @@ function passwordsIn(entries: readonly JaasEntry[]): Map<string, string> {
   return passwords;
 }
 
-function readTokenSettings(settings: SecuritySettings, enabledBy: string): TokenSettings {
+/**
+ * Without keys, Kafka's default validator accepts unsigned tokens. Sordini does so only if the
+ * settings ask for that by name (S8). Otherwise this returns null, and the mechanism is not offered.
+ */
+function readTokenSettings(source: ListenerSettings, enabledBy: string): TokenSettings | null {
+  const settings = source.settingsOf("OAUTHBEARER");
+  const handler = settings.optional("sasl.server.callback.handler.class") ?? "";
+  const needsKeys =
+    settings.optional("sasl.oauthbearer.jwks.endpoint.url") !== null ||
+    handler.endsWith(".OAuthBearerValidatorCallbackHandler");
+  const entries = needsKeys ? [] : serverEntries(source, "OAUTHBEARER");
+  if (entries.length === 0) return signedTokenSettings(settings, enabledBy);
+  const options = entries.find(({ module }) => module === tokenModule)?.options;
+  if (options === undefined) return null;
+  const isUnsecured =
+    handler.endsWith(".OAuthBearerUnsecuredValidatorCallbackHandler") ||
+    [...options.keys()].some((name) => name.startsWith("unsecured"));
+  return isUnsecured ? unsignedTokenSettings(options) : null;
+}
+
+function unsignedTokenSettings(options: JaasEntry["options"]): TokenSettings {
+  const option = (name: string) => options.get(`unsecuredValidator${name}`)?.trim() ?? "";
+  return {
+    mechanism: "OAUTHBEARER",
+    keySet: null,
+    issuer: null,
+    audiences: [],
+    subjectClaim: option("PrincipalClaimName") || "sub",
+    clockSkewSeconds: (Number(option("AllowableClockSkewMs")) || 0) / 1_000,
+    scope: {
+      claim: option("ScopeClaimName") || "scope",
+      required: option("RequiredScope").match(/\S+/g) ?? [],
+    },
+  };
+}
+
+function signedTokenSettings(settings: SecuritySettings, enabledBy: string): TokenSettings {
   const number = (name: string) => Number(settings.optional(`sasl.oauthbearer.${name}`));
   const required = (name: string): string => {
     const value = settings.optional(`sasl.oauthbearer.${name}`) ?? "";
@@ -247,6 +294,11 @@ function readTokenSettings(settings: SecuritySettings, enabledBy: string): Token
     throw new SaslConfigError(
       `OAUTHBEARER requires sasl.oauthbearer.${name}: set it, or change ${enabledBy}.`,
     );
+  };
+  const expected = (claim: string): string | null => {
+    const optOut = settings.optional(`sasl.oauthbearer.allow.unverified.${claim}`);
+    if (optOut?.toLowerCase() !== "true") return required(`expected.${claim}`);
+    return settings.optional(`sasl.oauthbearer.expected.${claim}`);
   };
   const source = settings.describe("sasl.oauthbearer.jwks.endpoint.url");
   return {
@@ -259,21 +311,16 @@ function readTokenSettings(settings: SecuritySettings, enabledBy: string): Token
       backoffMsMax: number("jwks.endpoint.retry.backoff.max.ms"),
     },
     // Without these two, a token that the provider issued for another service would be valid.
-    issuer: required("expected.issuer"),
-    audiences: listOf(required("expected.audience")),
+    issuer: expected("issuer"),
+    audiences: listOf(expected("audience")),
     subjectClaim: required("sub.claim.name"),
     clockSkewSeconds: number("clock.skew.seconds"),
   };
 }
 
-/** An attacker on the network could replace keys that arrive over HTTP, and so sign any token. */
 function keySetUrlOf(text: string, source: string): URL {
   const url = URL.parse(text);
-  const isLocal =
-    url?.protocol === "http:" && /^(localhost|127\.0\.0\.1|\[::1])$/.test(url.hostname);
-  const isSafe = url?.protocol === "https:" || url?.protocol === "file:" || isLocal;
-  if (url !== null && isSafe && url.username === "" && url.password === "") return url;
-  throw new SaslConfigError(
-    `${source} must be an https: or file: URL without a password; only localhost may use http:.`,
-  );
+  const isSupported = url !== null && ["https:", "http:", "file:"].includes(url.protocol);
+  if (isSupported && url.username === "" && url.password === "") return url;
+  throw new SaslConfigError(`${source} must be an https:, http: or file: URL without a password.`);
 }

@@ -34,17 +34,15 @@ const defaultSuites = [
 /**
  * Translates `ssl.enabled.protocols` and `ssl.cipher.suites`, which use Java's names. As in Java,
  * versions before TLS 1.2 are never enabled, and neither is a version without a cipher suite.
- * Throws TlsConfigError for an unknown suite, or if no version remains.
+ * Suites that Node lacks are skipped. Throws TlsConfigError if no suite or no version remains.
  */
 export function protocolOptionsOf(settings: SecuritySettings): ProtocolOptions {
   const protocols = listOr(settings.optional("ssl.enabled.protocols"), versions);
-  const suites = listOr(settings.optional("ssl.cipher.suites"), defaultSuites);
-  const supported = new Set(getCiphers());
-  const unknown = suites.find((suite) => !supported.has(opensslNameOf(suite).toLowerCase()));
-  if (unknown !== undefined) {
+  const suites = listOr(settings.optional("ssl.cipher.suites"), defaultSuites).filter(isSupported);
+  if (suites.length === 0) {
     throw new TlsConfigError(
-      `${settings.describe("ssl.cipher.suites")} contains the unsupported cipher suite ` +
-        `${unknown}. Use Java's names, such as TLS_AES_128_GCM_SHA256.`,
+      `${settings.describe("ssl.cipher.suites")} contains no supported cipher suite. ` +
+        "Use Java's names, such as TLS_AES_128_GCM_SHA256.",
     );
   }
   const enabled = versions.filter(
@@ -59,6 +57,15 @@ export function protocolOptionsOf(settings: SecuritySettings): ProtocolOptions {
     );
   }
   return { minVersion, maxVersion, ciphers: suites.map(opensslNameOf).join(":") };
+}
+
+/** Returns the configured cipher suites that `protocolOptionsOf` skips. */
+export function unsupportedSuitesOf(settings: SecuritySettings): string[] {
+  return listOf(settings.optional("ssl.cipher.suites")).filter((suite) => !isSupported(suite));
+}
+
+function isSupported(suite: string): boolean {
+  return getCiphers().includes(opensslNameOf(suite).toLowerCase());
 }
 
 function listOr(text: string | null, defaults: readonly string[]): readonly string[] {

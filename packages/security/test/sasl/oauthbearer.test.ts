@@ -135,7 +135,7 @@ test.each(["jwks.endpoint.url", "expected.issuer", "expected.audience"])(
 );
 
 test.each([
-  ["http://idp.example.com/keys", "must be an https: or file: URL"],
+  ["ftp://idp.example.com/keys", "must be an https:, http: or file: URL"],
   ["https://user:secret@idp.example.com/keys", "without a password"],
   ["file:///missing/keys.json", "ENOENT"],
   [import.meta.url, "it is not JSON"],

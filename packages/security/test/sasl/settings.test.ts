@@ -76,6 +76,11 @@ test("sasl.jaas.config takes precedence over the file", () => {
   ]);
 });
 
+test("as in Kafka, a sasl.jaas.config without a prefix does not hide the file", () => {
+  const ofClient = { "sasl.jaas.config": `${plainModule} username="app" password="7";` };
+  expect(read({ ...jaasFile(file), ...ofClient })).toEqual(read(jaasFile(file)));
+});
+
 test("an unusable JAAS file is named in the error", () => {
   expect(() => read({ "sordini.sasl.jaas.file": "/missing" })).toThrow(
     "The JAAS file /missing cannot be read (ENOENT): check sordini.sasl.jaas.file.",

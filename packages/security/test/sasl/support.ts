@@ -44,7 +44,7 @@ export function settingsFrom(given: Readonly<Record<string, string>>): ListenerS
     listener: "OUTSIDE",
     settingsOf: (mechanism) => ({
       optional: (key) => given[`${mechanism}.${key}`] ?? given[key] ?? defaults[key] ?? null,
-      describe: (key) => key,
+      describe: (key) => (`${mechanism}.${key}` in given ? `${mechanism}.${key}` : key),
     }),
   };
 }

@@ -56,13 +56,16 @@ export function isInContainer(environment: Environment): boolean {
 /** Describes the container of this process. Returns null outside Sordini's image. */
 export function thisContainer(environment: Environment): Container | null {
   if (!isInContainer(environment)) return null;
-  const directories = [...logDirectoriesByMount.values()].filter((directory) =>
-    ["meta.properties", metadataLogName].some((name) => existsSync(`${directory}/${name}`)),
-  );
+  const directories = [...logDirectoriesByMount.values()].filter(hasNodeData);
   return {
     mounts: parseMounts(readProcessFile("self", "mountinfo") ?? ""),
     directoriesWithData: distinctDirectories(directories),
   };
+}
+
+/** Returns whether a broker or a controller has already used the log directory. */
+export function hasNodeData(directory: string): boolean {
+  return ["meta.properties", metadataLogName].some((name) => existsSync(`${directory}/${name}`));
 }
 
 /** Keeps the first path of each directory, because one volume may be mounted at several paths. */

@@ -76,18 +76,22 @@ export function environmentProperties(
     if (key === null || text === undefined) continue;
     properties.push({ key, value: valueOf(source, text), origin: "environment", source });
   }
-  const jaasFiles = javaOptionVariables.flatMap((source) =>
-    jaasFileProperties(source, environment[source] ?? ""),
-  );
-  return [...jaasFiles, ...properties];
+  const jaasFile = javaSystemProperty(environment, "java.security.auth.login.config");
+  if (jaasFile === undefined) return properties;
+  return [{ key: "sordini.sasl.jaas.file", ...jaasFile, origin: "environment" }, ...properties];
 }
 
-/** Kafka's images name the JAAS file in an option of the JVM. The last such option applies. */
-function jaasFileProperties(source: string, javaOptions: string): Property[] {
-  const options = javaOptions.matchAll(/-Djava\.security\.auth\.login\.config==?["']?([^\s"']+)/g);
-  const value = [...options].at(-1)?.[1];
-  if (value === undefined) return [];
-  return [{ key: "sordini.sasl.jaas.file", value, origin: "environment", source }];
+/** Returns the last `-DNAME=VALUE` among the options for Kafka's JVM, and its variable. */
+export function javaSystemProperty(
+  environment: Readonly<Record<string, string | undefined>>,
+  name: string,
+): Pick<Property, "value" | "source"> | undefined {
+  const found = javaOptionVariables.flatMap((source) =>
+    [...(environment[source] ?? "").matchAll(/-D([\w.]+)==?["']?([^\s"']+)/g)]
+      .filter((option) => option[1] === name)
+      .map(([, , value = ""]) => ({ value, source })),
+  );
+  return found.at(-1);
 }
 
 function valueOf(variable: string, text: string): string {

@@ -4,6 +4,8 @@ import {
   type ConfigDefinition,
   type ConfigType,
   convertAliasValue,
+  isListenerStoreKey,
+  listenerSecuritySettings,
   serverConfigs,
 } from "@sordini/configs";
 import type { Property } from "./properties.ts";
@@ -34,6 +36,9 @@ export class GivenSettings {
   /** `properties` holds the last property of each key, in order. Throws ConfigError. */
   constructor(properties: ReadonlyMap<string, Property>) {
     for (const definition of serverConfigs.values()) this.#resolve(definition, properties);
+    for (const { key, value, unresolvedValue = value } of properties.values()) {
+      if (isListenerStoreKey(key)) this.canonical.set(key, unresolvedValue.trim());
+    }
   }
 
   /** Returns the property that sets a main key, or null if the default applies. */
@@ -81,15 +86,16 @@ export class GivenSettings {
     const property = this.propertyOf(key);
     if (property === null) return new ConfigError(`${key} is not set; allowed: ${allowed}`);
     const setting = showSetting(property, definitionOf(key).type);
-    return new ConfigError(`${setting} is not valid; allowed: ${allowed}`);
+    return new ConfigError(`${setting} is not valid; allowed: ${withoutValue(allowed, property)}`);
   }
 
   #resolve(definition: ConfigDefinition, properties: ReadonlyMap<string, Property>): void {
     const { key, type, aliases = [] } = definition;
+    if (aliases.length === 0 && !properties.has(key)) return;
     const synonyms = aliases.filter(({ mustAgree }) => mustAgree).map((alias) => alias.key);
     let setting = lastOfSynonyms([key, ...synonyms], { type, properties });
     if (setting !== null) {
-      const shown = type.type === "password" ? hiddenValue : setting.text;
+      const shown = describedValue(definition, setting);
       for (const name of [key, ...synonyms]) this.canonical.set(name, shown);
     }
     for (const alias of aliases) {
@@ -127,6 +133,24 @@ function lastOfSynonyms(
   return last;
 }
 
+/**
+ * A provider may put a secret into a text such as a URL, so clients see only the reference. The
+ * broker needs the values of the other settings, such as addresses and sizes.
+ */
+function describedValue({ key, type, isIgnored }: ConfigDefinition, setting: Setting): string {
+  if (type.type === "password") return hiddenValue;
+  const isText = type.allowed === "any text";
+  const isOnlyDescribed = isIgnored === true || Object.hasOwn(listenerSecuritySettings, key);
+  return isText && isOnlyDescribed
+    ? (setting.property.unresolvedValue ?? setting.text)
+    : setting.text;
+}
+
+/** Removes a parser's quotation of a value that a config provider has supplied. */
+function withoutValue(problem: string, { unresolvedValue }: Omit<Property, "origin">): string {
+  return unresolvedValue === undefined ? problem : problem.replace(/, found .*/s, "");
+}
+
 function settingOf(type: ConfigType<unknown>, property: Property): Setting {
   validate(type, property, property.value);
   return { property, text: canonicalText(type, property.value) };
@@ -140,7 +164,7 @@ export function validate(
 ): unknown {
   const result = type.check(text);
   if ("value" in result) return result.value;
-  throw new ConfigError(`${showSetting(property, type)} ${result.problem}`);
+  throw new ConfigError(`${showSetting(property, type)} ${withoutValue(result.problem, property)}`);
 }
 
 /**
@@ -148,11 +172,11 @@ export function validate(
  * a known type whose name suggests a secret.
  */
 export function showSetting(
-  { key, value, source }: Omit<Property, "origin">,
+  { key, value, unresolvedValue = value, source }: Omit<Property, "origin">,
   type = serverConfigs.get(key)?.type,
 ): string {
   const isSecret = type ? type.type === "password" : /password|secret|jaas|\.key$/.test(key);
-  return `${source}: ${key}=${isSecret ? hiddenValue : value.trim()}`;
+  return `${source}: ${key}=${isSecret ? hiddenValue : unresolvedValue.trim()}`;
 }
 
 function definitionOf(key: string): ConfigDefinition {

@@ -1,6 +1,6 @@
 import { usesTls } from "@sordini/base";
 import {
-  adviceForRefusedKey,
+  classifyUnsupported,
   parseList,
   parseListeners,
   parsePrefixedKey,
@@ -8,6 +8,7 @@ import {
   serverConfigs,
 } from "@sordini/configs";
 import { readAclSettings } from "./acl-settings.ts";
+import { hasNodeData } from "./container.ts";
 import {
   impliedControllerPort,
   type NamedControllers,
@@ -20,17 +21,11 @@ import { readHttpConfig } from "./http.ts";
 import { withCertifiedHost } from "./internal-listener.ts";
 import { ListenerConflict, type Listeners, resolveListeners } from "./listeners.ts";
 import { type Machine, thisMachine } from "./machine.ts";
-import {
-  type Notice,
-  noticesOfAdjusted,
-  noticesOfKey,
-  noticesOfPrefix,
-  noticesOfSecurity,
-  noticesOfVoters,
-} from "./notices.ts";
+import { type Notice, noticesOfAdjusted, noticesOfSecurity, noticesOfVoters } from "./notices.ts";
 import type { Property } from "./properties.ts";
 import { readSecurity, type SecurityConfig } from "./security.ts";
 import type { ServerConfig } from "./server-config.ts";
+import { noticesOfSettings } from "./setting-notices.ts";
 
 export { ConfigError };
 
@@ -52,8 +47,7 @@ export function loadConfig(
   const given = new GivenSettings(latest);
   const config = toServerConfig(given, latest, machine);
   const notices = [
-    ...[...latest.values()].flatMap(noticesOfKey),
-    ...[...latest.values()].flatMap((property) => noticesOfPrefix(property, config)),
+    ...noticesOfSettings([...latest.values()], config),
     ...noticesOfAdjusted(given, config),
     ...noticesOfVoters(config),
     ...noticesOfSecurity(given, config),
@@ -84,11 +78,9 @@ function isUnsetWhenEmpty(key: string): boolean {
 
 function refuseUnsupported(latest: ReadonlyMap<string, Property>): void {
   for (const property of latest.values()) {
-    const { key, value } = property;
+    const unsupported = classifyUnsupported(property.key, property.value);
     const advice =
-      adviceForRefusedKey(key, value) ??
-      checkZooKeeper(property, latest) ??
-      checkConfigProvider(property, latest);
+      unsupported?.action === "refuse" ? unsupported.advice : checkZooKeeper(property, latest);
     if (advice !== null) throw new ConfigError(`${showSetting(property)}: ${advice}`);
   }
 }
@@ -108,15 +100,6 @@ function checkZooKeeper(
   const isInSameFile = roles !== undefined && withoutLine(roles.source) === withoutLine(source);
   if (isInSameFile || (roles !== undefined && roles.origin !== "file")) return null;
   return "ZooKeeper is not supported. Remove the key, and see docs/migrate/zookeeper-tutorials.md.";
-}
-
-function checkConfigProvider(
-  { value }: Property,
-  latest: ReadonlyMap<string, Property>,
-): string | null {
-  const providers = parseList(latest.get("config.providers")?.value ?? "");
-  if (!providers.some((provider) => value.includes(`\${${provider}:`))) return null;
-  return "Config providers are not supported. Set the value directly, or use a KAFKA_* variable.";
 }
 
 interface Identity {
@@ -144,6 +127,7 @@ function toServerConfig(
     given.setDefault("offsets.topic.replication.factor", "1");
     given.setDefault("transaction.state.log.replication.factor", "1");
   }
+  checkAddressLimits(given);
   const intervals = heartbeatIntervals(given);
   const security = readSecurity({
     given,
@@ -163,7 +147,7 @@ function toServerConfig(
     internalListener: internalListenerOf(listeners, security),
     security,
     http: readHttpConfig(given),
-    logDirectory: given.typed("log.dirs") as string,
+    logDirectory: logDirectoryOf(given),
     metadataDirectory: given.optional("metadata.log.dir"),
     rack: given.optional("broker.rack"),
     hostId: given.optional("sordini.host.id") ?? machine.hostName,
@@ -182,6 +166,18 @@ function internalListenerOf(
   if (internalListener === null) return null;
   if (!usesTls(protocolOf(internalListener.name))) return internalListener;
   return withCertifiedHost(internalListener, brokerListeners);
+}
+
+/** A node must find its data again if the order of the directories changes. */
+function logDirectoryOf(given: GivenSettings): string {
+  const directories = given.typed("log.dirs") as readonly [string, ...string[]];
+  return directories.find(hasNodeData) ?? directories[0];
+}
+
+function checkAddressLimits(given: GivenSettings): void {
+  const key = "max.connections.per.ip";
+  if (given.optional(key) !== "0" || given.text(`${key}.overrides`) !== "") return;
+  throw given.invalid(key, `0 only if ${key}.overrides lists the hosts that may connect`);
 }
 
 function readListeners(

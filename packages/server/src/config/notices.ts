@@ -1,59 +1,14 @@
-import { nearestNames, usesSasl, usesTls } from "@sordini/base";
+import { usesSasl, usesTls } from "@sordini/base";
 import type { AclSettings } from "@sordini/broker";
-import {
-  ignoredKeys,
-  refusedKeys,
-  equivalentKeys,
-  parsePrefixedKey,
-  serverConfigs,
-} from "@sordini/configs";
+import { serverConfigs } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
 import { isHttps } from "./http.ts";
-import type { Property } from "./properties.ts";
-import { appliesToNoListener, isPrefixedSecurityKey } from "./security.ts";
 import type { ServerConfig } from "./server-config.ts";
 
 /** A log line about a setting that is ignored, unknown or adjusted. It does not prevent startup. */
 export interface Notice {
   readonly level: "warn" | "info";
   readonly message: string;
-}
-
-const definitionsByName = new Map(
-  [...serverConfigs.values()].flatMap((definition) => {
-    const names = [definition, ...(definition.aliases ?? [])].map(({ key }) => key);
-    return names.map((name) => [name, definition] as const);
-  }),
-);
-
-/** Reports a key that has no effect or is unknown. */
-export function noticesOfKey({ key, value, source, origin }: Property): Notice[] {
-  const definition = definitionsByName.get(key);
-  if (definition !== undefined && definition.isIgnored !== true) return [];
-  if (isPrefixedSecurityKey(key)) return [];
-  const plainKey = parsePrefixedKey(key)?.key ?? key;
-  const patterns = [...refusedKeys.map((rule) => rule.key), ...ignoredKeys];
-  if (definition !== undefined || patterns.some((pattern) => pattern.test(plainKey))) {
-    const message = `Ignoring ${key} (${source}), which has no effect in Sordini`;
-    return [{ level: "info", message }];
-  }
-  if (origin !== "environment" && /^=?$/.test(value) && /^[A-Za-z0-9+/]+$/.test(key)) {
-    // The text is not shown, because it may be a line of a private key in PEM format.
-    const advice = "end the previous line with a backslash if its value continues here";
-    return [{ level: "warn", message: `Ignoring ${source}, which has no value; ${advice}` }];
-  }
-  const near = equivalentKeys("broker", key) ?? nearestNames(key, [...definitionsByName.keys()]);
-  const hint = near.length > 0 ? `; did you mean ${near.join(" or ")}?` : "";
-  return [{ level: "warn", message: `Ignoring unknown setting ${key} (${source})${hint}` }];
-}
-
-/** Warns about a TLS or SASL setting that is ignored because its prefix is wrong. */
-export function noticesOfPrefix({ key, source }: Property, { security }: ServerConfig): Notice[] {
-  if (!appliesToNoListener(key, security.knownListeners)) return [];
-  const names = [...security.knownListeners].join(", ").toLowerCase();
-  const advice = `the listeners are ${names}, and no ssl setting takes a mechanism`;
-  const message = `Ignoring ${key} (${source}), which applies to no listener; ${advice}`;
-  return [{ level: "warn", message }];
 }
 
 /** Reports each number that is valid for Kafka but that this server replaces by a nearby one. */
@@ -64,8 +19,8 @@ export function noticesOfAdjusted(given: GivenSettings, config: ServerConfig): N
     const used = config.number(key);
     const meansNoLimit = used === -1 || used === Number.MAX_SAFE_INTEGER;
     if (meansNoLimit || used === Number(given.text(key))) return [];
-    const { source, value } = property;
-    const setting = `${key}=${value} (${source})`;
+    const { source, value, unresolvedValue = value } = property;
+    const setting = `${key}=${unresolvedValue} (${source})`;
     return [{ level: "warn", message: `Using the nearest supported value ${used} for ${setting}` }];
   });
 }

@@ -4,6 +4,8 @@ import { trimValue } from "@sordini/configs";
 export interface Property {
   readonly key: string;
   readonly value: string;
+  /** If a config provider has supplied the value, messages show this text in its place. */
+  readonly unresolvedValue?: string;
   readonly origin: "file" | "environment" | "override";
   /** The location for error messages: "server.properties:12", "KAFKA_LISTENERS" or "--override". */
   readonly source: string;

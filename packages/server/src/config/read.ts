@@ -7,6 +7,7 @@ import type { MountedFiles } from "./images/convention.ts";
 import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
 import { type Machine, namesOfThisMachine, thisMachine } from "./machine.ts";
 import { parseProperties, type Property } from "./properties.ts";
+import { resolveProviders } from "./providers.ts";
 
 /** The sources of a server's settings. Each one overrides those before it. */
 export interface ConfigSources {
@@ -41,7 +42,7 @@ export function readSettings({ configFile, overrides, environment }: ConfigSourc
     overrides: overrides.map(parseOverride),
     files: isInContainer(environment) ? containerFiles : mountedFiles,
   });
-  return { properties, environment };
+  return { properties: resolveProviders(properties, environment), environment };
 }
 
 /**

@@ -1,9 +1,7 @@
-import { nearestNames, type SecurityProtocol, securityProtocols } from "@sordini/base";
+import { type SecurityProtocol, securityProtocols } from "@sordini/base";
 import {
-  ignoredKeys,
   listenerSecuritySettings,
   parsePrefixedKey,
-  refusedKeys,
   type ScopedSettings,
   serverConfigs,
 } from "@sordini/configs";
@@ -38,11 +36,13 @@ export interface SecurityInput {
 /** Resolves the protocols and validates the prefixed settings. Throws ConfigError. */
 export function readSecurity(input: SecurityInput): SecurityConfig {
   const { given, properties, listeners, controllerListenerName } = input;
-  for (const property of properties.values()) checkSecurityKey(property);
   const protocols = protocolsOf(input);
   const known = new Set([...protocols.keys(), ...(input.protocols?.keys() ?? securityProtocols)]);
-  for (const property of properties.values()) checkClientAuthPrefix(property, known);
-  if (given.text("sordini.http.listeners") !== "") known.add(httpListenerName);
+  if (given.text("sordini.http.listeners") !== "" && !known.has(httpListenerName)) {
+    refuseHttpClientAuth(properties);
+    known.add(httpListenerName);
+  }
+  for (const property of properties.values()) validatePrefixed(property, known);
   const internal = listeners.internalListener && internalSecurity(input, protocols);
   if (internal !== null) protocols.set(internalListenerName, internal.protocol);
   checkInterBrokerProtocol(given, protocols.get(listeners.replicationListener ?? ""));
@@ -73,54 +73,25 @@ export function appliesToNoListener(key: string, knownListeners: ReadonlySet<str
   const prefixed = parsePrefixedKey(key);
   if (prefixed === null || !isPrefixedSecurityKey(key)) return false;
   if (prefixed.mechanism !== null && prefixed.key.startsWith("ssl.")) return true;
-  return !knownListeners.has(prefixed.listener);
+  return key !== key.toLowerCase() || !knownListeners.has(prefixed.listener);
 }
 
-const securityKeyPattern = /(^|\.)(ssl|sasl|authorizer)\.|\.connections\.max\.reauth\.ms$/;
-
-/**
- * Validates a prefixed setting. An unknown security key stops the start, unlike other unknown
- * keys, because a misspelled `ssl.client.auth` would leave a listener open.
- */
-function checkSecurityKey(property: Property): void {
-  const { key, source } = property;
-  if (!securityKeyPattern.test(key)) return;
-  const plainKey = parsePrefixedKey(key)?.key ?? key;
-  const definition = listenerSecuritySettings[plainKey];
-  if (definition !== undefined && key !== key.toLowerCase()) {
-    throw new ConfigError(`${source}: ${key} must be in lower case: ${key.toLowerCase()}`);
-  }
-  if (definition !== undefined) {
-    if (property.value.trim() !== "") validate(definition.type, property, property.value);
-    return;
-  }
-  // In `listener.name.ssl.max.connections`, only the name of the listener matches the pattern.
-  if (serverConfigs.has(plainKey) && !securityKeyPattern.test(plainKey)) return;
-  const patterns = [...ignoredKeys, ...refusedKeys.map((rule) => rule.key)];
-  if (serverConfigs.has(key) || patterns.some((pattern) => pattern.test(plainKey))) return;
-  throw new ConfigError(`${source}: ${key} is not a known setting. ${adviceFor(property)}`);
+function validatePrefixed(property: Property, known: ReadonlySet<string>): void {
+  const { key, value } = property;
+  if (!isPrefixedSecurityKey(key) || appliesToNoListener(key, known) || value.trim() === "") return;
+  const definition = listenerSecuritySettings[parsePrefixedKey(key)?.key ?? ""];
+  if (definition !== undefined) validate(definition.type, property, value);
 }
 
-/**
- * Refuses an `ssl.client.auth` that applies to no listener, because the intended one would stay
- * open. `known` includes the listeners of other nodes, which may share this node's settings.
- */
-function checkClientAuthPrefix({ key, source }: Property, known: ReadonlySet<string>): void {
-  if (parsePrefixedKey(key)?.key !== "ssl.client.auth" || !appliesToNoListener(key, known)) return;
-  const names = [...known].join(", ").toLowerCase();
-  throw new ConfigError(
-    `${source}: ${key} applies to no listener. Write listener.name.NAME.ssl.client.auth, where ` +
-      `NAME is one of ${names}.`,
+/** The HTTP listener does not read this key, so it would stay open. */
+function refuseHttpClientAuth(properties: SecurityInput["properties"]): void {
+  const property = properties.get(
+    `listener.name.${httpListenerName.toLowerCase()}.ssl.client.auth`,
   );
-}
-
-function adviceFor({ key, origin }: Property): string {
-  const known = Object.keys(listenerSecuritySettings);
-  if (origin === "environment" && known.some((each) => key.endsWith(`.${each}`))) {
-    return 'In the name of a variable, write "__" for an underscore and "___" for a hyphen.';
-  }
-  const [near] = nearestNames(parsePrefixedKey(key)?.key ?? key, [...serverConfigs.keys()]);
-  return near === undefined ? "Remove it." : `Did you mean ${near}?`;
+  if (property === undefined) return;
+  throw new ConfigError(
+    `${property.source}: ${property.key} applies to no listener. Set sordini.http.authentication.`,
+  );
 }
 
 /** `prefixes` are in order of precedence. The key without a prefix comes after all of them. */

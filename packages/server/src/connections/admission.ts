@@ -50,8 +50,9 @@ export class SocketAdmission implements Admission {
     pools.pending.add(socket);
   }
 
-  /** Returns null if connections arrive too quickly. That check precedes the costly handshake. */
+  /** Returns null, before the costly handshake, if the address is blocked or too fast. */
   static start(socket: AdmittedSocket, pools: ConnectionPools): SocketAdmission | null {
+    if (pools.quota.blocks(socket.host)) return null;
     const isWithinRate = pools.quota.countAttempt(socket.host);
     if (!isWithinRate && pools.nodeQuota === undefined) return null;
     return new SocketAdmission(socket, pools, isWithinRate);

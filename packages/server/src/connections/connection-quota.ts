@@ -22,6 +22,8 @@ export interface ConnectionQuotaOptions extends ConnectionLimits {
    * one. This keeps clients from locking out other nodes. Default: false.
    */
   readonly replacesUnverified?: boolean;
+  /** Returns the limit that replaces `connectionsPerAddressMax` for an IP address, if any. */
+  readonly overrideOf?: (host: string) => number | undefined;
 }
 
 /** An admitted connection's part of the quota. */
@@ -75,9 +77,21 @@ export class ConnectionQuota {
     this.#checkRate = checkRate;
   }
 
+  /** Returns how many connections an IP address may have. */
+  limitOf(host: string): number {
+    return this.#options.overrideOf?.(host) ?? this.#options.connectionsPerAddressMax;
+  }
+
   /** The number of open connections. */
   get count(): number {
     return this.#count;
+  }
+
+  /** Returns true, and logs the rejection, if an IP address may not connect at all. */
+  blocks(host: string): boolean {
+    if (this.limitOf(host) > 0) return false;
+    this.#reject(host, "connectionsPerAddressMax");
+    return true;
   }
 
   /** Counts a new connection from an IP address. Returns false if it exceeds a rate. */
@@ -93,9 +107,9 @@ export class ConnectionQuota {
 
   /** Returns the connection's slot, or null if the caller must reject the connection. */
   admit(connection: QuotaMember): ConnectionSlot | null {
-    const { connectionsMax, connectionsPerAddressMax } = this.#options;
+    const { connectionsMax } = this.#options;
     const { host } = connection;
-    if (this.#countOf(host) >= connectionsPerAddressMax && !this.#evict(host)) {
+    if (this.#countOf(host) >= this.limitOf(host) && !this.#evict(host)) {
       return this.#reject(host, "connectionsPerAddressMax");
     }
     if (this.#count >= connectionsMax && !this.#evict(null)) {
@@ -154,9 +168,10 @@ export class ConnectionQuota {
   }
 
   #reject(address: string, limit: keyof ConnectionLimits): null {
+    const value = limit === "connectionsMax" ? this.#options[limit] : this.limitOf(address);
     this.#warnings.report("limit", {
       logMessage: "Rejected a connection because a connection limit was reached",
-      fields: { address, limit: this.#options.limitNames[limit], value: this.#options[limit] },
+      fields: { address, limit: this.#options.limitNames[limit], value },
     });
     return null;
   }

@@ -1,9 +1,11 @@
 import { type AuditSink, type LogSink } from "@sordini/base";
 import { type Budgets, type ChannelTo, createBudgets } from "@sordini/grpc-listener";
+import { emptyImage, serverConfigValue } from "@sordini/metadata";
 import type { NodePolicy } from "@sordini/security";
 import type { ServerConfig } from "../config/server-config.ts";
 import { descriptorShares } from "../ports/descriptors.ts";
 import { systemClock } from "../ports/time.ts";
+import { AddressLimits } from "./address-limits.ts";
 import { type ConnectionLimits, ConnectionQuota } from "./connection-quota.ts";
 import { ListenerSasl } from "./listener-sasl.ts";
 import { ConnectionRegistry } from "./connection-registry.ts";
@@ -19,6 +21,7 @@ export interface ListenerContext {
   readonly clients: ConnectionQuota;
   /** Other nodes have their own quota, so that clients cannot lock out controllers or replicas. */
   readonly peers: ConnectionQuota;
+  readonly addressLimits: AddressLimits;
   readonly budgets: Budgets;
   readonly log: LogSink;
   readonly audit: AuditSink;
@@ -50,7 +53,13 @@ export function createListenerContext(
   { log, audit, tls, nodes }: Pick<ListenerContext, "log" | "audit" | "tls" | "nodes">,
 ): ListenerContext {
   const perAddress = config.settings.get("max.connections.per.ip");
+  const addressLimits = new AddressLimits(log);
+  const defaults = { staticConfigs: config.settings };
+  void addressLimits.set(
+    serverConfigValue(emptyImage, "max.connections.per.ip.overrides", defaults),
+  );
   const clientLimits = {
+    overrideOf: (host: string) => addressLimits.limitOf(host),
     ...clientLimitsOf({
       connectionsMax: config.number("max.connections"),
       perAddressMax: perAddress === undefined ? null : Number(perAddress),
@@ -60,10 +69,12 @@ export function createListenerContext(
       connectionsPerAddressMax: "max.connections.per.ip",
     },
   };
+  const clients = new ConnectionQuota(clientLimits, log);
   // Several nodes may share an address, and each needs a handful of connections.
   const { socketsMax, peersMax } = socketLimits();
   const peerLimits = {
     replacesUnverified: true,
+    overrideOf: (host: string) => (clients.limitOf(host) <= 0 ? 0 : undefined),
     connectionsMax: peersMax,
     connectionsPerAddressMax: defaultPerAddressMax(peersMax),
     limitNames: {
@@ -76,7 +87,6 @@ export function createListenerContext(
     audit,
     listeners.map(({ name }) => name),
   );
-  const clients = new ConnectionQuota(clientLimits, log);
   const peers = new ConnectionQuota(peerLimits, log);
   const pendingMax = (): number =>
     Math.max(pendingConnectionsMin, socketsMax - clients.count - peers.count);
@@ -84,6 +94,7 @@ export function createListenerContext(
     pending: new PendingConnections(pendingMax, log),
     clients,
     peers,
+    addressLimits,
     budgets: (budgets ??= createBudgets()),
     log,
     audit,

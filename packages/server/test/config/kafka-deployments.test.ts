@@ -144,11 +144,6 @@ test("zookeeper.connect is ignored with KRaft settings and rejected without them
   expect(notices).toMatchObject([{ level: "info" }]);
 });
 
-test("a value that a config provider would have to fill in is refused", () => {
-  const environment = { KAFKA_CONFIG_PROVIDERS: "env", KAFKA_LOG_DIRS: "${env:DATA}" };
-  expect(() => load(environment)).toThrow("Config providers are not supported");
-});
-
 test("a list of listeners may end with a comma, as Testcontainers for .NET writes it", () => {
   const { config } = load({
     KAFKA_LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093,",

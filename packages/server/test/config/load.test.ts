@@ -102,15 +102,11 @@ test("suggests the broker key for a topic key in the server's file", () => {
 
 describe("the error for an invalid value names its source, key, value and allowed values", () => {
   const cases: [string, string][] = [
-    [
-      "num.partitions=zero",
-      "server.properties:6: num.partitions=zero is not an integer from 1 to 100000",
-    ],
-    ["num.partitions=0", "is not an integer from 1 to 100000"],
+    ["num.partitions=zero", "server.properties:6: num.partitions=zero is not an integer >= 1"],
+    ["num.partitions=0", "is not an integer >= 1"],
     ["sordini.log.durability=maybe", "is not fsync or page-cache"],
     ["sordini.log.durability=fsync,page-cache", "is not fsync or page-cache"],
     ["unclean.leader.election.enable=yes", "is neither true nor false"],
-    ["log.dirs=/a,/b", "is not one directory"],
     ["log.dirs=", "log.dirs= does not specify a directory"],
     ["listeners=GRPC:/127.0.0.1:1", 'allowed: NAME://host:port, found "GRPC:/127.0.0.1:1"'],
     ["controller.quorum.voters=2@127.0.0.1:1", "allowed: node.id 1 among the voters (2)"],
@@ -120,7 +116,7 @@ describe("the error for an invalid value names its source, key, value and allowe
     // A default for a topic setting must satisfy both the topic's rule and Kafka's broker rule.
     ["log.segment.bytes=524288", "is not an integer >= 1048576"],
     ["log.cleanup.policy=shred", "is not delete or compact or both"],
-    ["log.cleaner.io.max.bytes.per.second=fast", "is not a number >= 1"],
+    ["log.cleaner.io.max.bytes.per.second=fast", "is not a number"],
     ["compression.type=bzip2", "is not producer or uncompressed or gzip or snappy or lz4 or zstd"],
     ["log.retention.ms=0", "is not -1 (no limit) or an integer >= 1"],
     ["log.retention.hours=0", "is not -1 (no limit) or an integer >= 1"],
@@ -134,24 +130,15 @@ describe("the error for an invalid value names its source, key, value and allowe
     ["log.roll.hours=2147483648", "log.roll.hours=2147483648 is not an integer"],
     ["log.roll.hours=-1", "log.roll.hours=-1 is not an integer >= 1"],
     ["log.retention.bytes=9223372036854775808", "at most 9223372036854775807"],
-    ["num.partitions=2147483648", "is not an integer from 1 to 100000"],
+    ["num.partitions=2147483648", "is not an integer >= 1"],
     // Synonyms must agree.
     ["broker.id=7", "broker.id=7 conflicts with its synonym node.id=1 (server.properties:3)"],
     // Unsupported security settings must not be silently ignored.
-    ["client.users=alice", "Bitnami's variables for SASL"],
-    ["client.passwords=secret", "client.passwords=[hidden]: use Kafka's sasl.* settings"],
-    ["inter.broker.client.secret=x", "secret=[hidden]: use Kafka's sasl.* settings"],
-    ["tls.type=PEM", "Bitnami's variables for TLS"],
-    ["certificate.password=x", "password=[hidden]: use Kafka's ssl.* settings"],
-    ["delegation.token.secret.key=x", "key=[hidden]: delegation tokens are not supported"],
     ["sordini.acl.audit.only=true", "would record nothing: set authorizer.class.name"],
     ["authorizer.class.name=com.acme.Authorizer", "is not supported: use org.apache.kafka"],
     ["principal.builder.class=com.acme.Builder", "use ssl.principal.mapping.rules"],
-    ["listener.name.a.plain.sasl.server.callback.handler.class=a.B", "custom Java classes"],
-    ["sasl.enabled.mechanisms=PLAIN,GSSAPI", "Kerberos is not supported"],
+    ["listener.name.grpc.plain.sasl.server.callback.handler.class=a.B", "custom Java classes"],
     ["listener.name.grpc.ssl.client.auth=yes", "is not none or requested or required"],
-    ["ssl.client.aut=required", "Did you mean ssl.client.auth?"],
-    ["listener.name.GRPC.ssl.client.auth=required", "must be in lower case"],
   ];
   test.each(cases)("%s", (line, message) => {
     expect(() => load(minimal + line)).toThrow(message);
@@ -160,6 +147,28 @@ describe("the error for an invalid value names its source, key, value and allowe
   test("a key that must be set", () => {
     expect(() => load("node.id=1")).toThrow("process.roles is not set: The roles of this process");
   });
+});
+
+test.each([
+  ["log.dirs=/a,/b", "one of them holds all data"],
+  ["client.users=alice", "Bitnami's variables for SASL"],
+  ["client.passwords=secret", "use Kafka's sasl.* settings"],
+  ["inter.broker.client.secret=x", "use Kafka's sasl.* settings"],
+  ["tls.type=PEM", "Bitnami's variables for TLS"],
+  ["certificate.password=x", "use Kafka's ssl.* settings"],
+  ["delegation.token.secret.key=x", "delegation tokens are not supported"],
+  ["sasl.enabled.mechanisms=PLAIN,GSSAPI", "Kerberos is not supported"],
+  ["ssl.client.aut=required", "did you mean ssl.client.auth?"],
+  ["listener.name.GRPC.ssl.client.auth=required", "in lower case"],
+  ["replica.selector.class=com.acme.Selector", "so it acts as org.apache.kafka"],
+  ["ssl.endpoint.identification.algorithm=none", "so it acts as https"],
+  ["broker.rack=${env:RACK}", "No config provider has resolved a reference in broker.rack"],
+])("%s gives a warning, which sordini.config.strict makes an error", (line, message) => {
+  expect(load(minimal + line).notices).toContainEqual({
+    level: "warn",
+    message: expect.stringContaining(message),
+  });
+  expect(() => load(`${minimal}${line}\nsordini.config.strict=true`)).toThrow(message);
 });
 
 test("an empty value for an optional setting counts as not set", () => {

@@ -49,12 +49,12 @@ describe("the settings of a listener", () => {
     );
   });
 
-  test("a variable that has lost the underscore of a listener's name stops the start", () => {
+  test("a variable that has lost the underscore of a listener's name gets a warning", () => {
     const properties = [
       ...parseProperties(broker, "server.properties"),
       ...environmentProperties({ KAFKA_LISTENER_NAME_SSL_HOST_SSL_CLIENT_AUTH: "required" }),
     ];
-    expect(() => loadConfig(properties)).toThrow('write "__" for an underscore');
+    expect(loadConfig(properties).notices[0]?.message).toContain('write "__" for an underscore');
   });
 });
 
@@ -114,14 +114,18 @@ test.each([
   );
 });
 
-test.each(["listener.name.typo.ssl.client.auth", "listener.name.a.plain.ssl.client.auth"])(
-  "%s stops the start, because the listener would stay open",
-  (key) => {
-    expect(() => load("A:SSL,CONTROLLER:SSL", `${key}=required`)).toThrow("applies to no listener");
-  },
-);
+test.each([
+  ["", "any client can log in as any user"],
+  ["http://idp/keys", "loads its keys over HTTP"],
+  ["https://idp/keys\nsasl.oauthbearer.allow.unverified.issuer=true", "accepts any issuer"],
+])("OAUTHBEARER with the key set %j gets a warning", (url, message) => {
+  const lines = `sasl.enabled.mechanisms=OAUTHBEARER\nsasl.oauthbearer.jwks.endpoint.url=${url}`;
+  expect(load("A:SASL_SSL,CONTROLLER:SSL", lines).notices[0]?.message).toContain(message);
+});
 
 test.each([
+  "listener.name.typo.ssl.client.auth",
+  "listener.name.a.plain.ssl.client.auth",
   "listener.name.typo.ssl.truststore.location",
   "listener.name.typo.plain.connections.max.reauth.ms",
   "listener.name.a.plain.ssl.truststore.location",
@@ -177,6 +181,8 @@ test("S12: a password reaches neither the broker's settings nor DescribeConfigs"
 test("a listener named SSL does not make its other settings security settings", () => {
   const loadWith = (setting: string) => () => load("SSL:SSL,CONTROLLER:SSL", setting);
   expect(loadWith("listener.name.ssl.max.connections=100")).not.toThrow();
-  // The name of the setting lacks its own "ssl.", so ignoring it would leave the listener open.
-  expect(loadWith("listener.name.ssl.client.auth=required")).toThrow("is not a known setting");
+  // The name of the setting lacks its own "ssl.".
+  expect(loadWith("listener.name.ssl.client.auth=required")().notices[0]?.message).toContain(
+    "unknown setting",
+  );
 });

@@ -1,7 +1,7 @@
 // `npm run compat:diff`: sends the same requests to Apache Kafka and to Sordini.
 
 import { parseArgs } from "node:util";
-import { kafkaVersion } from "../clients/java.ts";
+import { javaCommand, kafkaVersion } from "../clients/java.ts";
 import { acceptedDifferences } from "./accepted-differences.ts";
 import { classify, findDifferences } from "./compare.ts";
 import {
@@ -15,9 +15,13 @@ import { readRecording, writeRecording } from "./recordings.ts";
 import { runScenarios } from "./run.ts";
 import { scenarios } from "./scenarios.ts";
 import type { Scenario } from "./session.ts";
+import { settingsFiles } from "./settings/files.ts";
+import { recordVerdicts } from "./settings/kafka.ts";
+import { compareFiles, compareValues } from "./settings/sordini.ts";
 
 const help = `Sends the same requests to Apache Kafka and to Sordini,
 and compares the responses. Records Kafka's responses in tools/compat/recordings for npm test.
+The scenario server-properties starts both on the same files, and tries every setting.
 Needs Java and Maven.
 
 Usage: npm run compat:diff -- [options]
@@ -41,7 +45,10 @@ if (values.help) process.stdout.write(help);
 else process.exitCode = await main();
 
 async function main(): Promise<number> {
-  const chosen = scenarios.filter(({ name }) => new RegExp(values.scenario ?? "").test(name));
+  const pattern = new RegExp(values.scenario ?? "");
+  const chosen = scenarios.filter(({ name }) => pattern.test(name));
+  const settingsCode = pattern.test("server-properties") ? await compareSettings() : null;
+  if (chosen.length === 0 && settingsCode !== null) return settingsCode;
   if (chosen.length === 0) {
     print(
       `No scenario matches. The scenarios are: ${scenarios.map(({ name }) => name).join(", ")}`,
@@ -61,7 +68,19 @@ async function main(): Promise<number> {
       return startKafka(options);
     });
   }
-  return compare(chosen);
+  return Math.max(await compare(chosen), settingsCode ?? 0);
+}
+
+async function compareSettings(): Promise<number> {
+  if (!values.recorded && values.kafka === undefined)
+    await recordVerdicts(await javaCommand(), print);
+  const differences = [...(await compareValues()), ...(await compareFiles(settingsFiles))];
+  for (const line of differences) print(`DIFFERENT ${line}`);
+  print(
+    `Compared all settings and ${settingsFiles.length} files with Kafka ${kafkaVersion}: ` +
+      `${differences.length} unexpected differences.`,
+  );
+  return differences.length === 0 ? 0 : 1;
 }
 
 async function record(

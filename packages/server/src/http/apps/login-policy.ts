@@ -1,4 +1,4 @@
-import { usesSasl } from "@sordini/base";
+import { saslMechanisms, usesSasl } from "@sordini/base";
 import { parseList } from "@sordini/configs";
 import type { HttpAuthentication, HttpConfig } from "../../config/http.ts";
 import { requiresAuthentication } from "../../config/listener-security.ts";
@@ -33,12 +33,16 @@ export function loginPolicyOf(config: ServerConfig, http: HttpConfig): LoginPoli
   const reachable = preferring(secured, ({ host }) => !isLoopback(host));
   const forClients = preferring(reachable, ({ name }) => name !== config.replicationListener);
   const candidates = forClients.map(({ name }) => name);
-  const listener = candidates.find((name) => requiresOnlySasl(config, name));
+  const listener = candidates.find(
+    (name) => requiresOnlySasl(config, name) && authenticationOf(config, name).length > 0,
+  );
   if (listener !== undefined) {
     return { kind: "inherited", listener, authentication: authenticationOf(config, listener) };
   }
+  const hasOnlySasl = requiresOnlySasl(config, candidates[0] as string);
+  const required = hasOnlySasl ? "an unsupported SASL mechanism" : "a client certificate";
   const reason =
-    `The listener ${candidates[0]} requires a client certificate, so HTTP requires a login too. ` +
+    `The listener ${candidates[0]} requires ${required}, so HTTP requires a login too. ` +
     "Set sordini.http.authentication to certificate, basic or bearer.";
   return { kind: "closed", reason };
 }
@@ -60,8 +64,9 @@ function requiresOnlySasl({ security }: ServerConfig, listener: string): boolean
 
 function authenticationOf({ security }: ServerConfig, listener: string): HttpAuthentication[] {
   const enabled = security.forListener(listener).optional("sasl.enabled.mechanisms") ?? "";
-  const kinds = parseList(enabled.toUpperCase()).map((mechanism) =>
-    mechanism === "OAUTHBEARER" ? "bearer" : "basic",
+  const offered = parseList(enabled.toUpperCase()).filter((name) =>
+    saslMechanisms.some((each) => each === name),
   );
+  const kinds = offered.map((mechanism) => (mechanism === "OAUTHBEARER" ? "bearer" : "basic"));
   return [...new Set<HttpAuthentication>(kinds)];
 }

@@ -63,8 +63,13 @@ test("the variables for Bitnami's own scripts are ignored", () => {
 test.each([
   ["KAFKA_NODE_ID_COMMAND", "commands are not run"],
   ["KAFKA_TLS_INTER_BROKER_AUTH", "Bitnami's variables for TLS"],
+])("%s cannot be ignored safely, and is an error", (name, advice) => {
+  expect(() => loadInImage({ [name]: "x" })).toThrow(advice);
+});
+
+test.each([
   ["KAFKA_INTER_BROKER_CLIENT_SECRET", "Bitnami's variables for SASL"],
   ["KAFKA_CFG_CLIENT_USERS", "Bitnami's variables for SASL"],
-])("%s is not supported, and is an error", (name, advice) => {
-  expect(() => loadInImage({ [name]: "x" })).toThrow(advice);
+])("%s is not supported, and gets a warning", (name, advice) => {
+  expect(loadInImage({ [name]: "x" }).notices[0]?.message).toContain(advice);
 });
