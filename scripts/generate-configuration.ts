@@ -33,6 +33,35 @@ npx sordini topic create audit --config retention.ms=86400000
 npx sordini config set --topic audit retention.ms=-1
 npx sordini config describe --broker 1 --all
 \`\`\`
+
+## Unknown and unsupported settings
+
+A node refuses one of Kafka's settings only if ignoring it would leave the node more open, or less
+durable, than Kafka: a custom authorizer, for example. Otherwise it starts, and warns in its log and
+in \`sordini cluster health\`. In production, set \`sordini.config.strict=true\`, so that a
+misspelled \`ssl.client.auth\` stops the start. The Helm chart does that.
+
+## Config providers
+
+Kafka's three providers keep secrets out of the file. A node reads them once, when it starts.
+
+\`\`\`properties
+# providers.properties
+config.providers=file
+config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
+config.providers.file.param.allowed.paths=/run/secrets
+ssl.keystore.password=\${file:/run/secrets/tls.properties:password}
+\`\`\`
+
+| Class | Reference | Optional allow-list |
+| --- | --- | --- |
+| \`FileConfigProvider\` | \`\${NAME:PROPERTIES_FILE:KEY}\` | \`allowed.paths\` |
+| \`DirectoryConfigProvider\` | \`\${NAME:DIRECTORY:FILE}\` | \`allowed.paths\` |
+| \`EnvVarConfigProvider\` | \`\${NAME:VARIABLE}\` | \`allowlist.pattern\`, in JavaScript's syntax |
+
+As in Kafka, a reference that is missing or not allowed stays in the value as text, which gives a
+warning. DescribeConfigs hides passwords, and shows only the reference for free text in TLS and SASL
+settings. It shows other provided values, such as addresses. Dynamic settings are never resolved.
 `;
 
 const topicIntro = `## Topics

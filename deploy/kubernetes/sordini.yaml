@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: d5f630c1ffb3ebab
+# Digest: 058027893c67a52d
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -54,6 +54,7 @@ data:
     log.dirs=/var/lib/kafka/data/log
     min.insync.replicas=2
     offsets.topic.replication.factor=3
+    sordini.config.strict=true
     sordini.http.console.enable=true
     sordini.http.listeners=http://:8080
     transaction.state.log.min.isr=2
@@ -196,7 +197,7 @@ spec:
         sordini/broker: "true"
         app.kubernetes.io/component: controller
       annotations:
-        checksum/settings: "c2eecb2e750000e7aae905b523685e7e511899e43a225b94793c9217bac0ad88"
+        checksum/settings: "c170dfa63534a0cfd5b1020d030474f69f4aefd6dae0eb747208cae038cff34a"
     spec:
       serviceAccountName: sordini
       terminationGracePeriodSeconds: 300

@@ -25,6 +25,8 @@ export const computedMessages: Readonly<Record<string, readonly string[]>> = {
     "Ignoring unknown setting ...",
     "Ignoring ..., which applies to no listener",
     "Ignoring ..., which has no value",
+    "No config provider has resolved a reference in ...",
+    "OAUTHBEARER on the listener ...",
     "Using the nearest supported value ...",
     "A key store is set, but no listener uses TLS ...",
     "SASL mechanisms are set, but no listener uses SASL ...",

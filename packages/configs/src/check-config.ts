@@ -31,8 +31,10 @@ export function checkConfig(
   if (type === undefined) return unknownKey(resourceType, { key, value });
   if (value === null) return null;
   const checked = type.check(value);
-  if ("value" in checked) return null;
-  return failure("INVALID_CONFIG", `${key}=${bounded(value)} ${checked.problem}`);
+  // A response cannot carry a warning.
+  const problem = "value" in checked ? checked.warning : checked.problem;
+  if (problem === undefined) return null;
+  return failure("INVALID_CONFIG", `${key}=${bounded(value)} ${problem}`);
 }
 
 /**

@@ -1,4 +1,5 @@
-import { clamped, integer } from "./config-types.ts";
+import { clamped, type ConfigType, integer } from "./config-types.ts";
+import { parseList } from "./java-syntax.ts";
 import { clusterWide } from "./setting-types.ts";
 
 // The broker settings of the group coordinator. All are dynamic, so the coordinator reads them on
@@ -47,6 +48,12 @@ export const groupSettings = {
     type: integer("int", { min: 1 }),
     doc: "The maximum `consumer.heartbeat.interval.ms` that can be set on a group.",
   }),
+  "group.consumer.assignors": clusterWide("uniform,range", {
+    type: defaultAssignor(),
+    doc:
+      "The first entry is the assignor of a consumer group (KIP-848) whose members request none. " +
+      "Members can request `uniform`, `range` and `copartitioned`, even if they are not listed.",
+  }),
   "group.consumer.max.size": clusterWide("2147483647", {
     type: integer("int", { min: 1 }),
     doc: "The maximum number of members in a consumer group (KIP-848).",
@@ -86,3 +93,19 @@ export const groupSettings = {
     doc: "The `segment.bytes` with which __consumer_offsets and _schemas are created.",
   }),
 } as const;
+
+/** A list of names or of Kafka's classes. Its value is the name of the first built-in assignor. */
+function defaultAssignor(): ConfigType<string> {
+  const kafkaClass = /^org\.apache\.kafka\.coordinator\.group\.assignor\.(\w+)Assignor$/;
+  return {
+    type: "list",
+    allowed: "names of assignors, or Kafka's classes",
+    check(text) {
+      const names = parseList(text).map((item) => item.replace(kafkaClass, "$1").toLowerCase());
+      const builtIn = names.filter((name) => ["uniform", "range", "copartitioned"].includes(name));
+      const [value = "uniform"] = builtIn;
+      if (builtIn.length === names.length) return { value };
+      return { value, warning: `names an assignor that is not built in; the default is ${value}` };
+    },
+  };
+}

@@ -55,7 +55,6 @@ export const ignoredStaticSettings: IgnoredSettings = {
   "controller.socket.timeout.ms": [integer("int"), "30000"],
   "delete.records.purgatory.purge.interval.requests": [integer("int"), "1"],
   "fetch.purgatory.purge.interval.requests": [integer("int"), "1000"],
-  "group.consumer.assignors": [anyText("list"), "uniform,range"],
   "group.consumer.max.assignment.interval.ms": [integer("int", { min: 0 }), "15000"],
   "group.consumer.migration.policy": [anyText("string"), "bidirectional"],
   "group.consumer.min.assignment.interval.ms": [integer("int", { min: 0 }), "0"],

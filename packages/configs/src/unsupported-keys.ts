@@ -11,7 +11,7 @@ export type UnsupportedSetting =
   | { readonly action: "ignore" }
   | { readonly action: "warn" | "refuse"; readonly advice: string };
 
-/** Classifies a key that is not in `serverConfigs`, with any prefix. Returns null if it is unknown. */
+/** Classifies a key that is not in `serverConfigs`. Returns null if it is unknown. */
 export function classifyUnsupported(key: string, value: string): UnsupportedSetting | null {
   const plainKey = parsePrefixedKey(key)?.key ?? key;
   const rule = rules.find((each) => each.key.test(plainKey) || each.key.test(key));

@@ -8,6 +8,7 @@ export const defaultSettings: GroupSettings = {
   groupSizeMax: 0x7fff_ffff, // group.max.size
   consumerSessionTimeoutMs: 45_000, // group.consumer.session.timeout.ms
   consumerHeartbeatIntervalMs: 5_000, // group.consumer.heartbeat.interval.ms
+  defaultAssignor: "uniform", // group.consumer.assignors
   consumerGroupSizeMax: 0x7fff_ffff, // group.consumer.max.size
   memberBytesMax: 256 * 1024 * 1024, // sordini.group.members.max.bytes
   offsetsRetentionMs: 7 * 86_400_000, // offsets.retention.minutes

@@ -138,7 +138,8 @@ function checkRecordSizes(recordBytes: Uint8Array, query: CheckQuery): Failure |
   while (reader.remaining > 0) {
     const length = reader.varint();
     if (length > bytesMax) {
-      const message = `A record of ${length} bytes exceeds max.decompressed.message.bytes=${bytesMax}`;
+      const limit = `max.decompressed.message.bytes=${bytesMax}`;
+      const message = `A record of ${length} bytes exceeds ${limit}`;
       return failure("INVALID_RECORD", message);
     }
     reader.skip(length);

@@ -43,6 +43,7 @@ sasl.mechanism.inter.broker.protocol: SCRAM-SHA-512
 {{- define "sordini.defaultSettings" -}}
 {{- $cluster := include "sordini.cluster" . | fromYaml }}
 {{- $replicas := min 3 (len $cluster.brokerIds) }}
+sordini.config.strict: true
 default.replication.factor: {{ $replicas }}
 offsets.topic.replication.factor: {{ $replicas }}
 transaction.state.log.replication.factor: {{ $replicas }}

@@ -17,6 +17,7 @@ import {
   type ConsumerGroupDescription,
   type CoordinatorState,
   describeConsumerGroup,
+  type GroupSettings,
   describeGroup,
   type FetchedOffset,
   fetchOffsets,
@@ -72,12 +73,14 @@ export interface GroupsOptions extends CoordinatorPorts {
 
 /** The group coordinator of a broker: the group state machine on the coordinator runtime. */
 export class Groups implements GroupsApi, MarkerWriter {
+  readonly #settings: SettingsCache<GroupSettings>;
   readonly #options: GroupsOptions;
   readonly #scheduler: FairScheduler<object>;
   readonly #runtime: CoordinatorRuntime<GroupTypes, GroupShard>;
 
   constructor(options: GroupsOptions) {
     const settings = new SettingsCache(options.view, groupSettingsOf);
+    this.#settings = settings;
     const memory = new MemberMemory(options.log, () => settings.current.memberBytesMax);
     const scheduler = new FairScheduler<object>({
       timers: options.timers,
@@ -268,7 +271,10 @@ export class Groups implements GroupsApi, MarkerWriter {
     return this.#describe(groupIds, call, (state, groupId) => {
       if (stateOf(state, groupId) === "Dead") return noSuchGroup(groupId);
       const message = `Group ${quoted(groupId)} is not a consumer group`;
-      return describeConsumerGroup(state, groupId) ?? failure("GROUP_ID_NOT_FOUND", message);
+      return (
+        describeConsumerGroup(state, groupId, this.#settings.current) ??
+        failure("GROUP_ID_NOT_FOUND", message)
+      );
     });
   }
 

@@ -3,6 +3,7 @@ import { union, type TopicPartitions, topicPartitionsOf } from "../assignment.ts
 import { selectAssignor } from "../consumer/epoch.ts";
 import { type ConsumerMember, initialAssignment } from "../consumer/group.ts";
 import { consumerGroupOf } from "../image.ts";
+import type { GroupSettings } from "../settings.ts";
 import { type CoordinatorState, type GroupState, stateOf } from "../state.ts";
 
 export interface ConsumerGroupDescription {
@@ -28,6 +29,7 @@ export interface ConsumerMemberDescription extends ConsumerMember {
 export function describeConsumerGroup(
   state: CoordinatorState,
   groupId: string,
+  { defaultAssignor }: GroupSettings,
 ): ConsumerGroupDescription | null {
   const group = consumerGroupOf(state.image, groupId);
   if (group === undefined) return null;
@@ -51,7 +53,7 @@ export function describeConsumerGroup(
     state: stateOf(state, groupId),
     epoch: group.epoch,
     assignmentEpoch: group.assignmentEpoch,
-    assignor: selectAssignor(group.members.values()),
+    assignor: selectAssignor(group.members.values(), defaultAssignor),
     members: members.sort((a, b) => compareText(a.memberId, b.memberId)),
   };
 }

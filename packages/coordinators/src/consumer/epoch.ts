@@ -104,7 +104,8 @@ function computeTargets(
     const preferred = draft.sessions.preferences.get(memberId) ?? noPartitions;
     return { memberId, instanceId, rack: rackId, topics: wanted, target, preferred };
   });
-  const assign = assignors.get(selectAssignor(members.values())) ?? uniform;
+  const { defaultAssignor } = draft.context.settings;
+  const assign = assignors.get(selectAssignor(members.values(), defaultAssignor)) ?? uniform;
   return assign({
     members: assignorMembers,
     topics: new Map(topics.map(([, { topicId }]) => [topicId, assignorTopic(cluster, topicId)])),
@@ -126,11 +127,11 @@ function assignorTopic(cluster: ClusterImage, topicId: TopicId): AssignorTopic {
  * Returns the assignor that most members request, breaking ties by name. Unknown names, which a
  * newer version may have stored, are ignored.
  */
-export function selectAssignor(members: Iterable<ConsumerMember>): string {
+export function selectAssignor(members: Iterable<ConsumerMember>, defaultAssignor: string): string {
   const votes = new Map<string, number>();
   for (const { serverAssignor: name } of members) {
     if (name !== null) votes.set(name, (votes.get(name) ?? 0) + 1);
   }
   const inOrder = [...votes].sort(([a, x], [b, y]) => y - x || compareText(a, b));
-  return inOrder.find(([name]) => assignors.has(name))?.[0] ?? "uniform";
+  return inOrder.find(([name]) => assignors.has(name))?.[0] ?? defaultAssignor;
 }

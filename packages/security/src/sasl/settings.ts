@@ -252,7 +252,7 @@ function passwordsIn(entries: readonly JaasEntry[]): Map<string, string> {
 
 /**
  * Without keys, Kafka's default validator accepts unsigned tokens. Sordini does so only if the
- * settings ask for that by name (S8). Otherwise this returns null, and the mechanism is not offered.
+ * settings ask for that by name (S8). Otherwise this returns null, which disables the mechanism.
  */
 function readTokenSettings(source: ListenerSettings, enabledBy: string): TokenSettings | null {
   const settings = source.settingsOf("OAUTHBEARER");

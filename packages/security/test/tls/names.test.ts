@@ -105,7 +105,10 @@ describe("versions and cipher suites", () => {
     expect(() => optionsOf("TLSv1.1")).toThrow("enables no usable TLS version");
   });
 
-  test("an unknown suite is refused", () => {
-    expect(() => optionsOf("", "SSL_RSA_WITH_RC4_128_MD5")).toThrow("SSL_RSA_WITH_RC4_128_MD5");
+  test("an unknown suite is skipped, unless no other remains", () => {
+    expect(optionsOf("", "SSL_RSA_WITH_RC4_128_MD5,TLS_AES_128_GCM_SHA256").ciphers).toBe(
+      "TLS_AES_128_GCM_SHA256",
+    );
+    expect(() => optionsOf("", "SSL_RSA_WITH_RC4_128_MD5")).toThrow("no supported cipher suite");
   });
 });

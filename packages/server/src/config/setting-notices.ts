@@ -44,7 +44,7 @@ function noticesOfProperty(property: Property, { security }: ServerConfig): Noti
   if (key.startsWith("config.providers.")) return [];
   if (appliesToNoListener(key, security.knownListeners)) {
     const names = [...security.knownListeners].join(", ").toLowerCase();
-    const advice = `the listeners are ${names} (in lower case), and no ssl setting takes a mechanism`;
+    const advice = `the listeners are ${names} in lower case, and no ssl key takes a mechanism`;
     return warning(`${ignoring}, which applies to no listener; ${advice}`);
   }
   const prefixed = isPrefixedSecurityKey(key) ? parsePrefixedKey(key) : null;

@@ -125,6 +125,13 @@ export class ListenerTls {
     const settings = security.forListener(name);
     const keyStore = await this.openKeyStore(name, settings);
     this.#keyStores.set(name, keyStore);
+    const suites = tls.unsupportedSuitesOf(settings);
+    if (suites.length > 0) {
+      this.#log.warn("Ignoring unsupported entries of ssl.cipher.suites", {
+        listener: name,
+        suites,
+      });
+    }
     const host = advertisedHostsOf(this.#config).get(name);
     if (host === undefined) return; // This node only connects to the listener.
 

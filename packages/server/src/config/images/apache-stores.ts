@@ -1,4 +1,3 @@
-import { ConfigError } from "../given-settings.ts";
 import type { Property } from "../properties.ts";
 import { type ConventionInput, type Convention, derived, readMountedFile } from "./convention.ts";
 
@@ -15,7 +14,8 @@ const rules = [
 
 /**
  * The key store and the trust store of Apache's and Confluent's images. Those images read the
- * variables only if the name of a listener ends in SSL. Here they always apply.
+ * variables only if the name of a listener ends in SSL. Here they also apply otherwise, if the key
+ * is not set and the file exists.
  */
 export const apacheStores: Convention = {
   variables: new RegExp(`^(${rules.map(({ variable }) => variable).join("|")})$`),
@@ -29,11 +29,17 @@ function translateRule(
   const name = input.variables[variable];
   if (name === undefined) return [];
   const path = `${secretsDirectory}/${name}`;
+  if (!isReadByImage(key, input)) {
+    const isMissing = use === "contents" && !input.files.exists(path);
+    if (isMissing || input.setting(key) !== undefined) return [];
+  }
   const description = `the file in ${secretsDirectory} that ${variable} names`;
   const value = use === "path" ? path : readMountedFile(input.files, { path, description });
-  const direct = input.setting(key);
-  if (direct?.origin === "environment" && direct.value !== value) {
-    throw new ConfigError(`${variable} conflicts with ${direct.source}. Set only one of them.`);
-  }
   return [derived(variable, { key, value })];
+}
+
+function isReadByImage(key: string, { variables }: ConventionInput): boolean {
+  if (!variables.KAFKA_ADVERTISED_LISTENERS?.includes("SSL://")) return false;
+  const needsTrustStore = ["required", "requested"].includes(variables.KAFKA_SSL_CLIENT_AUTH ?? "");
+  return needsTrustStore || !key.startsWith("ssl.truststore.");
 }

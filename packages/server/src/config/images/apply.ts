@@ -12,7 +12,6 @@ import { withoutServiceLinks } from "./service-links.ts";
 // The start scripts of Apache's, Confluent's and Bitnami's images derive settings from variables
 // and mounted files. This directory does the same, so that their compose files run unchanged.
 
-/** A later convention overrides an earlier one. */
 const conventions: readonly Convention[] = [bitnamiTls, bitnamiSasl, apacheStores];
 
 /** Everything from which a server takes its settings. */
@@ -27,8 +26,8 @@ export interface ImageInput {
 }
 
 /**
- * Returns the properties for `loadConfig`: those of the files, those that the conventions derive,
- * those that variables set directly, and the overrides. Throws ConfigError or PropertiesError.
+ * Returns the properties for `loadConfig`: those of the files, those that variables set directly
+ * or through a convention, and the overrides. Throws ConfigError or PropertiesError.
  */
 export function applyImageConventions(input: ImageInput): Property[] {
   const { overrides, files } = input;
@@ -43,8 +42,9 @@ export function applyImageConventions(input: ImageInput): Property[] {
     files,
     setting: (key) => given.findLast((each) => each.key === key && each.value.trim() !== ""),
   };
-  const translated = conventions.flatMap((convention) => convention.translate(visible));
-  return [...fromFiles, ...translated, ...direct, ...overrides];
+  const ofBitnami = [...bitnamiTls.translate(visible), ...bitnamiSasl.translate(visible)];
+  // Bitnami's script yields to a variable that sets a key directly, whereas Apache's replaces it.
+  return [...fromFiles, ...ofBitnami, ...direct, ...apacheStores.translate(visible), ...overrides];
 }
 
 function mountedPropertiesOf({ configFile, environment, files }: ImageInput): Property[] {

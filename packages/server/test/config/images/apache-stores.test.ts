@@ -36,14 +36,22 @@ test("a password in the place of a file name is an error, and is not shown", () 
   expect(load).not.toThrow("hunter2");
 });
 
-test("a setting may be given in both ways only if they agree", () => {
-  const withPassword = (password: string) => () =>
-    loadInImage({ ...variables, KAFKA_SSL_KEY_PASSWORD: password }, secrets);
-  expect(withPassword("key-secret")).not.toThrow();
-  expect(withPassword("other")).toThrow(
-    /^KAFKA_SSL_KEY_CREDENTIALS conflicts with KAFKA_SSL_KEY_PASSWORD\. Set only one of them\.$/,
-  );
-});
+test.each([
+  ["SSL", secrets, "key-secret"],
+  ["SECURE", secrets, "direct"],
+  ["SECURE", {}, "direct"],
+])(
+  "with the listener %s, the variable that applies in Apache's image wins",
+  (name, files, expected) => {
+    const given = {
+      ...variables,
+      KAFKA_ADVERTISED_LISTENERS: `${name}://localhost:9092`,
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: `${name}:SSL,CONTROLLER:PLAINTEXT`,
+      KAFKA_SSL_KEY_PASSWORD: "direct",
+    };
+    expect(valuesOn(loadInImage(given, files), name, ["ssl.key.password"])).toEqual([expected]);
+  },
+);
 
 test("an empty variable counts as not set", () => {
   expect(loadInImage({ KAFKA_SSL_KEY_CREDENTIALS: "" }).notices).toEqual([]);
