@@ -23,7 +23,7 @@ COPY packages packages
 COPY tools/release tools/release
 RUN npm run build -- --standalone && mv dist/standalone /opt/sordini \
   && rm /opt/sordini/lib/*.map && chmod +x /opt/sordini/lib/sordini.js \
-  && find /opt/sordini/node_modules -name '*.musl.node' -delete \
+  && find /opt/sordini -name '*.musl.node' -delete \
   && install -d -o 1000 /opt/sordini/compile-cache
 # A compile cache is valid for one Node version, path and user, so these match the last stage.
 COPY deploy/server.properties deploy/fill-compile-cache.sh ./

@@ -4,6 +4,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     Home: "index",
     Overview: "overview",
     Install: "start/install",
+    Toolchains: "start/toolchains",
     kafkajs: "start/kafkajs",
     Python: "start/python",
     "TypeScript SDK": "start/sdk",

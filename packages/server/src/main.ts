@@ -23,7 +23,7 @@ const { values } = parseArgs({
 if (values["end-with-stdin"] === true) {
   const stdin = process.stdin as Socket;
   stdin.on("data", requestStop);
-  stdin.unref();
+  stdin.unref?.(); // Deno does not have this method.
   stdin.once("close", () => process.exit(1));
 }
 process.exitCode = 1; // This applies if the event loop empties before the server has stopped.

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { bundle } from "./bundle.ts";
 import { installedDirectory, readManifest, root } from "./checkout.ts";
 import { writeLaunchers } from "./launchers.ts";
+import { copyLevelDb } from "./leveldb.ts";
 import { thirdPartyLicenses } from "./licenses.ts";
 import { supportedNodes } from "./node-version.ts";
 import type { Product } from "./products.ts";
@@ -11,6 +12,7 @@ import type { Product } from "./products.ts";
 export async function buildProduct(product: Product, directory: string): Promise<void> {
   const licenses = thirdPartyLicenses(await bundle(product, directory));
   if (product.kind === "program") await writeLaunchers(product, directory);
+  if (product.hasLevelDb === true) copyLevelDb(directory);
   if (licenses !== "") writeFileSync(join(directory, "THIRD-PARTY-LICENSES"), licenses);
   copyFileSync(join(root, "LICENSE"), join(directory, "LICENSE"));
   copyFileSync(join(installedDirectory(product.name), "README.md"), join(directory, "README.md"));
@@ -26,7 +28,7 @@ export async function buildProduct(product: Product, directory: string): Promise
 }
 
 function manifestOf(product: Product): object {
-  const { name, dependencies, optionalDependencies = [], peers = [], entryFields } = product;
+  const { name, optionalDependencies = [], peers = [], entryFields } = product;
   const { version, description, license } = readManifest(installedDirectory(name));
   return {
     name,
@@ -36,7 +38,6 @@ function manifestOf(product: Product): object {
     license,
     engines: { node: supportedNodes },
     ...entryFields,
-    dependencies: mapOf(dependencies, versionOf),
     optionalDependencies: mapOf(optionalDependencies, versionOf),
     peerDependencies: mapOf(peers, (peer) => `^${versionOf(peer)}`),
     peerDependenciesMeta: mapOf(peers, () => ({ optional: true })),

@@ -2,8 +2,9 @@ import { dirname, join, relative, resolve } from "node:path";
 import { buildAssets } from "@sordini/console/build";
 import { build, type InputOptions, type Plugin, type PreRenderedChunk } from "rolldown";
 import { root } from "./checkout.ts";
+import { levelBinding } from "./leveldb.ts";
 import { nodeVersionCheck, oldestNode } from "./node-version.ts";
-import { levelBindingSource, ownFile, portability } from "./portability.ts";
+import { ownFile, portability } from "./portability.ts";
 import { isPeer, type Product } from "./products.ts";
 import { relocation } from "./relocation.ts";
 
@@ -31,7 +32,7 @@ export async function bundle(product: Product, directory: string): Promise<strin
     plugins: [
       stubModules(product),
       prebuiltConsole(consoleModules),
-      levelBinding(),
+      levelBinding(product),
       relocation(),
       isProgram ? [] : portability(),
     ],
@@ -47,7 +48,9 @@ export async function bundle(product: Product, directory: string): Promise<strin
       dynamicImportInCjs: false,
       strict: true,
       assetFileNames: "[name]-[hash][extname]",
-      chunkFileNames: (chunk) => `${chunkName(chunk)}-[hash].js`,
+      // The names have no hashes, because after an upgrade Deno reuses the cached bytecode of a file
+      // whose length is unchanged, and would load the old names.
+      chunkFileNames: (chunk) => `${chunkName(chunk)}-chunk.js`,
       banner: ({ isEntry }) => (isEntry && !isProgram ? nodeVersionCheck(product) : ""),
       // Node keeps a module's source in memory, at two bytes per character unless it is all
       // Latin-1. Names and line breaks are preserved for stack traces.
@@ -92,12 +95,4 @@ function prebuiltConsole(modules: string[]): Plugin {
 function chunkName({ name, moduleIds }: PreRenderedChunk): string {
   if (name !== "src") return name;
   return /([\w-]+)(?:[\\/]build)?[\\/]src[\\/]index\./.exec(moduleIds.at(-1) ?? "")?.[1] ?? name;
-}
-
-/** classic-level is bundled, except for its binary. */
-function levelBinding(): Plugin {
-  return {
-    name: "level-binding",
-    load: (id) => (/classic-level[\\/]binding\.js$/.test(id) ? levelBindingSource : null),
-  };
 }

@@ -11,7 +11,6 @@ export interface Manifest {
   readonly description?: string;
   readonly license?: string;
   readonly exports?: Readonly<Record<string, string>>;
-  readonly dependencies?: Readonly<Record<string, string>>;
   readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 

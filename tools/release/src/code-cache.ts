@@ -35,7 +35,7 @@ const loaded = new Map<string, Loaded>();
  * Node's cache is disabled, so is this one.
  */
 export function run(path: string): void {
-  const cache = getCompileCacheDir();
+  const cache = getCompileCacheDir?.(); // Deno does not have this function.
   const nodeRequire = createRequire(path);
   // Node applies source maps only to modules that its own loader has loaded.
   if (cache === undefined || process.sourceMapsEnabled) return void nodeRequire(path);

@@ -45,17 +45,3 @@ export function portability(): Plugin {
     },
   };
 }
-
-/** Replaces the file of classic-level that loads its binary. Bundlers do not follow this one. */
-export const levelBindingSource = `
-const file = ${ownFile};
-try {
-  const load = process.getBuiltinModule("node:module").createRequire(file);
-  module.exports = load("classic-level/binding.js");
-} catch (cause) {
-  throw new Error(
-    "Cannot load LevelDB's native module from " + file + ". If that file is a bundle, run " +
-      '"npm install classic-level@3" in its directory. Otherwise, run "npm rebuild classic-level".',
-    { cause },
-  );
-}`;

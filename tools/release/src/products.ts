@@ -8,9 +8,9 @@ export interface Product {
   readonly kind: "library" | "program";
   /** Maps each entry in `lib/`, without `.js`, to its source file relative to the repository. */
   readonly entries: Readonly<Record<string, string>>;
-  /** The native modules that it needs, pinned to the versions in the lockfile. */
-  readonly dependencies: readonly string[];
-  /** The native modules that only make it faster. */
+  /** Whether it contains LevelDB's binaries. */
+  readonly hasLevelDb?: boolean;
+  /** The native modules that make it faster, pinned to the versions in the lockfile. */
   readonly optionalDependencies?: readonly string[];
   /**
    * The packages that users install themselves. All are declared as optional peers, because package
@@ -31,7 +31,7 @@ export const sordini: Product = {
   directory: "sordini",
   kind: "program",
   entries: { sordini: "packages/cli/bin/sordini.js", server: "packages/server/bin/server.js" },
-  dependencies: ["classic-level"],
+  hasLevelDb: true,
   optionalDependencies: ["@node-rs/crc32"],
   stubs: {
     // These modules are needed only to run from TypeScript sources.
@@ -63,7 +63,6 @@ export const client: Product = {
     index: "packages/client/src/index.ts",
     ...Object.fromEntries(serdes.map((name) => [name, `packages/client/src/serdes/${name}.ts`])),
   },
-  dependencies: [],
   optionalDependencies: ["@node-rs/crc32"],
   // The user's generated code imports it too, and its types are part of our API (docs/adr/0059).
   peers: ["@bufbuild/protobuf"],
@@ -82,7 +81,6 @@ export const testing: Product = {
   directory: "testing",
   kind: "library",
   entries: { index: "packages/testing/src/index.ts" },
-  dependencies: [],
   peers: ["sordini", "@sordini/client"],
   stubs: {},
   entryFields: libraryFields([]),
@@ -94,7 +92,7 @@ export const streams: Product = {
   directory: "streams",
   kind: "library",
   entries: { index: "packages/streams/src/index.ts" },
-  dependencies: ["classic-level"],
+  hasLevelDb: true,
   // It recognizes the errors of the user's client with `instanceof`.
   peers: ["@sordini/client"],
   stubs: {},

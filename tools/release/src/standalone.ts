@@ -1,7 +1,8 @@
 import { cpSync, existsSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { join } from "node:path";
 import { buildProduct } from "./build.ts";
 import { installedDirectory, readManifest } from "./checkout.ts";
+import { pruneLevelDb } from "./leveldb.ts";
 import { sordini, testing } from "./products.ts";
 
 /**
@@ -10,8 +11,8 @@ import { sordini, testing } from "./products.ts";
  */
 export async function buildStandalone(directory: string): Promise<void> {
   await buildProduct(sordini, directory);
-  const { dependencies, optionalDependencies = [] } = sordini;
-  for (const name of [...dependencies, ...optionalDependencies]) {
+  pruneLevelDb(directory);
+  for (const name of sordini.optionalDependencies ?? []) {
     copyLibrary(name, join(directory, "node_modules"));
   }
 }
@@ -27,21 +28,11 @@ export async function buildTesting(directory: string): Promise<string> {
   return join(modules, testing.name, "lib/index.js");
 }
 
+/** Copies a library and the packages with its binaries, if they are installed. */
 function copyLibrary(name: string, modules: string): void {
   const from = installedDirectory(name);
-  const filter = (path: string): boolean => isNeededAtRuntime(relative(from, path).split(sep));
-  cpSync(from, join(modules, name), { recursive: true, filter });
-  const { dependencies = {}, optionalDependencies = {} } = readManifest(from);
-  // The other dependencies of classic-level are bundled.
-  const needed = name === "classic-level" ? ["node-gyp-build"] : Object.keys(dependencies);
-  const binaries = Object.keys(optionalDependencies).filter((each) =>
-    existsSync(installedDirectory(each)),
-  );
-  for (const each of [...needed, ...binaries]) copyLibrary(each, modules);
-}
-
-/** Returns false for LevelDB's C++ sources and for its binaries for other platforms. */
-function isNeededAtRuntime([top, below]: readonly string[]): boolean {
-  if (top !== "prebuilds" || below === undefined) return top !== "deps";
-  return below.startsWith(process.platform) && below.includes(process.arch);
+  if (!existsSync(from)) return;
+  cpSync(from, join(modules, name), { recursive: true });
+  const { optionalDependencies = {} } = readManifest(from);
+  for (const each of Object.keys(optionalDependencies)) copyLibrary(each, modules);
 }

@@ -105,7 +105,8 @@ test("the SDK's main entry loads no code for schema formats", () => {
   for (const file of files) {
     const code = readFileSync(join(lib, file), "utf8");
     expect(code).not.toMatch(/RE2JS|\bAjv\b|@bufbuild|parseAvro/);
-    for (const [, name] of code.matchAll(/^import .*"\.\/(.+)";$/gm)) files.add(name as string);
+    for (const [, name] of code.matchAll(/^(?:const \S+ = )?require\("\.\/(.+)"\);$/gm))
+      files.add(name as string);
   }
   expect(files.size).toBeGreaterThan(1);
 });

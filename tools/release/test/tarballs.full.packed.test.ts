@@ -24,17 +24,17 @@ const tsc = join(installedDirectory("typescript"), "bin/tsc");
 const tarballOf = (wanted: Product) => tarballs.find(({ product }) => product === wanted)!;
 const pathsOf = (...wanted: Product[]) => wanted.map((product) => tarballOf(product).path);
 
-/** Creates an empty project with install scripts disabled, because the packages need none. */
+/** Creates an empty project. It allows no install scripts, so npm would warn about one. */
 function newProject(name: string, { version }: { version: string }): UserShell {
   const shell = new UserShell(join(scratch, name), { node: installNode(version, { scratch }) });
-  shell.write("package.json", { allowScripts: { "classic-level": false } });
+  shell.write("package.json", {});
   return shell;
 }
 
 test.each(products)("$name contains only built files and passes publint", async (product) => {
   const { path, files } = tarballOf(product);
   const built = /^lib\/[\w.-]+\.(m?js|js\.map|d\.m?ts|proto|binpb)$|^THIRD-PARTY-LICENSES$/;
-  const others = files.filter((file) => !built.test(file));
+  const others = files.filter((file) => !built.test(file) && !file.startsWith("leveldb/"));
   expect(others.sort()).toEqual(["LICENSE", "README.md", "package.json"]);
   const tarball = new Uint8Array(readFileSync(path)).buffer;
   const { messages } = await publint({ pack: { tarball }, level: "warning", strict: true });
@@ -127,7 +127,7 @@ test("Streams needs only the SDK, checks sinks, and its test driver works withou
   expect(shell.run(process.execPath, tsc).stdout).toMatch(/^shop\.mts.*error TS2345.*customers/);
   shell.write("shop.mts", shop.topology);
   shell.runCleanly(process.execPath, tsc);
-  rmSync(join(scratch, "streams-alone/node_modules/classic-level"), { recursive: true });
+  rmSync(join(scratch, "streams-alone/node_modules/@sordini/streams/leveldb"), { recursive: true });
   expect(shell.runCleanly("node", "driver.mjs")).toBe(shop.driverOutput);
   const { stderr } = shell.run("node", "--eval", `require("${streams.name}/internal")`);
   expect(stderr).toContain("ERR_PACKAGE_PATH_NOT_EXPORTED");

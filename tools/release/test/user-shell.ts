@@ -1,4 +1,4 @@
-import { spawnSync } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { expect } from "vitest";
@@ -42,6 +42,16 @@ export class UserShell {
     const { error, status, stdout, stderr } = spawnSync(command, args, options);
     if (error !== undefined) throw error;
     return { status, stdout: String(stdout), stderr: String(stderr) };
+  }
+
+  /** Runs a command while this process keeps serving requests. Rejects if it fails. */
+  runInBackground(command: string, ...args: string[]): Promise<void> {
+    const options = { cwd: this.#directory, env: this.#environment, timeout: commandMsMax };
+    return new Promise((resolve, reject) => {
+      execFile(command, args, options, (error, stdout) =>
+        error === null ? resolve() : reject(new Error(`${error.message}\nstdout: ${stdout}`)),
+      );
+    });
   }
 
   /** Runs a command and returns its stdout. Throws if it fails or writes to stderr. */

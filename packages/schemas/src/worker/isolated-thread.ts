@@ -54,7 +54,7 @@ export class IsolatedThread {
       receive({ kind: "ended", isOutOfMemory, reason: `its process ended with ${signal ?? code}` });
     });
     child.unref();
-    child.channel?.unref();
+    child.channel?.unref?.(); // Bun does not have this method.
     this.#child = child;
   }
 

@@ -1,4 +1,5 @@
 import type * as Sqlite from "node:sqlite";
+import { runInThisContext } from "node:vm";
 
 /**
  * An exclusive file lock that the kernel holds (fcntl on Linux and macOS, LockFileEx on Windows)
@@ -42,11 +43,13 @@ export function takeKernelLock(path: string): KernelLock | "held" | null {
 
 /** Loads SQLite without Node 22's "experimental" warning, which would appear in users' tests. */
 function loadSqlite(): typeof Sqlite {
-  const emitWarning: unknown = Reflect.get(process, "emitWarning");
-  process.emitWarning = () => undefined;
+  // In Jest, the global `process` is only a copy.
+  const host = runInThisContext("process") as NodeJS.Process;
+  const emitWarning: unknown = Reflect.get(host, "emitWarning");
+  host.emitWarning = () => undefined;
   try {
     return process.getBuiltinModule("node:sqlite");
   } finally {
-    Reflect.set(process, "emitWarning", emitWarning);
+    Reflect.set(host, "emitWarning", emitWarning);
   }
 }
