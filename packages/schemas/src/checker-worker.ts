@@ -1,13 +1,12 @@
 // The entry point of WorkerSchemaChecker's thread.
-import type { ResolvedSchema } from "@sordini/base/schemas";
-import type { SchemaPair } from "./format.ts";
+import type { ParseOptions, ResolvedSchema, SchemaPair } from "@sordini/base/schemas";
 import { loadFormat } from "./load-format.ts";
 import { serveCalls, withoutDeadline } from "./worker/serve-calls.ts";
 
 const functions = {
-  async parse(schema: ResolvedSchema) {
+  async parse({ schema, options }: { schema: ResolvedSchema; options: ParseOptions }) {
     const format = await withoutDeadline(() => loadFormat(schema.schemaType));
-    return format.parse(schema);
+    return format.parse(schema, options);
   },
   async compare(pair: SchemaPair) {
     const format = await withoutDeadline(() => loadFormat(pair.reader.schemaType));

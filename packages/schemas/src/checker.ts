@@ -2,12 +2,13 @@ import { failure, type Failure } from "@sordini/base";
 import {
   type Incompatibility,
   type ParsedSchema,
+  type ParseOptions,
   type ResolvedSchema,
   type SchemaChecker,
   schemaBytesMax,
+  type SchemaPair,
 } from "@sordini/base/schemas";
 import type { CheckerFunctions } from "./checker-worker.ts";
-import type { SchemaPair } from "./format.ts";
 import { BoundedWorker, type CallResult, type WorkerLimits } from "./worker/bounded-worker.ts";
 
 /** The longest text of a schema together with all that it references, in characters. */
@@ -25,8 +26,8 @@ export class WorkerSchemaChecker implements SchemaChecker {
     this.#worker = new BoundedWorker(new URL("./checker-worker.ts", import.meta.url), limits);
   }
 
-  async parse(schema: ResolvedSchema): Promise<ParsedSchema | Failure> {
-    return checkLength(schema) ?? unwrap(await this.#worker.call("parse", schema));
+  async parse(schema: ResolvedSchema, options: ParseOptions = {}): Promise<ParsedSchema | Failure> {
+    return checkLength(schema) ?? unwrap(await this.#worker.call("parse", { schema, options }));
   }
 
   async compare(pair: SchemaPair): Promise<readonly Incompatibility[] | Failure> {
@@ -36,7 +37,7 @@ export class WorkerSchemaChecker implements SchemaChecker {
       return [{ path: "", message }];
     }
     const tooLong = checkLength(reader) ?? checkLength(writer);
-    return tooLong ?? unwrap(await this.#worker.call("compare", { reader, writer }));
+    return tooLong ?? unwrap(await this.#worker.call("compare", pair));
   }
 
   close(): Promise<void> {

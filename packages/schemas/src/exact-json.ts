@@ -26,6 +26,19 @@ export function parseJson(text: string, label: string): Json {
   return new JsonParser(text, label).parse();
 }
 
+/** Replaces Java's comments with spaces, so that errors still name the right position. */
+export function withoutComments(text: string): string {
+  const stringOrComment = /"[^"\\]*(?:\\.[^"\\]*)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+  return text.replace(stringOrComment, (token) =>
+    token.startsWith('"') ? token : " ".repeat(token.length),
+  );
+}
+
+/** Like `parseJson`, but ignores any text after the first value, as Java's Jackson does. */
+export function parseFirstJson(text: string, label: string): Json {
+  return new JsonParser(text, label).parseFirst();
+}
+
 /** Returns JSON text without white space. */
 export function stringifyJson(value: Json): string {
   if (value instanceof JsonNumber) return value.text;
@@ -57,8 +70,12 @@ class JsonParser {
     this.#label = label;
   }
 
+  parseFirst(): Json {
+    return this.#value(0);
+  }
+
   parse(): Json {
-    const value = this.#value(0);
+    const value = this.parseFirst();
     if (this.#peek() !== undefined) throw this.#expected("the end of the text");
     return value;
   }

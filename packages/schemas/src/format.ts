@@ -1,4 +1,10 @@
-import type { Incompatibility, ParsedSchema, ResolvedSchema } from "@sordini/base/schemas";
+import type {
+  Incompatibility,
+  ParsedSchema,
+  ParseOptions,
+  ResolvedSchema,
+  SchemaPair,
+} from "@sordini/base/schemas";
 
 /**
  * What Sordini can do with one type of schema. The methods are synchronous and throw SchemaError.
@@ -6,15 +12,10 @@ import type { Incompatibility, ParsedSchema, ResolvedSchema } from "@sordini/bas
  */
 export interface SchemaFormat {
   /** Checks that a schema is valid, and returns the texts by which the registry identifies it. */
-  parse(schema: ResolvedSchema): ParsedSchema;
+  parse(schema: ResolvedSchema, options?: ParseOptions): ParsedSchema;
   /** Lists the reasons why `reader` cannot read all data of `writer`. Empty means compatible. */
   compare(pair: SchemaPair): Incompatibility[];
   codec(schema: ResolvedSchema): SchemaCodec;
-}
-
-export interface SchemaPair {
-  readonly reader: ResolvedSchema;
-  readonly writer: ResolvedSchema;
 }
 
 /**

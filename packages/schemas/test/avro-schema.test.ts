@@ -5,7 +5,11 @@ import { record, resolved } from "./schemas.ts";
 const parse = (schema: unknown, dependencies = {}) =>
   avroFormat.parse(resolved("AVRO", schema, dependencies));
 const compare = (writer: unknown, reader: unknown) =>
-  avroFormat.compare({ reader: resolved("AVRO", reader), writer: resolved("AVRO", writer) });
+  avroFormat.compare({
+    reader: resolved("AVRO", reader),
+    writer: resolved("AVRO", writer),
+    strictness: "strict",
+  });
 const enumOf = (symbols: string[], rest = {}) => ({ type: "enum", name: "E", symbols, ...rest });
 const fixed = (size: number) => ({ type: "fixed", name: "F", size });
 const withField = (field: object) => ({ type: "record", name: "R", fields: [field] });

@@ -8,11 +8,16 @@ const draft2019 = "https://json-schema.org/draft/2019-09/schema";
 const draft2020 = "https://json-schema.org/draft/2020-12/schema";
 const [string, integer, number] = [{ type: "string" }, { type: "integer" }, { type: "number" }];
 
-const parse = (schema: unknown) => jsonFormat.parse(resolved("JSON", schema));
+const parse = (schema: unknown) =>
+  jsonFormat.parse(resolved("JSON", schema), { strictness: "strict" });
 const codecOf = (schema: unknown, dependencies = {}) =>
   jsonFormat.codec(resolved("JSON", schema, dependencies));
 const compare = (writer: unknown, reader: unknown) =>
-  jsonFormat.compare({ reader: resolved("JSON", reader), writer: resolved("JSON", writer) });
+  jsonFormat.compare({
+    reader: resolved("JSON", reader),
+    writer: resolved("JSON", writer),
+    strictness: "strict",
+  });
 const open = (properties: object, rest = {}) => ({ type: "object", properties, ...rest });
 const closed = (properties: object, rest = {}) =>
   open(properties, { additionalProperties: false, ...rest });

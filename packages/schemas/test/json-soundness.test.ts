@@ -75,7 +75,8 @@ test("a reader that is reported as compatible accepts every value of the writer"
     const reader = merge([...shared, readerOnly]);
     const pair = { writer: resolved("JSON", writer), reader: resolved("JSON", reader) };
     expect(jsonFormat.compare({ ...pair, reader: pair.writer })).toEqual([]);
-    if (jsonFormat.compare(pair).length > 0) return;
+    expect(jsonFormat.compare({ ...pair, reader: pair.writer, strictness: "strict" })).toEqual([]);
+    if (jsonFormat.compare({ ...pair, strictness: "strict" }).length > 0) return;
     compatible++;
     const [writes, reads] = [ajv.compile(writer), ajv.compile(reader)];
     expect(values.filter((it) => writes(it) && !reads(it))).toEqual([]);

@@ -65,14 +65,34 @@ export interface ResolvedSchema {
   readonly dependencies: readonly { readonly name: string; readonly schema: string }[];
 }
 
+/**
+ * How much a check demands (docs/adr/0088). "default" gives the verdict of Confluent's registry,
+ * and "strict" applies Sordini's own checks. "lenient" parses whatever can be interpreted, as
+ * stored schemas need. In a comparison, it is Confluent's LENIENT compatibility policy.
+ */
+export type Strictness = "lenient" | "default" | "strict";
+
+export interface ParseOptions {
+  /** Applies only to the schema itself. Its dependencies are stored, so they are not validated. */
+  readonly strictness?: Strictness;
+  /** True if the client asked for normalization, which changes its Protobuf message indexes. */
+  readonly isNormalizedByClient?: boolean;
+}
+
+export interface SchemaPair {
+  readonly reader: ResolvedSchema;
+  readonly writer: ResolvedSchema;
+  /** Selects the rules of the comparison. Both schemas are always parsed leniently. */
+  readonly strictness?: Strictness;
+}
+
 export interface ParsedSchema {
-  /**
-   * The text that the registry stores. It differs from the input only in white space and, for
-   * Protobuf, in being text instead of base64.
-   */
+  /** The text that the registry stores. It has no comments, and is never base64. */
   readonly canonical: string;
   /** The text that the registry stores if the client asks for normalization. */
   readonly normalized: string;
+  /** For Avro with references, the normalized text in which the referenced types are inline. */
+  readonly inlined?: string;
 }
 
 /** One reason why a reader's schema cannot read data that was written with a writer's schema. */
@@ -88,10 +108,7 @@ export interface Incompatibility {
  * resolve to INVALID_SCHEMA if a schema is malformed, too deeply nested or too slow to process.
  */
 export interface SchemaChecker {
-  parse(schema: ResolvedSchema): PromiseLike<ParsedSchema | Failure>;
+  parse(schema: ResolvedSchema, options?: ParseOptions): PromiseLike<ParsedSchema | Failure>;
   /** Resolves to an empty list if the reader can read everything that the writer can write. */
-  compare(pair: {
-    readonly reader: ResolvedSchema;
-    readonly writer: ResolvedSchema;
-  }): PromiseLike<readonly Incompatibility[] | Failure>;
+  compare(pair: SchemaPair): PromiseLike<readonly Incompatibility[] | Failure>;
 }

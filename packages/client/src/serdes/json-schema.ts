@@ -53,7 +53,9 @@ export function json(
   checkRegistryOptions(options, ["references"]);
   const isStandard = isStandardSchema(schema);
   const local = localSchema("JSON", isStandard ? describe(schema) : schema, options.references);
-  const serde = isStandard ? plainJson(schema) : validatedJson(parseLocal(local, jsonValidator));
+  const serde = isStandard
+    ? plainJson(schema)
+    : validatedJson(parseLocal(local, (own) => jsonValidator(own, "default")));
   const format: RegisteredFormat<unknown> = {
     local,
     readerOf: () => (payload) => serde.deserialize(payload),

@@ -13,6 +13,7 @@ import type { ResolvedSchema } from "@sordini/base/schemas";
 import { SchemaError } from "@sordini/schemas/format";
 import {
   compileProto,
+  type IndexedFile,
   isBuiltInImport,
   printProto,
   protobufFormat,
@@ -67,20 +68,20 @@ export function protobuf(
   source: DescMessage | string,
   options: ProtobufOptions & ProtoTextOptions = {},
 ): Serde<object> {
-  const { local, message } =
+  const { local, message, indexed } =
     typeof source === "string" ? fromText(source, options) : fromGenerated(source, options);
-  const ownPath = writeIndexPath(message);
+  const ownPath = writeIndexPath(indexed, message);
   const format: RegisteredFormat<Message> = {
     local,
-    readerOf: (writer) => readerOf(compileProto(writer).file, message),
+    readerOf: (writer) => readerOf(compileProto(writer), message),
     converterTo(latest) {
-      const path = writeIndexPath(findInLatest(latest, local, message));
+      const path = pathInLatest(latest, local, message);
       return (payload) => Buffer.concat([path, payload.subarray(ownPath.length)]);
     },
   };
   return {
     serialize: (value) => Buffer.concat([ownPath, toBinary(message, toMessage(message, value))]),
-    deserialize: readerOf(message.file, message),
+    deserialize: readerOf(indexed, message),
     preparation: registeredPreparation(format, options),
   };
 }
@@ -88,14 +89,18 @@ export function protobuf(
 interface LocalMessage {
   readonly local: LocalSchema;
   readonly message: DescMessage;
+  readonly indexed: IndexedFile;
 }
 
 function fromText(text: string, options: ProtoTextOptions): LocalMessage {
   checkRegistryOptions(options, ["messageName", "references"]);
   const local = localSchema("PROTOBUF", text, options.references);
-  const select = (schema: ResolvedSchema) =>
-    selectMessage(compileProto(schema).file, options.messageName);
-  return { local, message: parseLocal(local, select) };
+  return parseLocal(local, (schema) => {
+    const { file, details } = compileProto(schema, "default");
+    // Normalization turns each map entry that is written as a message into a `map<>`.
+    const indexed = options.normalize === true ? { file } : { file, details };
+    return { local, message: selectMessage(file, options.messageName), indexed };
+  });
 }
 
 function fromGenerated(message: DescMessage, options: ProtobufOptions): LocalMessage {
@@ -123,6 +128,7 @@ function fromGenerated(message: DescMessage, options: ProtobufOptions): LocalMes
   return {
     local: { schemaType: "PROTOBUF", schema: printProto(message.file), references },
     message,
+    indexed: { file: message.file },
   };
 }
 
@@ -140,7 +146,7 @@ function toMessage(message: DescMessage, value: unknown): Message {
 }
 
 /** Protobuf would decode almost any message as any other, so the writer's type name must match. */
-function readerOf(writer: DescFile, own: DescMessage): (payload: Uint8Array) => Message {
+function readerOf(writer: IndexedFile, own: DescMessage): (payload: Uint8Array) => Message {
   return (payload) => {
     const { message, body } = readIndexPath(writer, payload);
     if (message.typeName === own.typeName) return fromBinary(own, body);
@@ -148,9 +154,10 @@ function readerOf(writer: DescFile, own: DescMessage): (payload: Uint8Array) => 
   };
 }
 
-function findInLatest(latest: ResolvedSchema, local: LocalSchema, own: DescMessage): DescMessage {
+function pathInLatest(latest: ResolvedSchema, local: LocalSchema, own: DescMessage): Uint8Array {
   const writer = parseLocal(local, (schema) => schema);
   const [problem] = protobufFormat.compare({ reader: latest, writer });
   if (problem !== undefined) throw new SchemaError(problem.message);
-  return selectMessage(compileProto(latest).file, own.typeName);
+  const compiled = compileProto(latest);
+  return writeIndexPath(compiled, selectMessage(compiled.file, own.typeName));
 }

@@ -1,6 +1,6 @@
 // The "Schema Resolution" section of the Avro specification.
 import { bounded, quoted } from "@sordini/base";
-import type { Incompatibility } from "@sordini/base/schemas";
+import type { Incompatibility, Strictness } from "@sordini/base/schemas";
 import { incompatibility, joinPath } from "../field-path.ts";
 import { incompatibilitiesMax } from "../format.ts";
 import { hasValidDefault } from "./encode.ts";
@@ -37,8 +37,12 @@ const promotions: Partial<Record<AvroType["kind"], readonly AvroType["kind"][]>>
 /**
  * Lists the reasons why `reader` cannot read all data of `writer`. Resolution never backtracks, so
  * each pair of types is visited once, even if the types are recursive or used in many fields.
+ * Only a strict comparison checks decimals, and that the defaults of new fields can be read.
  */
-export function compareAvro(root: { reader: AvroType; writer: AvroType }): Incompatibility[] {
+export function compareAvro(
+  root: { reader: AvroType; writer: AvroType },
+  strictness: Strictness,
+): Incompatibility[] {
   const problems: Incompatibility[] = [];
   const visited = new Map<AvroType, Set<AvroType>>();
   const pairs: Pair[] = [{ ...root, path: "" }];
@@ -46,7 +50,7 @@ export function compareAvro(root: { reader: AvroType; writer: AvroType }): Incom
     const writers = visited.get(pair.reader) ?? new Set();
     if (writers.has(pair.writer)) continue;
     visited.set(pair.reader, writers.add(pair.writer));
-    for (const finding of comparePair(pair)) {
+    for (const finding of comparePair(pair, strictness === "strict")) {
       if ("reader" in finding) pairs.push(finding);
       else if (problems.push(finding) === incompatibilitiesMax) return problems;
     }
@@ -54,7 +58,7 @@ export function compareAvro(root: { reader: AvroType; writer: AvroType }): Incom
   return problems;
 }
 
-function comparePair({ reader, writer, path }: Pair): Finding[] {
+function comparePair({ reader, writer, path }: Pair, isStrict: boolean): Finding[] {
   if (writer.kind === "union") {
     return writer.branches.map((branch) => ({ reader, writer: branch, path }));
   }
@@ -69,7 +73,7 @@ function comparePair({ reader, writer, path }: Pair): Finding[] {
     return [incompatibility(path, reason + advice)];
   }
   if (reader.kind === "record" && writer.kind === "record") {
-    return compareRecords({ reader, writer, path });
+    return compareRecords({ reader, writer, path }, isStrict);
   }
   if (reader.kind === "enum" && writer.kind === "enum") {
     return compareEnums({ reader, writer, path });
@@ -84,7 +88,7 @@ function comparePair({ reader, writer, path }: Pair): Finding[] {
     const reason = `the reader expects ${reader.size} bytes, but the writer writes ${writer.size}`;
     return [incompatibility(path, reason)];
   }
-  return compareDecimals({ reader, writer, path });
+  return isStrict ? compareDecimals({ reader, writer, path }) : [];
 }
 
 /** Prefers the branch with the writer's exact name, as Avro's Java library does. */
@@ -102,14 +106,17 @@ function matches(reader: AvroType, writer: AvroType): boolean {
   return isSameName || reader.aliases.includes(writer.name);
 }
 
-function compareRecords({ reader, writer, path: parent }: Pair<RecordType>): Finding[] {
+function compareRecords(
+  { reader, writer, path: parent }: Pair<RecordType>,
+  isStrict: boolean,
+): Finding[] {
   return [...reader.fields.values()].flatMap((field): Finding[] => {
     const path = joinPath(parent, field.name);
     const written = [field.name, ...field.aliases]
       .map((name) => writer.fields.get(name))
       .find((candidate) => candidate !== undefined);
     if (written !== undefined) return [{ reader: field.type, writer: written.type, path }];
-    if (hasValidDefault(field)) return [];
+    if (isStrict ? hasValidDefault(field) : field.default !== undefined) return [];
     const reason =
       field.default === undefined
         ? "the writer has no such field, and the reader has no default for it"

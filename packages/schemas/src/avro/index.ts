@@ -1,5 +1,5 @@
 // Avro, without a library and without generated code (docs/adr/0058).
-import { stringifyJson } from "../exact-json.ts";
+import { parseJson, stringifyJson } from "../exact-json.ts";
 import type { SchemaFormat } from "../format.ts";
 import { compareAvro } from "./compare.ts";
 import { avroToJson } from "./decode.ts";
@@ -8,14 +8,20 @@ import { normalizeAvro } from "./normalize.ts";
 import { parseAvro } from "./parse.ts";
 
 export const avroFormat: SchemaFormat = {
-  parse(schema) {
-    const { json, type, imported } = parseAvro(schema);
+  parse(schema, { strictness = "default" } = {}) {
+    const { json, type, imported, isPortable } = parseAvro(schema, strictness);
     const normalized = stringifyJson(normalizeAvro(type, imported));
-    return { canonical: stringifyJson(json), normalized };
+    // Moving each definition to its first use can exceed the limit on nesting.
+    if (!isPortable) parseJson(normalized, "The Avro schema");
+    return {
+      canonical: isPortable ? stringifyJson(json) : normalized,
+      normalized,
+      ...(imported.size > 0 && { inlined: stringifyJson(normalizeAvro(type, new Set())) }),
+    };
   },
 
-  compare: ({ reader, writer }) =>
-    compareAvro({ reader: parseAvro(reader).type, writer: parseAvro(writer).type }),
+  compare: ({ reader, writer, strictness = "default" }) =>
+    compareAvro({ reader: parseAvro(reader).type, writer: parseAvro(writer).type }, strictness),
 
   codec(schema) {
     const { type } = parseAvro(schema);

@@ -1,6 +1,6 @@
 // Parses schemas as in the "Schema Declaration" section of the Avro specification.
 import { quoted } from "@sordini/base";
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import type { ResolvedSchema, Strictness } from "@sordini/base/schemas";
 import {
   isArray,
   isObject,
@@ -8,9 +8,12 @@ import {
   JsonNumber,
   type JsonObject,
   parseJson,
+  withoutComments,
 } from "../exact-json.ts";
 import { describePath, joinPath } from "../field-path.ts";
 import { SchemaError } from "../format.ts";
+import { hasJsonTypeOf, unquotedDefault } from "./defaults.ts";
+import { hasValidDefault } from "./encode.ts";
 import {
   type AvroType,
   branchName,
@@ -21,6 +24,7 @@ import {
   namespaceOf,
   primitiveKinds,
   type RecordType,
+  typeNameKey,
 } from "./types.ts";
 
 export interface ParsedAvro {
@@ -28,36 +32,70 @@ export interface ParsedAvro {
   readonly type: AvroType;
   /** The full names of the types that the schema's dependencies define. */
   readonly imported: ReadonlySet<string>;
+  /** False if only Java could parse `json`, for example because it defines a type twice. */
+  readonly isPortable: boolean;
+}
+
+/** The state of the text that is being parsed. */
+interface Document {
+  readonly strictness: Strictness;
+  /** The types that are used but not defined yet, with their first use. */
+  readonly undefinedTypes: Map<string, Scope>;
+  /** The checks that need all types to be complete. */
+  readonly finalChecks: (() => void)[];
+  isPortable: boolean;
 }
 
 interface Scope {
   readonly types: Map<string, NamedType>;
+  readonly document: Document;
   readonly namespace: string;
   /** Errors name the document by its `label`, and the field by its `path`. */
   readonly label: string;
   readonly path: string;
 }
 
-// Like Avro's Java library, we accept letters outside ASCII. Its older versions did not check
-// namespaces, so many registered schemas have a hyphen in theirs. The lengths are bounded because
-// every full name repeats its namespace.
-const namePattern = /^[\p{L}_][\p{L}\p{N}_]{0,999}$/u;
-const namespacePattern = /^[\p{L}\p{N}_.-]{0,1000}$/u;
+const namePattern = /^[A-Za-z_]\w*$/;
+
+/** Every full name repeats its namespace, so the length of both is bounded. */
+const nameLengthMax = 1_000;
 
 /** Throws SchemaError if the schema or one of its dependencies is invalid. */
-export function parseAvro({ schema, dependencies }: ResolvedSchema): ParsedAvro {
+export function parseAvro(
+  { schema, dependencies }: ResolvedSchema,
+  strictness: Strictness = "lenient",
+): ParsedAvro {
   const types = new Map<string, NamedType>();
-  const parseDocument = (text: string, label: string) => {
-    const json = parseJson(text, label);
-    return { json, type: parseType(json, { types, namespace: "", label, path: "" }) };
-  };
   // Two references may give different names to the same schema.
   const namesByText = new Map(dependencies.map(({ name, schema }) => [schema, name]));
   for (const [text, name] of namesByText) {
-    parseDocument(text, `The referenced Avro schema ${quoted(name)}`);
+    const label = `The referenced Avro schema ${quoted(name)}`;
+    parseDocument(text, { types, label }, "lenient");
   }
   const imported = new Set(types.keys());
-  return { ...parseDocument(schema, "The Avro schema"), imported };
+  return { ...parseDocument(schema, { types, label: "The Avro schema" }, strictness), imported };
+}
+
+function parseDocument(
+  text: string,
+  outer: Pick<Scope, "types" | "label">,
+  strictness: Strictness,
+) {
+  const document: Document = {
+    strictness,
+    undefinedTypes: new Map(),
+    finalChecks: [],
+    isPortable: true,
+  };
+  const json = parseJson(withoutComments(text), outer.label);
+  const type = parseType(json, { ...outer, document, namespace: "", path: "" });
+  const [unknown] = document.undefinedTypes;
+  if (unknown !== undefined) {
+    const [name, scope] = unknown;
+    throw invalid(scope, `the type ${quoted(name)} is unknown; define it, or add a reference`);
+  }
+  for (const check of document.finalChecks) check();
+  return { json, type, isPortable: document.isPortable };
 }
 
 function parseType(json: Json | undefined, scope: Scope): AvroType {
@@ -122,13 +160,28 @@ function parseRecord(object: JsonObject, scope: Scope): RecordType {
 function parseField(object: JsonObject, outer: Scope): Field {
   const name = checkName(required(object, "name", outer), outer);
   const scope = { ...outer, path: joinPath(outer.path, name) };
-  return {
+  const type = parseType(required(object, "type", scope), scope);
+  const field = {
     name,
     aliases: strings(object.get("aliases") ?? [], "aliases", scope),
-    type: parseType(required(object, "type", scope), scope),
-    default: object.get("default"),
+    type,
+    default: unquotedDefault(type, object.get("default")),
     attributes: without(object, ["name", "aliases", "default"]),
   };
+  if (field.default !== object.get("default")) scope.document.isPortable = false;
+  if (isValidated(scope)) scope.document.finalChecks.push(() => checkField(field, scope));
+  return field;
+}
+
+function checkField(field: Field, scope: Scope): void {
+  const order = field.attributes.get("order") ?? "ignore";
+  if (typeof order !== "string" || !/^(ascending|descending|ignore)$/i.test(order)) {
+    throw invalid(scope, '"order" must be ascending, descending or ignore');
+  }
+  if (field.default === undefined) return;
+  const isUsable = scope.document.strictness !== "strict" || hasValidDefault(field);
+  if (isUsable && hasJsonTypeOf(field.type, field.default)) return;
+  throw invalid(scope, `the default is not a value of the type ${quoted(signatureOf(field.type))}`);
 }
 
 function parseEnum(object: JsonObject, scope: Scope): EnumType {
@@ -136,9 +189,9 @@ function parseEnum(object: JsonObject, scope: Scope): EnumType {
   const symbols = strings(required(object, "symbols", scope), "symbols", scope);
   for (const symbol of symbols) checkName(symbol, scope);
   checkUnique(symbols, "symbol", scope);
-  const declared = object.get("default") ?? undefined;
+  const declared = object.get("default");
   const fallback = symbols.find((symbol) => symbol === declared);
-  if (fallback !== declared) {
+  if (typeof declared === "string" && fallback === undefined && isValidated(scope)) {
     throw invalid(scope, `the default of the enum ${quoted(named.name)} is not one of its symbols`);
   }
   return { kind: "enum", ...named, symbols, default: fallback };
@@ -155,16 +208,11 @@ function parseFixed(object: JsonObject, scope: Scope): FixedType {
 
 function parseNamed(object: JsonObject, ownKeys: readonly string[], scope: Scope) {
   const declared = required(object, "name", scope);
-  const namespace = object.get("namespace") ?? scope.namespace;
-  if (typeof declared !== "string" || typeof namespace !== "string") {
-    throw invalid(scope, '"name" and "namespace" must be strings');
-  }
-  const name = qualify(declared, namespace);
-  checkName(name.slice(name.lastIndexOf(".") + 1), scope);
-  if (!namespacePattern.test(namespaceOf(name))) {
-    throw invalid(scope, `the namespace of ${quoted(name)} must be names separated by dots`);
-  }
+  if (typeof declared !== "string") throw invalid(scope, '"name" must be a string');
+  const namespace = object.get("namespace");
+  const name = qualify(declared, typeof namespace === "string" ? namespace : scope.namespace);
   const aliases = strings(object.get("aliases") ?? [], "aliases", scope);
+  for (const fullName of [name, ...aliases]) checkFullName(fullName, scope);
   return {
     name,
     aliases: aliases.map((alias) => qualify(alias, namespaceOf(name))),
@@ -172,18 +220,60 @@ function parseNamed(object: JsonObject, ownKeys: readonly string[], scope: Scope
   };
 }
 
+/** Like Avro 1.12, this accepts a second definition of a type if it matches the first. */
 function define<T extends NamedType>(type: T, scope: Scope): T {
-  if (scope.types.has(type.name) || primitiveKinds.some((kind) => kind === type.name)) {
-    throw invalid(scope, `the type ${quoted(type.name)} is already defined`);
+  const { types, document } = scope;
+  const conflict = () =>
+    invalid(scope, `the type ${quoted(type.name)} is already defined differently`);
+  if (primitiveKinds.some((kind) => kind === type.name)) throw conflict();
+  const earlier = types.get(type.name);
+  if (earlier === undefined) {
+    types.set(type.name, type);
+    return type;
   }
-  scope.types.set(type.name, type);
+  document.isPortable = false;
+  if (document.undefinedTypes.delete(type.name)) return Object.assign(earlier, type);
+  document.finalChecks.push(() => {
+    if (definitionOf(earlier) !== definitionOf(type)) throw conflict();
+  });
   return type;
 }
 
-function lookUp(name: string, scope: Scope): NamedType {
-  const type = scope.types.get(qualify(name, scope.namespace)) ?? scope.types.get(name);
+/** Summarizes the parts of a definition that decide how values are encoded. */
+function definitionOf(type: NamedType): string {
+  if (type.kind === "enum") return `enum ${type.symbols.join()}`;
+  if (type.kind === "fixed") return `fixed ${type.size}`;
+  return JSON.stringify([...type.fields].map(([name, field]) => [name, signatureOf(field.type)]));
+}
+
+function signatureOf(type: AvroType): string {
+  if (type.kind === "array") return `array<${signatureOf(type.items)}>`;
+  if (type.kind === "map") return `map<${signatureOf(type.values)}>`;
+  return type.kind === "union" ? type.branches.map(signatureOf).join(" or ") : branchName(type);
+}
+
+/** For a type that is not defined yet, this returns an object that `define` completes. */
+function lookUp(written: string, scope: Scope): NamedType {
+  const name = qualify(written, scope.namespace);
+  const type = scope.types.get(name) ?? scope.types.get(written);
   if (type !== undefined) return type;
-  throw invalid(scope, `the type ${quoted(name)} is unknown; define it first, or add a reference`);
+  const incomplete = { name } as NamedType;
+  scope.types.set(name, incomplete);
+  scope.document.undefinedTypes.set(name, scope);
+  return incomplete;
+}
+
+function isValidated({ document }: Scope): boolean {
+  return document.strictness !== "lenient";
+}
+
+function checkFullName(name: string, scope: Scope): void {
+  checkName(name.slice(name.lastIndexOf(".") + 1), scope);
+  const namespace = namespaceOf(name);
+  const isRegular =
+    namespace === "" || namespace.split(".").every((part) => namePattern.test(part));
+  if (namespace.length <= nameLengthMax && (isRegular || !isValidated(scope))) return;
+  throw invalid(scope, `the namespace of ${quoted(name)} must be names separated by dots`);
 }
 
 /** A name with a dot is a full name. A leading dot selects the empty namespace. */
@@ -194,10 +284,11 @@ function qualify(name: string, namespace: string): string {
 
 function checkName(name: Json, scope: Scope): string {
   if (typeof name !== "string") throw invalid(scope, '"name" must be a string');
-  if (namePattern.test(name)) return name;
+  const isAllowed = isValidated(scope) ? namePattern.test(name) : name !== typeNameKey;
+  if (isAllowed && name.length <= nameLengthMax) return name;
   throw invalid(
     scope,
-    `the name ${quoted(name)} must be 1 to 1000 letters, digits or "_", with no digit first`,
+    `the name ${quoted(name)} must be 1 to 1000 ASCII letters, digits or "_", with no digit first`,
   );
 }
 

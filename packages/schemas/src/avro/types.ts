@@ -54,7 +54,7 @@ export interface Field extends Annotated {
   readonly name: string;
   readonly aliases: readonly string[];
   readonly type: AvroType;
-  /** As in Confluent's registry, a default need not match the type until it is used. */
+  /** The default of a stored schema need not match the type until it is used. */
   readonly default: Json | undefined;
 }
 

@@ -1,7 +1,7 @@
 import { unescape } from "node:querystring";
 import { quoted } from "@sordini/base";
-import type { ResolvedSchema } from "@sordini/base/schemas";
-import { parseJson } from "../exact-json.ts";
+import type { ResolvedSchema, Strictness } from "@sordini/base/schemas";
+import { parseFirstJson, stringifyJson } from "../exact-json.ts";
 import { SchemaError } from "../format.ts";
 import { checkSyntax, type Draft, draftOf } from "./drafts.ts";
 import { isRecord, listKeywords, mapKeywords, own, schemaKeywords } from "./keywords.ts";
@@ -10,6 +10,7 @@ import { isRecord, listKeywords, mapKeywords, own, schemaKeywords } from "./keyw
 export interface Source {
   readonly schema: unknown;
   readonly draft: Draft;
+  readonly strictness: Strictness;
   /** The URI against which its references are resolved. */
   readonly base: string;
   /** Errors begin with this name of its document, such as "The JSON schema". */
@@ -32,17 +33,22 @@ export class Documents {
   readonly #byName = new Map<string, Source>();
   /** The documents, and the subschemas that have an `$id` or an anchor. */
   readonly #byUri = new Map<string, Source>();
-  /** The schema objects that have passed their meta-schema. */
+  /** The schema objects that have been indexed. */
   readonly #checked = new Map<unknown, Source>();
 
   /** Throws SchemaError if a document is invalid. */
-  constructor({ schema, dependencies }: ResolvedSchema) {
+  constructor({ schema, dependencies }: ResolvedSchema, strictness: Strictness) {
     for (const { name, schema: text } of dependencies) {
       const label = `The referenced JSON schema ${quoted(name)}`;
       const base = resolveUri(name, defaultBase) ?? defaultBase;
-      this.#byName.set(name, this.#load(text, { label, base }));
+      this.#byName.set(name, this.#load(text, { label, base, strictness: "lenient" }));
     }
-    this.root = this.#load(schema, { label: "The JSON schema", base: defaultBase });
+    this.root = this.#load(schema, { label: "The JSON schema", base: defaultBase, strictness });
+    // The name of a reference may also be relative to the root's `$id`.
+    for (const [name, source] of this.#byName) {
+      const uri = resolveUri(name, this.root.base);
+      if (uri !== null && !this.#byUri.has(uri)) this.#byUri.set(uri, source);
+    }
   }
 
   /** Returns a subschema of `parent`. */
@@ -50,28 +56,41 @@ export class Documents {
     return this.#checked.get(schema) ?? { ...parent, schema };
   }
 
-  /** Returns the target of a `$ref`, or throws SchemaError. */
+  /** Returns the target of a `$ref`. An unknown one throws, or is `true` in a stored schema. */
   resolve(reference: string, from: Source): Source {
     const [address = "", fragment = ""] = reference.split("#");
     const uri = address === "" ? from.base : resolveUri(address, from.base);
-    const document = this.#byName.get(address) ?? this.#byUri.get(uri ?? "");
-    const target = document && this.#follow(fragment, document);
+    const document =
+      this.#byName.get(address) ??
+      this.#byUri.get(uri ?? "") ??
+      this.#byName.get(address.replace(/^\.\//, ""));
+    // Confluent's registry also looks for `$defs` under their older name.
+    const olderFragment = fragment.replace(/^\/\$defs\//, "/definitions/");
+    const target =
+      document && (this.#follow(fragment, document) ?? this.#follow(olderFragment, document));
     if (target !== undefined) return target;
+    const isMetaSchema = document === undefined && draftOf({ $schema: address }) !== null;
+    if (isMetaSchema || from.strictness === "lenient") return { ...from, schema: true };
     const advice = document ? "" : "; schemas are never fetched, so add a reference of that name";
     throw new SchemaError(`${from.label} has an unknown $ref, ${quoted(reference)}${advice}`);
   }
 
-  #load(text: string, origin: { label: string; base: string }): Source {
+  #load(text: string, origin: Omit<Source, "schema" | "draft">): Source {
     // JSON.parse has no depth limit, and its errors do not say where the problem is.
-    parseJson(text, origin.label);
-    const schema: unknown = JSON.parse(text);
-    const source = this.#check({ ...origin, schema, draft: draftOf(schema, origin.label) });
+    const schema: unknown = JSON.parse(stringifyJson(parseFirstJson(text, origin.label)));
+    const draft = draftOf(schema);
+    if (draft === null && origin.strictness === "strict") {
+      throw new SchemaError(
+        `${origin.label} has an unknown $schema; use draft 4, 6, 7, 2019-09 or 2020-12`,
+      );
+    }
+    const source = this.#check({ ...origin, schema, draft: draft ?? 7 });
     this.#byUri.set(origin.base, source);
     return source;
   }
 
   #check(source: Source): Source {
-    checkSyntax(source.schema, source);
+    if (source.strictness === "strict") checkSyntax(source.schema, source);
     return this.#index(source);
   }
 

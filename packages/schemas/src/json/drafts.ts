@@ -1,4 +1,4 @@
-import { bounded, quoted } from "@sordini/base";
+import { bounded } from "@sordini/base";
 import { Ajv, type Options, type ValidateFunction } from "ajv";
 import draft04 from "ajv-draft-04";
 import draft04Schema from "ajv-draft-04/dist/refs/json-schema-draft-04.json" with { type: "json" };
@@ -6,6 +6,7 @@ import { Ajv2019 } from "ajv/dist/2019.js";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import draft06 from "ajv/dist/refs/json-schema-draft-06.json" with { type: "json" };
 import { SchemaError } from "../format.ts";
+import { isUsable } from "./keyword-types.ts";
 import { isRecord } from "./keywords.ts";
 
 export type Draft = 4 | 6 | 7 | 2019 | 2020;
@@ -47,16 +48,22 @@ const ajvFactories = {
 
 const validators = new Map<Draft, ValidateFunction>();
 
-/** Returns the draft that `$schema` names. Like Confluent's registry, it defaults to draft 7. */
-export function draftOf(root: unknown, label: string): Draft {
+/** Returns the draft that `$schema` names, 7 without that keyword, or null if it is unknown. */
+export function draftOf(root: unknown): Draft | null {
   const declared = isRecord(root) ? root["$schema"] : undefined;
   if (typeof declared !== "string") return 7;
   const location = (url: string) => url.replace(/^https?:\/\/|#$/g, "");
-  if (location(declared) === "json-schema.org/schema") return 7;
+  // This URL means the latest draft, but Confluent's registry reads it as draft 4.
+  if (location(declared) === "json-schema.org/schema") return 4;
   for (const [draft, id] of metaSchemaIds) if (location(id) === location(declared)) return draft;
-  throw new SchemaError(
-    `${label} has the unknown $schema ${quoted(declared)}; use draft 4, 6, 7, 2019-09 or 2020-12`,
-  );
+  return null;
+}
+
+/** Returns the keywords of one schema object, without those that later drafts introduced. */
+export function keywordsOf(schema: object, draft: Draft): [string, unknown][] {
+  const isTooNew = (key: string) =>
+    newKeywords.some(([since, keys]) => draft < since && keys.includes(key));
+  return Object.entries(schema).filter(([key]) => !isTooNew(key));
 }
 
 /** Validates a schema against the meta-schema of its draft, and throws SchemaError if it fails. */
@@ -79,20 +86,17 @@ function compileMetaSchema(draft: Draft): ValidateFunction {
   return ajv.compile({ $ref: metaSchemaIds.get(draft) });
 }
 
-/** Rewrites the keywords of one schema object as draft 2020-12 spells them. */
-export function upgradeKeywords(
-  schema: Readonly<Record<string, unknown>>,
-  draft: Draft,
-): Map<string, unknown> {
-  const keywords = new Map(Object.entries(schema));
+/** Rewrites the usable keywords of one schema object as draft 2020-12 spells them. */
+export function upgradeKeywords(written: object, draft: Draft): Map<string, unknown> {
+  const keywords = new Map(
+    keywordsOf(written, draft).filter(([key, value]) => isUsable(key, value)),
+  );
+  const schema = Object.fromEntries(keywords);
   const rename = (from: string, to: string) => {
     if (keywords.has(from)) keywords.set(to, keywords.get(from));
     else keywords.delete(to);
     keywords.delete(from);
   };
-  for (const [since, keys] of newKeywords) {
-    if (draft < since) for (const key of keys) keywords.delete(key);
-  }
   if (typeof schema["type"] === "string") keywords.set("type", [schema["type"]]);
   if (Array.isArray(schema["items"])) {
     rename("items", "prefixItems");

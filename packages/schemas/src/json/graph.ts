@@ -1,9 +1,11 @@
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import { bounded } from "@sordini/base";
+import type { ResolvedSchema, Strictness } from "@sordini/base/schemas";
 import type { ValidateFunction } from "ajv";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { nestingDepthMax, SchemaError } from "../format.ts";
 import { Documents, type Source } from "./documents.ts";
-import { upgradeKeywords } from "./drafts.ts";
+import { keywordsOf, upgradeKeywords } from "./drafts.ts";
+import { checkKeyword } from "./keyword-types.ts";
 import {
   inPlaceSubschemas,
   isRecord,
@@ -32,8 +34,8 @@ export class SchemaGraph {
   }
 
   /** Translates a schema and returns its root. Throws SchemaError if it is invalid. */
-  add(schema: ResolvedSchema): SchemaNode {
-    const documents = new Documents(schema);
+  add(schema: ResolvedSchema, strictness: Strictness = "lenient"): SchemaNode {
+    const documents = new Documents(schema, strictness);
     const firstKey = this.#definitions.size;
     const targets = new Map<unknown, { key: string; source: Source }>();
     const define = (source: Source): string => {
@@ -46,10 +48,15 @@ export class SchemaGraph {
     for (const { key, source } of targets.values()) {
       this.#definitions.set(key, translate(source, { documents, define }));
     }
-    const finished = new Set<SchemaNode>();
-    for (const { key } of targets.values()) this.#checkProgress(this.target(key), finished, 0);
+    if (strictness === "strict") this.checkLoops();
     this.#ajv = null;
     return this.target(rootKey);
+  }
+
+  /** Throws SchemaError if the validation of a value might never end. */
+  checkLoops(): void {
+    const finished = new Set<SchemaNode>();
+    for (const node of this.#definitions.values()) this.#checkProgress(node, finished, 0);
   }
 
   target(reference: string): SchemaNode {
@@ -69,6 +76,7 @@ export class SchemaGraph {
   }
 
   #createAjv(): Ajv2020 {
+    this.checkLoops();
     const regExp = Object.assign((source: string) => this.pattern(source), { code: "pattern" });
     const ajv = new Ajv2020({
       strict: false,
@@ -109,9 +117,19 @@ interface Translation {
 }
 
 function translate(source: Source, translation: Translation): SchemaNode {
+  if (source.strictness === "default") checkKeywords(source);
   if (!isRecord(source.schema)) return source.schema !== false;
   const { documents, define } = translation;
-  const child = (schema: unknown) => translate(documents.child(schema, source), translation);
+  const strictness =
+    hasIgnoredKeywords(source) && source.strictness === "default" ? "lenient" : source.strictness;
+  const child = (schema: unknown) =>
+    translate({ ...documents.child(schema, source), strictness }, translation);
+  if (source.draft >= 2019 && strictness !== "lenient") {
+    // In these drafts, Confluent's registry also loads the definitions that nothing uses.
+    const definitions = [source.schema["$defs"], source.schema["definitions"]].filter(isRecord);
+    for (const schema of definitions.flatMap(Object.values))
+      define(documents.child(schema, source));
+  }
   const node: Record<string, unknown> = {};
   for (const [key, value] of upgradeKeywords(source.schema, source.draft)) {
     if (valueKeywords.includes(key)) node[key] = value;
@@ -126,9 +144,27 @@ function translate(source: Source, translation: Translation): SchemaNode {
     }
   }
   const { pattern, patternProperties = {} } = node as Keywords;
-  if (pattern !== undefined) checkPattern(pattern);
-  for (const key of Object.keys(patternProperties)) checkPattern(key);
+  if (pattern !== undefined) checkPattern(pattern, strictness);
+  for (const key of Object.keys(patternProperties)) checkPattern(key, strictness);
   return simplify(node);
+}
+
+function checkKeywords(source: Source): void {
+  const { schema, draft, label } = source;
+  if (typeof schema === "boolean" || hasIgnoredKeywords(source)) return;
+  if (!isRecord(schema))
+    throw new SchemaError(`${label} is invalid: it must be an object or a boolean`);
+  for (const [key, value] of keywordsOf(schema, draft)) {
+    const expected = checkKeyword(key, value, draft);
+    if (expected === null) continue;
+    const found = bounded(JSON.stringify(value));
+    throw new SchemaError(`${label} is invalid: "${key}" is ${found}, but must be ${expected}`);
+  }
+}
+
+/** Before draft 2019-09, Confluent's registry does not read the keywords next to a `$ref`. */
+function hasIgnoredKeywords({ schema, draft }: Source): boolean {
+  return draft < 2019 && isRecord(schema) && typeof schema["$ref"] === "string";
 }
 
 /** Replaces keywords with equivalent ones that are easier to compare. */

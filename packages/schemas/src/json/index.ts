@@ -1,25 +1,27 @@
 // JSON Schema in drafts 4, 6, 7, 2019-09 and 2020-12 (docs/adr/0058).
 import { isUtf8 } from "node:buffer";
 import { bounded } from "@sordini/base";
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import type { ResolvedSchema, SchemaPair, Strictness } from "@sordini/base/schemas";
 import type { ErrorObject } from "ajv";
-import { parseJson, sortKeys, stringifyJson } from "../exact-json.ts";
+import { parseFirstJson, parseJson, sortKeys, stringifyJson } from "../exact-json.ts";
 import { describePath, incompatibility, joinPath } from "../field-path.ts";
 import { SchemaError, type SchemaFormat } from "../format.ts";
 import { Comparison } from "./compare/comparison.ts";
+import type { Problem } from "./compare/context.ts";
 import { SchemaGraph } from "./graph.ts";
+import { StructuralComparison } from "./structural/comparison.ts";
+import { rootShapeOf } from "./structural/shapes.ts";
 
 export const jsonFormat: SchemaFormat = {
-  parse(schema) {
-    new SchemaGraph({ mayBacktrack: false }).add(schema);
-    const json = parseJson(schema.schema, "The JSON schema");
+  parse(schema, { strictness = "default" } = {}) {
+    new SchemaGraph({ mayBacktrack: false }).add(schema, strictness);
+    const parse = strictness === "strict" ? parseJson : parseFirstJson;
+    const json = parse(schema.schema, "The JSON schema");
     return { canonical: stringifyJson(json), normalized: stringifyJson(sortKeys(json)) };
   },
 
-  compare({ reader, writer }) {
-    const graph = new SchemaGraph({ mayBacktrack: false });
-    const problems = new Comparison(graph).compare([graph.add(writer)], graph.add(reader));
-    const all = problems.map(({ path, reason }) => incompatibility(path, reason));
+  compare(pair) {
+    const all = findProblems(pair).map(({ path, reason }) => incompatibility(path, reason));
     return [...new Map(all.map((found) => [found.message, found])).values()];
   },
 
@@ -47,9 +49,12 @@ export const jsonFormat: SchemaFormat = {
  * check `format`. It backtracks on patterns that RE2 does not support, so a broker must call it
  * only in a BoundedWorker. Throws SchemaError if the schema is invalid.
  */
-export function jsonValidator(schema: ResolvedSchema): (value: unknown) => void {
+export function jsonValidator(
+  schema: ResolvedSchema,
+  strictness: Strictness = "lenient",
+): (value: unknown) => void {
   const graph = new SchemaGraph({ mayBacktrack: true });
-  const root = graph.add(schema);
+  const root = graph.add(schema, strictness);
   return (value) => {
     const validate = graph.validator(root);
     if (validate(value)) return;
@@ -63,4 +68,15 @@ export function jsonValidator(schema: ResolvedSchema): (value: unknown) => void 
       `The value does not match its JSON schema at ${describePath(path)}: ${bounded(message)}`,
     );
   };
+}
+
+function findProblems({ reader, writer, strictness }: SchemaPair): readonly Problem[] {
+  if (strictness !== "strict") {
+    const comparison = new StructuralComparison({ isLenient: strictness === "lenient" });
+    return comparison.compare({ reader: rootShapeOf(reader), writer: rootShapeOf(writer) });
+  }
+  const graph = new SchemaGraph({ mayBacktrack: false });
+  const [written, read] = [graph.add(writer), graph.add(reader)];
+  graph.checkLoops();
+  return new Comparison(graph).compare([written], read);
 }

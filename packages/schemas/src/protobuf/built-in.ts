@@ -12,6 +12,13 @@ export function isBuiltInImport(path: string): boolean {
   return findBuiltIn(path) !== undefined;
 }
 
+export function builtInPaths(): string[] {
+  return [...wellKnownFiles.map((file) => file.proto.name), ...sources.keys()];
+}
+
+/** The start of the paths of the files that stand in for a stored schema's unknown types. */
+export const placeholderDirectory = "sordini/unknown/";
+
 const wellKnownFiles: readonly DescFile[] = [
   wellKnown.file_google_protobuf_any,
   wellKnown.file_google_protobuf_api,

@@ -13,10 +13,11 @@ import type { CompiledSchema } from "./compile.ts";
 import { readIndexPath, writeIndexPath } from "./index-path.ts";
 
 /** Converts by Protobuf's JSON mapping, in which 64-bit integers are strings. */
-export function createCodec({ file, registry }: CompiledSchema): SchemaCodec {
+export function createCodec(schema: CompiledSchema): SchemaCodec {
+  const { file, registry } = schema;
   return {
     toJson(payload) {
-      const { message, body } = readIndexPath(file, payload);
+      const { message, body } = readIndexPath(schema, payload);
       return explainFailure(`The payload is not a valid ${message.typeName}`, () =>
         toJsonString(message, fromBinary(message, body), { registry }),
       );
@@ -26,7 +27,7 @@ export function createCodec({ file, registry }: CompiledSchema): SchemaCodec {
       const body = explainFailure(`The JSON is not a valid ${message.typeName}`, () =>
         toBinary(message, fromJson(message, parseExactJson(text), { registry })),
       );
-      return new Uint8Array(Buffer.concat([writeIndexPath(message), body]));
+      return new Uint8Array(Buffer.concat([writeIndexPath(schema, message), body]));
     },
   };
 }

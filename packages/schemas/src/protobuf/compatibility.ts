@@ -1,5 +1,6 @@
 // Decides whether one Protobuf schema can read the data of another. Fields are matched by number,
-// so adding, removing and renaming them is compatible. The other rules follow
+// so adding, removing and renaming them is compatible. The default rules give the verdicts of
+// Confluent's registry, and the strict ones follow
 // https://protobuf.dev/programming-guides/proto3/#updating.
 import {
   type DescField,
@@ -19,7 +20,10 @@ interface Pair<T> {
 }
 
 /** Lists the reasons why `reader` cannot read all data of `writer`. */
-export function* compareFiles({ reader, writer }: Pair<DescFile>): Generator<Incompatibility> {
+export function* compareFiles(
+  { reader, writer }: Pair<DescFile>,
+  isStrict: boolean,
+): Generator<Incompatibility> {
   if (reader.proto.package !== writer.proto.package) {
     yield {
       path: "package",
@@ -30,25 +34,28 @@ export function* compareFiles({ reader, writer }: Pair<DescFile>): Generator<Inc
     return;
   }
   const readerMessages = new Map(messagesOf(reader).map((type) => [type.typeName, type]));
-  /** The reader's message for each of the writer's. It grows by the imported types of fields. */
-  const pairs = new Map<DescMessage, DescMessage>();
+  /** The messages to compare. The map grows by the imported types of fields. */
+  const pairs = new Map<string, Pair<DescMessage>>();
+  const add = (pair: Pair<DescMessage>) =>
+    pairs.set(`${pair.reader.typeName} ${pair.writer.typeName}`, pair);
   for (const message of messagesOf(writer)) {
     const counterpart = readerMessages.get(message.typeName);
     if (counterpart !== undefined) {
-      pairs.set(message, counterpart);
+      add({ reader: counterpart, writer: message });
     } else {
       const path = message.typeName;
       yield { path, message: `The message ${path} is missing from the reader's schema.` };
     }
   }
-  for (const [written, read] of pairs) {
-    const fields = matchFields({ reader: read, writer: written });
-    yield* compareMessages({ reader: read, writer: written }, fields);
+  for (const pair of pairs.values()) {
+    const fields = matchFields(pair);
+    yield* isStrict ? compareStrictly(pair, fields) : compareDeclarations(pair, fields);
     for (const field of fields) {
       const { message: readType } = field.reader;
       const { message: writtenType } = field.writer;
-      if (writtenType === undefined || readType?.typeName !== writtenType.typeName) continue;
-      pairs.set(writtenType, readType);
+      if (writtenType === undefined || readType === undefined) continue;
+      if (localNameOf(readType) === localNameOf(writtenType))
+        add({ reader: readType, writer: writtenType });
     }
   }
 }
@@ -66,7 +73,48 @@ function matchFields({ reader, writer }: Pair<DescMessage>): Pair<DescField>[] {
   });
 }
 
-function* compareMessages(
+/** Confluent's registry compares a field only if it has not moved into or out of a oneof. */
+function* compareDeclarations(
+  messages: Pair<DescMessage>,
+  fields: readonly Pair<DescField>[],
+): Generator<Incompatibility> {
+  yield* compareRequired(
+    messages,
+    fields.filter(({ writer }) => writer.oneof === undefined),
+  );
+  const unmoved = fields.filter(({ reader, writer }) => reader.oneof?.name === writer.oneof?.name);
+  for (const pair of unmoved) {
+    const isSameType = encodingOf(pair.reader) === encodingOf(pair.writer);
+    const reason = isSameType ? compareLabels(pair) : typeMismatch(pair);
+    if (reason !== null) yield problem(pair.reader, reason);
+  }
+  const kept = new Set(unmoved.map(({ writer }) => writer));
+  const fieldsByOneof = Map.groupBy(fields, ({ reader }) => reader.oneof);
+  for (const oneof of messages.reader.oneofs) {
+    const members = fieldsByOneof.get(oneof) ?? [];
+    const moved = members.findLast(({ writer }) => writer.oneof === undefined);
+    if (moved !== undefined && members.length > 1) yield movedIntoOneof(moved.reader, oneof);
+    const original = messages.writer.oneofs.find(({ name }) => name === oneof.name)?.fields ?? [];
+    for (const field of original.filter((member) => !kept.has(member)))
+      yield missingFromOneof(field, oneof);
+  }
+}
+
+/** A number may gain or lose a label, but it may not exchange one for another. */
+function compareLabels({ reader, writer }: Pair<DescField>): string | null {
+  const isNumber = reader.message === undefined && encodingOf(reader) !== "bytes";
+  const [read, written] = [labelOf(reader), labelOf(writer)];
+  if (!isNumber || read === null || written === null || read === written) return null;
+  return `is ${read} in the reader's schema, but ${written} in the writer's`;
+}
+
+function labelOf(field: DescField): string | null {
+  if (field.fieldKind === "list") return "repeated";
+  if (isRequired(field)) return "required";
+  return field.presence === Presence.EXPLICIT ? "optional" : null;
+}
+
+function* compareRequired(
   { reader, writer }: Pair<DescMessage>,
   fields: readonly Pair<DescField>[],
 ): Generator<Incompatibility> {
@@ -78,6 +126,13 @@ function* compareMessages(
   for (const field of writer.fields.filter(isUnmatchedAndRequired)) {
     yield problem(field, "is required in the writer's schema, but missing from the reader's");
   }
+}
+
+function* compareStrictly(
+  { reader, writer }: Pair<DescMessage>,
+  fields: readonly Pair<DescField>[],
+): Generator<Incompatibility> {
+  yield* compareRequired({ reader, writer }, fields);
   for (const pair of fields) {
     const reason = compareFields(pair);
     if (reason !== null) yield problem(pair.reader, reason);
@@ -92,12 +147,10 @@ function compareFields({ reader, writer }: Pair<DescField>): string | null {
   // A singular field reads the last of several values, unless they are packed into one.
   const losesPackedValues =
     writer.fieldKind === "list" && writer.packed && reader.fieldKind !== "list";
-  if (encodingOf(reader) !== encodingOf(writer) || losesPackedValues) {
-    return (
-      `has the type ${describeType(reader)} in the reader's schema, ` +
-      `which cannot read the writer's ${describeType(writer)}`
-    );
-  }
+  const isSameType =
+    encodingOf(reader) === encodingOf(writer) &&
+    reader.message?.typeName === writer.message?.typeName;
+  if (!isSameType || losesPackedValues) return typeMismatch({ reader, writer });
   if (isRequired(reader) && !isRequired(writer)) {
     return "is required in the reader's schema, but the writer may omit it";
   }
@@ -126,16 +179,36 @@ function* compareOneof(
     return;
   }
   for (const { reader } of fields.filter((pair) => pair.writer.oneof !== original)) {
-    yield problem(
-      reader,
-      `is in the oneof ${oneof.name} in the reader's schema, ` +
-        `but the writer may set it together with that oneof's other fields`,
-    );
+    yield movedIntoOneof(reader, oneof);
   }
   const kept = new Set(fields.map((pair) => pair.writer));
   for (const field of original.fields.filter((member) => !kept.has(member))) {
-    yield problem(field, `is missing from the oneof ${oneof.name} in the reader's schema`);
+    yield missingFromOneof(field, oneof);
   }
+}
+
+function movedIntoOneof(field: DescField, oneof: DescOneof): Incompatibility {
+  return problem(
+    field,
+    `is in the oneof ${oneof.name} in the reader's schema, ` +
+      `but the writer may set it together with that oneof's other fields`,
+  );
+}
+
+function missingFromOneof(field: DescField, oneof: DescOneof): Incompatibility {
+  return problem(field, `is missing from the oneof ${oneof.name} in the reader's schema`);
+}
+
+function typeMismatch({ reader, writer }: Pair<DescField>): string {
+  return (
+    `has the type ${describeType(reader)} in the reader's schema, ` +
+    `which cannot read the writer's ${describeType(writer)}`
+  );
+}
+
+/** Returns a message's name without its package, which the encoding does not depend on. */
+function localNameOf({ name, parent }: DescMessage): string {
+  return parent === undefined ? name : `${localNameOf(parent)}.${name}`;
 }
 
 /** The scalar types that can read each other's values. */
@@ -162,7 +235,7 @@ function encodingOf(field: DescField): string {
   const value =
     field.message === undefined
       ? wireFamilies[field.scalar ?? ScalarType.INT32]
-      : `${isGroup(field) ? "group" : "message"} ${field.message.typeName}`;
+      : `${isGroup(field) ? "group" : "message"} ${localNameOf(field.message)}`;
   return field.fieldKind === "map" ? `map ${wireFamilies[field.mapKey]} ${value}` : value;
 }
 

@@ -10,22 +10,30 @@ import { incompatibilitiesMax, SchemaError, type SchemaFormat } from "../format.
 import { createCodec } from "./codec.ts";
 import { compareFiles } from "./compatibility.ts";
 import { compileProto, isSerialized } from "./compile.ts";
-import { printProto } from "./print.ts";
+import { printProto, type SourceDetails } from "./print.ts";
 
 export { isBuiltInImport } from "./built-in.ts";
 export { selectMessage } from "./codec.ts";
 export { type CompiledSchema, compileProto } from "./compile.ts";
-export { readIndexPath, writeIndexPath } from "./index-path.ts";
+export { type IndexedFile, readIndexPath, writeIndexPath } from "./index-path.ts";
 export { printProto } from "./print.ts";
 
 export const protobufFormat: SchemaFormat = {
-  parse(schema) {
+  parse(schema, { strictness = "default", isNormalizedByClient = false } = {}) {
     if (schema.schema.trim() === "") throw new SchemaError("The schema is empty.");
-    // A descriptor goes through its text, so that both forms obey the same rules and get one id.
-    const text = isSerialized(schema.schema)
-      ? printProto(compileProto(schema).file)
-      : schema.schema;
-    const { file, details } = compileProto({ ...schema, schema: text });
+    let compiled = compileProto(schema, strictness);
+    if (isSerialized(schema.schema)) {
+      // A descriptor goes through its text, so that both forms obey the same rules and get one id.
+      compiled = compileProto(
+        { ...schema, schema: printProto(compiled.file, compiled) },
+        strictness,
+      );
+    }
+    const { file } = compiled;
+    // When Java's client normalizes, its indexes skip the map entries in the text that it sent.
+    const details: SourceDetails = isNormalizedByClient
+      ? { ...compiled.details, explicitMapEntries: new Set() }
+      : compiled.details;
     return {
       canonical: printProto(file, { details }),
       normalized: printProto(file, { details, normalize: true }),
@@ -36,7 +44,7 @@ export const protobufFormat: SchemaFormat = {
     const reader = compileProto(pair.reader).file;
     const writer = compileProto(pair.writer).file;
     const incompatibilities = [];
-    for (const incompatibility of compareFiles({ reader, writer })) {
+    for (const incompatibility of compareFiles({ reader, writer }, pair.strictness === "strict")) {
       if (incompatibilities.push(incompatibility) === incompatibilitiesMax) break;
     }
     return incompatibilities;

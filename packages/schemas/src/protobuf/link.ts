@@ -42,7 +42,23 @@ export function link(file: FileDescriptorProto, symbols: SymbolTable): void {
     if (type !== undefined) return type;
     throw new SchemaError(
       `The ${definition.kind} ${definition.name} uses "${name}", which is not a known ` +
-        `${kinds.join(" or ")}. Define it, or import its file.`,
+        `${kinds.join(" or ")}. Define it, or import its file and add a reference.`,
     );
   }
+}
+
+/** Lists the type names that `link` would not find, each with the scope that uses it. */
+export function unknownTypesOf(file: FileDescriptorProto, symbols: SymbolTable) {
+  return Array.from(definitionsOf(file))
+    .flatMap((definition) =>
+      typeNamesIn(definition).map((name) => ({ name, scope: definition.scope })),
+    )
+    .filter(({ name, scope }) => name !== "" && !symbols.resolve(name, scope, ["message", "enum"]));
+}
+
+function typeNamesIn(definition: Definition): string[] {
+  if (definition.kind === "method")
+    return [definition.proto.inputType, definition.proto.outputType];
+  if (definition.kind !== "field" && definition.kind !== "extension") return [];
+  return [definition.proto.typeName, definition.proto.extendee];
 }

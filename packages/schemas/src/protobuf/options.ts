@@ -1,4 +1,4 @@
-import { create, type Registry } from "@bufbuild/protobuf";
+import { clone, create, type Registry } from "@bufbuild/protobuf";
 import { mergeFromText } from "@bufbuild/protobuf/txtpb";
 import type { ParsedFile, ParsedOption } from "./parser.ts";
 import { qualify, type SymbolTable } from "./symbols.ts";
@@ -6,14 +6,19 @@ import { qualify, type SymbolTable } from "./symbols.ts";
 /**
  * Stores the options of a parsed file in its descriptor.
  *
- * Confluent's registry accepts custom options that no import defines, and its converters write
- * them. A descriptor cannot hold these, so they are returned as text, for each element.
+ * Confluent's registry accepts options that nothing defines, and values of the wrong type. A
+ * descriptor cannot hold these, so they are returned as text, for each element. A strict check
+ * tolerates only custom options without a definition, which Confluent's converters write.
  */
 export function applyOptions(
   parsed: ParsedFile,
-  context: { readonly symbols: SymbolTable; readonly registry: Registry },
+  context: {
+    readonly symbols: SymbolTable;
+    readonly registry: Registry;
+    readonly isStrict: boolean;
+  },
 ): Map<object, string[]> {
-  const { symbols, registry } = context;
+  const { symbols, registry, isStrict } = context;
   const undefinedOptions = new Map<object, string[]>();
   for (const option of parsed.options) {
     const scope = qualify(parsed.file.package, option.scope).replace(/\.$/, "");
@@ -21,12 +26,13 @@ export function applyOptions(
     if (names.every((name) => name !== null)) {
       // For example, `(a.b).c = 1` becomes `[a.b] { c: 1 }`.
       const text = `${names.join(" { ")}: ${option.value}${" }".repeat(names.length - 1)}`;
-      applyOption(option, text, registry);
-    } else {
-      const texts = undefinedOptions.get(option.owner) ?? [];
-      texts.push(`${option.path.join(".")} = ${option.value}`);
-      undefinedOptions.set(option.owner, texts);
+      const error = applyOption(option, text, registry);
+      if (error === null) continue;
+      if (isStrict) throw error;
     }
+    const texts = undefinedOptions.get(option.owner) ?? [];
+    texts.push(`${option.path.join(".")} = ${option.value}`);
+    undefinedOptions.set(option.owner, texts);
   }
   return undefinedOptions;
 }
@@ -39,14 +45,17 @@ function textFormatName(part: string, scope: string, symbols: SymbolTable): stri
   return extension?.kind === "extension" ? `[${extension.name}]` : null;
 }
 
-function applyOption(option: ParsedOption, text: string, registry: Registry): void {
+/** Returns an error, and changes nothing, if the option is invalid. */
+function applyOption(option: ParsedOption, text: string, registry: Registry): Error | null {
   const { owner, schema, path } = option;
-  if (path[0] === "uninterpreted_option") throw option.syntaxError("This option cannot be set.");
+  if (path[0] === "uninterpreted_option") return option.syntaxError("This option cannot be set.");
   try {
-    owner.options ??= create(schema);
-    mergeFromText(schema, owner.options, text, { registry });
+    const options = owner.options === undefined ? create(schema) : clone(schema, owner.options);
+    mergeFromText(schema, options, text, { registry });
+    owner.options = options;
+    return null;
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    throw option.syntaxError(`The option ${path.join(".")} is invalid: ${error.message}.`);
+    return option.syntaxError(`The option ${path.join(".")} is invalid: ${error.message}.`);
   }
 }

@@ -1,7 +1,7 @@
 // Parses the values in `.proto` text: options, default values, and ranges of numbers.
 import { FieldDescriptorProto_Type as Type } from "@bufbuild/protobuf/wkt";
 import { escapeBytes } from "./literals.ts";
-import type { Tokens } from "./tokens.ts";
+import { Tokens } from "./tokens.ts";
 
 /** An option as it is written. It gets its meaning once the imports are known. */
 export interface OptionText {
@@ -25,7 +25,8 @@ export function parseOption(tokens: Tokens): OptionText {
     }
   } while (tokens.current.text.startsWith("."));
   tokens.expect("=");
-  return { path, value: tokens.current.text === "{" ? parseBraces(tokens) : parseScalar(tokens) };
+  const isNested = ["{", "["].includes(tokens.current.text);
+  return { path, value: isNested ? parseBraces(tokens) : parseScalar(tokens) };
 }
 
 function parseScalar(tokens: Tokens): string {
@@ -44,8 +45,8 @@ function parseBraces(tokens: Tokens): string {
   do {
     if (tokens.current.kind === "end") throw tokens.expected('"}"');
     const { text } = tokens.next();
-    if (text === "{") depth++;
-    if (text === "}") depth--;
+    if (text === "{" || text === "[") depth++;
+    if (text === "}" || text === "]") depth--;
     const isAttached = ["", "[", "-", "/"].includes(previous) || /^[\]:,;/]$/.test(text);
     value += isAttached ? text : ` ${text}`;
     previous = text;
@@ -58,6 +59,10 @@ function parseBraces(tokens: Tokens): string {
  * named type, whose default can only be the name of an enum value.
  */
 export function parseDefault(tokens: Tokens, type: Type | undefined): string {
+  if (tokens.current.kind === "string" && type !== Type.STRING && type !== Type.BYTES) {
+    // Confluent's parser accepts any default in quotes.
+    return parseDefault(new Tokens(tokens.string("a default value")), type);
+  }
   switch (type) {
     case Type.STRING:
       return tokens.string("a string as the default value");
@@ -101,7 +106,7 @@ export function parseRanges(tokens: Tokens, max: number): { first: number; last:
     let last = first;
     if (tokens.accept("to")) last = tokens.accept("max") ? max : parseInt32(tokens, "a number");
     ranges.push({ first, last });
-  } while (tokens.accept(","));
+  } while (tokens.accept(",") && tokens.current.kind !== "string");
   return ranges;
 }
 

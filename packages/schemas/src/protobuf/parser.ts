@@ -140,9 +140,12 @@ class Parser {
     if (tokens.current.text === "option") {
       throw tokens.syntaxError('"import option" is not supported. Use a plain import.');
     }
-    if (tokens.accept("public")) publicDependency.push(dependency.length);
-    else if (tokens.accept("weak")) weakDependency.push(dependency.length);
-    dependency.push(tokens.string("the path of a file in quotes"));
+    const isPublic = tokens.accept("public");
+    const isWeak = !isPublic && tokens.accept("weak");
+    const path = tokens.string("the path of a file in quotes");
+    if (!dependency.includes(path)) dependency.push(path);
+    if (isPublic) publicDependency.push(dependency.indexOf(path));
+    if (isWeak) weakDependency.push(dependency.indexOf(path));
     tokens.expect(";");
   }
 
@@ -323,13 +326,20 @@ class Parser {
   }
 
   #reserved(owner: DescriptorProto | EnumDescriptorProto): void {
+    // Confluent's parser accepts names and numbers in one statement.
+    do this.#reservedList(owner);
+    while (["string", "number"].includes(this.#tokens.current.kind));
+    this.#tokens.expect(";");
+  }
+
+  #reservedList(owner: DescriptorProto | EnumDescriptorProto): void {
     const tokens = this.#tokens;
-    if (tokens.current.kind === "string" || tokens.current.kind === "name") {
+    if (["string", "name"].includes(tokens.current.kind)) {
       const isQuoted = this.#file.syntax !== "editions";
       do {
         const name = isQuoted ? tokens.string("a name in quotes") : tokens.identifier("a name");
         owner.reservedName.push(name);
-      } while (tokens.accept(","));
+      } while (tokens.accept(",") && tokens.current.kind !== "number");
     } else if (owner.$typeName === "google.protobuf.DescriptorProto") {
       for (const { first, last } of parseRanges(tokens, fieldNumberMax)) {
         const range = { start: first, end: last + 1 };
@@ -342,7 +352,6 @@ class Parser {
         owner.reservedRange.push(create(EnumDescriptorProto_EnumReservedRangeSchema, range));
       }
     }
-    tokens.expect(";");
   }
 
   #extensionRanges(message: DescriptorProto): void {

@@ -19,6 +19,7 @@ import {
 } from "@bufbuild/protobuf/wkt";
 import { schemaBytesMax } from "@sordini/base/schemas";
 import { SchemaError } from "../format.ts";
+import { placeholderDirectory } from "./built-in.ts";
 import {
   defaultJsonName,
   enumNumberMax,
@@ -32,7 +33,7 @@ import { enclosingScopes, qualify, SymbolTable } from "./symbols.ts";
 
 /** The details of `.proto` text that a descriptor cannot represent. */
 export interface SourceDetails {
-  /** The custom options that no import defines, as `name = value`, for each element. */
+  /** The options that are undefined or invalid, as `name = value`, for each element. */
   readonly undefinedOptions: ReadonlyMap<object, readonly string[]>;
   /** The map entries that were written as messages with `option map_entry = true`. */
   readonly explicitMapEntries: ReadonlySet<DescriptorProto>;
@@ -100,7 +101,8 @@ class Printer {
       file.syntax === "editions"
         ? `edition = "${Edition[file.edition].replace("EDITION_", "")}";`
         : `syntax = "${file.syntax || "proto2"}";`;
-    const imports = file.dependency.map((path, index) => {
+    const imports = file.dependency.flatMap((path, index) => {
+      if (path.startsWith(placeholderDirectory)) return [];
       if (file.publicDependency.includes(index)) return `import public ${quote(path)};`;
       return `import ${file.weakDependency.includes(index) ? "weak " : ""}${quote(path)};`;
     });

@@ -27,14 +27,14 @@ type Kind = Definition["kind"];
 /** Every field repeats the full name of its message, so a long one would multiply in memory. */
 const fullNameLengthMax = 511;
 
-const containers: readonly Kind[] = ["package", "message", "enum", "service"];
-
 /** The names that one file can use: its own, and those of the files that it imports. */
 export class SymbolTable {
+  /** The full names that are defined more than once. */
+  readonly duplicates: string[] = [];
   readonly #definitions = new Map<string, Definition>();
   readonly #countsBySimpleName = new Map<string, number>();
 
-  /** Throws if a name is defined twice. `findFile` returns the file for an import's path. */
+  /** `findFile` returns the file for an import's path. */
   constructor(file: FileDescriptorProto, findFile: (path: string) => FileDescriptorProto) {
     const imports = new Set(file.dependency.map(findFile));
     // The loop also visits the files that it adds, because public imports are transitive.
@@ -50,20 +50,11 @@ export class SymbolTable {
     return this.#definitions.get(fullName.replace(/^\./, ""));
   }
 
-  /**
-   * Looks up a name as protoc does. The innermost scope that has the name's first component
-   * decides, even if it lacks the other components.
-   */
+  /** Returns the definition in the innermost scope that has the whole name. */
   resolve(name: string, scope: string, kinds: readonly Kind[]): Definition | undefined {
-    const [first = "", ...rest] = name.split(".");
-    const wanted = rest.length === 0 ? kinds : containers;
-    const start = enclosingScopes(scope).find((candidate) => {
-      const definition = this.#definitions.get(qualify(candidate, first));
-      return definition !== undefined && wanted.includes(definition.kind);
-    });
-    const found = this.get(start === undefined ? name : qualify(start, name));
-    const isVisible = start !== undefined || name.startsWith(".");
-    return isVisible && found !== undefined && kinds.includes(found.kind) ? found : undefined;
+    return candidatesFor(name, scope)
+      .map((candidate) => this.#definitions.get(candidate))
+      .find((found) => found !== undefined && kinds.includes(found.kind));
   }
 
   /** Whether exactly one definition, in any scope, has this name as its last component. */
@@ -79,13 +70,22 @@ export class SymbolTable {
     }
     const earlier = this.#definitions.get(definition.name);
     if (earlier?.kind === "package" && definition.kind === "package") return;
-    if (earlier !== undefined) {
-      throw new SchemaError(`The name ${definition.name} is defined twice. Rename one of them.`);
-    }
-    this.#definitions.set(definition.name, definition);
+    if (earlier !== undefined) this.duplicates.push(definition.name);
+    if (earlier === undefined || isType(definition))
+      this.#definitions.set(definition.name, definition);
     const simpleName = definition.name.slice(definition.name.lastIndexOf(".") + 1);
     this.#countsBySimpleName.set(simpleName, (this.#countsBySimpleName.get(simpleName) ?? 0) + 1);
   }
+}
+
+export function isType({ kind }: Definition): boolean {
+  return kind === "message" || kind === "enum";
+}
+
+/** Returns the full names that a name may mean in a scope, starting with the innermost. */
+export function candidatesFor(name: string, scope: string): string[] {
+  if (name.startsWith(".")) return [name.slice(1)];
+  return enclosingScopes(scope).map((outer) => qualify(outer, name));
 }
 
 export function qualify(scope: string, name: string): string {

@@ -3,8 +3,8 @@ import { unescapeBytes } from "./literals.ts";
 
 const patterns = {
   space: /\s+|\/\/[^\n]*|\/\*[\s\S]*?\*\//y,
-  /** A name includes its dots, as in ".shop.Order". */
-  name: /\.?[A-Za-z_]\w*(?:\.[A-Za-z_]\w*)*/y,
+  /** A name includes its dots, as in ".shop.Order". Confluent's parser also allows hyphens. */
+  name: /\.?[A-Za-z_][\w-]*(?:\.[A-Za-z_][\w-]*)*/y,
   number: /(?:0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?[fF]?)(?![\w.])/y,
   string: /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/y,
   symbol: /[{}[\]()<>=;:,.+-]|\/(?!\*)/y,

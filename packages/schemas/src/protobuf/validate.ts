@@ -10,8 +10,8 @@ import {
   FieldDescriptorProto_Type as Type,
 } from "@bufbuild/protobuf/wkt";
 import { SchemaError } from "../format.ts";
-import { fieldNumberMax, mapEntryName, scalarName } from "./literals.ts";
-import { type Definition, definitionsOf, type SymbolTable } from "./symbols.ts";
+import { fieldNumberMax, scalarName } from "./literals.ts";
+import { type Definition, definitionsOf, isType, type SymbolTable } from "./symbols.ts";
 
 interface Context {
   readonly file: FileDescriptorProto;
@@ -27,15 +27,32 @@ interface NumberUse {
 
 const fieldProperties = FieldDescriptorProtoSchema.field;
 
+/** Checks the few rules that Confluent's registry also enforces. */
+export function validateTypes(file: FileDescriptorProto, symbols: SymbolTable): void {
+  const typeNames = new Set<string>();
+  throwFirstProblem(file, (definition) => {
+    if (definition.kind === "field") return checkMap(definition.proto, symbols);
+    if (!isType(definition)) return null;
+    if (typeNames.has(definition.name)) return "is defined twice. Rename one of them";
+    typeNames.add(definition.name);
+    return null;
+  });
+}
+
 /** Checks the fields, numbers and names of a linked file. It does not depend on options. */
 export function validateStructure(file: FileDescriptorProto, symbols: SymbolTable): void {
   const context = { file, symbols };
+  const [duplicate] = symbols.duplicates;
+  if (duplicate !== undefined) {
+    throw new SchemaError(`The name ${duplicate} is defined twice. Rename one of them.`);
+  }
   throwFirstProblem(file, (definition) => {
+    if (definition.name.includes("-")) return "has a hyphen in its name";
     switch (definition.kind) {
       case "message":
         return checkMessage(definition.proto, context);
       case "field":
-        return checkField(definition.proto, context) ?? checkMap(definition, context);
+        return checkField(definition.proto, context);
       case "extension":
         return checkField(definition.proto, context) ?? checkExtension(definition.proto, context);
       default:
@@ -136,18 +153,13 @@ function isScalarValue(text: string, type: string): boolean {
 
 const invalidKeyTypes = [Type.FLOAT, Type.DOUBLE, Type.BYTES, Type.MESSAGE, Type.GROUP, Type.ENUM];
 
-function checkMap(
-  { proto: field, scope }: { proto: FieldDescriptorProto; scope: string },
-  { symbols }: Context,
-): string | null {
+function checkMap(field: FieldDescriptorProto, symbols: SymbolTable): string | null {
   const entry = symbols.get(field.typeName);
   if (entry?.kind !== "message" || entry.proto.options?.mapEntry !== true) return null;
   const [key] = entry.proto.field;
   const shape = entry.proto.field.map(({ label, name, number }) => [Label[label], name, number]);
   const isWellFormed =
-    field.label === Label.REPEATED &&
-    entry.name === `${scope}.${mapEntryName(field.name)}` &&
-    shape.join() === "OPTIONAL,key,1,OPTIONAL,value,2";
+    field.label === Label.REPEATED && shape.join() === "OPTIONAL,key,1,OPTIONAL,value,2";
   if (!isWellFormed || key === undefined) {
     return `uses the map entry ${entry.name} directly. Declare it as map<key, value>`;
   }

@@ -7,7 +7,11 @@ import { proto3, schemaOf } from "./support.ts";
 function compareBodies(writer: string, reader: string) {
   const schema = (body: string) =>
     schemaOf(`message M { ${body} } message A {} message B {} enum E { X = 0; }`);
-  return protobufFormat.compare({ reader: schema(reader), writer: schema(writer) });
+  return protobufFormat.compare({
+    reader: schema(reader),
+    writer: schema(writer),
+    strictness: "strict",
+  });
 }
 
 test.each([

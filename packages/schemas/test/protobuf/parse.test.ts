@@ -6,7 +6,8 @@ import { loadFormat, SchemaError } from "../../src/index.ts";
 import { protobufFormat, serializeProto } from "../../src/protobuf/index.ts";
 import { proto3, schemaOf } from "./support.ts";
 
-const canonicalOf = (body: string) => protobufFormat.parse(proto3(body)).canonical;
+const strict = { strictness: "strict" } as const;
+const canonicalOf = (body: string) => protobufFormat.parse(proto3(body), strict).canonical;
 
 test("loadFormat finds the format", async () => {
   expect(await loadFormat("PROTOBUF")).toBe(protobufFormat);
@@ -124,7 +125,7 @@ describe("an invalid schema", () => {
     ["message M { int32 a = 1; }", "because the syntax is proto2"],
     ["message M { optional uint32 a = 1 [default = -1]; }", "is not a value of its type"],
   ])("is refused: %j", (text, message) => {
-    expect(() => protobufFormat.parse(schemaOf(text))).toThrow(message);
+    expect(() => protobufFormat.parse(schemaOf(text), strict)).toThrow(message);
   });
 
   test("is refused if a full name is long, because each of its fields repeats it", () => {

@@ -9,13 +9,14 @@ import type { HttpEnv, HttpRequest } from "./http-server.ts";
 
 // A web page can point its own name at this node's address, and a browser then lets it read the
 // responses (DNS rebinding). The `Host` header still has the attacker's name in that case.
+// Only browsers can be misused in this way, so other programs may use any name.
 
 /** Matches the names that cannot be registered in the public DNS, such as a container's. */
 const privateName = /^[^.]+$|\.(localhost|local|internal|svc)$/;
 
 /**
- * Refuses a request for a host name that is not this node's. The node cannot know all its external
- * names, so a request that does not arrive on loopback is checked only if
+ * Refuses a browser's request for a host name that is not this node's. The node cannot know all its
+ * external names, so a request that does not arrive on loopback is checked only if
  * `sordini.http.allowed.hosts` is set.
  */
 export function checkHost(config: ServerConfig, http: HttpConfig): MiddlewareHandler<HttpEnv> {
@@ -24,7 +25,7 @@ export function checkHost(config: ServerConfig, http: HttpConfig): MiddlewareHan
     const { localAddress } = context.env.incoming.socket;
     if (http.allowedHosts === null && !isLoopbackAddress(localAddress)) return next();
     const host = hostOf(context);
-    if (isIP(host) !== 0 || names.has(host)) return next();
+    if (isIP(host) !== 0 || names.has(host) || !mayBeBrowser(context)) return next();
     return context.text(`${foreignHostMessage(host)}\n`, 421);
   };
 }
@@ -41,13 +42,27 @@ export function anonymousHostCheck(
   return (request) => {
     const host = hostOf(request);
     const isSafe = isIP(host) !== 0 || names.has(host) || privateName.test(host);
-    return isSafe ? null : foreignHostMessage(host);
+    return isSafe || !mayBeBrowser(request) ? null : foreignHostMessage(host);
   };
 }
 
 /** Accepts a socket's address, which may be an IPv4 address that is mapped to IPv6. */
 export function isLoopbackAddress(address: string | undefined): boolean {
   return isLoopback((address ?? "").replace(/^::ffff:/, ""));
+}
+
+/**
+ * A page can replace `User-Agent` in some browsers, it can suppress `Referer`, and a GET over plain
+ * HTTP has neither `Origin` nor `Sec-Fetch-Site`. But a browser adds `Accept-Language` to every
+ * request that lacks it, and no page can set or remove `Accept-Encoding`.
+ */
+function mayBeBrowser({ env }: HttpRequest): boolean {
+  const { headers } = env.incoming;
+  if (["origin", "referer", "sec-fetch-site"].some((name) => name in headers)) return true;
+  if (headers["user-agent"]?.startsWith("Mozilla/")) return true;
+  // Node's `fetch` sends this header without `Sec-Fetch-Site`, which no page can do.
+  if ("sec-fetch-mode" in headers) return false;
+  return "accept-language" in headers;
 }
 
 function ownNames(config: ServerConfig, http: HttpConfig): ReadonlySet<string> {

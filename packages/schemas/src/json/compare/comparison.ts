@@ -1,18 +1,14 @@
 import { bounded } from "@sordini/base";
-import { incompatibilitiesMax, SchemaError } from "../../format.ts";
+import { incompatibilitiesMax } from "../../format.ts";
 import type { SchemaGraph } from "../graph.ts";
 import type { Keywords, SchemaNode } from "../keywords.ts";
 import { BacktrackingError } from "../patterns.ts";
 import { compareArrays } from "./arrays.ts";
-import { type Comparer, type Problem, problem, type Rule } from "./context.ts";
+import { checkEffort, type Comparer, type Problem, problem, type Rule } from "./context.ts";
 import { Equality } from "./equality.ts";
 import { compareObjects } from "./objects.ts";
 import { compareNumbers, compareStrings } from "./scalars.ts";
 import { areDisjoint, typeName, typesOf, type ValueType, Writer } from "./writer.ts";
-
-/** Unions can make a comparison exponential, and references can make it arbitrarily deep. */
-const stepsMax = 1_000_000;
-const depthMax = 400;
 
 const rules: readonly { types: readonly ValueType[]; rule: Rule }[] = [
   { types: ["integer", "fraction"], rule: compareNumbers },
@@ -197,10 +193,7 @@ export class Comparison implements Comparer {
 
   #spend(steps: number): void {
     this.#steps += steps;
-    if (this.#steps <= stepsMax && this.#depth <= depthMax) return;
-    throw new SchemaError(
-      "The JSON schemas are too complex to compare; use fewer unions and $refs",
-    );
+    checkEffort({ steps: this.#steps, depth: this.#depth });
   }
 }
 

@@ -1,4 +1,5 @@
 import { joinPath } from "../../field-path.ts";
+import { SchemaError } from "../../format.ts";
 import type { SchemaGraph } from "../graph.ts";
 import type { Keywords, SchemaNode } from "../keywords.ts";
 import type { Writer } from "./writer.ts";
@@ -38,4 +39,10 @@ export function anyPasses<T>(
     if (problems.length === 0) break;
   }
   return problems;
+}
+
+/** Unions can make a comparison exponential, and references can make it arbitrarily deep. */
+export function checkEffort({ steps, depth }: { steps: number; depth: number }): void {
+  if (steps <= 1_000_000 && depth <= 400) return;
+  throw new SchemaError("The JSON schemas are too complex to compare; use fewer unions and $refs");
 }

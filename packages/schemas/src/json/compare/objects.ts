@@ -26,12 +26,7 @@ const compareRequired: Rule = (writer, reader, { graph }) => {
     new Writer([own(reader.properties, name) ?? true], graph).all("default").length > 0;
   return (reader.required ?? [])
     .filter((name) => !present.has(name) && !hasDefault(name))
-    .map((name) =>
-      problem(
-        "the reader requires the property and has no default, but the writer may omit it",
-        name,
-      ),
-    );
+    .map((name) => problem(reasons.newlyRequired, name));
 };
 
 const compareDeclared: Rule = (writer, reader, comparer) => {
@@ -42,19 +37,24 @@ const compareDeclared: Rule = (writer, reader, comparer) => {
     const problems = read.flatMap((schema) => comparer.compare(written, schema));
     if (problems.length === 0) return [];
     if (read.includes(false)) {
-      return [problem("the writer may write the property, but the reader does not allow it", name)];
+      return [problem(reasons.removedFromClosed, name)];
     }
     const isDeclared = writer.all("properties").some((declared) => Object.hasOwn(declared, name));
     if (!isDeclared && written.every((schema) => schema === true)) {
-      return [problem(addedToOpenObject, name)];
+      return [problem(reasons.addedToOpen, name)];
     }
     return below(name, problems);
   });
 };
 
-const addedToOpenObject =
-  "the reader restricts a property for which the writer allows any value, " +
-  'because its object is open (it lacks "additionalProperties": false)';
+export const reasons = {
+  newlyRequired: "the reader requires the property and has no default, but the writer may omit it",
+  removedFromClosed: "the writer may write the property, but the reader does not allow it",
+  closed: "the writer allows additional properties, but the reader does not",
+  addedToOpen:
+    "the reader restricts a property for which the writer allows any value, " +
+    'because its object is open (it lacks "additionalProperties": false)',
+};
 
 /** Covers the names that neither side declares. Patterns that differ are assumed to overlap. */
 const compareUndeclared: Rule = (writer, reader, comparer) => {
@@ -79,7 +79,7 @@ const compareUndeclared: Rule = (writer, reader, comparer) => {
   if (others.length === 0 || additionalProperties !== false) {
     return [...matching, ...below("*", others)];
   }
-  return [...matching, problem("the writer allows additional properties, but the reader does not")];
+  return [...matching, problem(reasons.closed)];
 };
 
 /** Returns the schemas that can apply to an undeclared name that matches no `excluded` pattern. */

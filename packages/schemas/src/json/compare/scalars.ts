@@ -53,7 +53,7 @@ function isWithinBound(writer: Writer, reader: Keywords, bound: (typeof bounds)[
 }
 
 /** Allows for rounding, because 0.3 / 0.1 is 2.9999999999999996. */
-function isWhole(ratio: number): boolean {
+export function isWhole(ratio: number): boolean {
   return Math.abs(ratio - Math.round(ratio)) <= ratio * 4 * Number.EPSILON;
 }
 
