@@ -1,14 +1,18 @@
 export type {
   CompatibilityLevel,
   CompatibilityResult,
+  CompatibilitySetting,
   Referrer,
   RegisteredSchema,
   RegistryDescription,
   RegistryMode,
   Schema,
+  SchemaMetadata,
   SchemaReference,
   SchemaType,
   SchemaVersion,
+  SubjectOptionChanges,
+  SubjectOptions,
   SubjectVersion,
 } from "@sordini/base/schemas";
 export * from "./client.ts";

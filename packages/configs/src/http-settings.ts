@@ -45,7 +45,8 @@ export const httpSettings: Readonly<Record<string, ServerSetting>> = {
     doc:
       "The names that the `Host` header may contain, besides IP addresses, `localhost` and this " +
       "node's names. If it is not set, the header is checked on loopback, and wherever the " +
-      "console and the schema registry need no login.",
+      "console and the schema registry need no login. Programs other than browsers may use any " +
+      "name, except for the console.",
   },
   "sordini.http.ready.timeout.ms": {
     type: integer("int", { min: 0 }),

@@ -1,4 +1,4 @@
-import { integer } from "./config-types.ts";
+import { boolean, integer } from "./config-types.ts";
 import { clusterWide } from "./setting-types.ts";
 
 // The broker settings of the schema registry.
@@ -10,5 +10,12 @@ export const registrySettings = {
       "The maximum memory that the schema registry uses on the leader of _schemas, which also " +
       "limits it to a quarter of its heap. Each version counts about 2 kB plus twice the length " +
       "of its schema. A full registry refuses new schemas.",
+  }),
+  "sordini.schema.registry.strict": clusterWide("false", {
+    type: boolean(),
+    doc:
+      "By default, the schema registry gives the verdicts of Confluent's registry. If this is " +
+      "true, a new schema must also follow its format's specification, and a change is " +
+      "compatible only if the reader can be proved to read all data of the writer.",
   }),
 };

@@ -5,7 +5,7 @@ import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { RestError, toRestError } from "./errors.ts";
 import { responseTypeFor } from "./media-types.ts";
 import { RestRequest } from "./request.ts";
-import { otherRoutes } from "./routes/other.ts";
+import { identityRoutes, otherRoutes } from "./routes/other.ts";
 import type { Handler, Routes } from "./routes/route.ts";
 import { schemaRoutes } from "./routes/schemas.ts";
 import { settingRoutes } from "./routes/settings.ts";
@@ -21,6 +21,11 @@ export interface RegistryEnv {
   readonly Variables: { user: HttpUser };
 }
 
+export interface RegistryRouteOptions {
+  readonly log: LogSink;
+  readonly clusterId: () => string;
+}
+
 const routes: Routes = { ...subjectRoutes, ...schemaRoutes, ...settingRoutes, ...otherRoutes };
 
 /**
@@ -28,9 +33,9 @@ const routes: Routes = { ...subjectRoutes, ...schemaRoutes, ...settingRoutes, ..
  * has the form `{ error_code, message }`. The caller sets the `user` variable and limits the size
  * of request bodies.
  */
-export function createRegistryRoutes({ log }: { readonly log: LogSink }): Hono<RegistryEnv> {
+export function createRegistryRoutes({ log, clusterId }: RegistryRouteOptions): Hono<RegistryEnv> {
   const app = new Hono<RegistryEnv>();
-  for (const [route, handler] of Object.entries(routes)) {
+  for (const [route, handler] of Object.entries({ ...routes, ...identityRoutes(clusterId) })) {
     const [method, path] = route.split(" ") as [string, string];
     // Some tools end their paths with a slash.
     app.on(method, [path, `${path}/`], (context) => serve(context, handler, log));

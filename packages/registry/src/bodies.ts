@@ -1,11 +1,10 @@
 import {
-  type CompatibilityLevel,
   compatibilityLevels,
   type RegistryMode,
   registryModes,
   schemaTypes,
 } from "@sordini/base/schemas";
-import type { NewSchema } from "@sordini/client";
+import type { NewSchema, SchemaRegistry } from "@sordini/client";
 import * as v from "valibot";
 import { RestError, unsupported } from "./errors.ts";
 import { type RestRequest, withoutContext } from "./request.ts";
@@ -14,18 +13,53 @@ import { type RestRequest, withoutContext } from "./request.ts";
 // message completes a sentence that starts with the name of the field.
 
 const text = v.string("must be a string");
-const integer = v.pipe(v.number("must be a number"), v.integer("must be an integer"));
+const quotedNumber = v.pipe(text, v.regex(/^-?\d+$/, "must be a number"), v.transform(Number));
+const integer = v.pipe(
+  v.union([v.number(), quotedNumber], "must be a number"),
+  v.integer("must be an integer"),
+);
 const reference = v.object({ name: text, subject: text, version: integer }, "must be an object");
 
+const flag = v.nullish(v.boolean("must be true or false"));
+const strings = v.array(text, "must be an array");
+// Java's JSON parser converts a number or a boolean where it expects a string.
+const scalar = v.pipe(
+  v.union([text, v.number(), v.boolean()], "must be a string"),
+  v.transform(String),
+);
+const metadata = v.nullish(
+  v.object(
+    {
+      tags: v.nullish(v.record(text, strings, "must be an object"), {}),
+      properties: v.nullish(v.record(text, scalar, "must be an object"), {}),
+      sensitive: v.nullish(strings, []),
+    },
+    "must be an object",
+  ),
+);
+
 const schemaBody = v.looseObject({
-  schema: v.string("must be a string that holds the text of the schema"),
+  schema: v.nullish(v.string("must be a string that holds the text of the schema"), ""),
+  metadata,
   schemaType: v.nullish(v.union([v.literal(""), oneOf(schemaTypes)], mustBeOneOf(schemaTypes))),
   references: v.nullish(v.array(reference, "must be an array"), []),
   id: v.nullish(integer, 0),
   version: v.nullish(integer, 0),
 });
 
+const options = v.object({
+  normalize: flag,
+  validateFields: flag,
+  validateNewSchemas: flag,
+  validateRules: flag,
+  compatibilityPolicy: v.nullish(oneOf(["STRICT", "LENIENT"])),
+  compatibilityGroup: v.nullish(text),
+  defaultMetadata: metadata,
+  overrideMetadata: metadata,
+});
+
 const configBody = v.looseObject({
+  ...options.entries,
   compatibility: v.nullish(oneOf(compatibilityLevels)),
   // This is the field's name in a response, which some tools send back.
   compatibilityLevel: v.nullish(oneOf(compatibilityLevels)),
@@ -34,7 +68,6 @@ const configBody = v.looseObject({
 const modeBody = v.object({ mode: oneOf(registryModes) });
 
 const unsupportedInSchema = {
-  metadata: "metadata",
   ruleSet: "rule sets",
   schemaTagsToAdd: "tags",
   schemaTagsToRemove: "tags",
@@ -42,11 +75,6 @@ const unsupportedInSchema = {
 
 const unsupportedInConfig = {
   alias: "aliases",
-  normalize: "normalization as a setting",
-  validateFields: "reserved fields",
-  compatibilityGroup: "compatibility groups",
-  defaultMetadata: "metadata",
-  overrideMetadata: "metadata",
   defaultRuleSet: "rule sets",
   overrideRuleSet: "rule sets",
 };
@@ -58,27 +86,41 @@ export interface SchemaBody {
 }
 
 /** Reads the body of a registration, a lookup or a compatibility check. */
-export async function readSchema(request: RestRequest): Promise<SchemaBody> {
+export async function readSchema(
+  request: RestRequest,
+  registry: SchemaRegistry,
+): Promise<SchemaBody> {
   const body = await request.body(schemaBody, "INVALID_SCHEMA");
   refuseFields(body, unsupportedInSchema);
   const references = body.references.map((each) => ({
     ...each,
     subject: withoutContext(each.subject),
   }));
+  let schema: NewSchema = {
+    schemaType: body.schemaType || "AVRO",
+    schema: body.schema,
+    references,
+  };
+  if (body.schema === "") {
+    if (isUnused(body.metadata))
+      throw new RestError("INVALID_SCHEMA", 'The field "schema" is missing');
+    // A request with only metadata applies it to the latest schema.
+    schema = await registry.getVersion(request.subject, "latest", { signal: request.signal });
+  }
   return {
-    schema: { schemaType: body.schemaType || "AVRO", schema: body.schema, references },
+    schema: { ...schema, metadata: body.metadata ?? undefined },
     // Java's client sends 0 or -1 for a number that it leaves to the registry.
     id: body.id > 0 ? body.id : undefined,
     version: body.version > 0 ? body.version : undefined,
   };
 }
 
-export async function readLevel(request: RestRequest): Promise<CompatibilityLevel> {
+/** Reads the level and the options that a request changes. */
+export async function readConfig(request: RestRequest) {
   const body = await request.body(configBody, "INVALID_COMPATIBILITY_LEVEL");
   refuseFields(body, unsupportedInConfig);
-  const level = body.compatibility ?? body.compatibilityLevel ?? null;
-  if (level !== null) return level;
-  throw new RestError("INVALID_COMPATIBILITY_LEVEL", 'The field "compatibility" is missing');
+  const level = body.compatibility ?? body.compatibilityLevel ?? undefined;
+  return { level, ...v.parse(options, body) };
 }
 
 export async function readMode(request: RestRequest): Promise<RegistryMode> {

@@ -72,6 +72,11 @@ export class RestRequest {
     return this.#http.query(name) ?? "";
   }
 
+  /** Returns all values of a query parameter that may be repeated. */
+  queries(name: string): string[] {
+    return this.#http.queries(name) ?? [];
+  }
+
   /** Returns a boolean query parameter. Python's client writes "True" and "False". */
   flag(name: string): boolean {
     const text = this.query(name).toLowerCase();

@@ -1,8 +1,9 @@
 import type { RegisteredSchema, SchemaVersion } from "@sordini/client";
 
 /** Returns a schema in Confluent's form, which omits an empty list of references. */
-export function schemaJson({ id, guid, schemaType, references, schema }: RegisteredSchema): object {
-  return { id, guid, schemaType, ...(references.length > 0 && { references }), schema };
+export function schemaJson(found: RegisteredSchema): object {
+  const { id, guid, schemaType, references, metadata, schema } = found;
+  return { id, guid, schemaType, ...(references.length > 0 && { references }), metadata, schema };
 }
 
 export function versionJson(found: SchemaVersion): object {

@@ -13,19 +13,22 @@ const worker = new BoundedWorker<SerializeFunctions>(
 
 /**
  * Applies the `format` parameter. With "serialized", a Protobuf schema becomes a base64
- * FileDescriptorProto, for clients that cannot parse `.proto` text. Other values change nothing.
+ * FileDescriptorProto, for clients that cannot parse `.proto` text. With "resolved", an Avro schema
+ * gets its referenced types inline. Other values change nothing.
  */
 export async function inRequestedFormat<Found extends Schema>(
   found: Found,
   request: RestRequest,
   registry: SchemaRegistry,
 ): Promise<Found> {
-  if (found.schemaType !== "PROTOBUF" || request.query("format") !== "serialized") return found;
+  const format = `${found.schemaType} ${request.query("format")}`;
+  const isInlined = format === "AVRO resolved" && found.references.length > 0;
+  if (!isInlined && format !== "PROTOBUF serialized") return found;
   const { signal } = request;
   const resolved = await resolveSchema(found, (subject, version) =>
     registry.getVersion(subject, version, { deleted: true, signal }),
   );
-  const result = await worker.call("serializeProto", resolved);
+  const result = await worker.call(isInlined ? "inlineAvro" : "serializeProto", resolved);
   if (result.ok) return { ...found, schema: result.value };
   const code = result.reason === "unavailable" ? 503 : "INVALID_SCHEMA";
   throw new RestError(code, `Cannot serialize the schema. ${result.message}`);

@@ -1,9 +1,15 @@
-// The entry point of the thread that serializes Protobuf schemas. Compiling a large one would block
+// The entry point of the thread that converts schemas for `format`. Parsing a large one would block
 // the broker's event loop.
+import type { ResolvedSchema } from "@sordini/base/schemas";
 import { serveCalls } from "@sordini/schemas";
+import { avroFormat } from "@sordini/schemas/avro";
 import { serializeProto } from "@sordini/schemas/protobuf";
 
-const functions = { serializeProto };
+const functions = {
+  serializeProto,
+  inlineAvro: (schema: ResolvedSchema) =>
+    avroFormat.parse(schema, { strictness: "lenient" }).inlined ?? schema.schema,
+};
 
 export type SerializeFunctions = typeof functions;
 

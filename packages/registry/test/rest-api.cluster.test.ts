@@ -114,7 +114,7 @@ test("an incompatible schema is refused with its field, unless the level allows 
   const namesField = expect.stringContaining("surname") as string;
   expect(await send("POST /subjects/strict/versions", body)).toEqual({
     status: 409,
-    body: { error_code: 409, message: namesField },
+    body: { error_code: 40901, message: namesField },
   });
   const check = "POST /compatibility/subjects/strict/versions";
   expect(await ok(`${check}/latest`, body)).toEqual({ is_compatible: false });
@@ -198,4 +198,77 @@ test("IMPORT mode keeps ids and versions, and READONLY refuses changes", async (
   expect(await errorCodeOf("DELETE /subjects/moved")).toBe(42205);
   expect(await ok("DELETE /mode/moved")).toEqual({ mode: "READONLY" });
   expect(await errorCodeOf("GET /mode/moved")).toBe(40409);
+});
+
+test("metadata is stored, inherited and found, and can start a compatibility group", async () => {
+  const metadata = { properties: { major: "1", owner: "harbour" } };
+  const { id } = await register("ships", avroRecord("Ship"), { metadata });
+  expect(await register("ships", avroRecord("Ship"))).toMatchObject({ id });
+  expect(await register("boats", avroRecord("Ship"))).not.toMatchObject({ id });
+  await register("ships", avroRecord("Ship", "name?"));
+  const breaking = { schema: '"int"', metadata: { properties: { major: 2 } } };
+  expect(await errorCodeOf("POST /subjects/ships/versions", breaking)).toBe(40901);
+  await ok("PUT /config/ships", { compatibilityGroup: "major", defaultMetadata: metadata });
+  await ok("POST /subjects/ships/versions", breaking);
+  await ok("POST /subjects/ships/versions", { metadata: { properties: { major: "3" } } });
+  const find = (major: number) => ok(`GET /subjects/ships/metadata?key=major&value=${major}`);
+  expect(await find(1)).toMatchObject({ version: 2, metadata });
+  expect(await find(3)).toMatchObject({
+    schema: '"int"',
+    metadata: { properties: { owner: "harbour" } },
+  });
+  await ok("DELETE /subjects/ships/versions/1");
+  expect(await ok(`GET /schemas/ids/${id}`)).toMatchObject({ metadata });
+});
+
+test("options change one by one, and normalization can be one", async () => {
+  await ok("PUT /config/tidy", { normalize: true, validateRules: false });
+  await ok("PUT /config/tidy", { compatibility: "FULL", validateRules: null });
+  expect(await ok("GET /config/tidy")).toEqual({ compatibilityLevel: "FULL", normalize: true });
+  await register("tidy", '{"type":"long"}');
+  expect(await ok("GET /subjects/tidy/versions/1/schema")).toBe('"long"');
+});
+
+test("a lookup may reorder the references, or have their types inline", async () => {
+  const names = ["Crate", "Drum"];
+  for (const name of names) await register(name, avroRecord(name));
+  const references = names.map((name) => ({ name, subject: name, version: 1 }));
+  const schema = JSON.stringify(names);
+  const { id } = await register("cargo", schema, { references });
+  const reordered = { schema, references: references.toReversed() };
+  expect(await ok("POST /subjects/cargo?normalize=true", reordered)).toMatchObject({ id });
+  const inlined = { schema: `[${names.map((name) => avroRecord(name)).join()}]` };
+  expect(await ok("POST /subjects/cargo", inlined)).toMatchObject({ id });
+  expect(await ok(`GET /schemas/ids/${id}?format=resolved`)).toMatchObject(inlined);
+});
+
+test("a stored schema keeps working although it would be refused as a new one", async () => {
+  const schema = avroRecord("Old", "name?").replace('""', "null");
+  expect(await errorCodeOf("POST /subjects/old/versions", { schema })).toBe(42201);
+  expect(
+    await ok("POST /compatibility/subjects/old/versions?verbose=true", { schema }),
+  ).toMatchObject({ is_compatible: false });
+  await ok("PUT /config/old", { validateNewSchemas: false });
+  const { id } = await register("old", schema);
+  await ok("DELETE /config/old");
+  expect(await register("old", ` ${schema}`)).toMatchObject({ id });
+  expect(await register("old", avroRecord("Old", "name?"))).toMatchObject({ version: 2 });
+});
+
+test("the registry names its cluster", async () => {
+  const clusters = { "kafka-cluster": expect.stringMatching(/^[\w-]{22}$/) as string };
+  expect(await ok("GET /v1/metadata/id")).toMatchObject({ scope: { clusters } });
+});
+
+test("the strict setting refuses a change that Confluent's registry accepts", async () => {
+  const decimal = (scale: number) =>
+    JSON.stringify({ type: "bytes", logicalType: "decimal", precision: 9, scale });
+  await register("prices", decimal(2));
+  const check = () => ok("POST /compatibility/subjects/prices/versions", { schema: decimal(3) });
+  expect(await check()).toEqual({ is_compatible: true });
+  await using client = new Client(cluster.clientOptions);
+  const resource = { type: "cluster", name: "" } as const;
+  const strict = { resource, key: "sordini.schema.registry.strict", value: "true" };
+  await client.admin().alterConfigs([strict]);
+  await expect.poll(check).toEqual({ is_compatible: false });
 });

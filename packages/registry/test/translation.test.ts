@@ -34,7 +34,7 @@ const app = new Hono<RegistryEnv>()
     context.set("user", { client: { schemaRegistry: () => registry } });
     return next();
   })
-  .route("/", createRegistryRoutes({ log }));
+  .route("/", createRegistryRoutes({ log, clusterId: () => "cluster" }));
 
 async function send(route: string, body?: unknown, contentType = confluentType) {
   const [method, path] = route.split(" ") as [string, string];
@@ -62,7 +62,7 @@ describe("a request", () => {
     expect(calls).toMatchObject([
       ["listSubjects", { prefix: "", deleted: true }],
       ["listVersions", "orders", {}],
-      ["getCompatibility", null, {}],
+      ["getConfig", null, {}],
       ["getMode", null, {}],
     ]);
   });
@@ -75,7 +75,10 @@ describe("a request", () => {
     expect(calls).toMatchObject([["register", "s", schema, { id: undefined, version: undefined }]]);
 
     const config = { compatibility: "full", alias: null, normalize: false, defaultRuleSet: {} };
-    expect((await send("PUT /config", config)).body).toEqual({ compatibility: "FULL" });
+    expect((await send("PUT /config", config)).body).toEqual({
+      compatibility: "FULL",
+      normalize: false,
+    });
   });
 
   test.each([
@@ -108,9 +111,9 @@ describe("an invalid request never reaches the registry", () => {
     [register, { schema, schemaType: "XML" }, 42201, "must be one of AVRO, JSON, PROTOBUF"],
     [register, { schema, references: [{ name: "a" }] }, 42201, '"references.0.subject" is missing'],
     [register, { schema, ruleSet: { domainRules: [{}] } }, 42205, "rule sets"],
-    [register, { schema, metadata: { properties: { a: "" } } }, 42205, "metadata"],
+    [register, { schema, metadata: { properties: { a: [] } } }, 42201, "must be a string"],
     ["PUT /config", { compatibility: "SIDEWAYS" }, 42203, "must be one of NONE"],
-    ["PUT /config", {}, 42203, "is missing"],
+    ["PUT /config", { normalize: 1 }, 42203, "true or false"],
     ["PUT /config/s", { alias: "other" }, 42205, "aliases"],
     ["PUT /mode", { mode: "OFF" }, 42204, "must be one of READWRITE"],
     ["GET /subjects/s/versions/0", undefined, 42202, "from 1 to"],
@@ -142,7 +145,7 @@ describe("an invalid request never reaches the registry", () => {
 
 test.each<[ErrorCode, number, number]>([
   ["SUBJECT_NOT_FOUND", 404, 40401],
-  ["INCOMPATIBLE_SCHEMA", 409, 409],
+  ["INCOMPATIBLE_SCHEMA", 409, 40901],
   ["TOPIC_AUTHORIZATION_FAILED", 403, 40301],
   ["CLUSTER_AUTHORIZATION_FAILED", 403, 40301],
   ["INVALID_REQUEST", 422, 422],

@@ -41,8 +41,13 @@ describe("parsing", () => {
     expect(parse(["shop.Address"], { a: address, b: address }).normalized).toBe('["shop.Address"]');
   });
 
-  test("a default of the wrong type is accepted, as in Confluent's registry", () => {
-    expect(() => parse(withField({ name: "a", type: "string", default: null }))).not.toThrow();
+  test("a default of the wrong type is accepted only in a stored schema", () => {
+    const fields = [{ name: "a", type: "string", default: null }];
+    const schema = resolved("AVRO", { type: "record", name: "R", fields });
+    expect(() => avroFormat.parse(schema)).toThrow(
+      'the default is not a value of the type "string"',
+    );
+    expect(() => avroFormat.parse(schema, { strictness: "lenient" })).not.toThrow();
   });
 
   test.each([
@@ -53,8 +58,8 @@ describe("parsing", () => {
     ["constructor", 'the type "constructor" is unknown'],
     [["int", "int"], 'the union branch "int" appears twice'],
     [["int", ["null"]], "cannot directly contain another union"],
-    [[fixed(1), fixed(2)], 'the type "F" is already defined'],
-    [record("R", { "a;process.exit()": "int" }), "must be 1 to 1000 letters"],
+    [[fixed(1), fixed(2)], 'the union branch "F" appears twice'],
+    [record("R", { "a;process.exit()": "int" }), "must be 1 to 1000 ASCII letters"],
     [record("a'b.R", {}), "the namespace of"],
     [enumOf(["A", "A"]), 'the symbol "A" appears twice'],
     [enumOf(["A"], { default: "B" }), "is not one of its symbols"],

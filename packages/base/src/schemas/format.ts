@@ -29,10 +29,11 @@ export function formatSchema({ schemaType, schema }: Omit<Schema, "references">)
   });
 }
 
-/** Like `formatSchema`, but includes the references, in which two versions can also differ. */
+/** Like `formatSchema`, but includes the references and the metadata, which can also differ. */
 export function formatSchemaForDiff(schema: Schema): string {
   const references = schema.references.map(
     ({ name, subject, version }) => `// Reference ${name}: ${subject}, version ${version}\n`,
   );
-  return `${references.join("")}${formatSchema(schema)}\n`;
+  const metadata = schema.metadata ? `// Metadata: ${JSON.stringify(schema.metadata)}\n` : "";
+  return `${references.join("")}${metadata}${formatSchema(schema)}\n`;
 }

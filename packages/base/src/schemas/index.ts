@@ -1,5 +1,6 @@
 // The types of the schema registry, which the broker, the formats and the SDK share.
 
+export * from "./config.ts";
 export * from "./errors.ts";
 export * from "./format.ts";
 export type * from "./operations.ts";

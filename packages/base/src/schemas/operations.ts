@@ -1,4 +1,5 @@
 import type { NodeId } from "../types.ts";
+import type { SubjectOptionChanges, SubjectOptions } from "./config.ts";
 import type {
   CompatibilityLevel,
   RegisteredSchema,
@@ -47,7 +48,7 @@ export interface RegistryOperations {
   deleteSchemaVersion: Exchange<SubjectVersion & Deletion, { readonly version: number }>;
 
   getCompatibility: Exchange<SettingRequest, CompatibilitySetting>;
-  setCompatibility: Exchange<Scope & CompatibilitySetting, CompatibilitySetting>;
+  setCompatibility: Exchange<Scope & CompatibilityChange, CompatibilitySetting>;
   /** Responds with the level that applied before. */
   clearCompatibility: Exchange<Scope, CompatibilitySetting>;
   getRegistryMode: Exchange<SettingRequest, ModeSetting>;
@@ -146,8 +147,15 @@ export interface SettingRequest extends Scope {
   readonly defaultToGlobal?: boolean | undefined;
 }
 
-export interface CompatibilitySetting {
+/** The compatibility level and the options that apply to a subject. */
+export interface CompatibilitySetting extends SubjectOptions {
   readonly level: CompatibilityLevel;
+}
+
+export interface CompatibilityChange {
+  /** Without a level, only the options change. */
+  readonly level?: CompatibilityLevel | undefined;
+  readonly options?: SubjectOptionChanges | undefined;
 }
 
 export interface ModeSetting {

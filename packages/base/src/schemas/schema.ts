@@ -1,4 +1,5 @@
 import type { Failure } from "../errors.ts";
+import type { SchemaMetadata } from "./config.ts";
 
 export const schemaTypes = ["AVRO", "JSON", "PROTOBUF"] as const;
 export type SchemaType = (typeof schemaTypes)[number];
@@ -43,6 +44,7 @@ export interface Schema {
   readonly schemaType: SchemaType;
   readonly schema: string;
   readonly references: readonly SchemaReference[];
+  readonly metadata?: SchemaMetadata | undefined;
 }
 
 export interface RegisteredSchema extends Schema {

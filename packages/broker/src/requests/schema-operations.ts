@@ -76,7 +76,10 @@ export const schemaOperations: { readonly [Name in RegistryOperationName]: Row<N
   getCompatibility: served("getCompatibility", { authorize: toReadSetting }),
   setCompatibility: served("setCompatibility", {
     authorize: onSubject("alterConfigs"),
-    audit: (request) => [changeOf(request, bounded(request.level))],
+    audit: (request) => {
+      const parts = [request.level, request.options && Object.keys(request.options)];
+      return [changeOf(request, bounded(parts.flatMap((part) => part ?? []).join(", ")))];
+    },
   }),
   clearCompatibility: served("clearCompatibility", {
     authorize: onSubject("alterConfigs"),

@@ -2,23 +2,30 @@ import { type Failure, failure, isFailure } from "@sordini/base";
 import type {
   IncludingDeleted,
   ParsedSchema,
+  ParseOptions,
   RegisterRequest,
   Schema,
   SchemaChecker,
   SchemaReference,
   SchemaRequest,
+  Strictness,
 } from "@sordini/base/schemas";
 import {
   type Comparison,
-  findSchema,
+  configOf,
+  contentOf,
   findVersion,
   fingerprintOf,
+  matchesMetadata,
   mayReadAny,
+  mergeMetadata,
+  nextMetadata,
+  referenceMatcher,
   type RegistryImage,
   resolveSchema,
-  similarVersions,
   type StoredVersion,
   versionsOf,
+  withNextVersion,
 } from "@sordini/coordinators/schemas";
 import { incompatibilitiesReportedMax } from "../limits.ts";
 import type { RegistryCall } from "./api.ts";
@@ -27,8 +34,10 @@ export interface SchemaChecksOptions {
   readonly image: RegistryImage;
   readonly call: RegistryCall;
   readonly checker: SchemaChecker;
+  /** `sordini.schema.registry.strict`. */
+  readonly isStrict: boolean;
   /** The fingerprints of versions after normalization, which all requests share. */
-  readonly normalizedFingerprints: WeakMap<StoredVersion, string>;
+  readonly normalizedFingerprints: WeakMap<StoredVersion, readonly string[]>;
 }
 
 /** Only a registration in IMPORT mode has an id. */
@@ -46,39 +55,65 @@ export class SchemaChecks {
     return this.#options.image;
   }
 
-  /** Validates the request's schema, and returns it as the subject stores it or would store it. */
-  async storedFormOf(request: CheckedRequest): Promise<Schema | Failure> {
-    const { schemaType, schema: text } = request.schema;
-    const references = this.#authorizeReferences(request.schema.references);
-    if (isFailure(references)) return references;
-    const withText = (schema: string): Schema => ({ schemaType, schema, references });
-    const isStored = (schema: Schema) =>
-      findSchema(this.image, { ...request, schema }) !== undefined;
+  /**
+   * Returns the request's schema as the subject stores it or would store it. Only a schema that is
+   * about to be added is validated, so a producer of a stored one never stops working.
+   */
+  async storedFormOf(request: CheckedRequest, purpose: "add" | "find"): Promise<Schema | Failure> {
+    const { image } = this;
+    const { subject, id, normalize: isNormalizedByClient = false } = request;
+    const config = configOf(image, subject);
+    const isNormalized = isNormalizedByClient || config.normalize === true;
+    const authorized = this.#authorizeReferences(request.schema.references);
+    if (isFailure(authorized)) return authorized;
+    const given = { ...request.schema, references: isNormalized ? sorted(authorized) : authorized };
+    const own = mergeMetadata(given.metadata);
+    const inherited = id === undefined ? nextMetadata(image, subject, own) : own;
+    // The registry that is being imported may have given different ids to equivalent texts.
+    const candidates = versionsOf(image, request)
+      .filter((each) => each.schemaType === given.schemaType && each.id === (id ?? each.id))
+      .filter((each) => [own, inherited].some((wanted) => matchesMetadata(wanted, each.metadata)))
+      .reverse();
+    const hasSameReferences = referenceMatcher(authorized);
+    const findText = (text: string) =>
+      candidates.find((each) => each.schema === text && hasSameReferences(each));
     // Every producer registers or looks up its schema when it starts, usually with the same text.
-    if (request.normalize !== true && isStored(withText(text))) return withText(text);
-    const parsed = await this.#parse(withText(text));
+    const unchanged = isNormalizedByClient ? undefined : findText(given.schema);
+    if (unchanged !== undefined) return contentOf(unchanged);
+
+    const isLenient = purpose === "find" || id !== undefined || config.validateNewSchemas === false;
+    const parse = (strictness: Strictness) =>
+      this.#parse(given, { strictness, isNormalizedByClient });
+    const validated = await parse(this.#strictness(isLenient));
+    const mayBeStored = isFailure(validated) && !isLenient && candidates.length > 0;
+    const parsed = mayBeStored ? await parse("lenient") : validated;
     if (isFailure(parsed)) return parsed;
-    const normalized = withText(parsed.normalized);
-    const schema = request.normalize === true ? normalized : withText(parsed.canonical);
-    if (isStored(schema)) return schema;
-    const equivalent = await this.#findEquivalentVersion({ ...request, schema: normalized });
-    if (equivalent === null) return schema;
-    return isFailure(equivalent) ? equivalent : withText(equivalent.schema);
+    const schema = isNormalized ? parsed.normalized : parsed.canonical;
+    const stored =
+      findText(schema) ??
+      (await this.#findEquivalent({ ...given, schema: parsed.normalized }, candidates));
+    if (stored !== null) return isFailure(stored) ? stored : contentOf(stored);
+    if (isFailure(validated)) return validated;
+    const metadata = id === undefined ? withNextVersion(image, subject, inherited) : own;
+    return contentOf({ ...given, schema, metadata });
   }
 
   /** Stops at the first comparison that fails, and returns its reasons. Empty means compatible. */
   async findIncompatibilities(
-    schema: Schema,
+    { subject, schema }: SchemaRequest,
     comparisons: readonly Comparison[],
   ): Promise<string[] | Failure> {
     const candidate = resolveSchema(this.image, schema);
     if (isFailure(candidate)) return candidate;
+    const strictness = this.#strictness(
+      configOf(this.image, subject).compatibilityPolicy === "LENIENT",
+    );
     for (const { version, direction } of comparisons) {
       const existing = resolveSchema(this.image, version);
       if (isFailure(existing)) return cannotCompare(version, existing);
       const isBackward = direction === "backward";
       const [reader, writer] = isBackward ? [candidate, existing] : [existing, candidate];
-      const found = await this.#options.checker.compare({ reader, writer });
+      const found = await this.#options.checker.compare({ reader, writer, strictness });
       if (isFailure(found)) return cannotCompare(version, found);
       if (found.length === 0) continue;
       const problem = isBackward
@@ -94,16 +129,16 @@ export class SchemaChecks {
   #authorizeReferences(references: readonly SchemaReference[]): SchemaReference[] | Failure {
     // One check may visit thousands of versions, and hundreds of references may need the same one.
     const checked = new Map<string, number | Failure>();
-    const authorized: SchemaReference[] = [];
+    const authorized = new Map<string, SchemaReference>();
     for (const reference of references) {
       const { name, subject } = reference;
       const key = `${reference.version} ${subject}`;
       const version = checked.get(key) ?? this.#authorizedVersionOf(reference);
       if (typeof version !== "number") return version;
       checked.set(key, version);
-      authorized.push({ name, subject, version });
+      authorized.set(JSON.stringify([name, subject, version]), { name, subject, version });
     }
-    return authorized;
+    return [...authorized.values()];
   }
 
   /** Also replaces the version -1, which Confluent's clients use for the latest one. */
@@ -121,30 +156,45 @@ export class SchemaChecks {
   }
 
   /**
-   * Finds the subject's latest version whose normalized text is that of the request. Clients and
-   * other registries reformat schemas: Java's serializer, for example, reorders Avro's attributes.
+   * Finds the first version that has this normalized text. Clients and other registries reformat
+   * schemas: Java's serializer reorders Avro's attributes, and writes referenced types inline.
    */
-  async #findEquivalentVersion(request: CheckedRequest): Promise<StoredVersion | Failure | null> {
+  async #findEquivalent(
+    normalized: Schema,
+    versions: readonly StoredVersion[],
+  ): Promise<StoredVersion | Failure | null> {
     const { normalizedFingerprints: fingerprints } = this.#options;
-    const wanted = fingerprintOf(request.schema);
-    for (const version of similarVersions(this.image, request)) {
-      // The registry that is being imported may have given different ids to equivalent texts.
-      if (request.id !== undefined && request.id !== version.id) continue;
+    const { schemaType, references } = normalized;
+    const fingerprint = (schema: string) => fingerprintOf({ schemaType, schema, references: [] });
+    const wanted = fingerprint(normalized.schema);
+    const hasSameReferences = referenceMatcher(references);
+    const mayBeInlined = schemaType === "AVRO" && references.length === 0;
+    for (const version of versions) {
+      if (!mayBeInlined && !hasSameReferences(version)) continue;
       if (!fingerprints.has(version)) {
-        const parsed = await this.#parse(version);
+        const parsed = await this.#parse(version, { strictness: "lenient" });
         if (isFailure(parsed) && parsed.error !== "INVALID_SCHEMA") return parsed;
-        const schema = isFailure(parsed) ? version.schema : parsed.normalized;
-        fingerprints.set(version, fingerprintOf({ ...version, schema }));
+        const texts = isFailure(parsed) ? [] : [parsed.normalized, parsed.inlined ?? []].flat();
+        fingerprints.set(version, texts.map(fingerprint));
       }
-      if (fingerprints.get(version) === wanted) return version;
+      if (fingerprints.get(version)?.includes(wanted)) return version;
     }
     return null;
   }
 
-  async #parse(schema: Schema): Promise<ParsedSchema | Failure> {
-    const resolved = resolveSchema(this.image, schema);
-    return isFailure(resolved) ? resolved : this.#options.checker.parse(resolved);
+  #strictness(isLenient: boolean): Strictness {
+    if (isLenient) return "lenient";
+    return this.#options.isStrict ? "strict" : "default";
   }
+
+  async #parse(schema: Schema, options: ParseOptions): Promise<ParsedSchema | Failure> {
+    const resolved = resolveSchema(this.image, schema);
+    return isFailure(resolved) ? resolved : this.#options.checker.parse(resolved, options);
+  }
+}
+
+function sorted(references: readonly SchemaReference[]): SchemaReference[] {
+  return references.toSorted((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
 }
 
 function cannotCompare({ version }: StoredVersion, { error, message }: Failure): Failure {

@@ -34,7 +34,7 @@ import type { RegistryStore } from "./store.ts";
 export class SchemaRequests {
   readonly #store: RegistryStore;
   readonly #checker: SharedChecker;
-  readonly #normalizedFingerprints = new WeakMap<StoredVersion, string>();
+  readonly #normalizedFingerprints = new WeakMap<StoredVersion, readonly string[]>();
 
   constructor(store: RegistryStore, options: SharedCheckerOptions) {
     this.#store = store;
@@ -66,7 +66,7 @@ export class SchemaRequests {
           ? null
           : call.checkDescribe(request.subject);
       const schema =
-        checkReadable(versionsOf(image, request)) ?? (await checks.storedFormOf(request));
+        checkReadable(versionsOf(image, request)) ?? (await checks.storedFormOf(request, "find"));
       if (isFailure(schema)) return schema;
       const found = lookUpSchema(image, { ...request, schema });
       if (isFailure(found)) return checkReadable([]) ?? found;
@@ -79,11 +79,11 @@ export class SchemaRequests {
     call: RegistryCall,
   ): Promise<CompatibilityResult | Failure> {
     return this.#withChecks(request, call, async (checks) => {
-      const schema = await checks.storedFormOf(request);
+      const schema = await checks.storedFormOf(request, "add");
       if (isFailure(schema)) return schema;
       const comparisons = comparisonsFor(checks.image, { ...request, schema });
       if (isFailure(comparisons)) return comparisons;
-      const messages = await checks.findIncompatibilities(schema, comparisons);
+      const messages = await checks.findIncompatibilities({ ...request, schema }, comparisons);
       return isFailure(messages) ? messages : { isCompatible: messages.length === 0, messages };
     });
   }
@@ -95,7 +95,7 @@ export class SchemaRequests {
   ): Promise<SchemaVersion | Failure> {
     const { image } = checks;
     const { subject, id, version } = request;
-    const schema = await checks.storedFormOf(request);
+    const schema = await checks.storedFormOf(request, "add");
     if (isFailure(schema)) return schema;
     const basis = basisOf(image, { subject, schema });
     if (typeof basis !== "string") return basis;
@@ -103,8 +103,8 @@ export class SchemaRequests {
     const reply = this.#store.replyWithoutWriting(image, command);
     if (reply !== null) return reply;
     // The plan accepts an id only in IMPORT mode, which does not check compatibility.
-    const comparisons = id === undefined ? requiredComparisons(image, subject) : [];
-    const messages = await checks.findIncompatibilities(schema, comparisons);
+    const comparisons = id === undefined ? requiredComparisons(image, command) : [];
+    const messages = await checks.findIncompatibilities(command, comparisons);
     if (isFailure(messages)) return messages;
     if (messages.length === 0) return this.#store.write(command, checker.remainingMs());
     return failure(
@@ -125,7 +125,9 @@ export class SchemaRequests {
       const image = await this.#store.read(call.timeoutMs);
       if (isFailure(image)) return image;
       const normalizedFingerprints = this.#normalizedFingerprints;
-      return handle(new SchemaChecks({ image, call, checker, normalizedFingerprints }), checker);
+      const { isStrict } = this.#store;
+      const checks = new SchemaChecks({ image, call, checker, isStrict, normalizedFingerprints });
+      return handle(checks, checker);
     });
   }
 }
@@ -137,7 +139,7 @@ function comparisonsFor(
 ): Comparison[] | Failure {
   if (version === undefined) {
     const isRegistered = findSchema(image, { subject, schema }) !== undefined;
-    return isRegistered ? [] : requiredComparisons(image, subject);
+    return isRegistered ? [] : requiredComparisons(image, { subject, schema });
   }
   const found = getVersion(image, { subject, version });
   if (isFailure(found)) return version === "latest" ? [] : found;

@@ -9,6 +9,7 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { Schema, SchemaChecker } from "@sordini/base/schemas";
+import { jsonBytesOf } from "@sordini/coordinators/schemas";
 import type { Call } from "../admission/caller.ts";
 import { clientShare, schemaCheckBytesMax, schemaCheckOverheadBytes } from "../limits.ts";
 
@@ -56,11 +57,15 @@ export class SharedChecker {
       return failure("THROTTLING_QUOTA_EXCEEDED", message);
     }
     const deadlineMs = clock.monotonicMs() + timeoutMs;
-    const bytes = schema.schema.length + (1 + schema.references.length) * schemaCheckOverheadBytes;
+    const bytes =
+      schema.schema.length +
+      jsonBytesOf(schema.metadata) +
+      (1 + schema.references.length) * schemaCheckOverheadBytes;
     this.#bytes.acquire(user, bytes);
     try {
       return await handle({
-        parse: (resolved) => this.#run(user, deadlineMs, () => checker.parse(resolved)),
+        parse: (resolved, options) =>
+          this.#run(user, deadlineMs, () => checker.parse(resolved, options)),
         compare: (pair) => this.#run(user, deadlineMs, () => checker.compare(pair)),
         remainingMs: () => Math.max(0, deadlineMs - clock.monotonicMs()),
       });

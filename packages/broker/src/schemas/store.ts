@@ -70,6 +70,10 @@ export class RegistryStore {
     this.#runtime.onMetadata();
   }
 
+  get isStrict(): boolean {
+    return this.#options.view.setting("sordini.schema.registry.strict");
+  }
+
   context(nextOffset: Offset = 0): RegistryContext {
     const { view, memoryBytesMax = Number.POSITIVE_INFINITY } = this.#options;
     const bytesMax = Math.min(view.setting("sordini.schema.registry.max.bytes"), memoryBytesMax);

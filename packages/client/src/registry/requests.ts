@@ -5,8 +5,10 @@ import {
   registryModes,
   type Schema,
   schemaBytesMax,
+  type SchemaMetadata,
   type SchemaReference,
   schemaTypes,
+  type SubjectOptionChanges,
 } from "@sordini/base/schemas";
 import { latestSchemaVersion, type RequestOf, type schemaRegistryService } from "@sordini/rpc";
 import { SordiniError } from "../errors.ts";
@@ -39,6 +41,7 @@ interface ConvertedFields {
   readonly subject?: string | null;
   readonly version?: number | "latest" | undefined;
   readonly schema?: Schema;
+  readonly options?: SubjectOptionChanges;
 }
 
 /** Converts the request of an operation. Throws if one of its fields is invalid. */
@@ -47,9 +50,11 @@ export function toMessage<Name extends RegistryOperationName>(
   request: RegistryRequest<Name>,
 ): ExecuteMessage {
   checkTypes(request, fieldTypes);
-  const { subject, version, schema, ...others } = request as ConvertedFields;
+  const { subject, version, schema, options, ...others } = request as ConvertedFields;
   const message: ExecuteMessage = { ...others, ...schema, references: [], operation };
   if (schema !== undefined) message.references = [...schema.references];
+  if (schema?.metadata !== undefined) message.metadataJson = JSON.stringify(schema.metadata);
+  if (options !== undefined) message.optionsJson = JSON.stringify(options);
   if (version !== undefined) message.version = toVersionNumber(version);
   if (subject === null) message.isGlobal = true;
   else if ("subject" in request) message.subject = requireString(subject, "subject");
@@ -73,7 +78,7 @@ export function toSchema(given: NewSchema): Schema {
     const shape = "{ schemaType, schema, references }";
     throw invalid(`Expected an object ${shape} for a schema, got ${formatValue(given)}`);
   }
-  const { schemaType = "AVRO", schema, references = [] } = given;
+  const { schemaType = "AVRO", schema, references = [], metadata } = given;
   checkTypes({ schemaType }, { schemaType: schemaTypes });
   const bytes = Buffer.byteLength(requireString(schema, "schema"));
   if (bytes > schemaBytesMax) {
@@ -82,7 +87,38 @@ export function toSchema(given: NewSchema): Schema {
   }
   checkArray(references, "references");
   for (const reference of references) checkReference(reference);
-  return { schemaType, schema, references };
+  if (metadata === undefined) return { schemaType, schema, references };
+  checkMetadata(metadata);
+  return { schemaType, schema, references, metadata };
+}
+
+const configTypes = {
+  level: compatibilityLevels,
+  normalize: "boolean",
+  validateNewSchemas: "boolean",
+  validateFields: "boolean",
+  validateRules: "boolean",
+  compatibilityPolicy: ["STRICT", "LENIENT"],
+  compatibilityGroup: "string",
+} as const;
+
+/** Throws for an unknown option or a value of the wrong type, which the registry would ignore. */
+export function checkConfig(changes: SubjectOptionChanges): void {
+  const known = [...Object.keys(configTypes), "defaultMetadata", "overrideMetadata"];
+  checkOptionNames(changes, { subject: "updateConfig", known });
+  const given = Object.entries(changes).filter(([, value]) => value !== null);
+  checkTypes(Object.fromEntries(given), configTypes);
+  checkMetadata(changes.defaultMetadata ?? {});
+  checkMetadata(changes.overrideMetadata ?? {});
+}
+
+function checkMetadata(metadata: SchemaMetadata): void {
+  checkOptionNames(metadata, { subject: "metadata", known: ["tags", "properties", "sensitive"] });
+  const { tags = {}, properties = {}, sensitive = [] } = metadata;
+  for (const list of [...Object.values(tags), Object.values(properties), sensitive]) {
+    checkArray(list, "A list of names in metadata");
+    for (const value of list) requireString(value, "A value in metadata");
+  }
 }
 
 /** Throws unless each value is absent or at least its minimum. */

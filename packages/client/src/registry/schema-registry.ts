@@ -4,9 +4,10 @@ import type {
   RegistryResponse,
 } from "@sordini/base/schemas";
 import { type ErrorCode, SordiniError } from "../errors.ts";
+import { checkTypes } from "../options.ts";
 import type { RegistryCallOptions, SchemaRegistry } from "../types/schema-registry.ts";
 import { RegistryCalls, type RegistryContext } from "./calls.ts";
-import { checkMinimums, fieldsOf, toSchema } from "./requests.ts";
+import { checkConfig, checkMinimums, fieldsOf, toSchema } from "./requests.ts";
 
 /** The errors with which the registry reports that the target of a deletion is gone. */
 const alreadyDeleted: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
@@ -106,7 +107,18 @@ function settingMethods(calls: RegistryCalls) {
       return (await calls.call("getCompatibility", request, options)).level;
     },
     async setCompatibility(subject, level, options = {}) {
+      checkTypes({ level: level ?? null }, { level: "string" });
       await calls.call("setCompatibility", { subject, level, ...fieldsOf(options) }, options);
+    },
+    async getConfig(subject = null, options = {}) {
+      const request = { subject, ...fieldsOf(options, ["defaultToGlobal"]) };
+      return calls.call("getCompatibility", request, options);
+    },
+    async updateConfig(subject, changes, options = {}) {
+      checkConfig(changes);
+      const { level, ...others } = changes;
+      const request = { subject, level, options: others, ...fieldsOf(options) };
+      await calls.call("setCompatibility", request, options);
     },
     async clearCompatibility(subject, options = {}) {
       const request = { subject, ...fieldsOf(options) };

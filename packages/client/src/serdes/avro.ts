@@ -62,7 +62,7 @@ export function avro(schema: AvroSchema, options: AvroOptions = {}): Serde<unkno
     readerOf: (writer) => avroValueReader({ reader: own, writer: parseAvro(writer).type }),
     converterTo(latest) {
       const pair = { reader: parseAvro(latest).type, writer: own };
-      const [problem] = compareAvro(pair, "strict");
+      const [problem] = compareAvro(pair);
       if (problem !== undefined) throw new SchemaError(problem.message);
       const read = avroValueReader(pair);
       return (payload) => avroFromValue(pair.reader, read(payload));

@@ -1,13 +1,16 @@
 import type {
   CompatibilityLevel,
   CompatibilityResult,
+  CompatibilitySetting,
   Referrer,
   RegisteredSchema,
   RegistryDescription,
   RegistryMode,
+  SchemaMetadata,
   SchemaReference,
   SchemaType,
   SchemaVersion,
+  SubjectOptionChanges,
   SubjectVersion,
 } from "@sordini/base/schemas";
 
@@ -84,9 +87,20 @@ export interface SchemaRegistry {
     level: CompatibilityLevel,
     options?: RegistryCallOptions,
   ): Promise<void>;
+  /** Like `getCompatibility`, but also returns the options, such as `normalize`. */
+  getConfig(
+    subject?: string | null,
+    options?: RegistrySettingOptions,
+  ): Promise<CompatibilitySetting>;
+  /** Changes the level and the options that `changes` names. Null removes an option. */
+  updateConfig(
+    subject: string | null,
+    changes: SubjectOptionChanges & { readonly level?: CompatibilityLevel | undefined },
+    options?: RegistryCallOptions,
+  ): Promise<void>;
   /**
-   * Removes a subject's level, or resets the global one for null. Returns the level that applied
-   * before the call's last attempt.
+   * Removes a subject's level and options, or the global ones for null. Returns the level that
+   * applied before the call's last attempt.
    */
   clearCompatibility(
     subject: string | null,
@@ -114,6 +128,8 @@ export interface NewSchema {
   readonly schema: string;
   /** The registered versions that the text refers to. Default: none. */
   readonly references?: readonly SchemaReference[] | undefined;
+  /** Properties such as the owner. Default: the metadata of the subject's latest version. */
+  readonly metadata?: SchemaMetadata | undefined;
 }
 
 /** The option that every call to the schema registry has. */

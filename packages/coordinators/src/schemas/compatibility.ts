@@ -1,8 +1,8 @@
 import { type Failure, isFailure } from "@sordini/base";
-import type { CompatibilityLevel, Schema } from "@sordini/base/schemas";
+import type { CompatibilityLevel, Schema, SchemaRequest } from "@sordini/base/schemas";
 import { type RegistryImage, type StoredVersion, versionsOf } from "./image.ts";
 import { dependenciesOf } from "./references.ts";
-import { compatibilityOf } from "./settings.ts";
+import { configOf, withNextVersion } from "./settings.ts";
 
 /** One check of a new schema against an existing version. */
 export interface Comparison {
@@ -12,9 +12,16 @@ export interface Comparison {
 }
 
 /** Returns the checks that a subject's next version must pass, starting with the latest version. */
-export function requiredComparisons(image: RegistryImage, subject: string): Comparison[] {
-  const level = compatibilityOf(image, subject);
-  const versions = versionsOf(image, { subject }).reverse();
+export function requiredComparisons(
+  image: RegistryImage,
+  { subject, schema }: SchemaRequest,
+): Comparison[] {
+  const { level, compatibilityGroup } = configOf(image, subject);
+  const groupOf = ({ metadata }: Schema) =>
+    compatibilityGroup && (metadata?.properties ?? {})[compatibilityGroup];
+  const versions = versionsOf(image, { subject })
+    .filter((version) => groupOf(version) === groupOf(schema))
+    .reverse();
   const compared = level.endsWith("_TRANSITIVE") ? versions : versions.slice(0, 1);
   return compared.flatMap((version) => comparisonsWith(version, level));
 }
@@ -29,8 +36,8 @@ export function comparisonsWith(version: StoredVersion, level: CompatibilityLeve
 }
 
 /**
- * Summarizes everything in the image on which the validity and the compatibility of a new schema
- * depend. The checks run on a committed image, outside of the plan. Their result still holds in
+ * Summarizes everything in the image on which the validity, compatibility and metadata of a new
+ * schema depend. The checks run on a committed image, outside of the plan. Their result still holds in
  * any image that has the same basis.
  */
 export function basisOf(
@@ -39,8 +46,11 @@ export function basisOf(
 ): string | Failure {
   const dependencies = dependenciesOf(image, schema);
   if (isFailure(dependencies)) return dependencies;
-  const comparisons = requiredComparisons(image, subject);
+  const comparisons = requiredComparisons(image, { subject, schema });
+  const { level: _, ...options } = configOf(image, subject);
+  const inherited = versionsOf(image, { subject }).at(-1)?.metadata;
   return [
+    JSON.stringify([options, inherited, withNextVersion(image, subject, schema.metadata)]),
     ...dependencies.map(({ version }) => `references ${version.fingerprint}`),
     ...comparisons.map(({ version, direction }) => `${direction} ${version.fingerprint}`),
   ].join();

@@ -1,6 +1,7 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
 import type { RegistryRequest } from "@sordini/base/schemas";
 import { type Change, tombstonesOf } from "./commands.ts";
+import { contentOf } from "./fingerprint.ts";
 import { referrersOf, type RegistryImage, type StoredVersion } from "./image.ts";
 import { getVersion, getVersions } from "./queries.ts";
 import type { RegistryRecord } from "./records.ts";
@@ -55,8 +56,7 @@ export function deleteVersion(
   if (refused !== null) return refused;
   const reply = { version };
   if (permanent) return { records: removalOf(image, [stored]), reply };
-  const { id, guid, schemaType, schema, references } = stored;
-  const value = { id, guid, schemaType, schema, references, deleted: true };
+  const value = { id: stored.id, guid: stored.guid, ...contentOf(stored), deleted: true };
   return { records: [{ kind: "schema", subject, version, value }], reply };
 }
 

@@ -1,29 +1,44 @@
 import { hyphenatedUuid, utf8Encode, viewOf } from "@sordini/base";
 import type { Schema, SchemaReference } from "@sordini/base/schemas";
+import { isSameMetadata } from "./metadata.ts";
 
 /**
- * Returns a UUID that depends only on the schema's type, text and references. It is the guid of
- * every schema that this registry stores. MD5 has collisions, so `isSameSchema` decides equality.
+ * Returns a UUID that depends only on the schema's content. It is the guid of every schema that
+ * this registry stores. MD5 has collisions, so `isSameSchema` decides equality.
  */
-export function fingerprintOf({ schemaType, schema, references }: Schema): string {
-  const head = JSON.stringify([schemaType, ...references.map(fieldsOf)]);
-  return hyphenatedUuid(md5(utf8Encode(head + schema)));
+export function fingerprintOf(schema: Schema): string {
+  return hyphenatedUuid(md5(utf8Encode(headOf(schema) + schema.schema)));
 }
 
 export function isSameSchema(a: Schema, b: Schema): boolean {
-  return a.schema === b.schema && hasSameTypeAndReferences(a, b);
-}
-
-export function hasSameTypeAndReferences(a: Schema, b: Schema): boolean {
   return (
+    a.schema === b.schema &&
     a.schemaType === b.schemaType &&
     a.references.length === b.references.length &&
-    a.references.every((each, i) => isSameReference(each, b.references[i] as SchemaReference))
+    a.references.every((each, i) => isSameReference(each, b.references[i])) &&
+    isSameMetadata(a.metadata, b.metadata)
   );
 }
 
-function isSameReference(a: SchemaReference, b: SchemaReference): boolean {
-  return a.version === b.version && a.subject === b.subject && a.name === b.name;
+/** Returns a test for the schemas that have these references, in any order. */
+export function referenceMatcher(wanted: readonly SchemaReference[]): (schema: Schema) => boolean {
+  const byName = new Map(wanted.map((reference) => [reference.name, reference]));
+  return ({ references }) =>
+    references.length === wanted.length &&
+    references.every((each) => isSameReference(each, byName.get(each.name)));
+}
+
+function isSameReference(a: SchemaReference, b: SchemaReference | undefined): boolean {
+  return a.version === b?.version && a.subject === b.subject && a.name === b.name;
+}
+
+/** Returns only the fields that make up a schema's identity. */
+export function contentOf({ schemaType, schema, references, metadata }: Schema): Schema {
+  return { schemaType, schema, references, ...(metadata && { metadata }) };
+}
+
+function headOf({ schemaType, references, metadata }: Schema): string {
+  return JSON.stringify([schemaType, ...references.map(fieldsOf), ...(metadata ? [metadata] : [])]);
 }
 
 function fieldsOf({ name, subject, version }: SchemaReference): unknown[] {

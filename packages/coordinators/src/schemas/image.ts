@@ -1,23 +1,21 @@
 import type { Offset } from "@sordini/base";
-import type {
-  CompatibilityLevel,
-  RegistryMode,
-  SchemaVersion,
-  SubjectVersion,
-} from "@sordini/base/schemas";
+import type { RegistryMode, SchemaVersion, SubjectVersion } from "@sordini/base/schemas";
 import { PersistentMap } from "@sordini/metadata";
 import { entryOverheadBytes } from "./limits.ts";
-import type { RegistryRecord } from "./records.ts";
+import { jsonBytesOf } from "./metadata.ts";
+import type { ConfigValue, RegistryRecord } from "./records.ts";
 
 /** The state that `_schemas` describes. It is immutable, and successive images share structure. */
 export interface RegistryImage extends Indexes {
   /** The settings, by `scopeKey`. */
-  readonly compatibility: PersistentMap<string, CompatibilityLevel>;
+  readonly compatibility: PersistentMap<string, ConfigValue>;
   readonly mode: PersistentMap<string, RegistryMode>;
   /** The highest id that any schema has ever had. */
   readonly maxId: number;
   /** The estimated memory of all versions. */
   readonly versionBytes: number;
+  /** The estimated memory of the options in `compatibility`. */
+  readonly optionBytes: number;
   /**
    * True if another registry wrote the latest record. This registry then refuses all changes until
    * an operator takes the topic over. Only the latest record counts, so compaction cannot bring
@@ -65,6 +63,7 @@ export const emptyImage: RegistryImage = {
   mode: PersistentMap.empty(),
   maxId: 0,
   versionBytes: 0,
+  optionBytes: 0,
   hasOtherWriter: false,
   spellings: PersistentMap.empty(),
   uncommitted: PersistentMap.empty(),
@@ -148,18 +147,31 @@ function updateIndexes(
 }
 
 /** Returns the estimated memory of the image. */
-export function imageBytes({ versionBytes, compatibility, mode }: RegistryImage): number {
-  return versionBytes + (compatibility.size + mode.size) * entryOverheadBytes;
+export function imageBytes({
+  versionBytes,
+  optionBytes,
+  compatibility,
+  mode,
+}: RegistryImage): number {
+  return versionBytes + optionBytes + (compatibility.size + mode.size) * entryOverheadBytes;
 }
 
 /**
  * A string takes up to two bytes for each character. A version and each of its references are also
  * index entries, whose keys repeat their subjects.
  */
-function bytesOf({ subject, schema, references }: SchemaVersion): number {
+function bytesOf({ subject, schema, references, metadata }: SchemaVersion): number {
   const length = references.reduce(
     (sum, reference) => sum + reference.name.length + 2 * reference.subject.length,
     schema.length + 2 * subject.length,
   );
-  return 2 * length + (1 + references.length) * entryOverheadBytes;
+  return 2 * length + jsonBytesOf(metadata) + (1 + references.length) * entryOverheadBytes;
+}
+
+/** Returns the memory of a setting that `entryOverheadBytes` does not cover. */
+export function optionBytesOf(config: ConfigValue | null | undefined): number {
+  const { defaultMetadata, overrideMetadata, compatibilityGroup = "" } = config ?? {};
+  return (
+    jsonBytesOf(defaultMetadata) + jsonBytesOf(overrideMetadata) + 2 * compatibilityGroup.length
+  );
 }

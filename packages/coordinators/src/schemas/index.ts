@@ -1,6 +1,6 @@
 export * from "./commands.ts";
 export * from "./compatibility.ts";
-export { fingerprintOf } from "./fingerprint.ts";
+export { contentOf, fingerprintOf, referenceMatcher } from "./fingerprint.ts";
 export {
   emptyImage,
   findVersion,
@@ -10,9 +10,18 @@ export {
 } from "./image.ts";
 export * from "./limits.ts";
 export * from "./machine.ts";
+export { jsonBytesOf, matchesMetadata, mergeMetadata } from "./metadata.ts";
 export * from "./queries.ts";
 export type { RegistryRecord } from "./records.ts";
 export * from "./references.ts";
-export { compatibilityOf, describeRegistry, getCompatibility, getMode } from "./settings.ts";
+export {
+  compatibilityOf,
+  configOf,
+  describeRegistry,
+  getCompatibility,
+  getMode,
+  nextMetadata,
+  withNextVersion,
+} from "./settings.ts";
 export { checkSchema } from "./validate.ts";
 export * from "./visibility.ts";

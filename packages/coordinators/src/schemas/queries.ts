@@ -12,7 +12,7 @@ import type {
   SubjectVersion,
   VersionRequest,
 } from "@sordini/base/schemas";
-import { hasSameTypeAndReferences, isSameSchema } from "./fingerprint.ts";
+import { contentOf, isSameSchema } from "./fingerprint.ts";
 import {
   findVersion,
   referrersOf,
@@ -22,6 +22,7 @@ import {
   versionsOf,
 } from "./image.ts";
 import { listedEntryLength, listedSchemasLengthMax } from "./limits.ts";
+import { jsonLengthOf } from "./metadata.ts";
 import { checkVersion } from "./validate.ts";
 import { mayReadAny, type RegistryView } from "./visibility.ts";
 
@@ -64,13 +65,6 @@ export function findSchema(
   return versionsOf(image, request).findLast((each) => isSameSchema(each, request.schema));
 }
 
-/** Returns the versions whose text may be equivalent to the schema's, latest first. */
-export function similarVersions(image: RegistryImage, request: SchemaInSubject): StoredVersion[] {
-  return versionsOf(image, request)
-    .filter((each) => hasSameTypeAndReferences(each, request.schema))
-    .reverse();
-}
-
 /** Like `findSchema`, but returns SUBJECT_NOT_FOUND or SCHEMA_NOT_FOUND if there is none. */
 export function lookUpSchema(
   image: RegistryImage,
@@ -99,8 +93,7 @@ export function getSchema(
     const name = "id" in request ? request.id : quoted(request.guid);
     return failure("SCHEMA_NOT_FOUND", `Schema ${name} not found`);
   }
-  const { id, guid, schemaType, schema, references } = first;
-  return { id, guid, schemaType, schema, references };
+  return { id: first.id, guid: first.guid, ...contentOf(first) };
 }
 
 export function listSubjects(view: RegistryView, filter: SubjectFilter): string[] | Failure {
@@ -139,10 +132,10 @@ export function listSchemas(
 }
 
 /** Estimates the length of a version in a response. Its names can be far longer than its schema. */
-function listedLengthOf({ subject, schema, references }: SchemaVersion): number {
+function listedLengthOf({ subject, schema, references, metadata }: SchemaVersion): number {
   return references.reduce(
     (sum, reference) => sum + listedEntryLength + reference.name.length + reference.subject.length,
-    listedEntryLength + subject.length + schema.length,
+    listedEntryLength + subject.length + schema.length + jsonLengthOf(metadata),
   );
 }
 
@@ -180,6 +173,6 @@ function checkListedSubjects(subjects: readonly string[]): Failure | null {
 
 /** Removes the fields that are internal to the image. */
 export function toSchemaVersion(stored: SchemaVersion): SchemaVersion {
-  const { subject, version, id, guid, schemaType, schema, references, deleted } = stored;
-  return { subject, version, id, guid, schemaType, schema, references, deleted };
+  const { subject, version, id, guid, deleted } = stored;
+  return { subject, version, id, guid, ...contentOf(stored), deleted };
 }

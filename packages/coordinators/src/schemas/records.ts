@@ -7,8 +7,10 @@ import {
   type Schema,
   type SchemaReference,
   schemaTypes,
+  type SubjectOptions,
   type SubjectVersion,
 } from "@sordini/base/schemas";
+import { asObject, mergeMetadata, readOptions } from "./metadata.ts";
 import { isInContext, isPositiveInt32 } from "./validate.ts";
 
 // The records of `_schemas` are JSON, in the format that Confluent's registry and Karapace use.
@@ -28,7 +30,7 @@ export type Entry =
   | ({ readonly kind: "schema"; readonly value: SchemaValue | null } & SubjectVersion)
   /** Soft-deletes the subject's existing versions up to `value`. */
   | { readonly kind: "deleteSubject"; readonly subject: string; readonly value: number | null }
-  | Setting<"compatibility", CompatibilityLevel>
+  | Setting<"compatibility", ConfigValue>
   | Setting<"mode", RegistryMode>
   /** The highest id ever used. It outlives the schema that had the id. */
   | { readonly kind: "maxId"; readonly value: number | null }
@@ -40,6 +42,11 @@ interface Setting<Kind, Value> {
   /** Null for the global setting. */
   readonly subject: string | null;
   readonly value: Value | null;
+}
+
+/** It has at least one field. */
+export interface ConfigValue extends SubjectOptions {
+  readonly compatibilityLevel?: CompatibilityLevel;
 }
 
 export interface SchemaValue extends Schema {
@@ -102,7 +109,8 @@ function jsonOf(entry: Entry): Json {
   switch (entry.kind) {
     case "schema": {
       const { subject, version } = entry;
-      const { id, guid, schemaType, references, schema, deleted } = entry.value as SchemaValue;
+      const { id, guid, schemaType, references, metadata, schema, deleted } =
+        entry.value as SchemaValue;
       return {
         subject,
         version,
@@ -110,6 +118,7 @@ function jsonOf(entry: Entry): Json {
         guid,
         ...(schemaType !== "AVRO" && { schemaType }),
         ...(references.length > 0 && { references }),
+        metadata,
         schema,
         deleted,
       };
@@ -117,7 +126,7 @@ function jsonOf(entry: Entry): Json {
     case "deleteSubject":
       return { subject: entry.subject, version: entry.value };
     case "compatibility":
-      return { compatibilityLevel: entry.value };
+      return { ...entry.value };
     case "mode":
       return { mode: entry.value };
     case "maxId":
@@ -152,8 +161,7 @@ function entryOf({ keytype, subject = null, version }: Json, value: Json): Entry
     return unknownEntry;
   }
   if (keytype === "CONFIG") {
-    const level = compatibilityLevels.find((each) => each === value["compatibilityLevel"]);
-    return { kind: "compatibility", subject, value: level ?? null };
+    return { kind: "compatibility", subject, value: configValueOf(value) };
   }
   if (keytype === "MODE") {
     const name = value["mode"] === "READONLY_OVERRIDE" ? "READONLY" : value["mode"];
@@ -172,18 +180,27 @@ function entryOf({ keytype, subject = null, version }: Json, value: Json): Entry
   return unknownEntry;
 }
 
+/** Returns the valid fields of a CONFIG record's value, or null if it has none. */
+export function configValueOf(value: Json): ConfigValue | null {
+  const level = compatibilityLevels.find((each) => each === value["compatibilityLevel"]);
+  const config = { ...readOptions(value), ...(level && { compatibilityLevel: level }) };
+  return Object.keys(config).length === 0 ? null : config;
+}
+
 function schemaValueOf(value: Json): SchemaValue | null {
   const { id, guid, schema, deleted } = value;
   const schemaType = schemaTypes.find((each) => each === (value["schemaType"] ?? "AVRO"));
   const references = value["references"] ?? [];
   if (!isPositiveInt32(id) || typeof schema !== "string" || schemaType === undefined) return null;
   if (!Array.isArray(references) || !references.every(isReference)) return null;
+  const metadata = mergeMetadata(value["metadata"]);
   return {
     id,
     guid: typeof guid === "string" ? guid.toLowerCase() : undefined,
     schemaType,
     schema,
     references: references.map(({ name, subject, version }) => ({ name, subject, version })),
+    ...(metadata && { metadata }),
     deleted: deleted === true,
   };
 }
@@ -205,8 +222,4 @@ function parseObject(text: string): Json {
     if (error instanceof SyntaxError) return {};
     throw error;
   }
-}
-
-function asObject(value: unknown): Json {
-  return typeof value === "object" && value !== null ? (value as Json) : {};
 }

@@ -97,7 +97,7 @@ function chooseVersion(image: RegistryImage, command: RegisterCommand): number |
   if (invalid !== null) return invalid;
   if (id === undefined && version !== next) {
     const message = `The next version of subject ${quoted(subject)} is ${next}, not ${version}`;
-    return failure("INVALID_SCHEMA_VERSION", message);
+    return failure("INVALID_SCHEMA", message);
   }
   // An import may restore a soft-deleted version, but only with the same id.
   const replaced = findVersion(image, { subject, version });

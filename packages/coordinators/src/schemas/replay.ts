@@ -3,6 +3,7 @@ import type { PersistentMap } from "@sordini/metadata";
 import { fingerprintOf } from "./fingerprint.ts";
 import {
   type LoggedRecord,
+  optionBytesOf,
   type RegistryImage,
   scopeKey,
   versionsOf,
@@ -69,8 +70,11 @@ function replayContents(image: RegistryImage, { offset, record }: LoggedRecord):
       return versionsOf(image, record)
         .filter(({ version }) => version <= (record.value ?? 0))
         .reduce(withSoftDeleted, image);
-    case "compatibility":
-      return { ...image, compatibility: withSetting(image.compatibility, record) };
+    case "compatibility": {
+      const replaced = image.compatibility.get(scopeKey(record.subject));
+      const optionBytes = image.optionBytes - optionBytesOf(replaced) + optionBytesOf(record.value);
+      return { ...image, optionBytes, compatibility: withSetting(image.compatibility, record) };
+    }
     case "mode":
       return { ...image, mode: withSetting(image.mode, record) };
     case "maxId":

@@ -1,12 +1,15 @@
 import { type Failure, failure, quoted } from "@sordini/base";
 import {
+  type CompatibilityChange,
   type CompatibilityLevel,
   compatibilityLevels,
   type CompatibilitySetting,
+  metadataLengthMax,
   type ModeSetting,
   type RegistryDescription,
   type RegistryMode,
   registryModes,
+  type SchemaMetadata,
   type Scope,
   schemasTopic,
   type SetModeRequest,
@@ -14,13 +17,45 @@ import {
 } from "@sordini/base/schemas";
 import { type Change, type RegistryContext, tombstonesOf } from "./commands.ts";
 import { type RegistryImage, scopeKey, versionsOf } from "./image.ts";
-import type { RegistryRecord } from "./records.ts";
+import { mergeMetadata, readOptions, versionProperty } from "./metadata.ts";
+import { configValueOf, type RegistryRecord } from "./records.ts";
 import { checkSubject } from "./validate.ts";
 
 /** Returns the level that applies to a subject, or the global level for null. */
 export function compatibilityOf(image: RegistryImage, subject: string | null): CompatibilityLevel {
-  const levels = image.compatibility;
-  return levels.get(scopeKey(subject)) ?? levels.get(scopeKey(null)) ?? "BACKWARD";
+  return configOf(image, subject).level;
+}
+
+/** Returns the level and the options of a subject. Each that it lacks is the global one. */
+export function configOf(
+  { compatibility }: RegistryImage,
+  subject: string | null,
+): CompatibilitySetting {
+  const merged = { ...compatibility.get(scopeKey(null)), ...compatibility.get(scopeKey(subject)) };
+  const { compatibilityLevel: level = "BACKWARD", ...options } = merged;
+  return { level, ...options };
+}
+
+/** Returns the metadata of a subject's next version. Without its own, it has the latest one's. */
+export function nextMetadata(
+  image: RegistryImage,
+  subject: string,
+  own: SchemaMetadata | undefined,
+): SchemaMetadata | undefined {
+  const { defaultMetadata, overrideMetadata } = configOf(image, subject);
+  const specific = own ?? versionsOf(image, { subject }).at(-1)?.metadata;
+  return mergeMetadata(defaultMetadata, specific, overrideMetadata);
+}
+
+/** Sets `versionProperty` to the subject's next version, if the metadata has that property. */
+export function withNextVersion(
+  image: RegistryImage,
+  subject: string,
+  metadata: SchemaMetadata | undefined,
+): SchemaMetadata | undefined {
+  if (metadata?.properties?.[versionProperty] === undefined) return metadata;
+  const next = (versionsOf(image, { subject, deleted: true }).at(-1)?.version ?? 0) + 1;
+  return mergeMetadata(metadata, { properties: { [versionProperty]: String(next) } });
 }
 
 /** Returns the mode that applies to a subject, or the global mode for null. */
@@ -32,9 +67,9 @@ export function getCompatibility(
   image: RegistryImage,
   { subject, defaultToGlobal = false }: SettingRequest,
 ): CompatibilitySetting | Failure {
-  if (subject === null || defaultToGlobal || image.compatibility.has(scopeKey(subject))) {
-    return { level: compatibilityOf(image, subject) };
-  }
+  if (subject === null || defaultToGlobal) return configOf(image, subject);
+  const own = image.compatibility.get(scopeKey(subject));
+  if (own !== undefined) return { level: compatibilityOf(image, subject), ...readOptions(own) };
   const message = `Subject ${quoted(subject)} has no compatibility level of its own`;
   return failure("SUBJECT_COMPATIBILITY_NOT_SET", message);
 }
@@ -51,17 +86,25 @@ export function getMode(
 
 export function setCompatibility(
   image: RegistryImage,
-  { subject, level }: Scope & CompatibilitySetting,
+  { subject, level, options }: Scope & CompatibilityChange,
 ): Change<CompatibilitySetting> | Failure {
-  if (!compatibilityLevels.includes(level)) {
+  if (level !== undefined && !compatibilityLevels.includes(level)) {
     const levels = compatibilityLevels.join(", ");
     const message = `Invalid compatibility level ${quoted(level)}. Use one of ${levels}.`;
     return failure("INVALID_COMPATIBILITY_LEVEL", message);
   }
-  const reply = { level };
-  if (image.compatibility.get(scopeKey(subject)) === level) return { records: [], reply };
+  const before = image.compatibility.get(scopeKey(subject)) ?? null;
+  const compatibilityLevel = level ?? before?.compatibilityLevel;
+  const value = configValueOf({ ...before, ...options, compatibilityLevel });
+  const reply = { level: level ?? compatibilityOf(image, subject) };
+  const text = JSON.stringify(value);
+  if (text === JSON.stringify(before)) return { records: [], reply };
+  if (value === null) return clearCompatibility(image, { subject });
+  if (text.length > metadataLengthMax) {
+    return notPermitted(`The options are longer than ${metadataLengthMax} characters`);
+  }
   const refused = checkScope(subject) ?? checkNotReadOnly(image, subject);
-  return refused ?? { records: [{ kind: "compatibility", subject, value: level }], reply };
+  return refused ?? { records: [{ kind: "compatibility", subject, value }], reply };
 }
 
 export function clearCompatibility(

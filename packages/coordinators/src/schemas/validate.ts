@@ -1,6 +1,7 @@
 import { type Failure, failure, quoted, utf8Encode } from "@sordini/base";
-import { type Schema, schemaBytesMax, schemaTypes } from "@sordini/base/schemas";
+import { metadataLengthMax, type Schema, schemaBytesMax, schemaTypes } from "@sordini/base/schemas";
 import { dependenciesMax, int32Max, nameLengthMax } from "./limits.ts";
+import { jsonLengthOf } from "./metadata.ts";
 
 /** Returns whether a value can be an id or a version. */
 export function isPositiveInt32(value: unknown): value is number {
@@ -31,7 +32,7 @@ export function checkVersion(version: number): Failure | null {
 }
 
 /** Checks the limits of a schema. Only a `SchemaChecker` can tell whether its text is valid. */
-export function checkSchema({ schemaType, schema, references }: Schema): Failure | null {
+export function checkSchema({ schemaType, schema, references, metadata }: Schema): Failure | null {
   if (!schemaTypes.includes(schemaType)) {
     const message = `Unknown schema type ${quoted(schemaType)}. Use ${schemaTypes.join(", ")}.`;
     return failure("INVALID_SCHEMA", message);
@@ -39,6 +40,12 @@ export function checkSchema({ schemaType, schema, references }: Schema): Failure
   if (schema.length > schemaBytesMax || utf8Encode(schema).length > schemaBytesMax) {
     const message = `The schema is larger than the limit of ${schemaBytesMax} bytes`;
     return failure("SCHEMA_TOO_LARGE", message);
+  }
+  if (jsonLengthOf(metadata) > metadataLengthMax) {
+    return failure(
+      "SCHEMA_TOO_LARGE",
+      `The metadata is longer than ${metadataLengthMax} characters`,
+    );
   }
   if (references.length > dependenciesMax) {
     const count = references.length;

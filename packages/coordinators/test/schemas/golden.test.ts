@@ -51,7 +51,7 @@ class Script {
         return registry.run(this.#check(command));
       case "check":
         this.#checked = this.#check(command);
-        return requiredComparisons(registry.image, subject).map(
+        return requiredComparisons(registry.image, this.#checked).map(
           ({ direction, version }) => `${direction} ${version.version}`,
         );
       case "write":

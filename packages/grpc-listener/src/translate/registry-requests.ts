@@ -1,10 +1,11 @@
 import { quoted } from "@sordini/base";
-import type {
-  CompatibilityLevel,
-  RegistryMode,
-  RegistryLeaderOperation,
-  RegistryRequest,
-  SchemaType,
+import {
+  type CompatibilityLevel,
+  metadataLengthMax,
+  type RegistryMode,
+  type RegistryLeaderOperation,
+  type RegistryRequest,
+  type SchemaType,
 } from "@sordini/base/schemas";
 import {
   latestSchemaVersion,
@@ -55,7 +56,8 @@ const readers: { [Name in RegistryLeaderOperation]: (message: Message) => Regist
     getCompatibility: settingOf,
     setCompatibility: (message) => ({
       ...scopeOf(message),
-      level: message.level as CompatibilityLevel,
+      level: (message.level || undefined) as CompatibilityLevel | undefined,
+      options: parseObject(message.optionsJson, "options"),
     }),
     clearCompatibility: scopeOf,
     getRegistryMode: settingOf,
@@ -88,6 +90,7 @@ function schemaOf(message: Message) {
       subject,
       version,
     })),
+    metadata: parseObject(message.metadataJson, "metadata"),
   };
   return { subject: message.subject, schema, normalize: message.normalize };
 }
@@ -102,4 +105,23 @@ function settingOf(message: Message) {
 
 function scopeOf({ subject, isGlobal }: Message) {
   return { subject: isGlobal ? null : subject };
+}
+
+/** The registry ignores malformed fields, so only the size and the depth are checked here. */
+function parseObject(json: string, name: string): object | undefined {
+  if (json === "") return undefined;
+  try {
+    const value: unknown = json.length > metadataLengthMax ? null : JSON.parse(json);
+    if (typeof value === "object" && value !== null && hasDepthAtMost(value, 4)) return value;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  throw invalidRequest(
+    `The ${name} must be a JSON object of at most ${metadataLengthMax} characters and 4 levels`,
+  );
+}
+
+function hasDepthAtMost(value: unknown, depth: number): boolean {
+  if (typeof value !== "object" || value === null) return true;
+  return depth > 0 && Object.values(value).every((item) => hasDepthAtMost(item, depth - 1));
 }

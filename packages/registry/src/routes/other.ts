@@ -11,10 +11,6 @@ export const otherRoutes: Routes = {
     throw unsupported("contexts; remove /contexts/... from the registry's URL");
   },
 
-  "GET /subjects/:subject/metadata": () => {
-    throw unsupported("metadata");
-  },
-
   "POST /subjects/:subject/versions/:version/tags": () => {
     throw unsupported("tags");
   },
@@ -25,3 +21,19 @@ export const otherRoutes: Routes = {
     throw new RestError(404, "Sordini's schema registry has no associations");
   },
 };
+
+/** Returns the routes by which tools identify a registry. */
+export function identityRoutes(clusterId: () => string): Routes {
+  return {
+    "GET /v1/metadata/id": () => {
+      const clusters = {
+        "kafka-cluster": clusterId(),
+        "schema-registry-cluster": "schema-registry",
+      };
+      return { scope: { path: [], clusters } };
+    },
+
+    // Tools choose their requests by this version, so it is that of the API that Sordini follows.
+    "GET /v1/metadata/version": () => ({ version: "8.2.3", commitId: "sordini" }),
+  };
+}

@@ -1,15 +1,17 @@
-import { readLevel, readMode } from "../bodies.ts";
+import { readConfig, readMode } from "../bodies.ts";
 import type { Handler, Routes } from "./route.ts";
 
 const getLevel: Handler = async (request, registry) => {
   const options = { defaultToGlobal: request.flag("defaultToGlobal"), signal: request.signal };
-  return { compatibilityLevel: await registry.getCompatibility(request.scope, options) };
+  const { level, ...others } = await registry.getConfig(request.scope, options);
+  return { compatibilityLevel: level, ...others };
 };
 
 const setLevel: Handler = async (request, registry) => {
-  const compatibility = await readLevel(request);
-  await registry.setCompatibility(request.scope, compatibility, { signal: request.signal });
-  return { compatibility };
+  const changes = await readConfig(request);
+  await registry.updateConfig(request.scope, changes, { signal: request.signal });
+  const { level, ...others } = changes;
+  return { compatibility: level, ...others };
 };
 
 const clearLevel: Handler = async ({ scope, signal }, registry) => ({

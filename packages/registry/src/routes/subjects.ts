@@ -1,5 +1,6 @@
 import { type SchemaRegistry, type SchemaVersion, SordiniError } from "@sordini/client";
 import { readSchema } from "../bodies.ts";
+import { RestError } from "../errors.ts";
 import { inRequestedFormat } from "../schema-format.ts";
 import type { RestRequest } from "../request.ts";
 import { versionJson } from "../responses.ts";
@@ -15,7 +16,7 @@ export const subjectRoutes: Routes = {
 
   "POST /subjects/:subject": async (request, registry) => {
     const { subject, signal } = request;
-    const { schema } = await readSchema(request);
+    const { schema } = await readSchema(request, registry);
     const options = { normalize: request.flag("normalize"), deleted: request.flag("deleted") };
     const found = await registry.lookUp(subject, schema, { ...options, signal });
     return versionJson(await inRequestedFormat(found, request, registry));
@@ -24,6 +25,22 @@ export const subjectRoutes: Routes = {
   "DELETE /subjects/:subject": (request, registry) => {
     const { subject, signal } = request;
     return registry.deleteSubject(subject, { permanent: request.flag("permanent"), signal });
+  },
+
+  "GET /subjects/:subject/metadata": async (request, registry) => {
+    const { subject, signal } = request;
+    const options = { deleted: request.flag("deleted"), signal };
+    // A subject is listed before the others that start with its name.
+    const { length: limit } = await registry.listVersions(subject, options);
+    const versions = await registry.listSchemas({ ...options, prefix: subject, limit });
+    const [keys, values] = [request.queries("key"), request.queries("value")];
+    const found = versions
+      .filter((version) => version.subject === subject)
+      .findLast(({ metadata }) =>
+        keys.every((key, i) => metadata?.properties?.[key] === values[i]),
+      );
+    if (found !== undefined) return versionJson(await inRequestedFormat(found, request, registry));
+    throw new RestError("SCHEMA_NOT_FOUND", "Schema not found: no version has this metadata");
   },
 
   "GET /subjects/:subject/versions": (request, registry) => {
@@ -35,7 +52,7 @@ export const subjectRoutes: Routes = {
 
   "POST /subjects/:subject/versions": async (request, registry) => {
     const { subject, signal } = request;
-    const { schema, ...numbers } = await readSchema(request);
+    const { schema, ...numbers } = await readSchema(request, registry);
     const options = { ...numbers, normalize: request.flag("normalize"), signal };
     // The response omits the text, so that a client keeps using the form in which it sent it.
     const { id, guid, version } = await registry.register(subject, schema, options);
@@ -81,10 +98,16 @@ async function checkCompatibility(
   version: number | "latest" | undefined,
 ): Promise<object> {
   const { subject, signal } = request;
-  const { schema } = await readSchema(request);
+  const { schema } = await readSchema(request, registry);
   const options = { version, normalize: request.flag("normalize"), signal };
-  const { isCompatible, messages } = await registry.checkCompatibility(subject, schema, options);
-  return { is_compatible: isCompatible, ...(request.flag("verbose") && { messages }) };
+  try {
+    const { isCompatible, messages } = await registry.checkCompatibility(subject, schema, options);
+    return { is_compatible: isCompatible, ...(request.flag("verbose") && { messages }) };
+  } catch (error) {
+    const isInvalid = error instanceof SordiniError && error.code === "INVALID_SCHEMA";
+    if (!isInvalid || !request.flag("verbose")) throw error;
+    return { is_compatible: false, messages: [error.message] };
+  }
 }
 
 /** Applies the parameters `deleted`, `deletedOnly`, `offset` and `limit` to a listing. */

@@ -16930,6 +16930,12 @@ export namespace sordini {
                 /** ExecuteRequest force. */
                 force: boolean;
 
+                /** ExecuteRequest metadataJson. */
+                metadataJson: string;
+
+                /** ExecuteRequest optionsJson. */
+                optionsJson: string;
+
                 /**
                  * Creates a new ExecuteRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -17024,6 +17030,12 @@ export namespace sordini {
 
                     /** ExecuteRequest force */
                     force?: (boolean|null);
+
+                    /** ExecuteRequest metadataJson */
+                    metadataJson?: (string|null);
+
+                    /** ExecuteRequest optionsJson */
+                    optionsJson?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

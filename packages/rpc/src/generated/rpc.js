@@ -24479,6 +24479,8 @@ export const sordini = $root.sordini = (() => {
                 ExecuteRequest.prototype.mode = "";
                 ExecuteRequest.prototype.defaultToGlobal = false;
                 ExecuteRequest.prototype.force = false;
+                ExecuteRequest.prototype.metadataJson = "";
+                ExecuteRequest.prototype.optionsJson = "";
 
                 ExecuteRequest.create = function(properties) {
                     return new ExecuteRequest(properties);
@@ -24534,6 +24536,10 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(160).bool(message.defaultToGlobal);
                     if (message.force != null && $Object.hasOwnProperty.call(message, "force") && message.force !== false)
                         writer.uint32(168).bool(message.force);
+                    if (message.metadataJson != null && $Object.hasOwnProperty.call(message, "metadataJson") && message.metadataJson !== "")
+                        writer.uint32(178).string(message.metadataJson);
+                    if (message.optionsJson != null && $Object.hasOwnProperty.call(message, "optionsJson") && message.optionsJson !== "")
+                        writer.uint32(186).string(message.optionsJson);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -24753,6 +24759,24 @@ export const sordini = $root.sordini = (() => {
                                     message.force = value;
                                 else
                                     delete message.force;
+                                continue;
+                            }
+                        case 22: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.metadataJson = value;
+                                else
+                                    delete message.metadataJson;
+                                continue;
+                            }
+                        case 23: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.optionsJson = value;
+                                else
+                                    delete message.optionsJson;
                                 continue;
                             }
                         }

@@ -41,7 +41,7 @@ const promotions: Partial<Record<AvroType["kind"], readonly AvroType["kind"][]>>
  */
 export function compareAvro(
   root: { reader: AvroType; writer: AvroType },
-  strictness: Strictness,
+  strictness: Strictness = "strict",
 ): Incompatibility[] {
   const problems: Incompatibility[] = [];
   const visited = new Map<AvroType, Set<AvroType>>();

@@ -128,10 +128,9 @@ class Decoder {
     return option;
   }
 
-  /** The parser allows no character in a name that JSON would have to escape. */
   #name(name: string): string {
     this.#spend(name.length);
-    return `"${name}"`;
+    return JSON.stringify(name);
   }
 
   #spend(characters: number): void {

@@ -63,7 +63,7 @@ const draft7 = new Map([
   ...expect(exclusiveBounds, Number.isFinite, "a number"),
   ...expect(counts, isInt32, "a 32-bit integer"),
   ...expect(["multipleOf"], isPositive, "a positive number"),
-  ...expect(["$id"], isString, "a string"),
+  ...expect(["$id", "$schema"], isString, "a string"),
 ]);
 
 const draft4 = new Map([...draft7, ...expect(exclusiveBounds, isBoolean, "true or false")]);

@@ -40,16 +40,16 @@ test("64-bit integers are exact, with and without quotes", () => {
 
 test("messageName selects a message, with or without its package", () => {
   expect(hex(codec.fromJson("{}", { messageName: "shop.Cart" }))).toBe("0202");
-  // Line has the index 1, because the map's entry type comes first.
-  expect(hex(codec.fromJson('{"sku": "a"}', { messageName: "Cart.Line" }))).toBe("0402020a0161");
-  expect(decodeHex("0402020a0161")).toBe('{"sku":"a"}');
+  // Line has the index 0, because the text declares no message for the map's entries.
+  expect(hex(codec.fromJson('{"sku": "a"}', { messageName: "Cart.Line" }))).toBe("0402000a0161");
+  expect(decodeHex("0402000a0161")).toBe('{"sku":"a"}');
   expect(() => codec.fromJson("{}", { messageName: "Line" })).toThrow(
     'The schema has no message "Line". Use one of: shop.Order, shop.Cart, shop.Cart.Line.',
   );
 });
 
-test("reads the path of Confluent's JavaScript client, which does not count map entries", () => {
-  expect(decodeHex("0402000a0161")).toBe('{"sku":"a"}');
+test("reads the path of Confluent's Python client, which counts map entries", () => {
+  expect(decodeHex("0402020a0161")).toBe('{"sku":"a"}');
 });
 
 test("reads the payloads of kafkajs's client, which have no path", () => {
@@ -99,3 +99,23 @@ test("random bytes are decoded or refused with a SchemaError", () => {
     { numRuns: 500 },
   );
 });
+
+test.each([
+  { isNormalizedByClient: false, path: "040004", nested: ["TagsEntry", "Start", "Stop"] },
+  { isNormalizedByClient: true, path: "040002", nested: ["Start", "Stop"] },
+])(
+  "Java's indexes name the same message in the stored text: %j",
+  ({ path, nested, ...options }) => {
+    const sent = proto3(`message Trip {
+    repeated TagsEntry tags = 1;
+    message TagsEntry { option map_entry = true; string key = 1; string value = 2; }
+    message Start { string from = 1; }
+    message Stop { string at = 1; }
+  }`);
+    const schema = protobufFormat.parse(sent, options).normalized;
+    expect(schema.match(/(?<= message )\w+/g)).toEqual(nested);
+    const stored = protobufFormat.codec({ ...sent, schema });
+    expect(stored.toJson(Buffer.from(`${path}0a0161`, "hex"))).toBe('{"at":"a"}');
+    expect(hex(stored.fromJson("{}", { messageName: "Trip.Stop" }))).toBe(path);
+  },
+);

@@ -136,7 +136,7 @@ describe("an invalid schema", () => {
 
   test("is refused if an import is invalid, circular or only indirect", () => {
     const parseWith = (imports: Record<string, string>) => () =>
-      protobufFormat.parse(proto3('import "a"; message M { B b = 1; }', imports));
+      protobufFormat.parse(proto3('import "a"; message M { B b = 1; }', imports), strict);
     expect(parseWith({ a: "message {" })).toThrow('The import "a" is invalid. Line 1, column 9');
     expect(parseWith({ a: 'import "b";', b: 'import "a";' })).toThrow('"a" imports itself');
     expect(parseWith({ a: 'import "b";', b: "message B {}" })).toThrow('M.b uses "B"');

@@ -54,9 +54,10 @@ export function isLoopbackAddress(address: string | undefined): boolean {
 /**
  * A page can replace `User-Agent` in some browsers, it can suppress `Referer`, and a GET over plain
  * HTTP has neither `Origin` nor `Sec-Fetch-Site`. But a browser adds `Accept-Language` to every
- * request that lacks it, and no page can set or remove `Accept-Encoding`.
+ * request that lacks it, and a page can only change its value. The console is only for browsers.
  */
-function mayBeBrowser({ env }: HttpRequest): boolean {
+function mayBeBrowser({ env, req }: HttpRequest): boolean {
+  if (req.path.startsWith("/ui")) return true;
   const { headers } = env.incoming;
   if (["origin", "referer", "sec-fetch-site"].some((name) => name in headers)) return true;
   if (headers["user-agent"]?.startsWith("Mozilla/")) return true;

@@ -32,6 +32,7 @@ const registryPaths = [
   "compatibility",
   "contexts",
   "associations",
+  "v1/metadata",
 ];
 
 /** Returns all routes of the HTTP listener. */

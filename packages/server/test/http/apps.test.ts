@@ -385,9 +385,16 @@ describe.skipIf(externalAddress === undefined)("connections from the network", (
     ["attacker.", 421],
     ["broker1:8080", 200],
     ["sordini.default.svc.cluster.local", 200],
-  ])("without a login, the host %s gets status %i", async (host, status) => {
+  ])("without a login, the host %s gets status %i in a browser", async (host, status) => {
     const listeners = `PLAINTEXT://${externalAddress}:9092,CONTROLLER://localhost:9093`;
     const { send } = await serve({ listeners }, externalAddress);
-    expect((await send("/subjects", { headers: { host } })).status).toBe(status);
+    const statusFor = async (headers: object, path = "/subjects") =>
+      (await send(path, { headers: { host, ...headers } })).status;
+    expect(await statusFor({ "user-agent": "Mozilla/5.0" })).toBe(status);
+    // This is the most that a page can do to look like another program.
+    expect(await statusFor({ "user-agent": "Java/21", "accept-language": "" })).toBe(status);
+    expect(await statusFor(fromConsole, "/ui/session")).toBe(status);
+    expect(await statusFor({ "user-agent": "Java/21" })).toBe(200);
+    expect(await statusFor({ "accept-language": "*", "sec-fetch-mode": "cors" })).toBe(200);
   });
 });

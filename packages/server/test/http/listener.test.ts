@@ -151,13 +151,15 @@ describe("routes", () => {
     ["localhost.attacker.example", 421],
   ])("the host %s gets status %i for metrics, and can always probe", async (host, status) => {
     const { url, metrics } = await serve({ "sordini.http.allowed.hosts": "node.example" });
-    expect(await get(metrics, { headers: { host } })).toMatch(`${status} `);
+    expect(await get(metrics, { headers: { host, "accept-language": "en" } })).toMatch(
+      `${status} `,
+    );
     expect(await get(`${url}/healthz/live`, { headers: { host } })).toBe("200 live");
   });
 
   test("by default, a foreign host is refused on the loopback address of a wildcard", async () => {
     const { metrics } = await serve({ "sordini.http.listeners": "http://:0" });
-    const options = { headers: { host: "attacker.example" } };
+    const options = { headers: { host: "attacker.example", "accept-language": "en" } };
     expect(await get(metrics.replace("0.0.0.0", "127.0.0.1"), options)).toMatch(/^421 /);
   });
 });

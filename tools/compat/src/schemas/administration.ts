@@ -53,7 +53,7 @@ async function registration(subject: Administration, refuses: Refuses): Promise<
   assert.equal(await subject.isCompatible(compatible), true);
   assert.equal(await subject.isCompatible(incompatible), false);
   await refuses(42201, subject.isCompatible('{"type": "unknown"}'));
-  await refuses(409, subject.register(incompatible));
+  await refuses(40901, subject.register(incompatible));
   assert.notEqual(await subject.register(compatible), id);
   assert.deepEqual(await subject.listVersions(), [1, 2]);
 }

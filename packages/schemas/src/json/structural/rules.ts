@@ -106,15 +106,16 @@ function compareItems(pair: Pair, comparer: ShapeComparer): Problem[] {
   return problems;
 }
 
-/** A name in `required` counts only if the reader also declares the property. */
+/** A name in `required` counts only if its schema also declares the property. */
 function compareRequired(pair: Pair): Problem[] {
   const { read = [], written = [] } = valuesOf<string[]>(pair, "required");
   const declared = entriesOf(pair.reader, "properties");
-  const present = new Set(written);
+  const known = entriesOf(pair.writer, "properties");
+  const present = new Set(written.filter((name) => known.has(name)));
   const hasDefault = (schema: unknown) => isRecord(schema) && "default" in schema;
   const isUnrestricted = (name: string) =>
     pair.reader.child(declared.get(name)).kind === "any" &&
-    !entriesOf(pair.writer, "properties").has(name) &&
+    !known.has(name) &&
     undeclaredSchema(pair.writer, name) === true;
   return read
     .filter((name) => declared.has(name) && !present.has(name))

@@ -13,6 +13,8 @@ export interface Shape {
   readonly keywords: ReadonlyMap<string, unknown>;
   /** The branches of an `allOf`, an `anyOf` or a `oneOf`. Other kinds have none. */
   readonly branches?: readonly Shape[];
+  /** For an implicit `allOf`, the schema object whose keywords it groups. */
+  readonly splitFrom?: unknown;
   /** Returns the shape of a subschema in `keywords`. */
   readonly child: (schema: unknown) => Shape;
 }
@@ -68,13 +70,17 @@ class Shapes {
     if (known !== undefined) return known;
     const keywords = upgradeKeywords(isRecord(schema) ? schema : {}, draft);
     if (draft >= 2019) keywords.delete("format");
+    if (draft >= 2019 && keywords.has("contains"))
+      keywords.set("minContains", keywords.get("minContains") ?? 1);
     const child = (inner: unknown) => this.of(this.#documents.child(inner, source));
     const plain = { kind: schema === false ? "none" : "any", keywords, child };
     // This entry ends a cycle of references that never descends into the value.
     this.#known.set(schema, plain);
     const branches = this.#partsOf(plain, source);
     const shape =
-      branches.length > 1 ? { ...plain, kind: "allOf", branches } : (branches[0] ?? plain);
+      branches.length > 1
+        ? { ...plain, kind: "allOf", branches, splitFrom: schema }
+        : (branches[0] ?? plain);
     this.#known.set(schema, shape);
     return shape;
   }
@@ -98,7 +104,13 @@ class Shapes {
     for (const kind of ["allOf", "anyOf", "oneOf"].filter((key) => keywords.has(key))) {
       const listed = keywords.get(kind) as unknown[];
       const distinct = new Map(listed.map((branch) => [JSON.stringify(branch), branch]));
-      parts.push({ ...plain, kind, branches: [...distinct.values()].map(child) });
+      const branches = [...distinct.values()].flatMap((branch) => {
+        const shape = child(branch);
+        // In the newer drafts, each part of an implicit `allOf` counts as a branch of its own.
+        const isSplit = source.draft >= 2019 && shape.splitFrom === branch;
+        return isSplit ? (shape.branches ?? []) : shape;
+      });
+      parts.push({ ...plain, kind, branches });
     }
     return parts;
   }

@@ -9,7 +9,8 @@ import type { Users, UsersOptions } from "./users.ts";
 export function createRegistryApp(users: Users, { http, log }: UsersOptions): Hono<AppEnv> {
   const routes = new Hono<AppEnv>();
   routes.use(checkOrigin(http), admitUser(users, { clientId: "sordini-schema-registry" }));
-  routes.route("/", createRegistryRoutes({ log }));
+  const clusterId = () => users.runningNode().metadata.clusterId ?? "";
+  routes.route("/", createRegistryRoutes({ log, clusterId }));
   routes.onError((error, context) => {
     const { status, message, challenges } = refusalOf(error, context, log);
     // Confluent's codes begin with the status, such as 40101.

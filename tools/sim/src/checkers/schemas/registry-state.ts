@@ -1,11 +1,17 @@
-import type { CompatibilityLevel, SchemaReference, SubjectVersion } from "@sordini/base/schemas";
+import type {
+  CompatibilityLevel,
+  SchemaMetadata,
+  SchemaReference,
+  SubjectVersion,
+} from "@sordini/base/schemas";
 
 // A naive model of the schema registry. It shares no code with the registry.
 
-/** Two schemas are equal if their texts and their references are. */
+/** Two schemas are equal if their texts, their references and their metadata are. */
 export interface Content {
   readonly schema: string;
   readonly references: readonly SchemaReference[];
+  readonly metadata?: SchemaMetadata | undefined;
 }
 
 export interface ModelVersion extends Content, SubjectVersion {
@@ -61,8 +67,8 @@ export function applyRecord(state: RegistryState, { key, value }: SchemasRecord)
   if (keytype !== "SCHEMA") return state;
   const old = findVersion(state, { subject, version });
   if (value === null) return { ...state, versions: state.versions.filter((it) => it !== old) };
-  const { id = 0, schema = "", references = [], deleted = false } = value;
-  const stored = { subject, version, id, schema, references, deleted };
+  const { id = 0, schema = "", references = [], metadata, deleted = false } = value;
+  const stored = { subject, version, id, schema, references, metadata, deleted };
   if (old === undefined) return { ...state, versions: [...state.versions, stored] };
   return { ...state, versions: state.versions.map((it) => (it === old ? stored : it)) };
 }
@@ -84,8 +90,9 @@ export function levelOf({ levels }: RegistryState, subject: string | null): Comp
 }
 
 /** Returns a text that is equal for equal schemas. */
-export function textOf({ schema, references }: Content): string {
-  return [schema, ...references.map(nameOf)].join(" with ");
+export function textOf({ schema, references, metadata }: Content): string {
+  const properties = Object.values(metadata?.properties ?? {});
+  return [schema, ...references.map(nameOf), ...properties].join(" with ");
 }
 
 export function nameOf({ subject, version }: SubjectVersion): string {

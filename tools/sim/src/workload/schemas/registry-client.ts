@@ -75,11 +75,11 @@ export class RegistryClient extends LoadLoop {
     const chance = this.#chance;
     const recent = state.versions.slice(-2);
     if (recent.length === 0 || chance.isHit(0.4)) return operations.listSchemas;
-    const { subject, id, schema, references } = chance.pick(recent);
+    const { subject, id, schema, references, metadata } = chance.pick(recent);
     return chance.pick<operations.Operation>([
       operations.getSchema(id),
       operations.getSchema(chance.between(1, id + 1)),
-      operations.lookUp(subject, { schema, references }),
+      operations.lookUp(subject, { schema, references, metadata }),
       operations.getLevel(subject),
     ]);
   }
@@ -94,7 +94,10 @@ export class RegistryClient extends LoadLoop {
       return operations.setLevel(chance.pick([subject, null]), chance.pick(compatibilityLevels));
     }
     if (draw < 0.6 || versions.length === 0) {
-      return operations.register(subject, this.#drawSchema(versions));
+      // Every version of this subject names its owner, so none of them inherits metadata.
+      const metadata =
+        subject === "shared" ? { properties: { owner: chance.pick(["a", "b"]) } } : undefined;
+      return operations.register(subject, { ...this.#drawSchema(versions), metadata });
     }
     // The newest version usually has the highest id, which must not be used again.
     const target = chance.pick(chance.isHit(0.6) ? versions.slice(-1) : versions);
