@@ -49,7 +49,9 @@ test("a comparison with exponentially many cases is ended by the deadline", asyn
     anyOf: [{ required: [`a${index}`] }, { required: [`b${index}`] }],
   }));
   const writer = resolved("JSON", { allOf: [...choices, { anyOf: [{ minimum: 1 }] }] });
-  expect(await hasty.compare({ writer, reader: resolved("JSON", { minimum: 0 }) })).toEqual({
+  expect(
+    await hasty.compare({ writer, strictness: "strict", reader: resolved("JSON", { minimum: 0 }) }),
+  ).toEqual({
     error: "INVALID_SCHEMA",
     message: "The schema is too complex to check. The work took longer than 50 ms",
   });

@@ -1,15 +1,23 @@
 import assert from "node:assert/strict";
 import { type Cluster, startCluster } from "@sordini/testing";
-import type { Connection } from "./adapter.ts";
+import type { Connection, SchemaAdapter } from "./adapter.ts";
 import { checkAdministration, refusalCheck } from "./administration.ts";
 import { examples, examplesWithReferences } from "./examples.ts";
 import { checkRoundTrips, type Roles, type Run } from "./round-trips.ts";
 
-export async function checkPlaintextCluster(run: Run): Promise<void> {
+/** `protobufSerdes` take part only in the Protobuf examples that have no references. */
+export async function checkPlaintextCluster(
+  run: Run,
+  protobufSerdes: readonly [string, SchemaAdapter][],
+): Promise<void> {
   await using cluster = await startCluster({ brokers: 3, http: true });
   const anyone = connectionsTo(cluster, { clientOptions: cluster.clientOptions });
   const roles = { admin: anyone, producer: anyone, consumer: anyone };
-  for (const example of examples) await checkRoundTrips(run, roles, example);
+  for (const example of examples) {
+    const isPlainProtobuf = example.schemaType === "PROTOBUF" && example.references.length === 0;
+    const adapters = new Map([...run.adapters, ...(isPlainProtobuf ? protobufSerdes : [])]);
+    if (adapters.size > 0) await checkRoundTrips({ ...run, adapters }, roles, example);
+  }
   await checkAdministration(run, anyone);
 }
 

@@ -19,6 +19,8 @@ export interface Example {
   readonly references: readonly { readonly name: string; readonly schema: string }[];
   /** The Protobuf message, within the package `shop`. */
   readonly messageName?: string;
+  /** A schema has one id for each way in which clients count its nested messages. Default: 1. */
+  readonly formsMax?: number;
   /** Whether records name their schema by a guid in a header. */
   readonly hasGuidHeader?: boolean;
 }
@@ -168,6 +170,12 @@ export const examples: readonly Example[] = [
   protobufEvolution,
   ...examplesWithReferences,
   nestedMessage("protobuf-nested", "message Gift { string note = 1; }"),
-  nestedMessage("protobuf-nested-after-map", "map<string, int32> lots = 1;"),
+  {
+    ...nestedMessage(
+      "protobuf-nested-after-map",
+      "map<string, int32> lots = 1; message Gift { string note = 1; }",
+    ),
+    formsMax: 2,
+  },
   ...examplesWithReferences.map(withGuidHeader),
 ];

@@ -28,8 +28,13 @@ export const knownFailures: readonly KnownFailure[] = [
     reason: "kafkajs's client takes the message indexes for a part of the message.",
   },
   {
-    checks: /after-map: (sordini|confluent-python) -> confluent-javascript$/,
-    error: /message index 1 out of range/,
+    checks: /after-map: confluent-(python|java) -> confluent-javascript$/,
+    error: /message index 2 out of range/,
     reason: "Confluent's JavaScript client does not count a map's entry type among the messages.",
+  },
+  {
+    checks: /after-map: confluent-javascript -> (sordini|confluent-java(-.*)?)$/,
+    error: /Gift|deep-equal/,
+    reason: "Confluent's JavaScript client registers a map's entry type, but does not count it.",
   },
 ];

@@ -1,17 +1,21 @@
-// `npm run task compat:schemas`: Sordini's schema registry with the SDK and three other clients.
+// `npm run task compat:schemas`: Sordini's schema registry with the SDK and four other clients.
 
+import assert from "node:assert/strict";
 import { parseArgs } from "node:util";
 import { MissingRuntimeError } from "../adapter.ts";
+import type { AdapterProcess } from "../clients/stdio-adapter.ts";
 import type { SchemaAdapter } from "./adapter.ts";
+import { javaSerdes, startConfluentJava } from "./clients/confluent-java.ts";
 import { confluentJavascript } from "./clients/confluent-javascript.ts";
 import { confluentPython } from "./clients/confluent-python.ts";
 import { kafkajs } from "./clients/kafkajs.ts";
 import { sordini } from "./clients/sordini.ts";
 import { checkPlaintextCluster, checkSecureCluster } from "./clusters.ts";
 import { print, Report } from "./report.ts";
+import { verdictRows } from "./verdict-table.ts";
 
 const clients = [sordini, kafkajs, confluentJavascript, confluentPython];
-const names = clients.map(({ name }) => name);
+const names = [...clients.map(({ name }) => name), "confluent-java"];
 
 const help = `Lets each client of the schema registry read what each client has written, in Avro,
 JSON Schema and Protobuf, and checks their administrative calls and their logins.
@@ -52,12 +56,32 @@ async function main(): Promise<number> {
       report.skip(client.name, error.message);
     }
   }
-  if (adapters.size === 0) return 1;
-  await checkPlaintextCluster({ adapters, report });
-  await checkSecureCluster({ adapters, report });
+  const java = command.client.includes("confluent-java") ? await openJava(report) : null;
+  cleanup.defer(() => java?.close());
+  if (adapters.size === 0 && java === null) return 1;
+  if (java !== null) await report.check("the recorded verdicts", () => checkVerdicts(java));
+  await checkPlaintextCluster({ adapters, report }, java === null ? [] : javaSerdes(java));
+  if (adapters.size > 0) await checkSecureCluster({ adapters, report });
   const totals = Object.entries(report.counts).filter(([, count]) => count > 0);
   print(`\n${totals.map(([outcome, count]) => `${count} ${outcome}`).join(", ")}`);
   return report.counts.FAILED === 0 ? 0 : 1;
+}
+
+async function openJava(report: Report): Promise<AdapterProcess | null> {
+  try {
+    return await startConfluentJava();
+  } catch (error) {
+    if (!(error instanceof MissingRuntimeError)) throw error;
+    report.skip("confluent-java", error.message);
+    return null;
+  }
+}
+
+async function checkVerdicts(java: AdapterProcess): Promise<void> {
+  for (const row of verdictRows) {
+    const verdict = await java.invoke("verdict", row);
+    assert.equal(verdict, row.confluent, `Confluent says ${String(verdict)}: ${row.text}`);
+  }
 }
 
 function parseCommand() {

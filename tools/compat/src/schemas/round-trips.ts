@@ -52,5 +52,6 @@ async function checkSameIds(
   const all = await withSdk(connection, (client) => client.schemaRegistry().listSchemas());
   const versions = all.filter(({ subject }) => subjects.has(subject));
   const ids = new Set(versions.map(({ id }) => id));
-  assert.equal(ids.size, example.versions.length, JSON.stringify(versions));
+  const forms = ids.size / example.versions.length;
+  assert.ok(forms >= 1 && forms <= (example.formsMax ?? 1), JSON.stringify(versions));
 }

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
-import { SchemaError } from "../src/format.ts";
-import { loadFormat } from "../src/load-format.ts";
-import { type VerdictRow, verdictRows } from "./verdict-table.ts";
+import { loadFormat, SchemaError } from "@sordini/schemas";
+import { type VerdictRow, verdictRows } from "../src/schemas/verdict-table.ts";
 
 test.each(verdictRows.map((row) => [row.text, row] as const))("%s", async (_, row) => {
   expect(await verdictOn(row)).toBe(row.sordini);

@@ -1,4 +1,4 @@
-// The tables in testdata/verdicts have one row per line:
+// The tables in testdata/schema-verdicts have one row per line:
 //
 //   valid | SCHEMA                       The verdict on a subject's first version.
 //   compatible | PREVIOUS ==> SCHEMA     The verdict on its second version, under BACKWARD.
@@ -10,7 +10,7 @@
 // We wrote the schemas. The verdicts were recorded from the parsers and compatibility checks of
 // Confluent Schema Registry 8.2.3, compiled from its source and called as its server calls them.
 // The server itself was not run, and json-sKema, which loads drafts 2019-09 and 2020-12, had the
-// version 0.29 instead of 0.30. `npm run compat:schemas` checks each verdict again.
+// version 0.29 instead of 0.30. `npm run task compat:schemas` checks each verdict again.
 import { readFileSync } from "node:fs";
 import { type ResolvedSchema, type SchemaType, schemaTypes } from "@sordini/base/schemas";
 
@@ -23,7 +23,10 @@ export interface VerdictRow {
 }
 
 export const verdictRows: readonly VerdictRow[] = schemaTypes.flatMap((type) =>
-  readFileSync(new URL(`../testdata/verdicts/${type.toLowerCase()}.txt`, import.meta.url), "utf8")
+  readFileSync(
+    new URL(`../../testdata/schema-verdicts/${type.toLowerCase()}.txt`, import.meta.url),
+    "utf8",
+  )
     .split(/\r?\n/)
     .filter((line) => line !== "" && !line.startsWith("#"))
     .map((line) => parseRow(type, line)),
