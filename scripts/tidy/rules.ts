@@ -142,6 +142,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "edge",
     imports: [
       "base",
+      "schemas",
       "records",
       "wire",
       "compression",
