@@ -156,6 +156,13 @@ test("a connection over its limit loses its largest incomplete message", async (
   await until(() => budgets.received.used === 0);
 });
 
+test("the largest batch fits into the budget, with the overhead of its chunks", async () => {
+  const stream = call(clientService.produce.path);
+  const field = Buffer.of(0xa2, 0x06, 0xfa, 0xff, 0xff, 0x3f); // An unknown field fills it.
+  stream.end(Buffer.concat([header(recordBatchBytesMax), field], 5 + recordBatchBytesMax));
+  expect(await statusOf(stream)).toBe("0 OK");
+});
+
 test("complete messages are released from the budget", async () => {
   const stream = call(clientService.produce.path);
   for (let index = 0; index < 100; index++) stream.write(Buffer.concat([header(0), header(0)]));

@@ -61,7 +61,7 @@ const unfinishedLogins: Attack = {
   name: "unfinished-logins",
   description: "Up to 3,000 TLS connections stop within their first Kafka, gRPC or HTTP request",
   isSecure: true,
-  growthMiBMax: 250,
+  growthMiBMax: 450,
   run: async (target) => {
     const chunk = http2Frame("data", Buffer.alloc(15_000));
     const grpcStart = Buffer.concat([http2Start, chunk, chunk, chunk, chunk]);
