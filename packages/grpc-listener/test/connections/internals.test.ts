@@ -61,7 +61,7 @@ test("grpc-js keeps no chunk of a message that it has assembled", async () => {
     return call as ReturnType<ServerInterceptor>;
   };
   const server = new Server({ interceptors: [interceptor] });
-  server.addService({ produce: clientService.produce } as never, { produce: () => undefined });
+  server.addService({ produce: clientService.produce }, { produce: () => undefined });
   const [near, far] = await tcpPair();
   server.createConnectionInjector(ServerCredentials.createInsecure()).injectConnection(far);
   const headers = { ":path": clientService.produce.path, "content-type": "application/grpc" };

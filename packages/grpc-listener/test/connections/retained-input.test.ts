@@ -22,7 +22,7 @@ test.each([1, 5_000, 16_384, 63_000])(
   },
 );
 
-test("chunks that fill their buffer are not copied, and it counts until the last is released", () => {
+test("chunks that fill their buffer are not copied, and are released together", () => {
   const input = new RetainedInput();
   const buffer = Buffer.alloc(readBytes);
   for (let position = 0; position < readBytes; position += 16_384) {

@@ -43,7 +43,7 @@ export class PendingConnections {
   /** The oldest connection comes first. */
   readonly #usages = new Map<PendingConnection, Usage>();
   #bytes = 0;
-  #poll: Timer | null = null;
+  #isPollScheduled = false;
 
   /** @param connectionsMax Returns the number of file descriptors that the pool may use now. */
   constructor(connectionsMax: () => number, log: LogSink) {
@@ -104,8 +104,10 @@ export class PendingConnections {
 
   /** Node reads TLS and HTTP/2 in native code, and emits no event for input that it discards. */
   #schedulePoll(): void {
-    this.#poll ??= systemTimers.after(pendingPollMs, () => {
-      this.#poll = null;
+    if (this.#isPollScheduled) return;
+    this.#isPollScheduled = true;
+    systemTimers.after(pendingPollMs, () => {
+      this.#isPollScheduled = false;
       for (const connection of this.#usages.keys()) this.charge(connection, 0);
       if (this.count > 0) this.#schedulePoll();
     });

@@ -34,16 +34,16 @@ export class InProcessCluster implements AsyncDisposable {
       const directory = mkdtempSync(join(cluster.#directory, "node-"));
       const controller = nodeId === 1 ? `,CONTROLLER://127.0.0.1:${controllerPort}` : "";
       const settings = {
-        "node.id": nodeId,
+        "node.id": String(nodeId),
         "process.roles": nodeId === 1 ? "broker,controller" : "broker",
         "controller.quorum.voters": `1@127.0.0.1:${controllerPort}`,
         listeners: `PLAINTEXT://127.0.0.1:${port}${controller}`,
         "log.dirs": join(directory, "data"),
-        "controlled.shutdown.enable": false,
-        "offsets.topic.num.partitions": 1,
-        "offsets.topic.replication.factor": 1,
-        "transaction.state.log.num.partitions": 1,
-        "transaction.state.log.replication.factor": 1,
+        "controlled.shutdown.enable": "false",
+        "offsets.topic.num.partitions": "1",
+        "offsets.topic.replication.factor": "1",
+        "transaction.state.log.num.partitions": "1",
+        "transaction.state.log.replication.factor": "1",
         "sordini.audit.log": cluster.#auditFileOf(nodeId),
         ...(await settingsOf(nodeId, directory)),
       };

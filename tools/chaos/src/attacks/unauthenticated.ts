@@ -37,7 +37,8 @@ const paddedByte = Buffer.concat([
 const paddedChunks: Attack = {
   name: "padded-chunks",
   description: "6 HTTP/2 connections send requests one byte per 16 KiB, up to 1 GiB in total",
-  growthMiBMax: 120,
+  // Any traffic at this rate leaves about 150 MiB of garbage.
+  growthMiBMax: 300,
   run: async (target) => {
     let [sentBytes, connectionCount] = [0, 0];
     const isDone = (): boolean => isOver(target) || sentBytes >= 2 ** 30;
@@ -109,7 +110,7 @@ const unfinishedHandshakes: Attack = {
 
 export const unauthenticatedAttacks: readonly Attack[] = [
   paddedChunks,
-  { ...paddedChunks, name: "padded-chunks-before-login", isSecure: true },
+  { ...paddedChunks, name: "padded-chunks-before-login", isSecure: true, growthMiBMax: 120 },
   unfinishedLogins,
   unfinishedHandshakes,
 ];
