@@ -11,7 +11,7 @@ import { adaptersDirectory, installDirectory, run } from "./install.ts";
 import { openStdioAdapter } from "./stdio-adapter.ts";
 
 /** The Kafka version. It must match `adapters/java/pom.xml`. */
-export const kafkaVersion = "4.3.1";
+export const kafkaVersion = "4.4.0";
 
 const options = ["-Xmx512m", "-XX:TieredStopAtLevel=1"];
 
