@@ -327,6 +327,10 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "The subscription pattern is invalid or too expensive.",
     "Correct or simplify it.",
   ],
+  REBOOTSTRAP_REQUIRED: [
+    "A Kafka client expected another broker or cluster at this address.",
+    "The client starts again from its bootstrap servers. If it repeats, check `advertised.listeners`.",
+  ],
   INCOMPATIBLE_SCHEMA: [
     "The schema breaks the subject's compatibility level.",
     "Change the field that the message names, or change the subject's level.",

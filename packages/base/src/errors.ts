@@ -113,6 +113,7 @@ const errorTable = {
   DUPLICATE_VOTER: { code: 126, retriable: false },
   VOTER_NOT_FOUND: { code: 127, retriable: false },
   INVALID_REGULAR_EXPRESSION: { code: 128, retriable: false },
+  REBOOTSTRAP_REQUIRED: { code: 129, retriable: false },
   // These are the errors of the schema registry. Their codes are those of Confluent's REST API, and
   // never appear in Kafka's protocol.
   INCOMPATIBLE_SCHEMA: { code: 409, retriable: false },

@@ -12,6 +12,7 @@ export * from "./events/index.ts";
 export * from "./fair-scheduler.ts";
 export * from "./fifo.ts";
 export * from "./hex.ts";
+export * from "./java-order.ts";
 export * from "./json.ts";
 export * from "./limits.ts";
 export * from "./persistent-problem-logger.ts";

@@ -40,6 +40,8 @@ export interface RequestedTopic {
 
 /** This broker's current view of the cluster's metadata. */
 export interface MetadataView {
+  /** The id of this node. */
+  readonly nodeId: NodeId;
   readonly clusterId: Uuid;
   /** The active controller, or -1 if this broker knows none. */
   readonly controllerId: NodeId;

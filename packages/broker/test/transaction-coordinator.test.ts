@@ -62,10 +62,12 @@ test("a new producer aborts its predecessor's transaction in one request", async
   expect(await zombie.end("commit")).toBe("PRODUCER_FENCED");
 });
 
-test("a transaction that exceeds its timeout is aborted and logged", async () => {
+test("a transaction that exceeds its timeout and the grace period is aborted and logged", async () => {
   const cluster = await TransactionCluster.create();
   await (await cluster.producer(2)).send(cluster.a, "slow");
-  await cluster.time.advance(10_100);
+  await cluster.time.advance(19_900);
+  expect(await cluster.transactionState()).toBe("Ongoing");
+  await cluster.time.advance(200);
   expect(await cluster.contentOf(cluster.a)).toEqual(["slow", "<abort>"]);
   const line = cluster.log.lines.find(({ message }) => message.includes("exceeded its timeout"));
   expect(line?.fields).toEqual({ transactionalId });

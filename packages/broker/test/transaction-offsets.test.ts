@@ -187,8 +187,10 @@ test("I34: a delayed copy of version 1 offsets does not join the next transactio
   expect(await commit(5, abandoned)).toBe("COORDINATOR_LOAD_IN_PROGRESS");
   await mark();
   expect(await s.run(s.stable())).toBe(9);
-  // A live producer confirms its offsets by repeating them.
-  expect([await commit(12), await commit(12)]).toEqual(["COORDINATOR_LOAD_IN_PROGRESS", "NONE"]);
+  expect(await commit(12)).toBe("NONE");
+  // A live producer that returns to an old connection confirms its offsets by repeating them.
+  expect(await commit(13, abandoned)).toBe("COORDINATOR_LOAD_IN_PROGRESS");
+  expect(await commit(13, abandoned)).toBe("NONE");
 });
 
 test("the marker of the previous transaction does not refuse version 2 offsets", async () => {

@@ -103,10 +103,6 @@ export const ignoredStaticSettings: IgnoredSettings = {
   "socket.receive.buffer.bytes": [integer("int"), "102400"],
   "socket.send.buffer.bytes": [integer("int"), "102400"],
   "telemetry.max.bytes": [integer("int", { min: 1 }), "1048576"],
-  "transaction.abort.timed.out.transaction.cleanup.interval.ms": [
-    integer("int", { min: 1 }),
-    "10000",
-  ],
   "transaction.remove.expired.transaction.cleanup.interval.ms": [
     integer("int", { min: 1 }),
     "3600000",

@@ -1,4 +1,4 @@
-import { clamped, integer } from "./config-types.ts";
+import { boolean, clamped, integer } from "./config-types.ts";
 import { clusterWide } from "./setting-types.ts";
 
 // The broker settings of the transaction coordinator. All are dynamic, so the coordinator reads
@@ -10,6 +10,21 @@ export const transactionSettings = {
     doc:
       "The maximum transaction timeout that a producer may request. An open transaction holds " +
       "back `read_committed` consumers until it ends or times out.",
+  }),
+  "transaction.abort.timed.out.transaction.cleanup.interval.ms": clusterWide("10000", {
+    type: integer("int", { min: 1 }),
+    doc:
+      "How long a transaction may exceed its timeout before it is aborted. Kafka looks for such " +
+      "transactions at this interval, so a late commit that can succeed there succeeds here. It " +
+      "does not delay the abort after an SDK producer has died.",
+  }),
+  "sordini.transactions.strict.connection.check": clusterWide("false", {
+    type: boolean(),
+    doc:
+      "Whether a producer of transaction protocol version 1 must repeat its commit, abort or " +
+      "offsets after every change of its connection or coordinator. By default it must do so " +
+      "only on a connection that it has replaced. This also stops a delayed request whose retry " +
+      "went to another broker, but kafkajs never repeats these requests and fails instead.",
   }),
   "transactional.id.expiration.ms": clusterWide("604800000", {
     type: integer("int", { min: 1 }),

@@ -109,7 +109,8 @@ export class KafkaServer {
     }
     const { listener, requestBytesMax, budgets, clock, timers } = this.#options;
     const close = (reason: string): void => connection.end(reason);
-    const login = new ConnectionLogin({ identity, address, listener, close });
+    const connectedAtMs = clock.monotonicMs();
+    const login = new ConnectionLogin({ identity, address, listener, connectedAtMs, close });
     const fetchSessions = new FetchSessions(broker, login, this.#fetchSessionCache);
     const pending = new Set<{ cancel(): void }>();
     const isClosed = (): boolean => !this.#connections.has(served);

@@ -4,6 +4,8 @@ import type { Millis } from "@sordini/base";
 export interface Caller {
   /** The client's `host:port`. */
   readonly address: string;
+  /** The monotonic time at which the connection's first request arrived, in Kafka's protocol. */
+  readonly connectedAtMs?: Millis | undefined;
   /** The name of the listener that accepted the connection. */
   readonly listener: string;
   /** The name that the client reports, for logs and quotas. It is not authenticated. */

@@ -85,6 +85,10 @@ export class ClusterView implements MetadataView {
     this.#configs = configs;
   }
 
+  get nodeId(): NodeId {
+    return this.#configs.brokerId ?? -1;
+  }
+
   get controllerId(): NodeId {
     return this.#active.known;
   }

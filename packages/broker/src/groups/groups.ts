@@ -36,6 +36,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
 import { checkRepeats } from "../coordinator/repeats.ts";
+import { ProducerConnections } from "../coordinator/producer-connections.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
 import { SettingsCache } from "../coordinator/settings-cache.ts";
 import { costPerTickMax, stableOffsetsWaitMsMax } from "../limits.ts";
@@ -82,6 +83,7 @@ export class Groups implements GroupsApi, MarkerWriter {
     const settings = new SettingsCache(options.view, groupSettingsOf);
     this.#settings = settings;
     const memory = new MemberMemory(options.log, () => settings.current.memberBytesMax);
+    const producerConnections = new ProducerConnections(options);
     const scheduler = new FairScheduler<object>({
       timers: options.timers,
       costPerTick: costPerTickMax,
@@ -95,7 +97,7 @@ export class Groups implements GroupsApi, MarkerWriter {
         keyName: "group",
         machine: groupStateMachine,
         createHandler: (shard) =>
-          new GroupShard(shard, { ...options, settings, memory, scheduler }),
+          new GroupShard(shard, { ...options, settings, memory, scheduler, producerConnections }),
         tooLargeError: ({ kind }) =>
           kind === "commitOffsets" ? "INVALID_COMMIT_OFFSET_SIZE" : "UNKNOWN_SERVER_ERROR",
       },

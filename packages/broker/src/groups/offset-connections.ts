@@ -1,32 +1,42 @@
-import { type Failure, failure, quoted, type TransactionRef } from "@sordini/base";
+import { BoundedMap, type Failure, failure, quoted, type TransactionRef } from "@sordini/base";
 import type { ProducerTransactionState } from "@sordini/replication";
-import type { CallerId } from "../admission/caller.ts";
+import type { Caller, CallerId } from "../admission/caller.ts";
+import type { ProducerConnections } from "../coordinator/producer-connections.ts";
 import { pendingEntriesMax } from "../limits.ts";
 
 /**
  * Keeps a delayed copy of a version 1 TxnOffsetCommit out of the producer's next transaction, where
  * its old offsets would replace newer ones (I34). Such a copy arrives on a connection that the
- * producer has abandoned. So when a producer's connection changes, it must repeat its request,
- * which only a live producer does (docs/adr/0037).
+ * producer has abandoned. So a request on a suspect connection must be repeated, which only a live
+ * producer does (docs/adr/0037 and 0087).
  */
 export class OffsetConnections {
   /** The connection of each producer's latest request, least recently used first. */
-  readonly #latest = new Map<number, CallerId>();
+  readonly #latest = new BoundedMap<number, CallerId>(pendingEntriesMax);
+  readonly #producers: ProducerConnections;
 
-  /** Returns null if the request cannot have been overtaken by another of its producer. */
+  constructor(producers: ProducerConnections) {
+    this.#producers = producers;
+  }
+
+  /** Returns null if the request is accepted, or the error that makes its producer repeat it. */
   check(
-    { transactionalId, producerId, producerEpoch, version }: TransactionRef,
-    connection: CallerId,
+    transaction: TransactionRef,
+    caller: Caller,
     state: ProducerTransactionState | undefined,
   ): Failure | null {
+    const { transactionalId, producerId, producerEpoch, version } = transaction;
     if (version === 2) return null;
-    const isSameConnection = this.#latest.get(producerId) === connection;
-    this.#remember(producerId, connection);
+    const isSameConnection = this.#latest.get(producerId) === caller.address;
+    this.#remember(producerId, caller.address);
     const isFirstOfEpoch = state?.epoch !== producerEpoch;
-    if (isSameConnection || isFirstOfEpoch) return null;
+    if (isSameConnection || isFirstOfEpoch || !this.#producers.isSuspect(transaction, caller)) {
+      this.#producers.onAccepted(transaction, caller);
+      return null;
+    }
     return failure(
       "COORDINATOR_LOAD_IN_PROGRESS",
-      `The offsets of ${quoted(transactionalId)} arrived on a new connection and may be a ` +
+      `The offsets of ${quoted(transactionalId)} arrived on another connection and may be a ` +
         "delayed copy; retry on the same connection to confirm them",
     );
   }
@@ -35,8 +45,5 @@ export class OffsetConnections {
   #remember(producerId: number, connection: CallerId): void {
     this.#latest.delete(producerId);
     this.#latest.set(producerId, connection);
-    if (this.#latest.size <= pendingEntriesMax) return;
-    const [oldest] = this.#latest.keys();
-    this.#latest.delete(oldest as number);
   }
 }

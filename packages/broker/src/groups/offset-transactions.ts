@@ -6,6 +6,7 @@ import type { Call } from "../admission/caller.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Conditions } from "../coordinator/conditions.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
+import type { ProducerConnections } from "../coordinator/producer-connections.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { Verification } from "../replicas/verifications.ts";
 import type { MarkerRequest, TransactionVerifier } from "../transaction-ports.ts";
@@ -14,6 +15,7 @@ import { OffsetConnections } from "./offset-connections.ts";
 
 export interface OffsetTransactionsOptions {
   readonly verifier: TransactionVerifier;
+  readonly producerConnections: ProducerConnections;
   readonly wheel: DeadlineWheel;
   /** Called when a write has ended, and may have changed the pending offsets. */
   readonly onWritten: () => void;
@@ -30,11 +32,12 @@ export class OffsetTransactions {
   readonly #options: OffsetTransactionsOptions;
   /** The fetches that are waiting for a marker. */
   readonly #fetches: Conditions;
-  readonly #connections = new OffsetConnections();
+  readonly #connections: OffsetConnections;
 
   constructor(shard: Shard<GroupTypes>, options: OffsetTransactionsOptions) {
     this.#shard = shard;
     this.#options = options;
+    this.#connections = new OffsetConnections(options.producerConnections);
     this.#fetches = new Conditions(options.wheel);
   }
 
@@ -55,7 +58,7 @@ export class OffsetTransactions {
     const refused =
       this.#shard.checkActive() ??
       checkWrite(transaction, verification, state) ??
-      this.#connections.check(transaction, caller.address, state);
+      this.#connections.check(transaction, caller, state);
     if (refused !== null) return call.respond(refused);
     await this.#shard.submit(command, call);
     this.#onWritten();

@@ -144,6 +144,7 @@ export interface ListenerSupport {
 export type ListenerMetadata = Pick<
   MetadataView,
   | "clusterId"
+  | "nodeId"
   | "controllerId"
   | "controllerListenerName"
   | "metadataOffset"

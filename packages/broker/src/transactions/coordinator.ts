@@ -27,6 +27,7 @@ import { checkTransactionsEnabled, type TopicPartition } from "@sordini/metadata
 import { yieldToEventLoop } from "@sordini/storage";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import { ProducerConnections } from "../coordinator/producer-connections.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
 import { SettingsCache } from "../coordinator/settings-cache.ts";
 import type { CoordinatorShard } from "../coordinator/shard.ts";
@@ -72,6 +73,7 @@ export class TransactionCoordinator implements TransactionsApi {
   readonly #options: TransactionCoordinatorOptions;
   readonly #runtime: CoordinatorRuntime<TransactionTypes, TransactionShard>;
   readonly #settings: SettingsCache<TransactionSettings>;
+  readonly #connections: ProducerConnections;
   /** The number of requests that wait for a transaction to complete. */
   #waitingCount = 0;
 
@@ -80,6 +82,7 @@ export class TransactionCoordinator implements TransactionsApi {
     const logger = new RateLimitedLogger({ log: options.log, now, pauseMs: limitLogIntervalMs });
     const shardOptions = { ...options, logger, context: () => this.#context() };
     this.#options = options;
+    this.#connections = new ProducerConnections(options);
     this.#settings = new SettingsCache(options.view, transactionSettingsOf);
     this.#runtime = new CoordinatorRuntime<TransactionTypes, TransactionShard>(
       {
@@ -123,7 +126,9 @@ export class TransactionCoordinator implements TransactionsApi {
     const isInvalid = request.partitions.some(({ topic }) => topic === transactionStateTopic);
     if (isInvalid) return stateTopicInTransaction();
     const command = { ...request, kind: "addPartitions", connection: call.caller.address } as const;
-    return errorOf(await this.#submit(command, call.timeoutMs));
+    const refused = errorOf(await this.#submit(command, call.timeoutMs));
+    if (refused === null) this.#connections.onAdded(request, call.caller);
+    return refused;
   }
 
   async addOffsets(
@@ -147,9 +152,18 @@ export class TransactionCoordinator implements TransactionsApi {
   }
 
   async end(request: EndTransactionRequest, call: Call): Promise<ProducerIdentity | Failure> {
-    const connection = call.caller.address;
-    const command = { ...request, kind: "endTransaction", connection } as const;
-    return identityOf(await this.#submit(command, call.timeoutMs));
+    const { caller, timeoutMs } = call;
+    const shard = await this.#runtime.shardOf(request.transactionalId);
+    if (isFailure<Shard>(shard)) return shard;
+    const command = {
+      ...request,
+      kind: "endTransaction",
+      connection: caller.address,
+      isSuspect: request.version === 1 && this.#connections.isSuspect(request, caller),
+    } as const;
+    const reply = await this.#submitTo(shard, command, timeoutMs);
+    if (request.version === 1 && !isFailure(reply)) this.#connections.onAccepted(request, caller);
+    return identityOf(reply);
   }
 
   async abort(transactionalId: string, call: Call): Promise<{ wasOpen: boolean } | Failure> {

@@ -26,7 +26,7 @@ interface VersionRange {
 const defaultTimeoutMs = 5000;
 const pollMs = 100;
 
-/** The APIs that Kafka 4.3 offers to clients and Sordini lacks, by their keys. */
+/** The APIs that Kafka 4.4 offers to clients and Sordini lacks, by their keys. */
 const otherApis: ReadonlyMap<number, string> = new Map([
   [71, "GetTelemetrySubscriptions"],
   [72, "PushTelemetry"],
@@ -44,6 +44,8 @@ const otherApis: ReadonlyMap<number, string> = new Map([
   [90, "DescribeShareGroupOffsets"],
   [91, "AlterShareGroupOffsets"],
   [92, "DeleteShareGroupOffsets"],
+  [93, "StreamsGroupTopologyDescriptionUpdate"],
+  [94, "UnregisterController"],
 ]);
 
 /** `kafka-broker-api-versions.sh`. As in Kafka, it fails at once if no bootstrap broker is up. */
@@ -92,7 +94,7 @@ async function reportOf(broker: Broker, connection: ToolConnection): Promise<str
   }
 }
 
-/** `usable` is always the broker's highest version, because Kafka 4.3's client supports it too. */
+/** `usable` is always the broker's highest version, because Kafka 4.4's client supports it too. */
 function apiLine(key: number, range: VersionRange | undefined): string {
   const name = `${apiByKey.get(key)?.name ?? otherApis.get(key) ?? "UNKNOWN"}(${key})`;
   if (range === undefined) return `${name}: UNSUPPORTED`;

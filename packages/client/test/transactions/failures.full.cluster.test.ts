@@ -11,7 +11,8 @@ let cluster: Cluster;
 let client: Client;
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 3 });
+  const settings = { "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1" };
+  cluster = await startCluster({ brokers: 3, settings });
   client = new Client({ bootstrap: cluster.bootstrap });
 });
 

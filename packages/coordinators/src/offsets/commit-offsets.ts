@@ -80,14 +80,11 @@ function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {
 /**
  * Fences a producer whose consumer has lost its partitions (KIP-447, I36). A producer that names no
  * member is accepted even if the group has members, because older clients cannot name one.
- * Producers treat the errors that are meant for consumers as fatal, so those are replaced.
  */
 function checkTransactionalCommitter(draft: Draft, command: CommitOffsets): Failure | null {
   const refused = isNonMember(command) ? null : checkCommitter(draft, command);
   // The generation is current, and no other member can have received its partitions yet.
-  if (refused === null || refused.error === "REBALANCE_IN_PROGRESS") return null;
-  const isStale = refused.error === "STALE_MEMBER_EPOCH" || refused.error === "GROUP_ID_NOT_FOUND";
-  return isStale ? failure("ILLEGAL_GENERATION", refused.message) : refused;
+  return refused?.error === "REBALANCE_IN_PROGRESS" ? null : refused;
 }
 
 function isNonMember({ memberId, instanceId, generation }: CommitOffsets): boolean {

@@ -68,7 +68,7 @@ export interface VerifyPartition extends TransactionRef {
 /**
  * EndTxn: logs the decision and returns the identity for the next transaction.
  *
- * A version 1 request from a connection that the transaction does not trust yet fails with
+ * A version 1 request from a suspect connection that the transaction does not trust yet fails with
  * CONCURRENT_TRANSACTIONS. The broker must pass that error on and never repeat such a command
  * itself, because only the client's own retry proves that the request is current (docs/adr/0037).
  */
@@ -77,6 +77,8 @@ export interface EndTransaction extends TransactionRef {
   readonly result: TransactionResult;
   /** Identifies the connection that carried the request. */
   readonly connection: string;
+  /** Whether the connection may have been abandoned by the producer (docs/adr/0087). */
+  readonly isSuspect: boolean;
 }
 
 /** Aborts the open transaction, if there is one, without its producer. */

@@ -28,6 +28,8 @@ export interface TransactionContext {
 export interface TransactionSettings {
   /** `transaction.max.timeout.ms` */
   readonly transactionTimeoutMsMax: Millis;
+  /** `transaction.abort.timed.out.transaction.cleanup.interval.ms` */
+  readonly timeoutGraceMs: Millis;
   /** `transactional.id.expiration.ms` */
   readonly idExpirationMs: Millis;
   /** `sordini.transactions.max.open` */

@@ -78,8 +78,9 @@ export function liveStateOf(
   enteredAt: Millis,
   { now, settings }: TransactionContext,
 ): LiveTransaction {
+  const { timeoutGraceMs } = settings;
   let periodMs = settings.idExpirationMs;
-  if (metadata.state === "Ongoing") periodMs = metadata.transactionTimeoutMs;
+  if (metadata.state === "Ongoing") periodMs = metadata.transactionTimeoutMs + timeoutGraceMs;
   else if (isPrepared(metadata)) periodMs = Number.POSITIVE_INFINITY;
   return { wakeAt: Math.max(now, enteredAt + periodMs), trust: noTrust };
 }

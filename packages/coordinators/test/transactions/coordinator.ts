@@ -23,6 +23,7 @@ export class Coordinator {
   hasProducerIds = true;
   settings: TransactionSettings = {
     transactionTimeoutMsMax: 900_000,
+    timeoutGraceMs: 0,
     idExpirationMs: 3_600_000,
     openTransactionsMax: 100_000,
     idBytesMax: 256 << 20,

@@ -85,7 +85,14 @@ function parseRequest(transactionalId: string, command: ScriptCommand): Transact
     }
     case "commit":
     case "abort":
-      return { kind: "endTransaction", ...producer, result: verb, version, connection };
+      return {
+        kind: "endTransaction",
+        ...producer,
+        result: verb,
+        version,
+        connection,
+        isSuspect: true,
+      };
     case "operator-abort":
       return { kind: "abortTransaction", transactionalId, cause: "operator" };
     case "session-lost":

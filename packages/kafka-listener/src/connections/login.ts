@@ -5,7 +5,7 @@ import { ClosingError } from "./closing-error.ts";
 import type { EncodedResponse } from "./connection.ts";
 import { lengthBytes } from "./frames.ts";
 
-export interface LoginOptions extends Pick<Caller, "address" | "listener"> {
+export interface LoginOptions extends Pick<Caller, "address" | "listener" | "connectedAtMs"> {
   readonly identity: ConnectionIdentity;
   /**
    * Ends the connection after a failed login, and logs the reason. If the client does not close its
@@ -27,12 +27,12 @@ export class ConnectionLogin {
   #hasLoggedIn = false;
   #expectsRawMessage = false;
 
-  constructor({ identity, address, listener, close }: LoginOptions) {
+  constructor({ identity, address, listener, connectedAtMs, close }: LoginOptions) {
     this.session = identity.sasl;
     this.close = close;
     this.#identity = identity;
     const principal = principalOf(identity) ?? anonymousPrincipal;
-    this.#caller = { address, listener, clientId: "", principal };
+    this.#caller = { address, listener, connectedAtMs, clientId: "", principal };
   }
 
   /** The caller of the latest request, with the principal of a login that has completed since. */

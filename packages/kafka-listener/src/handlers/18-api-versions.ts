@@ -1,30 +1,46 @@
-import { errorCode } from "@sordini/base";
+import { errorCode, type ErrorName } from "@sordini/base";
 import type { ClusterDescription } from "@sordini/broker";
 import { orClose } from "../translate/outcome.ts";
-import { apis } from "@sordini/wire";
+import { apis, type RequestOf } from "@sordini/wire";
 import { featuresOf } from "../translate/features.ts";
 import { type Context, type Handler, handler } from "./handler.ts";
 
 /**
- * ApiVersions v0-4 lists the APIs and versions of all handlers, and since v3 the supported and
+ * ApiVersions v0-5 lists the APIs and versions of all handlers, and since v3 the supported and
  * finalized features. A request with a newer version cannot be decoded; it gets the v0 response of
- * `unsupportedVersion` (KIP-511).
+ * `unsupportedVersion` (KIP-511). Since v5 a client can name the broker that it expects, and learns
+ * if the address now belongs to another broker or cluster (KIP-1242).
  */
 export const apiVersions = handler({
   api: apis.apiVersions,
-  versions: [0, 4],
+  versions: [0, 5],
   isPublic: true,
   operations: ["describeCluster"],
-  async handle({ clientSoftwareName, clientSoftwareVersion }, context) {
+  async handle(request, context) {
     const { version, handlers, broker } = context;
-    const isValid = [clientSoftwareName, clientSoftwareVersion].every((name) =>
-      validName.test(name),
-    );
-    if (version >= 3 && !isValid) return { errorCode: errorCode("INVALID_REQUEST"), apiKeys: [] };
+    const refused = checkRequest(request, context);
+    if (refused !== null) return { errorCode: errorCode(refused), apiKeys: [] };
     const cluster = orClose(await broker.describeCluster(null, context));
     return { errorCode: 0, apiKeys: announcedBy(handlers), ...describeFeatures(cluster, version) };
   },
 });
+
+function checkRequest(
+  {
+    clientSoftwareName,
+    clientSoftwareVersion,
+    clusterId,
+    nodeId,
+  }: RequestOf<typeof apis.apiVersions>,
+  { version, broker: { metadata } }: Context,
+): ErrorName | null {
+  const isNamed = validName.test(clientSoftwareName) && validName.test(clientSoftwareVersion);
+  if (version >= 3 && !isNamed) return "INVALID_REQUEST";
+  if ((clusterId === null) !== (nodeId === -1)) return "INVALID_REQUEST";
+  if (clusterId === null) return null;
+  const isExpected = clusterId === metadata.clusterId && nodeId === metadata.nodeId;
+  return isExpected ? null : "REBOOTSTRAP_REQUIRED";
+}
 
 /** A valid software name or version (KIP-511). Some clients fall back to v0 if it is refused. */
 const validName = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;

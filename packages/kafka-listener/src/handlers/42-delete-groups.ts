@@ -2,10 +2,10 @@ import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
-/** DeleteGroups v0-2 deletes groups that have no members, and their committed offsets. */
+/** DeleteGroups v0-3 deletes groups that have no members, and their committed offsets. */
 export const deleteGroups = handler({
   api: apis.deleteGroups,
-  versions: [0, 2],
+  versions: [0, 3],
   operations: ["deleteGroup"],
   async handle({ groupsNames }, context) {
     const { broker } = context;

@@ -1,9 +1,10 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
+import { type Failure, failure, inHashMapOrder, isFailure, stringHash } from "@sordini/base";
 import { type EntityQuotas, partsOfEntity, type QuotaFilterComponent } from "@sordini/metadata";
 import { mapInSlices } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
+import { inKafkaOrder } from "../translate/quota-order.ts";
 import { handler } from "./handler.ts";
 
 type Component = RequestOf<typeof apis.describeClientQuotas>["components"][number];
@@ -22,7 +23,10 @@ export const describeClientQuotas = handler({
     const entries = await context.broker.describeClientQuotas(filter, context, (found, pause) =>
       mapInSlices(found, pause, toEntry),
     );
-    return { ...outcomeOf(entries), entries: isFailure(entries) ? null : entries };
+    if (isFailure(entries)) return { ...outcomeOf(entries), entries: null };
+    // Kafka copies the matches of a filter into a new map, which Java gives this capacity.
+    const capacity = components.length === 0 ? 0 : Math.floor(entries.length / 0.75 + 1);
+    return { ...outcomeOf(entries), entries: inKafkaOrder(entries, { entries: capacity }) };
   },
 });
 
@@ -41,8 +45,9 @@ function toComponent({ entityType: type, matchType, match }: Component): QuotaFi
 }
 
 function toEntry({ entity, values }: EntityQuotas) {
+  const sorted = inHashMapOrder([...values], ([key]) => stringHash(key), 0);
   return {
     entity: partsOfEntity(entity).map(({ type, name }) => ({ entityType: type, entityName: name })),
-    values: [...values].map(([key, value]) => ({ key, value })),
+    values: sorted.map(([key, value]) => ({ key, value })),
   };
 }

@@ -2,6 +2,7 @@ import { isFailure } from "@sordini/base";
 import type { QuotaAlteration } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
+import { inKafkaOrder } from "../translate/quota-order.ts";
 import { handler } from "./handler.ts";
 
 type Entry = RequestOf<typeof apis.alterClientQuotas>["entries"][number];
@@ -15,12 +16,11 @@ export const alterClientQuotas = handler({
     const alterations = entries.map(toAlteration);
     const command = { kind: "alterClientQuotas", alterations, validateOnly } as const;
     const reply = await context.broker.alterClientQuotas(command, context);
-    return {
-      entries: entries.map(({ entity }, index) => {
-        const result = isFailure(reply) ? reply : (reply.failures[index] ?? reply);
-        return { entity, ...outcomeOf(result) };
-      }),
-    };
+    const results = entries.map(({ entity }, index) => {
+      const result = isFailure(reply) ? reply : (reply.failures[index] ?? reply);
+      return { entity, ...outcomeOf(result) };
+    });
+    return { entries: inKafkaOrder(results, { parts: 0 }) };
   },
 });
 

@@ -4,11 +4,13 @@ import { array, bool, int16, int32, int64, string } from "../schema.ts";
 export const apiVersions = api({
   key: 18,
   name: "ApiVersions",
-  versions: [0, 4],
+  versions: [0, 5],
   flexibleSince: 3,
   request: {
     clientSoftwareName: string({ since: 3 }),
     clientSoftwareVersion: string({ since: 3 }),
+    clusterId: string({ since: 5, nullable: true, default: null }),
+    nodeId: int32({ since: 5, default: -1 }),
   },
   response: {
     errorCode: int16(),

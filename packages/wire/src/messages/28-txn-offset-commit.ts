@@ -1,21 +1,22 @@
 import { api } from "../api.ts";
-import { array, int16, int32, int64, string } from "../schema.ts";
+import { array, int16, int32, int64, string, uuid } from "../schema.ts";
 
 export const txnOffsetCommit = api({
   key: 28,
   name: "TxnOffsetCommit",
-  versions: [0, 5],
+  versions: [0, 6],
   flexibleSince: 3,
   request: {
     transactionalId: string(),
     groupId: string(),
     producerId: int64(),
     producerEpoch: int16(),
-    generationId: int32({ since: 3, default: -1 }),
+    generationIdOrMemberEpoch: int32({ since: 3, default: -1 }),
     memberId: string({ since: 3, default: "" }),
     groupInstanceId: string({ since: 3, nullable: true, default: null }),
     topics: array({
-      name: string(),
+      name: string({ until: 5 }),
+      topicId: uuid({ since: 6 }),
       partitions: array({
         partitionIndex: int32(),
         committedOffset: int64(),
@@ -27,7 +28,8 @@ export const txnOffsetCommit = api({
   response: {
     throttleTimeMs: int32({ default: 0 }),
     topics: array({
-      name: string(),
+      name: string({ until: 5 }),
+      topicId: uuid({ since: 6 }),
       partitions: array({ partitionIndex: int32(), errorCode: int16() }),
     }),
   },

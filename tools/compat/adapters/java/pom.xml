@@ -5,6 +5,7 @@
   <version>1</version>
   <properties>
     <kafka.version>4.4.0</kafka.version>
+    <connectors.version>4.3.1</connectors.version>
   </properties>
   <dependencies>
     <dependency>
@@ -35,12 +36,12 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-file</artifactId>
-      <version>${kafka.version}</version>
+      <version>${connectors.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror</artifactId>
-      <version>${kafka.version}</version>
+      <version>${connectors.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

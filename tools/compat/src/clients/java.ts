@@ -28,7 +28,7 @@ export async function javaCommand({ logLevel = "off" } = {}): Promise<readonly s
 export async function kafkaClassPath(): Promise<string> {
   const libraries = installDirectory(`kafka-${kafkaVersion}`);
   await run("java", ["-version"]);
-  if (!existsSync(join(libraries, `connect-mirror-${kafkaVersion}.jar`))) {
+  if (!existsSync(join(libraries, `connect-runtime-${kafkaVersion}.jar`))) {
     const pom = join(adaptersDirectory, "java", "pom.xml");
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${libraries}`];
     await run("mvn", ["-q", "-B", "-f", pom, ...goal]);

@@ -42,6 +42,7 @@ const sharedSettings = {
   "offsets.topic.replication.factor": "1",
   "offsets.topic.num.partitions": "2",
   "group.initial.rebalance.delay.ms": "0",
+  "transaction.abort.timed.out.transaction.cleanup.interval.ms": "50",
   "transaction.state.log.replication.factor": "1",
   "transaction.state.log.min.isr": "1",
   "transaction.state.log.num.partitions": "2",
@@ -73,7 +74,6 @@ const kafkaSettings = {
   "controller.quorum.append.linger.ms": "0",
   "group.consumer.assignment.interval.ms": "0",
   "group.consumer.assignor.offload.enable": "false",
-  "transaction.abort.timed.out.transaction.cleanup.interval.ms": "50",
 };
 
 /**

@@ -24,6 +24,7 @@ import {
 } from "./scenarios/groups.ts";
 import { mixedGroups, staticConsumers } from "./scenarios/group-protocols.ts";
 import { logHistories } from "./scenarios/histories.ts";
+import { quotaOrder } from "./scenarios/quota-order.ts";
 import { reassignmentScenarios } from "./scenarios/reassignments.ts";
 import { acksZero, batches, idempotence } from "./scenarios/produce.ts";
 import { pipelining, topicIds, topicLifecycle, topicNames } from "./scenarios/topics.ts";
@@ -74,6 +75,7 @@ export const scenarios: readonly Scenario[] = [
   ...transactionVariations,
   ...clusterVariations,
   ...reassignmentScenarios,
+  quotaOrder,
   securityDisabled,
   sasl,
   withoutAcls,

@@ -35,7 +35,7 @@ export const results: readonly TransactionResult[] = ["commit", "abort"];
 /** The newest request versions of each protocol. Brokers infer the protocol from them (KIP-890). */
 export const versionsOf = {
   1: { produce: 11, endTxn: 4, txnOffsetCommit: 4 },
-  2: { produce: 13, endTxn: 5, txnOffsetCommit: 5 },
+  2: { produce: 13, endTxn: 5, txnOffsetCommit: 6 },
 } as const;
 
 /** No transaction with this timeout expires during a scenario. */
@@ -165,7 +165,8 @@ export function txnCommitRequest(
   { topic, offset }: { readonly topic: Topic; readonly offset: number },
 ) {
   const partitions = [{ partitionIndex: 0, committedOffset: offset, committedMetadata: "note" }];
-  return { ...producer, ...member, topics: [{ name: topic.name, partitions }] };
+  const topics = [{ name: topic.name, topicId: topic.topicId, partitions }];
+  return { ...producer, ...member, generationIdOrMemberEpoch: member.generationId, topics };
 }
 
 /** Reads partition 0 with the isolation level `read_committed`. */

@@ -93,6 +93,10 @@ export interface Shape extends MoveShape {
   /** Which client copies their records to another topic exactly once. */
   readonly copier: "none" | "kafka" | "sdk";
   readonly transactionTimeoutMs: Millis;
+  /** How long a transaction may exceed its timeout. */
+  readonly timeoutGraceMs: Millis;
+  /** `sordini.transactions.strict.connection.check` */
+  readonly checksConnectionsStrictly: boolean;
   /** True if idle transactional ids expire within the run. */
   readonly expiresTransactionalIds: boolean;
   /** True if the transactional producers start a few epochs before the last one. */
@@ -164,6 +168,8 @@ export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape
   const drawn = {
     ...random,
     hosts,
+    checksConnectionsStrictly: chance.isHit(0.4),
+    timeoutGraceMs: chance.pick([1, 1, 100]),
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
     controller: { ...random.controller, autoJoin, ...overrides.controller },
@@ -185,7 +191,9 @@ export function withValidReplication(shape: Shape): Shape {
 }
 
 /** Most values are typical, and each is occasionally extreme. */
-function drawValues(chance: Chance): Omit<Shape, "hosts"> {
+function drawValues(
+  chance: Chance,
+): Omit<Shape, "hosts" | "checksConnectionsStrictly" | "timeoutGraceMs"> {
   const controllers = chance.pick([1, 3, 3, 3, 3, 5]);
   const brokers = chance.pick([1, 2, 3, 3, 3, 3, 4, 5]);
   const replicationFactor = Math.min(brokers, chance.pick([1, 2, 3, 3, 3]));
@@ -391,6 +399,8 @@ function transactionConfigsOf(shape: Shape): readonly (readonly [string, string]
     ["transaction.state.log.num.partitions", "2"],
     ["transaction.state.log.replication.factor", `${shape.replicationFactor}`],
     ["transaction.state.log.min.isr", `${shape.minInsync}`],
+    ["transaction.abort.timed.out.transaction.cleanup.interval.ms", `${shape.timeoutGraceMs}`],
+    ["sordini.transactions.strict.connection.check", `${shape.checksConnectionsStrictly}`],
     ["transactional.id.expiration.ms", `${shape.expiresTransactionalIds ? 400 : dayMs}`],
   ];
 }

@@ -1,10 +1,10 @@
 // The quotas of users, client ids and IP addresses.
 
+import { inHashMapOrder, stringHash } from "@sordini/base";
 import type { Admin, QuotaDescription, QuotaEntity } from "@sordini/client";
 import { keyOfQuota, type QuotaName, quotaNames } from "../../quotas.ts";
 import { UsageError } from "../flags.ts";
 import { formatDouble } from "../java-numbers.ts";
-import { inHashMapOrder, stringHash } from "../java-order.ts";
 import type { Changes } from "./changes.ts";
 import type { Entities } from "./entities.ts";
 

@@ -1,9 +1,9 @@
 // The configs of topics, brokers and groups.
 
+import { inHashMapOrder, stringHash } from "@sordini/base";
 import type { Admin, ConfigEntry, ConfigResource } from "@sordini/client";
 import { apis } from "@sordini/wire";
 import type { ToolConnection } from "../connection.ts";
-import { inHashMapOrder, stringHash } from "../java-order.ts";
 import { requestAnyBroker } from "../protocol/broker-connection.ts";
 import type { Changes } from "./changes.ts";
 import { type Entity, type ResourceType, singular } from "./entities.ts";

@@ -1,7 +1,7 @@
+import { inHashMapOrder, stringHash } from "@sordini/base";
 import type { Admin, GroupListing } from "@sordini/client";
 import type { Context } from "../../context.ts";
 import { UsageError } from "../flags.ts";
-import { inHashMapOrder, stringHash } from "../java-order.ts";
 import { printLines } from "../tool.ts";
 import type { GroupFlags } from "./flags.ts";
 import { type Column, tableLines } from "./output.ts";

@@ -1,8 +1,8 @@
+import { inHashMapOrder, stringHash } from "@sordini/base";
 import type { Admin, GroupState, StartPosition, TopicPartition } from "@sordini/client";
 import type { Context } from "../../context.ts";
 import { partitionName } from "../../partition-name.ts";
 import { UsageError } from "../flags.ts";
-import { inHashMapOrder, stringHash } from "../java-order.ts";
 import { printLines } from "../tool.ts";
 import { type GroupFlags, topicsOf } from "./flags.ts";
 import { selectGroups } from "./list.ts";

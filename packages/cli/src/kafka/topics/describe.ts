@@ -1,5 +1,5 @@
+import { inHashMapOrder, stringHash } from "@sordini/base";
 import type { Admin, ConfigEntry, PartitionDescription, TopicDescription } from "@sordini/client";
-import { inHashMapOrder, stringHash } from "../java-order.ts";
 import { partitionFilters, type TopicsOptions } from "./flags.ts";
 import { topicsToDescribe } from "./select.ts";
 

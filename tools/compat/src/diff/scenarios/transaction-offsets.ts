@@ -84,7 +84,7 @@ async function comparePendingOffsets(context: Context): Promise<void> {
 
 async function compareProducerFencing({ session, protocol, topic }: Context): Promise<void> {
   const last = versionsOf[protocol].txnOffsetCommit;
-  const range = { since: protocol === 1 ? 0 : last, until: last };
+  const range = { since: protocol === 1 ? 0 : 5, until: last };
   const producer = await createProducer(session, protocol);
   const member = nonMember(session.names.create("group"));
   const request = txnCommitRequest(producer, member, { topic, offset: 7 });

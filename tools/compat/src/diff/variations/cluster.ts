@@ -15,6 +15,16 @@ export const clusterVariations = [
       request: { clientSoftwareName: "diff", clientSoftwareVersion: "1.0" },
     }),
   }),
+  variationsOf(apis.apiVersions, {
+    name: "expected-node",
+    // The template above varies these fields.
+    except: ["clientSoftware"],
+    async prepare(session) {
+      const { clusterId } = await session.send(apis.metadata, { topics: [] });
+      const software = { clientSoftwareName: "diff", clientSoftwareVersion: "1.0" };
+      return () => ({ request: { ...software, clusterId, nodeId: 1 } });
+    },
+  }),
   stateless(apis.describeCluster, { includeClusterAuthorizedOperations: false }),
   stateless(apis.describeQuorum, {
     topics: [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }],

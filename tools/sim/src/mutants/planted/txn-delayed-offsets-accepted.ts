@@ -24,8 +24,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/groups/offset-connections.ts",
-      fragment: "if (isSameConnection || isFirstOfEpoch) return null;",
-      replacement: "return null;",
+      fragment: "!this.#producers.isSuspect(transaction, caller)",
+      replacement: "true",
     },
   ],
 } satisfies Mutant;

@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/coordinators/src/transactions/state.ts",
-      fragment: "periodMs = metadata.transactionTimeoutMs;",
+      fragment: "periodMs = metadata.transactionTimeoutMs + timeoutGraceMs;",
       replacement: "periodMs = Number.POSITIVE_INFINITY;",
     },
   ],

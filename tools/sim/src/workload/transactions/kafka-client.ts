@@ -22,6 +22,8 @@ export const transactionKeyType = 1;
 /** A connection's requests that the network holds back. */
 interface Delayed {
   readonly api: Api | undefined;
+  readonly brokerId: NodeId;
+  readonly socket: KafkaSocket;
   readonly release: () => void;
 }
 
@@ -31,6 +33,7 @@ const connectionLifetimesMs: readonly Millis[] = [1_500, 10_000];
 const delayMsMax: Millis = 2_000;
 /** No sequence number exposes a copy of these requests, so they are held back more often. */
 const unsequencedApis = new Set<Api | undefined>([apis.endTxn, apis.txnOffsetCommit]);
+const transactionVersion2Since = 5;
 const movedErrors = new Set<ErrorName>(["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE"]);
 
 /**
@@ -42,6 +45,8 @@ const movedErrors = new Set<ErrorName>(["NOT_COORDINATOR", "COORDINATOR_NOT_AVAI
  */
 export class KafkaClient {
   readonly client: ClusterClient;
+  /** True once the client has given up on a request to a coordinator. */
+  hasUnansweredRequests = false;
   readonly #delayedShare: number;
   readonly #sockets = new Map<NodeId, KafkaSocket>();
   readonly #coordinators = new Map<CoordinatorKey, NodeId>();
@@ -68,7 +73,7 @@ export class KafkaClient {
     if (chance.isHit(this.#delayedShare * (unsequencedApis.has(api) ? 4 : 1))) {
       this.#sockets.delete(brokerId);
       const deliver = () => void this.#exchange(socket, responses).then(() => socket.close());
-      this.#delay(api, deliver);
+      this.#delay({ api, brokerId, socket }, deliver);
       return requests.map(() => null);
     }
     const received = await this.#exchange(socket, responses);
@@ -85,7 +90,9 @@ export class KafkaClient {
     const coordinator = this.#coordinators.get(key) ?? (await this.findCoordinator(key));
     if (coordinator === null) return null;
     this.#coordinators.delete(key);
+    this.#dropCopiesElsewhere(request, coordinator);
     const [response = null] = await this.send(coordinator, [request]);
+    this.hasUnansweredRequests ||= response === null;
     if (response === null) return null;
     const error = errorName(errorCodeOf(response) ?? -1);
     if (!movedErrors.has(error)) this.#coordinators.set(key, coordinator);
@@ -107,6 +114,20 @@ export class KafkaClient {
     this.#sockets.clear();
   }
 
+  /**
+   * In version 1, only the strict check promises to stop a copy whose retry went to another broker
+   * (docs/adr/0087). Without that check, the network loses such a copy.
+   */
+  #dropCopiesElsewhere({ api, version }: { api: Api; version: number }, brokerId: NodeId): void {
+    if (this.client.cluster.shape.checksConnectionsStrictly) return;
+    if (!unsequencedApis.has(api) || version >= transactionVersion2Since) return;
+    for (const held of this.#delayed) {
+      if (held.api !== api || held.brokerId === brokerId) continue;
+      this.#delayed.delete(held);
+      held.socket.close();
+    }
+  }
+
   /** Delivers some held requests. Old offsets wait for newer ones, which they could replace. */
   async #releaseSomeAfter(answered: Api | undefined): Promise<void> {
     const { chance, process } = this.client;
@@ -119,7 +140,8 @@ export class KafkaClient {
     if (this.#delayed.size < heldCount) await process.sleep(chance.within(0, 20));
   }
 
-  #delay(api: Api | undefined, deliver: () => void): void {
+  #delay(held: Omit<Delayed, "release">, deliver: () => void): void {
+    const { api } = held;
     const { chance, cluster, process } = this.client;
     const release = (): void => {
       if (!this.#delayed.delete(delayed)) return;
@@ -128,7 +150,7 @@ export class KafkaClient {
       deliver();
     };
     cluster.world.note(`client ${process.nodeId}: ${api?.name} is held`);
-    const delayed = { api, release };
+    const delayed = { ...held, release };
     this.#delayed.add(delayed);
     process.after(chance.within(0, delayMsMax), release);
   }

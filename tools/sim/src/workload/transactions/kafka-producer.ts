@@ -11,7 +11,7 @@ import {
 } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { BatchBuilder } from "@sordini/records";
-import { apis } from "@sordini/wire";
+import { apis, zeroUuid } from "@sordini/wire";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import type { TransactionOutcome } from "../../checkers/transactions/history.ts";
 import type { Location, PartitionName } from "../cluster-client.ts";
@@ -121,11 +121,15 @@ export class KafkaProducer {
     };
     if (!(await this.#add(group.key, add))) return false;
     const offset = { partitionIndex: position.partition, committedOffset: position.offset };
-    const topics = [{ name: position.topic, partitions: [{ ...offset, committedMetadata: "" }] }];
-    const body = { ...header, ...member, topics };
+    const topicId = kafka.client.locate(position)?.topicId ?? zeroUuid;
+    const partitions = [{ ...offset, committedMetadata: "" }];
+    const topics = [{ name: position.topic, topicId, partitions }];
+    const body = { ...header, ...member, generationIdOrMemberEpoch: member.generationId, topics };
+    // As in Java, a producer names the topic by id only if it knows the id.
+    const usesTopicId = version === 2 && topicId !== zeroUuid;
     const request = {
       api: apis.txnOffsetCommit,
-      version: apiVersions[version].txnOffsetCommit,
+      version: usesTopicId ? 6 : apiVersions[version].txnOffsetCommit,
       body,
     };
     return this.#complete(async () => {
@@ -164,10 +168,20 @@ export class KafkaProducer {
     const body = { transactionalId, ...this.#identity, committed: result === "commit" };
     const request = { api: apis.endTxn, version: apiVersions[version].endTxn, body };
     const reply = await kafka.sendToCoordinator(this.#coordinator, request, errorCodeOf);
+    if (version === 1 && reply?.error === "CONCURRENT_TRANSACTIONS") this.#checkChallenge();
     if (reply?.error !== "NONE") return reply?.error ?? null;
     this.#added.clear();
     if (version === 2) this.#adopt(reply.response);
     return "NONE";
+  }
+
+  /** By default, only a producer that has given up on a request may have to repeat an EndTxn. */
+  #checkChallenge(): void {
+    const { kafka, transactionalId } = this.#options;
+    const { world, shape } = kafka.client.cluster;
+    if (shape.checksConnectionsStrictly || kafka.hasUnansweredRequests) return;
+    const text = `${transactionalId} was challenged although none of its requests was delayed`;
+    world.fail(new InvariantViolation("NeverRefused", text));
   }
 
   #adopt({ producerId, producerEpoch }: ProducerIdentity): void {

@@ -1,6 +1,6 @@
 /**
  * Sorts items as a `java.util.HashMap` would list them after they were inserted one by one. Kafka's
- * tools print several lists in that order, and scripts that compare whole lines depend on it.
+ * tools and responses have several lists in that order, and scripts and clients depend on it.
  *
  * @param hashOf Returns the `hashCode()` of an item's key.
  * @param initialCapacity The argument of the map's constructor. Pass 0 for a map that Java sizes to
@@ -14,7 +14,8 @@ export function inHashMapOrder<T>(
   let buckets = 1;
   while (buckets < initialCapacity || items.length > buckets * loadFactor) buckets *= 2;
   const bucketOf = (hash: number) => (hash ^ (hash >>> 16)) & (buckets - 1);
-  return items.toSorted((a, b) => bucketOf(hashOf(a)) - bucketOf(hashOf(b)));
+  const placed = items.map((item) => ({ item, bucket: bucketOf(hashOf(item)) }));
+  return placed.sort((a, b) => a.bucket - b.bucket).map(({ item }) => item);
 }
 
 const loadFactor = 0.75;
