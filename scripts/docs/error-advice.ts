@@ -278,8 +278,8 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Request endpoint type 1 (brokers).",
   ],
   MISMATCHED_ENDPOINT_TYPE: [
-    "A request for controllers was sent to a broker.",
-    "Use `--bootstrap-server`, not `--bootstrap-controller`.",
+    "A request for controllers was sent to a broker, or the reverse.",
+    "Use `--bootstrap-server` with brokers, and `--bootstrap-controller` with controllers.",
   ],
   UNSUPPORTED_SASL_MECHANISM: [
     "The listener has not enabled the client's SASL mechanism.",

@@ -35,6 +35,11 @@ export {
   type OperationName,
   operations,
 } from "./requests/broker-api.ts";
+export {
+  type ControllerApi,
+  controllerOperations,
+  createControllerApi,
+} from "./requests/controller-api.ts";
 export { fetchOnce } from "./requests/fetch-once.ts";
 export type { ClusterInspection } from "./requests/health-operations.ts";
 export type {

@@ -12,6 +12,7 @@ import {
   type LogSink,
   type Millis,
   type NodeId,
+  type Offset,
   type Rng,
   type Timers,
 } from "@sordini/base";
@@ -55,7 +56,7 @@ import { AddressBook } from "./quorum/address-book.ts";
 import { AutoJoin } from "./quorum/auto-join.ts";
 import { PeerLevels } from "./quorum/peer-levels.ts";
 import { redirectTo } from "./plan/replies.ts";
-import { describeQuorum } from "./quorum/quorum.ts";
+import { describeQuorum, listControllers } from "./quorum/quorum.ts";
 import { QuorumMonitor } from "./quorum/quorum-monitor.ts";
 import { RaftNode, type StateMachine } from "./raft-node/raft-node.ts";
 import type { OpenedRaftStore } from "./raft-store/open.ts";
@@ -180,6 +181,21 @@ export class Controller {
   /** The committed metadata that this node has applied. */
   get image(): Image {
     return this.#metadata.image;
+  }
+
+  /** The offset up to which `image` reflects the metadata log. */
+  get metadataOffset(): Offset {
+    return this.#metadata.applied;
+  }
+
+  /** The leader of the quorum, or -1 if this node knows none. */
+  get leaderId(): NodeId {
+    return this.#node.leader?.nodeId ?? -1;
+  }
+
+  /** The voters, the leader and this node, as far as their endpoints are known. */
+  get knownControllers(): readonly ControllerAddress[] {
+    return listControllers(this.#node, this.#addresses, this.endpoint);
   }
 
   /** False until this node has applied what was committed when it first reached the quorum. */

@@ -19,7 +19,7 @@ import { ClosingError } from "./connections/closing-error.ts";
 import type { EncodedResponse, Pipelining } from "./connections/connection.ts";
 import { unsupportedVersion } from "./handlers/18-api-versions.ts";
 import type { Context, Handler } from "./handlers/handler.ts";
-import { handlers } from "./handlers/handlers.ts";
+import { controllerHandlers, handlers as brokerHandlers } from "./handlers/handlers.ts";
 import { checkTopicNameLengths } from "./translate/topic-names.ts";
 
 const produceKey = 0;
@@ -28,7 +28,14 @@ const apiVersionsKey = 18;
 /** The part of a request's context that all requests of one connection share. */
 export type ConnectionContext = Pick<
   Context<OperationName>,
-  "broker" | "timers" | "isClosed" | "login" | "fetchSessions" | "pending" | "throttle"
+  | "broker"
+  | "controller"
+  | "timers"
+  | "isClosed"
+  | "login"
+  | "fetchSessions"
+  | "pending"
+  | "throttle"
 >;
 
 /**
@@ -44,8 +51,12 @@ export function dispatch(
   if (shared.login.expectsRawMessage) return shared.login.serveRawMessage(frame);
   const incoming = openRequest(frame);
   const { apiKey, apiVersion, clientId } = incoming.header;
+  const handlers = shared.controller === undefined ? brokerHandlers : controllerHandlers;
   const handler = handlers.get(apiKey);
-  if (handler === undefined) throw new MalformedError(`API key ${apiKey} is not supported`);
+  if (handler === undefined) {
+    const hint = brokerHandlers.has(apiKey) ? " by a controller. Connect to a broker." : "";
+    throw new MalformedError(`API key ${apiKey} is not supported${hint}`);
+  }
   // This comes before decoding, so that a client without a login reaches only the public schemas.
   const caller = shared.login.callerOf(clientId ?? "", handler);
   const [first, last] = handler.versions;

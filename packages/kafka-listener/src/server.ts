@@ -7,21 +7,21 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import type { BrokerApi } from "@sordini/broker";
+import type { BrokerApi, ControllerApi } from "@sordini/broker";
 import {
   alreadyAdmitted,
   type ConnectionAdmission,
   type ConnectionIdentity,
 } from "@sordini/security";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
-import { ConnectionLogin } from "./connections/login.ts";
+import { ConnectionLogin, type LoginOptions } from "./connections/login.ts";
 import { RequestGate } from "./connections/request-gate.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
 import { FetchSessionCache } from "./fetch/session-cache.ts";
 import * as limits from "./limits.ts";
 
-export interface KafkaServerOptions {
+export interface KafkaServerOptions extends Pick<LoginOptions, "checkIdentity"> {
   /** The listener's name. Clients are given the endpoints of the listener that they use. */
   readonly listener: string;
   readonly log: LogSink;
@@ -76,6 +76,7 @@ export class KafkaServer {
   readonly #draining = new Set<Connection>();
   #sweep: Timer;
   #broker: BrokerApi | null = null;
+  #controller: ControllerApi | undefined;
 
   constructor(options: KafkaServerOptions) {
     this.#options = options;
@@ -89,8 +90,10 @@ export class KafkaServer {
   }
 
   /** Starts serving. Connections that arrive earlier are closed, and their clients reconnect. */
-  open(broker: BrokerApi): void {
-    this.#broker = broker;
+  open(node: BrokerApi | ControllerApi): void {
+    this.#controller = "controllers" in node ? node : undefined;
+    // `dispatch` gives a controller only the requests whose operations it has.
+    this.#broker = node as BrokerApi;
   }
 
   /** Serves a connection. The caller passes all input to `receive` and reports `closed`. */
@@ -110,13 +113,20 @@ export class KafkaServer {
     const { listener, requestBytesMax, budgets, clock, timers } = this.#options;
     const close = (reason: string): void => connection.end(reason);
     const connectedAtMs = clock.monotonicMs();
-    const login = new ConnectionLogin({ identity, address, listener, connectedAtMs, close });
+    const login = new ConnectionLogin({
+      ...this.#options,
+      identity,
+      address,
+      connectedAtMs,
+      close,
+    });
     const fetchSessions = new FetchSessions(broker, login, this.#fetchSessionCache);
     const pending = new Set<{ cancel(): void }>();
     const isClosed = (): boolean => !this.#connections.has(served);
     const gate = new RequestGate(broker, login);
     const { throttle } = gate;
-    const shared = { broker, fetchSessions, pending, login, throttle, timers, isClosed };
+    const node = { broker, controller: this.#controller };
+    const shared = { ...node, fetchSessions, pending, login, throttle, timers, isClosed };
     const connection: Connection = new Connection({
       transport,
       budgets,

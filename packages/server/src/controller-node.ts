@@ -6,7 +6,7 @@ import {
   type Rng,
   type Uuid,
 } from "@sordini/base";
-import type { Endpoint } from "@sordini/broker";
+import { createControllerApi, type Endpoint } from "@sordini/broker";
 import {
   ContradictionError,
   Controller,
@@ -109,6 +109,7 @@ export class ControllerNode {
     const listeners = await openListeners(config.controllerListeners, {
       listenerContext,
       audienceOf: () => "peers",
+      controller: { hasAuthorizer: config.acls !== undefined },
     }).catch(async (error: unknown) => {
       await opened.store.close();
       transport.close();
@@ -141,6 +142,7 @@ export class ControllerNode {
       server.add(nodeService, nodeHandlers({ nodeId, clusterId, role: "controller" }));
     }
     startController(controller, options.directory);
+    serveAdminClients(controller, listeners, options);
     health.setServing(true);
     return new ControllerNode({ controller, listeners, transport });
   }
@@ -150,6 +152,24 @@ export class ControllerNode {
     this.#transport.close();
     closeListeners(this.#listeners);
   }
+}
+
+/** Lets Kafka's tools use the listeners with `--bootstrap-controller` (KIP-919). */
+function serveAdminClients(
+  controller: Controller,
+  listeners: readonly OpenListener[],
+  { config, clusterId, listenerContext }: ControllerNodeOptions,
+): void {
+  const api = createControllerApi(controller, {
+    clusterId,
+    nodeId: config.nodeId,
+    staticConfigs: config.settings,
+    aclSettings: config.acls,
+    audit: listenerContext.audit,
+    clock: systemClock,
+    timers: systemTimers,
+  });
+  for (const { kafka } of listeners) kafka?.open(api);
 }
 
 /** Returns the users of `kafka-storage format` and the configured ones, which take precedence. */

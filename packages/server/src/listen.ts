@@ -2,6 +2,7 @@ import type { LogSink } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
+import { checkCallingNode } from "@sordini/security";
 import { requiresAuthentication } from "./config/listener-security.ts";
 import { isLoopback } from "./config/machine.ts";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -17,7 +18,7 @@ import { ServerError } from "./server-error.ts";
 /** An open listener and the servers that handle its connections. */
 export interface OpenListener extends Listener {
   readonly server: GrpcServer;
-  /** Null on a listener that does not serve clients. */
+  /** Null on a listener that serves only other nodes. */
   readonly kafka: LazyKafkaServer | null;
   readonly acceptor: Acceptor;
 }
@@ -28,6 +29,8 @@ export type Audience = "clients" | "peers" | "both";
 export interface ListenOptions {
   readonly listenerContext: ListenerContext;
   readonly audienceOf: (listener: Listener) => Audience;
+  /** Set for a controller's listeners, which also serve Kafka's admin clients (KIP-919). */
+  readonly controller?: { readonly hasAuthorizer: boolean };
 }
 
 /**
@@ -63,7 +66,8 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     checkPeer: policy === null ? undefined : createPeerCheck(name, policy, listenerContext),
     ...(servesClients ? { idleMsMax } : { isForPeers: true }),
   });
-  const kafka = servesClients ? new LazyKafkaServer({ listener: name, ...listenerContext }) : null;
+  const servesKafka = servesClients || options.controller !== undefined;
+  const kafka = servesKafka ? createKafkaServer(name, options) : null;
   const register: ClientServers["register"] = (connection) =>
     listenerContext.connections.add({ ...connection, listener: name });
   const serve = serveBothProtocols({ grpc: server, kafka, register }, listenerContext);
@@ -115,6 +119,28 @@ function withSecurity(serveProtocols: Serve, listener: string, context: Listener
   if (server === null) return serve;
   const servePlaintext = tls.acceptsPlaintext(listener) ? serve : null;
   return serveTls({ listener, server, serveSecure: serve, servePlaintext, log, audit });
+}
+
+/**
+ * Without an authorizer, an admin client of a controller can do what a node can. It must then pass
+ * the same check, or it would bypass `sordini.node.principals`.
+ */
+function createKafkaServer(
+  listener: string,
+  { listenerContext, controller }: ListenOptions,
+): LazyKafkaServer {
+  const policy = listenerContext.nodes.policyOf(listener);
+  const options = { listener, ...listenerContext };
+  if (controller?.hasAuthorizer !== false || policy === null) return new LazyKafkaServer(options);
+  return new LazyKafkaServer({
+    ...options,
+    checkIdentity(identity) {
+      const reason = checkCallingNode(identity, { role: null, nodeId: null }, policy);
+      return (
+        reason && `Without authorizer.class.name, this controller serves only nodes. ${reason}`
+      );
+    },
+  });
 }
 
 function listenAdvice(code: string | undefined, host: string): string {

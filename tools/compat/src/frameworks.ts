@@ -11,7 +11,7 @@ import { assertEqual } from "./checks/context.ts";
 import { outcomeOf, type Result } from "./checks/run-checks.ts";
 import { until } from "./until.ts";
 import { adaptersDirectory } from "./clients/install.ts";
-import { javaCommand } from "./clients/java.ts";
+import { connectorsVersion, javaCommand } from "./clients/java.ts";
 
 /** A Java program that turns lines of text into records, and the means to drive it. */
 interface Pipeline {
@@ -46,7 +46,7 @@ export async function runFrameworks(
   bootstrap: string,
   onResult: (result: Result) => void,
 ): Promise<readonly Result[]> {
-  const java = await javaCommand({ logLevel: "error" });
+  const java = await javaCommand({ logLevel: "error", version: connectorsVersion });
   await using sordini = new Client({ bootstrap });
   await using admin = sordini.admin();
   const results: Result[] = [];

@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { installDirectory } from "./clients/install.ts";
-import { kafkaClassPath, kafkaVersion } from "./clients/java.ts";
+import { connectorsVersion, kafkaClassPath } from "./clients/java.ts";
 
 /** The main class that each of Kafka's shell tools starts. */
 export const toolClasses: Readonly<Record<string, string>> = {
@@ -45,8 +45,8 @@ const serverClasses: Readonly<Record<string, string>> = {
  * MissingRuntimeError if Java or Maven is not installed.
  */
 export async function installKafkaScripts(): Promise<string> {
-  const jars = dirname(await kafkaClassPath());
-  const home = installDirectory(`kafka-home-${kafkaVersion}`);
+  const jars = dirname(await kafkaClassPath(connectorsVersion));
+  const home = installDirectory(`kafka-home-${connectorsVersion}`);
   if (!existsSync(join(home, "libs"))) symlinkSync(relative(home, jars), join(home, "libs"));
   mkdirSync(join(home, "bin"), { recursive: true });
   // Like the originals, the tools log only warnings, and the servers also log their progress.

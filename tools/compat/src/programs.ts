@@ -1,4 +1,4 @@
-import { kafkaVersion } from "./clients/java.ts";
+import { connectorsVersion, kafkaVersion } from "./clients/java.ts";
 import type { Result } from "./checks/run-checks.ts";
 import type { Clusters } from "./clusters.ts";
 import { runFrameworks } from "./frameworks.ts";
@@ -29,7 +29,7 @@ export const programs: readonly ProgramSuite[] = [
     version: kafkaVersion,
     run: async (clusters, onResult) => runSecurityTools(await clusters.secure(), onResult),
   },
-  { name: "frameworks", version: kafkaVersion, run: inPlaintext(runFrameworks) },
+  { name: "frameworks", version: connectorsVersion, run: inPlaintext(runFrameworks) },
 ];
 
 function inPlaintext(

@@ -64,7 +64,7 @@ type Unsubscribe = () => void;
 /** Holds the broker's latest metadata image and provides lookups in it. */
 export class ClusterView implements MetadataView {
   readonly clusterId: Uuid;
-  readonly #active: ActiveController;
+  readonly #active: Pick<ActiveController, "known">;
   readonly #configs: ConfigDefaults;
   /** The metadata feed replaces the whole image, and never with an older one (I12). */
   image: Image = emptyImage;
@@ -79,7 +79,7 @@ export class ClusterView implements MetadataView {
   #settings: { readonly image: Image; readonly values: Map<DynamicKey, unknown> } | null = null;
   readonly #aclListeners = new Set<() => void>();
 
-  constructor(clusterId: Uuid, active: ActiveController, configs: ConfigDefaults) {
+  constructor(clusterId: Uuid, active: Pick<ActiveController, "known">, configs: ConfigDefaults) {
     this.clusterId = clusterId;
     this.#active = active;
     this.#configs = configs;

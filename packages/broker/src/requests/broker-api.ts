@@ -173,6 +173,31 @@ export function createBrokerApi(core: BrokerCore, options: PipelineOptions): Bro
 
 function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions): ListenerSupport {
   const { view, waits, produceBudget, timers, fetch } = core;
+  return {
+    ...createMetadataSupport(view, authorizer),
+    awaitLeaders: (topics, call) => waits.awaitLeaders(topics, call),
+    canAccept: ({ address }) => produceBudget.hasCapacity(address),
+    onceAccepting: ({ address }, callback) =>
+      produceBudget.onceAvailable(address, () => timers.soon(callback)),
+    produceAllowance(caller, throttle) {
+      if (throttle.isActive) return 0;
+      const account = core.quotas.accountOf({ caller, throttle }, "producer_byte_rate");
+      if (account === null) return Number.POSITIVE_INFINITY;
+      return account.pauseIfInDebt() ? 0 : Math.max(1, Math.floor(account.balance()));
+    },
+    admitConnection: (host) => core.quotas.admitConnection(host),
+    openCursor: (caller, rack) => fetch.openCursor(caller, rack),
+  };
+}
+
+/** Returns the helpers that need only the metadata, which a controller has too. */
+export function createMetadataSupport(
+  view: BrokerCore["view"],
+  authorizer: PipelineOptions["authorizer"],
+): Pick<
+  ListenerSupport,
+  "metadata" | "resolveTopic" | "checkPermission" | "canAuthorize" | "isAllowed"
+> {
   const isAllowed: ListenerSupport["isAllowed"] = (caller, operation, resource) =>
     authorizer?.authorize(caller, { operation, resource, isRequired: false }) ?? true;
   const checkPermission: ListenerSupport["checkPermission"] = (caller, needed, resource) => {
@@ -187,17 +212,5 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
     // A caller that is allowed anything before the ACLs are loaded does not depend on them.
     canAuthorize: (caller) => view.isCaughtUp || isAllowed(caller, "describe", clusterResource),
     isAllowed,
-    awaitLeaders: (topics, call) => waits.awaitLeaders(topics, call),
-    canAccept: ({ address }) => produceBudget.hasCapacity(address),
-    onceAccepting: ({ address }, callback) =>
-      produceBudget.onceAvailable(address, () => timers.soon(callback)),
-    produceAllowance(caller, throttle) {
-      if (throttle.isActive) return 0;
-      const account = core.quotas.accountOf({ caller, throttle }, "producer_byte_rate");
-      if (account === null) return Number.POSITIVE_INFINITY;
-      return account.pauseIfInDebt() ? 0 : Math.max(1, Math.floor(account.balance()));
-    },
-    admitConnection: (host) => core.quotas.admitConnection(host),
-    openCursor: (caller, rack) => fetch.openCursor(caller, rack),
   };
 }

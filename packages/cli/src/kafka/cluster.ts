@@ -1,7 +1,19 @@
 import type { Admin, BrokerDescription } from "@sordini/client";
+import { apis } from "@sordini/wire";
 import type { Context } from "../context.ts";
 import { connectionFlags, controllerFlag, withAdmin } from "./connection.ts";
-import { aliased, integer, type Options, required, text, toggle, UsageError } from "./flags.ts";
+import {
+  aliased,
+  forbidTogether,
+  integer,
+  type Options,
+  required,
+  text,
+  toggle,
+  UsageError,
+} from "./flags.ts";
+import { type AdminNode, withAdminNode } from "./protocol/admin-node.ts";
+import { throwIfFailed } from "./protocol/broker-connection.ts";
 import { defineSubcommands, defineTool, printLines } from "./tool.ts";
 
 const commonFlags = {
@@ -12,12 +24,19 @@ const commonFlags = {
   config: text("file", "The former name of --command-config"),
 };
 
+/** One subcommand, through a broker and through the active controller. Both return its lines. */
+interface Action {
+  readonly onBroker: (admin: Admin) => Promise<string[]>;
+  readonly onController: (node: AdminNode) => string[] | Promise<string[]>;
+}
+
 const clusterId = defineTool({
   description: "Print the cluster's id.",
   flags: commonFlags,
   run: ({ options }, context) =>
-    printResult(context, options, async (admin) => {
-      return [`Cluster ID: ${(await admin.describeCluster()).clusterId}`];
+    printResult(context, options, {
+      onBroker: async (admin) => [`Cluster ID: ${(await admin.describeCluster()).clusterId}`],
+      onController: ({ cluster }) => [`Cluster ID: ${cluster.clusterId}`],
     }),
 });
 
@@ -25,23 +44,36 @@ const unregister = defineTool({
   description: "Remove the registration of a broker that is gone for good.",
   flags: { ...commonFlags, id: aliased(integer("id", "The broker's id"), "i") },
   run({ options }, context) {
-    const id = required(options, "id");
-    return printResult(context, options, async (admin) => {
-      await admin.unregisterBroker(id);
-      return [`Broker ${id} is no longer registered.`];
+    const brokerId = required(options, "id");
+    const lines = [`Broker ${brokerId} is no longer registered.`];
+    return printResult(context, options, {
+      async onBroker(admin) {
+        await admin.unregisterBroker(brokerId);
+        return lines;
+      },
+      async onController({ connection }) {
+        throwIfFailed(await connection.request(apis.unregisterBroker, 0, { brokerId }));
+        return lines;
+      },
     });
   },
 });
 
 const listEndpoints = defineTool({
-  description: "List the addresses of the brokers.",
+  description: "List the addresses of the brokers or of the controllers.",
   flags: { ...commonFlags, "include-fenced-brokers": toggle("Also list brokers that are down") },
-  run: ({ options }, context) =>
-    printResult(context, options, async (admin) => {
-      const { brokers } = await admin.describeCluster();
-      const includesFenced = options["include-fenced-brokers"];
-      return endpointTable(brokers.filter(({ fenced }) => includesFenced || !fenced));
-    }),
+  run(commandLine, context) {
+    const { options } = commandLine;
+    forbidTogether(commandLine, "include-fenced-brokers", ["bootstrap-controller"]);
+    return printResult(context, options, {
+      async onBroker(admin) {
+        const { brokers } = await admin.describeCluster();
+        const includesFenced = options["include-fenced-brokers"];
+        return endpointTable(brokers.filter(({ fenced }) => includesFenced || !fenced));
+      },
+      onController: controllerTable,
+    });
+  },
 });
 
 /** `kafka-cluster.sh` */
@@ -54,7 +86,7 @@ export const tool = defineSubcommands("Show the cluster's id and brokers, or unr
 async function printResult(
   context: Context,
   options: Options<typeof commonFlags>,
-  action: (admin: Admin) => Promise<readonly string[]>,
+  { onBroker, onController }: Action,
 ): Promise<void> {
   const { config: formerFile, "command-config": file } = options;
   if (formerFile !== undefined) {
@@ -66,8 +98,12 @@ async function printResult(
         "Use --command-config instead.",
     ]);
   }
-  await withAdmin(context, { ...options, "command-config": file ?? formerFile }, async (admin) => {
-    await printLines(context.stdout, await action(admin));
+  const connection = { ...options, "command-config": file ?? formerFile };
+  if (options["bootstrap-controller"] !== undefined) {
+    return printLines(context.stdout, await withAdminNode(context, connection, onController));
+  }
+  await withAdmin(context, connection, async (admin) => {
+    await printLines(context.stdout, await onBroker(admin));
   });
 }
 
@@ -78,7 +114,19 @@ function endpointTable(brokers: readonly BrokerDescription[]): string[] {
   const rows = brokers.map(({ nodeId, host, port, rack, fenced }) => {
     return [nodeId, host, port, rack, fenced ? "fenced" : "unfenced", "broker"];
   });
-  return [["ID", "HOST", "PORT", "RACK", "STATE", "ENDPOINT_TYPE"], ...rows].map((cells) =>
+  return padded([["ID", "HOST", "PORT", "RACK", "STATE", "ENDPOINT_TYPE"], ...rows], widths);
+}
+
+function controllerTable({ cluster: { brokers: controllers } }: AdminNode): string[] {
+  const widths = [10, Math.max(...controllers.map(({ host }) => host.length)), 10, 10, 15];
+  const rows = controllers
+    .toSorted((a, b) => a.brokerId - b.brokerId)
+    .map(({ brokerId, host, port, rack }) => [brokerId, host, port, rack, "controller"]);
+  return padded([["ID", "HOST", "PORT", "RACK", "ENDPOINT_TYPE"], ...rows], widths);
+}
+
+function padded(rows: readonly (string | number | null)[][], widths: readonly number[]): string[] {
+  return rows.map((cells) =>
     cells.map((cell, column) => String(cell).padEnd(widths[column] ?? 0)).join(" "),
   );
 }

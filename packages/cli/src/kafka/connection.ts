@@ -17,8 +17,9 @@ export const connectionFlags = {
 };
 
 /** `--bootstrap-controller`, for the tools that have it in Kafka. */
-export const controllerFlag = unsupported(
-  "Controllers do not serve clients. Use --bootstrap-server with a broker's HOST:PORT.",
+export const controllerFlag = text(
+  "host:port",
+  "The controllers to connect to instead of the brokers",
 );
 
 export type ConnectionOptions = Omit<Options<typeof connectionFlags>, "zookeeper">;

@@ -82,15 +82,22 @@ export function defineTool<F extends Flags>(definition: ToolDefinition<F>): Tool
   return { description, usage, run };
 }
 
-/** Creates a tool whose first word selects a subcommand, as in `kafka-cluster.sh cluster-id`. */
+/**
+ * Creates a tool whose first word selects a subcommand, as in `kafka-cluster.sh cluster-id`. The
+ * connection flags may come before it. `advice` follows the error for an unknown subcommand.
+ */
 export function defineSubcommands(
   description: string,
   subcommands: Readonly<Record<string, Tool>>,
+  advice = "",
 ): Tool {
   const byName = new Map(Object.entries(subcommands));
   const usage = [...byName].map(([name, each]) => [name, each.description] as const);
 
-  function run([name = "", ...words]: readonly string[], context: Context): Promise<void> {
+  function run(all: readonly string[], context: Context): Promise<void> {
+    let index = 0;
+    while (leadingFlag.test(all[index] ?? "")) index += all[index]?.includes("=") ? 1 : 2;
+    const [name, words] = [all[index] ?? "", all.toSpliced(index, 1)];
     const subcommand = byName.get(name);
     if (subcommand !== undefined) return subcommand.run(words, context);
     if (name === "--help" || name === "-h") {
@@ -98,11 +105,14 @@ export function defineSubcommands(
     }
     if (name === "--version") return printLines(context.stdout, [sordiniVersion()]);
     const choices = [...byName.keys()].join(", ");
-    return failWithUsage(`The first argument must be one of ${choices}, not '${name}'.`, context);
+    const message = `The first argument must be one of ${choices}, not '${name}'. ${advice}`;
+    return failWithUsage(message.trimEnd(), context);
   }
 
   return { description, usage, subcommands, run };
 }
+
+const leadingFlag = /^--(bootstrap-server|bootstrap-controller|command-config)(=|$)/;
 
 /** Writes each line with a line break, and waits until the stream has accepted them. */
 export async function printLines(stream: Terminal, lines: readonly string[]): Promise<void> {

@@ -26,6 +26,16 @@ export const kafkaTools: readonly ToolEntry[] = [
     load: () => import("./cluster.ts"),
   },
   {
+    name: "metadata-quorum",
+    summary: "Describe the controller quorum.",
+    load: () => import("./metadata-quorum.ts"),
+  },
+  {
+    name: "features",
+    summary: "List the cluster's features.",
+    load: () => import("./features.ts"),
+  },
+  {
     name: "broker-api-versions",
     summary: "Show the API versions that each broker supports.",
     load: () => import("./broker-api-versions.ts"),

@@ -58,7 +58,8 @@ test.each([
   [`configs ${server} --describe --entity-type client-metrics`, /^Invalid entity type/],
   [`configs ${server} --describe --topic a --user b`, /^Only 'users' and 'clients'/],
   [`configs ${server} --alter --topic a`, /^At least one of --add-config/],
-  ["cluster cluster-id -C localhost:9093", /^--bootstrap-controller is not supported/],
+  ["cluster cluster-id -b localhost:9092 -C localhost:9093", /^Specify exactly one of/],
+  ["metadata-quorum --bootstrap-controller=localhost:9093 add-controller", /use `sordini quorum`/],
   ["cluster id", /must be one of cluster-id, unregister, list-endpoints/],
 ])("%s fails with code 1 before it connects", async (line, message) => {
   const { exitCode, stdout, stderr, connected } = await kafka(line);

@@ -1,4 +1,4 @@
-import type { Endpoint, Millis } from "@sordini/base";
+import type { ControllerAddress, Endpoint, Millis, NodeId } from "@sordini/base";
 import type { QuorumDescription, QuorumReplica } from "@sordini/metadata";
 import {
   currentTerm,
@@ -9,6 +9,7 @@ import {
   type Progress,
 } from "@sordini/raft";
 import type { RaftNode } from "../raft-node/raft-node.ts";
+import type { AddressBook } from "./address-book.ts";
 
 /** Returns the leader's view of the quorum, or null if this node is not the leader. */
 export function describeQuorum(
@@ -36,6 +37,21 @@ export function describeQuorum(
     observers: all.filter((replica) => !isVoter(replica)),
     configuredVoterCount: isConfiguredVoter ? core.bootstrapVoters.length : 1,
   };
+}
+
+/** Lists the voters, the leader and this node. Unlike `describeQuorum`, it works on any node. */
+export function listControllers(
+  { core, self, leader }: RaftNode,
+  addresses: AddressBook,
+  ownEndpoint: Endpoint | undefined,
+): ControllerAddress[] {
+  const endpoints = new Map<NodeId, Endpoint>();
+  for (const peer of [...currentVoters(core), leader ?? self]) {
+    const [endpoint] = addresses.endpointsOf(peer);
+    if (endpoint !== undefined) endpoints.set(peer.nodeId, endpoint);
+  }
+  if (ownEndpoint !== undefined) endpoints.set(self.nodeId, ownEndpoint);
+  return [...endpoints].map(([nodeId, { host, port }]) => ({ nodeId, host, port }));
 }
 
 type ReplicaProgress = Omit<QuorumReplica, "endpoint">;

@@ -7,6 +7,8 @@ import { lengthBytes } from "./frames.ts";
 
 export interface LoginOptions extends Pick<Caller, "address" | "listener" | "connectedAtMs"> {
   readonly identity: ConnectionIdentity;
+  /** Returns the reason why an authenticated client may not use the listener, or null. */
+  readonly checkIdentity?: ((identity: ConnectionIdentity) => string | null) | undefined;
   /**
    * Ends the connection after a failed login, and logs the reason. If the client does not close its
    * side, the SASL session destroys the socket.
@@ -23,14 +25,16 @@ export class ConnectionLogin {
   readonly session: SaslSession | null;
   readonly close: (reason: string) => void;
   readonly #identity: ConnectionIdentity;
+  readonly #checkIdentity: LoginOptions["checkIdentity"];
   #caller: Caller;
   #hasLoggedIn = false;
   #expectsRawMessage = false;
 
-  constructor({ identity, address, listener, connectedAtMs, close }: LoginOptions) {
+  constructor({ identity, address, listener, connectedAtMs, close, checkIdentity }: LoginOptions) {
     this.session = identity.sasl;
     this.close = close;
     this.#identity = identity;
+    this.#checkIdentity = checkIdentity;
     const principal = principalOf(identity) ?? anonymousPrincipal;
     this.#caller = { address, listener, connectedAtMs, clientId: "", principal };
   }
@@ -63,6 +67,8 @@ export class ConnectionLogin {
       const problem = this.hasLoggedIn ? "after its SASL login had ended" : "without a SASL login";
       throw new ClosingError(`The client sent ${request.api.name} ${problem}`);
     }
+    const refusal = request.isPublic === true ? null : this.#checkIdentity?.(this.#identity);
+    if (typeof refusal === "string") throw new ClosingError(refusal);
     const principal = loggedIn ?? anonymousPrincipal;
     if (clientId !== this.#caller.clientId || principal !== this.#caller.principal) {
       this.#caller = { ...this.#caller, clientId: bounded(clientId), principal };

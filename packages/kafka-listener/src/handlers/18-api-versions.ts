@@ -32,12 +32,13 @@ function checkRequest(
     clusterId,
     nodeId,
   }: RequestOf<typeof apis.apiVersions>,
-  { version, broker: { metadata } }: Context,
+  { version, controller, login, broker: { metadata } }: Context,
 ): ErrorName | null {
   const isNamed = validName.test(clientSoftwareName) && validName.test(clientSoftwareVersion);
   if (version >= 3 && !isNamed) return "INVALID_REQUEST";
   if ((clusterId === null) !== (nodeId === -1)) return "INVALID_REQUEST";
-  if (clusterId === null) return null;
+  // As in Kafka, only a broker compares the ids, and only after the login.
+  if (clusterId === null || controller !== undefined || !login.hasLoggedIn) return null;
   const isExpected = clusterId === metadata.clusterId && nodeId === metadata.nodeId;
   return isExpected ? null : "REBOOTSTRAP_REQUIRED";
 }

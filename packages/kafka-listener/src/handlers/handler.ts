@@ -1,6 +1,7 @@
 import type { Timers } from "@sordini/base";
 import type {
   BrokerApi,
+  ControllerApi,
   ListenerSupport,
   OperationName,
   RequestContext,
@@ -46,6 +47,8 @@ export interface Handler<A extends Api = Api, Name extends OperationName = Opera
 /** The context of one request. A handler passes it on to the operations that it calls. */
 export interface Context<Name extends OperationName = never> extends RequestContext {
   readonly broker: ListenerSupport & Pick<BrokerApi, Name>;
+  /** Set only on a controller listener, where `broker` is the same object. */
+  readonly controller?: ControllerApi | undefined;
   readonly version: number;
   readonly timers: Timers;
   /** Whether the connection has closed since the request started. */

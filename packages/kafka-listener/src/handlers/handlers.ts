@@ -1,3 +1,4 @@
+import { controllerOperations } from "@sordini/broker";
 import type { apis } from "@sordini/wire";
 import type { Handler } from "./handler.ts";
 import * as listed from "./index.ts";
@@ -10,4 +11,18 @@ export const handlers: ReadonlyMap<number, Handler> = new Map(
   Object.values(handlersByName)
     .toSorted((a, b) => a.api.key - b.api.key)
     .map((each) => [each.api.key, each]),
+);
+
+const servedByControllers: ReadonlySet<string> = new Set(controllerOperations);
+
+/**
+ * The handlers of a controller listener (KIP-919): the login, and those that call only operations
+ * that a controller has.
+ */
+export const controllerHandlers: ReadonlyMap<number, Handler> = new Map(
+  [...handlers].filter(
+    ([, { isPublic, operations }]) =>
+      (isPublic === true || operations.length > 0) &&
+      operations.every((name) => servedByControllers.has(name)),
+  ),
 );

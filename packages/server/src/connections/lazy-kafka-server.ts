@@ -1,6 +1,6 @@
 import { type Budget, quickRetryMs } from "@sordini/base";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { BrokerApi } from "@sordini/broker";
+import type { BrokerApi, ControllerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
 import { scheduleCompileCacheFlush } from "../flush-compile-cache.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
@@ -19,15 +19,15 @@ let requestBudget: Budget<object> | undefined;
  */
 export class LazyKafkaServer {
   readonly #options: KafkaOptions;
-  #broker: BrokerApi | null = null;
+  #broker: BrokerApi | ControllerApi | null = null;
   #server: Promise<KafkaServer> | null = null;
 
   constructor(options: KafkaOptions) {
     this.#options = options;
   }
 
-  /** Starts serving connections with this broker. */
-  open(broker: BrokerApi): void {
+  /** Starts serving connections with this broker or controller. */
+  open(broker: BrokerApi | ControllerApi): void {
     this.#broker = broker;
   }
 
@@ -50,7 +50,10 @@ export class LazyKafkaServer {
   }
 }
 
-async function load(options: KafkaOptions, broker: BrokerApi): Promise<KafkaServer> {
+async function load(
+  options: KafkaOptions,
+  broker: BrokerApi | ControllerApi,
+): Promise<KafkaServer> {
   const { KafkaServer, createRequestBudget } = await import("@sordini/kafka-listener");
   scheduleCompileCacheFlush();
   requestBudget ??= createRequestBudget();

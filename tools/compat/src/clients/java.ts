@@ -13,25 +13,35 @@ import { openStdioAdapter } from "./stdio-adapter.ts";
 /** The Kafka version. It must match `adapters/java/pom.xml`. */
 export const kafkaVersion = "4.4.0";
 
+/**
+ * The version for the tests that need the file connectors or MirrorMaker. Maven did not have these
+ * for `kafkaVersion` when it was last raised, and they do not run on another version's libraries.
+ */
+export const connectorsVersion = "4.3.1";
+
 const options = ["-Xmx512m", "-XX:TieredStopAtLevel=1"];
 
 /** Returns the `java` command for Kafka's classes, with JIT settings for short-lived programs. */
-export async function javaCommand({ logLevel = "off" } = {}): Promise<readonly string[]> {
+export async function javaCommand({
+  logLevel = "off",
+  version = kafkaVersion,
+} = {}): Promise<readonly string[]> {
   const logging = `-Dorg.slf4j.simpleLogger.defaultLogLevel=${logLevel}`;
-  return ["java", ...options, logging, "-cp", await kafkaClassPath()];
+  return ["java", ...options, logging, "-cp", await kafkaClassPath(version)];
 }
 
 /**
- * Returns the class path of Kafka's broker, clients, tools, Streams, Connect and MirrorMaker, and
- * downloads them on first use. Throws MissingRuntimeError if Java or Maven is not installed.
+ * Returns the class path of Kafka's broker, clients, tools, Streams and Connect, and downloads them
+ * on first use. Throws MissingRuntimeError if Java or Maven is not installed.
  */
-export async function kafkaClassPath(): Promise<string> {
-  const libraries = installDirectory(`kafka-${kafkaVersion}`);
+export async function kafkaClassPath(version = kafkaVersion): Promise<string> {
+  const libraries = installDirectory(`kafka-${version}`);
   await run("java", ["-version"]);
-  if (!existsSync(join(libraries, `connect-runtime-${kafkaVersion}.jar`))) {
+  if (!existsSync(join(libraries, `connect-runtime-${version}.jar`))) {
     const pom = join(adaptersDirectory, "java", "pom.xml");
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${libraries}`];
-    await run("mvn", ["-q", "-B", "-f", pom, ...goal]);
+    const profile = version === connectorsVersion ? ["-Pconnectors"] : [];
+    await run("mvn", ["-q", "-B", "-f", pom, `-Dkafka.version=${version}`, ...profile, ...goal]);
   }
   return join(libraries, "*");
 }

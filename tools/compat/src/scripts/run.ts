@@ -69,12 +69,16 @@ async function runStep(step: Step, { cluster, runTool }: Pass, admin: Admin): Pr
   using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-scripts-"));
   const values = await generatedValues(admin);
   values.set("SERVER", cluster.bootstrap);
+  if (/CONTROLLER_PORT|metadata-quorum/.test(step.line)) {
+    const [first] = (await admin.describeQuorum()).voters;
+    values.set("CONTROLLER_PORT", first?.endpoint?.split(":").at(-1) ?? "");
+  }
   for (const [word, contents] of Object.entries(step.files ?? {})) {
     const path = join(directory.path, word);
     writeFileSync(path, typeof contents === "string" ? contents : contents(cluster));
     values.set(word, path);
   }
-  const namesServer = /SERVER|--bootstrap-server/.test(step.line);
+  const namesServer = /SERVER|CONTROLLER_PORT|--bootstrap-server/.test(step.line);
   let line = namesServer ? step.line : `${step.line} --bootstrap-server SERVER`;
   for (const [word, value] of values) line = line.replaceAll(word, value);
   const words = (line.match(/('[^']*'|[^ '])+/g) ?? []).map((word) => word.replaceAll("'", ""));

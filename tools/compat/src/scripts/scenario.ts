@@ -23,7 +23,8 @@ export interface Fixture {
 export interface Step {
   /**
    * Single quotes group words. SERVER stands for the brokers, and `--bootstrap-server SERVER` is
-   * appended unless the line contains that flag or word. ID(name) stands for the id of a topic.
+   * appended unless the line contains that flag or word. ID(name) stands for the id of a topic,
+   * and CONTROLLER_PORT for the port of the first controller.
    */
   readonly line: string;
   readonly stdin?: string;

@@ -1,5 +1,5 @@
 import type { Scenario } from "./scenario.ts";
-import { brokerDown, cluster, secure } from "./scenarios/cluster.ts";
+import { brokerDown, cluster, controllers, secure } from "./scenarios/cluster.ts";
 import { configs, quotas, users } from "./scenarios/configs.ts";
 import { groupResets, groups } from "./scenarios/groups.ts";
 import { consoleConsumer, consoleProducer } from "./scenarios/records.ts";
@@ -21,6 +21,7 @@ export const scenarios: readonly Scenario[] = [
   quotas,
   users,
   cluster,
+  controllers,
   brokerDown,
   secure,
 ];

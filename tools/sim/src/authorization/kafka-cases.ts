@@ -14,7 +14,7 @@ import {
   writes,
 } from "./cases.ts";
 
-// The permissions in this file are those of Kafka 4.3.1. Do not derive them from Sordini's rules.
+// The permissions in this file are those of Kafka 4.4.0. Do not derive them from Sordini's rules.
 
 export interface KafkaCase extends Case {
   /** The API's name, followed by the variant if the API has several cases. */

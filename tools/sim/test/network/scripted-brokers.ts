@@ -241,6 +241,7 @@ export class ScriptedBrokers {
     return {
       clusterId: "C".repeat(22),
       controllerId: 1,
+      nodeId: 1,
       controllerListenerName: "CONTROLLER",
       metadataVersion: 1,
       transactionVersion: 0,

@@ -1,4 +1,4 @@
-import { connectionFlags, controllerFlag } from "../connection.ts";
+import { connectionFlags } from "../connection.ts";
 import { type Options, repeated, text, toggle, unsupported } from "../flags.ts";
 
 export const flags = {
@@ -24,7 +24,7 @@ export const flags = {
   "ip-defaults": toggle("The default quotas of IP addresses"),
   "broker-logger": unsupported("Sordini has no Log4j loggers."),
   "client-metrics": unsupported("Sordini does not collect the metrics of clients (KIP-714)."),
-  "bootstrap-controller": controllerFlag,
+  "bootstrap-controller": unsupported("Use --bootstrap-server with a broker's HOST:PORT."),
   force: unsupported("Remove it: the tool never asks for confirmation."),
 };
 

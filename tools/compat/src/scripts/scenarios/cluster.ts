@@ -25,6 +25,31 @@ export const cluster: Scenario = {
   ],
 };
 
+const onController = "--bootstrap-controller 127.0.0.1:CONTROLLER_PORT";
+
+/** Hides directory ids, offsets, epochs and times, and the padding that depends on them. */
+function withoutProgress(stdout: string): string {
+  return stdout
+    .replaceAll(/[\w-]{16}A{6}/g, "DIRECTORY")
+    .replaceAll(/(?<=(Epoch|Watermark): +|\t)\d+( ms ago)? */g, "N$2");
+}
+
+export const controllers: Scenario = {
+  name: "controllers",
+  steps: [
+    ...[
+      `kafka-metadata-quorum.sh ${onController} describe --status`,
+      `kafka-metadata-quorum.sh ${onController} describe --replication --human-readable`,
+      "kafka-metadata-quorum.sh --bootstrap-server SERVER describe --status",
+      `kafka-features.sh ${onController} describe`,
+    ].map((line) => ({ line, normalize: withoutProgress })),
+    { line: `kafka-cluster.sh cluster-id ${onController}` },
+    { line: `kafka-cluster.sh list-endpoints ${onController}` },
+    { line: `kafka-cluster.sh unregister --id 9 ${onController}`, stderr: exception },
+    { line: "kafka-cluster.sh cluster-id --bootstrap-controller SERVER", stderr: exception },
+  ],
+};
+
 const describe = "kafka-topics.sh --describe";
 
 export const brokerDown: Scenario = {
