@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { errorCode } from "@sordini/base";
 import { startCluster } from "@sordini/testing";
-import { apis, zeroUuid } from "@sordini/wire";
+import { apis } from "@sordini/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { Conversation } from "../conversation.ts";
 
@@ -56,7 +56,7 @@ async function expectConfigs(controller: Conversation): Promise<void> {
 async function expectClusterChanges(controller: Conversation): Promise<void> {
   const topics = [{ name: "none", partitions: [{ partitionIndex: 0, replicas: [1] }] }];
   const featureUpdates = [{ feature: "transaction.version", maxVersionLevel: 2 }];
-  const voter = { clusterId: null, voterId: 9, voterDirectoryId: zeroUuid };
+  const voter = { clusterId: null, voterId: 9, voterDirectoryId: "Q".repeat(22) };
   const responses = await Promise.all([
     controller.send(apis.alterPartitionReassignments, 0, { topics }),
     controller.send(apis.listPartitionReassignments, 0, { topics: null }),
