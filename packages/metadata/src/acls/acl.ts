@@ -107,6 +107,7 @@ function checkNames({ resourceType, resourceName, principal, host }: RequestedAc
       `An ACL's resource name, principal or host must not exceed ${aclFieldLengthMax} characters`,
     );
   }
+  if (host === "") return invalid("An ACL's host must not be empty. Use * for any host.");
   // As in Kafka, any other text is accepted as a host, and matches no client.
   if (host.includes("/") && parseNetwork(host) === null) {
     return invalid(`The host ${quoted(host)} is not a valid CIDR range, such as 10.0.0.0/8`);

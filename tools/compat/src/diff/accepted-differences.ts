@@ -12,25 +12,27 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   {
     request: "ApiVersions",
     kafka: "Lists all of Kafka's APIs and features",
-    sordini: "Omits share and streams groups, Fetch v18, and AddPartitionsToTxn v4 and v5",
+    sordini:
+      "Omits share and streams groups, UnregisterController, Fetch v18, and AddPartitionsToTxn v4 and v5",
     reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
     patterns: [
       "ApiVersions v* | valid | apiKeys.24.maxVersion: 5 -> 3",
       "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.{93,94}: * -> absent",
       "ApiVersions v* | valid | apiKeys.1.maxVersion: 18 -> 17",
       "ApiVersions v* | valid | *Features.{share,streams}.version: * -> absent",
     ],
   },
   {
     request: "Features in ApiVersions",
-    kafka: "`metadata.version` 30, an optional `group.version`, and `kraft.version`",
+    kafka: "`metadata.version` 33, an optional `group.version`, and `kraft.version`",
     sordini:
       "`metadata.version` 25 (Kafka 4.0) and `group.version` 1, both fixed, and " +
       "`sordini.metadata.version`",
     reason: "Tools read Kafka's features. Upgrades use Sordini's own.",
     patterns: [
       "ApiVersions v* | valid | supportedFeatures.metadata.version.minVersion: 7 -> 25",
-      "ApiVersions v* | valid | *Features.metadata.version.*: 30 -> 25",
+      "ApiVersions v* | valid | *Features.metadata.version.*: 33 -> 25",
       "ApiVersions v* | valid | supportedFeatures.eligible.leader.replicas.version*: absent -> *",
       "ApiVersions v* | valid | supportedFeatures.group.version*: absent -> *",
       "ApiVersions v* | valid | *Features.kraft.version: * -> absent",
@@ -189,7 +191,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     patterns: [
       "ConsumerGroupDescribe v1 | after b leaves | *.groupState: Assigning -> Reconciling",
       "ConsumerGroupDescribe v1 | after b leaves | *.targetAssignment.*: [0] -> [0,1]",
-      "ConsumerGroupDescribe v1 | {after a leaves,empty consumer*} | *.assignmentEpoch: 3 -> 4",
     ],
   },
   {
@@ -395,7 +396,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
         "*.errorCode: TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> INVALID_RECORD",
       "Produce v13 | magic 3 | *.errorCode: CORRUPT_MESSAGE -> INVALID_RECORD",
       "Produce v13 | negative epoch | *.errorCode: INVALID_PRODUCER_EPOCH -> INVALID_RECORD",
-      "CreatePartitions v* | *.count = max | *: INVALID_REPLICA_ASSIGNMENT -> POLICY_VIOLATION",
       "*Configs v* | *another broker | *.errorCode: INVALID_REQUEST -> BROKER_ID_NOT_REGISTERED",
       "IncrementalAlterConfigs v1 | node.id of * | *.errorCode: INVALID_REQUEST -> INVALID_CONFIG",
     ],

@@ -29,6 +29,8 @@ const unsupportedApis: Readonly<Record<number, string>> = {
   90: "DescribeShareGroupOffsets",
   91: "AlterShareGroupOffsets",
   92: "DeleteShareGroupOffsets",
+  93: "StreamsGroupTopologyDescriptionUpdate",
+  94: "UnregisterController",
 };
 
 /** The share coordinator's APIs. Kafka advertises them, but only brokers call them. */
