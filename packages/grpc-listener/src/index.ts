@@ -30,3 +30,4 @@ export { replicationHandlers } from "./services/replication.ts";
 export { transactionHandlers } from "./services/transaction.ts";
 export { transactionPeerHandlers } from "./services/transaction-peer.ts";
 export { userHandlers } from "./services/user.ts";
+export { checkCommand } from "./translate/forwarding.ts";

@@ -17,6 +17,7 @@ import {
   openRaftStore,
 } from "@sordini/controller";
 import {
+  checkCommand,
   controllerHandlers,
   eventPeerHandlers,
   GrpcRaftTransport,
@@ -164,6 +165,7 @@ function serveAdminClients(
     clusterId,
     nodeId: config.nodeId,
     staticConfigs: config.settings,
+    checkCommand,
     aclSettings: config.acls,
     audit: listenerContext.audit,
     clock: systemClock,

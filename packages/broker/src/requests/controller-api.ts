@@ -76,6 +76,8 @@ export interface ControllerApiOptions {
   readonly clusterId: Uuid;
   readonly nodeId: NodeId;
   readonly staticConfigs: ReadonlyMap<string, string>;
+  /** Refuses a command that is too large or malformed, which the planner must never see. */
+  readonly checkCommand: (command: AdminCommand | QuorumChange) => Failure | null;
   /** Undefined unless ACLs are enabled on this node. */
   readonly aclSettings: AclSettings | undefined;
   readonly audit?: AuditSink | undefined;
@@ -135,7 +137,7 @@ function viewOf(controller: LocalController, options: ControllerApiOptions): Clu
 function coreOf(
   controller: LocalController,
   view: ClusterView,
-  { aclSettings, clock, timers }: ControllerApiOptions,
+  { aclSettings, checkCommand, clock, timers }: ControllerApiOptions,
 ): BrokerCore {
   // Quotas divide a broker's capacity, so none applies here.
   const withoutQuotas = { image: emptyImage, setting: view.setting.bind(view) };
@@ -148,11 +150,11 @@ function coreOf(
     client: {
       describeQuorum: () => controller.describeQuorum(),
       changeQuorum: (change: QuorumChange, call: Call) =>
-        controller.changeVoters(change, call.timeoutMs),
+        checkCommand(change) ?? controller.changeVoters(change, call.timeoutMs),
     },
     sync: {
       submit: (command: AdminCommand, { caller }: Call) =>
-        controller.submit(command, { principal: caller.principal }),
+        checkCommand(command) ?? controller.submit(command, { principal: caller.principal }),
       catchUp: () => Promise.resolve(),
     },
   } satisfies Partial<Record<keyof BrokerCore, unknown>>;

@@ -1,4 +1,11 @@
-import { type ErrorName, errorCode, errorName, type Failure, failure } from "@sordini/base";
+import {
+  type ErrorName,
+  errorCode,
+  errorName,
+  type Failure,
+  failure,
+  isFailure,
+} from "@sordini/base";
 import {
   type CommandReply,
   type ForwardedCommand,
@@ -32,6 +39,13 @@ export function decodeCommand(bytes: Uint8Array): ForwardedCommand | Failure {
   const value = parseJson(bytes);
   if (value === undefined) return failure("INVALID_REQUEST", "The command is not valid JSON");
   return parseForwardedCommand(value);
+}
+
+/** Applies the limits and the validation of Forward to a command that is not forwarded. */
+export function checkCommand(command: ForwardedCommand): Failure | null {
+  const bytes = encodeCommand(command);
+  const decoded = isFailure<Uint8Array>(bytes) ? bytes : decodeCommand(bytes);
+  return isFailure(decoded) ? decoded : null;
 }
 
 /** Errors travel as Kafka's codes, because the broker may be too old to know an error's name. */

@@ -32,13 +32,14 @@ function checkRequest(
     clusterId,
     nodeId,
   }: RequestOf<typeof apis.apiVersions>,
-  { version, controller, login, broker: { metadata } }: Context,
+  { version, controller, login, broker }: Context,
 ): ErrorName | null {
   const isNamed = validName.test(clientSoftwareName) && validName.test(clientSoftwareVersion);
   if (version >= 3 && !isNamed) return "INVALID_REQUEST";
   if ((clusterId === null) !== (nodeId === -1)) return "INVALID_REQUEST";
   // As in Kafka, only a broker compares the ids, and only after the login.
   if (clusterId === null || controller !== undefined || !login.hasLoggedIn) return null;
+  const { metadata } = broker;
   const isExpected = clusterId === metadata.clusterId && nodeId === metadata.nodeId;
   return isExpected ? null : "REBOOTSTRAP_REQUIRED";
 }
