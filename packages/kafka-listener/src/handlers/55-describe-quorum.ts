@@ -89,7 +89,7 @@ function describe(quorum: QuorumDescription, now: number) {
   };
 }
 
-/** Converts an age into a timestamp. -1 means never in both. */
+/** Converts an age into a timestamp in whole milliseconds. -1 means never in both. */
 function timestampOf(agoMs: number, now: number): number {
-  return agoMs < 0 ? -1 : now - agoMs;
+  return agoMs >= 0 && agoMs < now ? Math.floor(now - agoMs) : -1;
 }

@@ -293,7 +293,8 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     reason: "The list shows what applies once an override is removed.",
     patterns: [
       "DescribeConfigs v4 | defaults | *.{flush.ms," +
-        "throttled.replicas,remote.log.*,remote.storage.enable}.synonyms: absent -> *",
+        "throttled.replicas,remote.log.*,remote.storage.enable,errors.deadletterqueue.*}" +
+        ".synonyms: absent -> *",
     ],
   },
   {
