@@ -161,7 +161,8 @@ export class NodeProcess {
   stop(): Promise<number | null> {
     this.#isStopping = true;
     this.#handles("ref");
-    if (supports.signals) this.#child?.kill("SIGTERM");
+    // Deno reports no exit code for a process to which it has sent a signal.
+    if (supports.signals && !("deno" in process.versions)) this.#child?.kill("SIGTERM");
     else this.#child?.stdin?.write("stop\n");
     return this.#exited;
   }

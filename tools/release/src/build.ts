@@ -6,7 +6,7 @@ import { writeLaunchers } from "./launchers.ts";
 import { copyLevelDb } from "./leveldb.ts";
 import { thirdPartyLicenses } from "./licenses.ts";
 import { supportedNodes } from "./node-version.ts";
-import type { Product } from "./products.ts";
+import { type Product, products } from "./products.ts";
 
 /** Builds a package into `directory`, which must be empty or absent, ready for `npm pack`. */
 export async function buildProduct(product: Product, directory: string): Promise<void> {
@@ -30,6 +30,9 @@ export async function buildProduct(product: Product, directory: string): Promise
 function manifestOf(product: Product): object {
   const { name, optionalDependencies = [], peers = [], entryFields } = product;
   const { version, description, license } = readManifest(installedDirectory(name));
+  // npm looks up even an optional peer on the registry, where anyone could publish our names. It
+  // ignores a name that is only in `peerDependenciesMeta`, which is enough for pnpm and Yarn.
+  const foreignPeers = peers.filter((peer) => !products.some((each) => each.name === peer));
   return {
     name,
     version,
@@ -39,7 +42,7 @@ function manifestOf(product: Product): object {
     engines: { node: supportedNodes },
     ...entryFields,
     optionalDependencies: mapOf(optionalDependencies, versionOf),
-    peerDependencies: mapOf(peers, (peer) => `^${versionOf(peer)}`),
+    peerDependencies: mapOf(foreignPeers, (peer) => `^${versionOf(peer)}`),
     peerDependenciesMeta: mapOf(peers, () => ({ optional: true })),
   };
 }

@@ -12,10 +12,7 @@ export interface Product {
   readonly hasLevelDb?: boolean;
   /** The native modules that make it faster, pinned to the versions in the lockfile. */
   readonly optionalDependencies?: readonly string[];
-  /**
-   * The packages that users install themselves. All are declared as optional peers, because package
-   * managers look up any other kind of dependency on the registry, where our names are not ours.
-   */
+  /** The packages that users install themselves. No package manager adds them automatically. */
   readonly peers?: readonly string[];
   /** Maps each module that the package does not need to the source text that replaces it. */
   readonly stubs: Readonly<Record<string, string>>;

@@ -65,7 +65,9 @@ async function install(
   { command, only }: { command: string; only?: readonly string[] },
 ): Promise<UserShell> {
   const shell = new UserShell(join(scratch, name));
-  shell.write("package.json", { name: "app", private: true });
+  // Jest runs in the project of npm. Yarn 4 resolves imports only in an ES module project.
+  const type = command === "npm" ? "commonjs" : "module";
+  shell.write("package.json", { name: "app", private: true, type });
   const upstream = shell.runCleanly("npm", "config", "get", "registry").trim();
   const registry = await startRecordingRegistry(upstream);
   try {

@@ -28,6 +28,7 @@ export class UserShell {
     this.#environment = {
       ...Object.fromEntries(own),
       PATH: [dirname(node), ...path].join(delimiter),
+      XDG_CONFIG_HOME: join(directory, ".config"),
       npm_config_update_notifier: "false",
     };
   }
