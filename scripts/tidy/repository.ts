@@ -104,13 +104,18 @@ export function readRepository(root: string): Repository {
     for (const entry of readdirSync(join(root, directory), { withFileTypes: true })) {
       const path = posix.join(directory, entry.name);
       if (entry.isDirectory() && !ignoredDirectories.has(entry.name)) visit(path);
-      else if (entry.isFile() && textFile.test(path)) {
+      else if (entry.isFile() && textFile.test(path) && !isSavedExample(path)) {
         files[path] = readFileSync(join(root, path), "utf8");
       }
     }
   };
   visit("");
   return repositoryOf(files);
+}
+
+/** Readers save the guides' examples in the root, where .gitignore excludes them. */
+function isSavedExample(path: string): boolean {
+  return /^[^/]+\.(ts|mts|mjs)$/.test(path) && path !== "vitest.config.ts";
 }
 
 /** Returns the package of an import specifier: `@scope/name` for `@scope/name/inner/path`. */
