@@ -119,7 +119,7 @@ export function inspectRecords<Q extends RecordsQuery>(
   const { targetCompression } = query;
   const rules = { ...query.rules, headers: inspection.headers };
   const checked = checkRecords(recordBytes, batch.header, rules);
-  if (isFailure<CheckedRecords>(checked)) return checked as RecordsQueryResult<Q>;
+  if (isFailure<CheckedRecords>(checked)) return checked;
   const tooLarge =
     batch.header.compression === "none" ? null : checkRecordSizes(recordBytes, query);
   if (tooLarge !== null) return tooLarge;

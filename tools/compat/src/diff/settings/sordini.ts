@@ -83,7 +83,7 @@ const startSordini: StartNode = async (configFile) => {
     });
     const server = await startServer(config, { log, stop: new AbortController().signal });
     await server?.ready;
-    return { [Symbol.asyncDispose]: async () => await server?.stop() };
+    return { [Symbol.asyncDispose]: () => server?.stop() ?? Promise.resolve() };
   } catch (error) {
     if (error instanceof ConfigError || error instanceof ServerError) return error.message;
     throw error;
