@@ -99,7 +99,9 @@ export class NodeFiles implements Files {
   }
 
   async syncDirectory(directory: string): Promise<void> {
-    if (!supports.directorySync) return;
+    if (!supports.directorySync) {
+      return withFileErrors(directory, () => fs.promises.access(directory));
+    }
     await withFileErrors(directory, async () => {
       const descriptor = await descriptorOf(directory, fs.constants.O_DIRECTORY);
       try {

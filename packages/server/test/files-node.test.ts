@@ -54,7 +54,10 @@ class KillableFiles extends NodeFiles {
   }
 }
 
-test("NodeFiles and MemoryFiles give the same results for random operations", async () => {
+// MemoryFiles has the error codes of Linux. Other systems differ, as for a rename onto a directory.
+const onLinux = test.runIf(process.platform === "linux");
+
+onLinux("NodeFiles and MemoryFiles give the same results for random operations", async () => {
   await check(
     asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
       const { directory } = await emptyDirectory();
@@ -178,7 +181,7 @@ describe("special files do not block the process", () => {
     expect(ended.stderr).toMatch(/\.lock is not a Sordini lock file.*Move it away/);
   });
 
-  test.skipIf(process.platform !== "linux")("a directory under /proc", async () => {
+  onLinux("a directory under /proc", async () => {
     const made = new NodeFiles().makeDirectory("/proc/nowhere/at/all");
     await expect(made).rejects.toMatchObject({ code: "ENOENT" });
   });

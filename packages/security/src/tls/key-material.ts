@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import type { SecuritySettings } from "../settings.ts";
 import { nonEmpty, TlsConfigError } from "./settings.ts";
 import { parseStore, type StoreSource } from "./store-formats.ts";
@@ -92,7 +92,7 @@ async function readStore(
     return { kind, name, bytes: await (kind === "keystore" ? readKeystore(path) : readFile(path)) };
   } catch (error) {
     const { code, path: failedPath } = error as NodeJS.ErrnoException;
-    const missing = failedPath === path ? "it" : failedPath;
+    const missing = resolve(failedPath ?? path) === resolve(path) ? "it" : failedPath;
     const reason = code === "ENOENT" ? `${missing} does not exist` : code;
     throw new TlsConfigError(
       `Cannot read ${name}: ${reason}. Check the path, and that this user may read the file.`,

@@ -1,5 +1,5 @@
 import { existsSync, statSync } from "node:fs";
-import { resolve } from "node:path";
+import { resolve } from "node:path/posix";
 import { readProcessFile } from "@sordini/platform";
 import { ConfigError } from "./given-settings.ts";
 import type { Notice } from "./notices.ts";

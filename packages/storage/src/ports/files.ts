@@ -69,7 +69,10 @@ export interface Files {
   list(directory: string): Promise<readonly DirectoryEntry[]>;
   /** Creates a directory and its parents, unless they exist. */
   makeDirectory(path: string): Promise<void>;
-  /** Renames a file or directory, and atomically replaces `to` if it exists. */
+  /**
+   * Renames a file or directory, and atomically replaces the file `to` if it exists. Windows waits
+   * until `to` and all files below `from` are closed, and fails if they stay open.
+   */
   rename(paths: { readonly from: string; readonly to: string }): Promise<void>;
   /** Removes a file or a directory tree, if it exists. */
   remove(path: string): Promise<void>;

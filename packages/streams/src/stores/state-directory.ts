@@ -183,11 +183,11 @@ function ignoreMissing(error: unknown): undefined {
   if (codeOf(error) !== "ENOENT") throw error;
 }
 
-/** Names consist of the characters of topic names. Only a leading dot, as in "..", is unsafe. */
+/** Of the characters of topic names, a leading dot is unsafe, and Windows drops a trailing one. */
 function encodeName(name: string): string {
-  return name.replace(/^\./, "%2E");
+  return name.replace(/^\.|\.$/g, "%2E");
 }
 
 function decodeName(name: string): string {
-  return name.replace(/^%2E/, ".");
+  return name.replaceAll("%2E", ".");
 }

@@ -118,11 +118,11 @@ const directoryTests: TestsByName = {
   ) => {
     const path = `${directory}/kept`;
     await replaceFile(files, { directory, name: "kept", bytes: bytesOf(1) });
-    const open = await files.open(path, "read");
     await replaceFile(files, { directory, name: "kept", bytes: bytesOf(2) });
-    equal(await readWhole(files, path), [2]);
-    await files.remove(path);
-    equal(await open.read({ position: 0, length: 1 }), [1]);
+    const open = await files.open(path, "read");
+    await files.rename({ from: path, to: `${directory}/moved` });
+    await files.remove(`${directory}/moved`);
+    equal(await open.read({ position: 0, length: 1 }), [2]);
     await open.close();
     await fails("ENOENT", () => files.open(path, "read"));
     await fails("ENOENT", () => files.rename({ from: path, to: `${directory}/other` }));

@@ -1,4 +1,4 @@
-import { resolve } from "node:path";
+import { resolve } from "node:path/posix";
 import { ConfigError } from "../given-settings.ts";
 import { parseProperties, type Property } from "../properties.ts";
 import { mountedConfigDirectory } from "./bitnami-files.ts";

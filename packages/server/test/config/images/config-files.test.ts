@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, relative } from "node:path";
+import { join, posix } from "node:path";
 import { supports } from "@sordini/platform";
 import { expect, onTestFinished, test } from "vitest";
 import { imageConfigFile } from "../../../src/config/images/config-files.ts";
@@ -57,7 +57,7 @@ test("a start script may generate its own file from a mounted template", () => {
 });
 
 test("another spelling of the image's path does not hide a mounted file", () => {
-  const named = relative(process.cwd(), imageConfigFile);
+  const named = posix.relative(".", imageConfigFile);
   const mounted = { [imageConfigFile]: standalone, [bitnamiFile]: withAcls };
   expect(() => loadInImage({}, mounted, named)).toThrow("have different settings");
 });
