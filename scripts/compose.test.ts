@@ -126,7 +126,7 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
       const local = localEnvironment(file, service, { localPorts, volumesDirectory: "/v" });
       const addresses = Object.values(local).flatMap((value) => value.match(/[\w.]+:\d+/g) ?? []);
       for (const address of addresses) expect(address).toMatch(/^127\.0\.0\.1:400\d\d$/);
-      expect(local["KAFKA_LOG_DIRS"]).toBe(`/v/${service.name}-data`);
+      expect(local["KAFKA_LOG_DIRS"]).toBe(join("/v", `${service.name}-data`));
     }
   });
 

@@ -4,7 +4,7 @@ import os from "node:os";
 import { expect, test } from "vitest";
 import { CpuMeter, cpuSecondsOf, BackgroundLoadMeter, rssMbOf } from "../src/processes.ts";
 
-const hasProc = existsSync("/proc/self/stat");
+const hasProc = process.platform === "linux" && existsSync("/proc/self/stat");
 /** This is above the largest pid of any kernel. */
 const unusedPid = 2 ** 30;
 

@@ -13,9 +13,9 @@ const bufferBytes = 256 << 10;
 
 /**
  * All sockets can share one buffer, because each read is consumed before the next one starts. That
- * is not true on Windows, where a read starts before data has arrived.
+ * is not true for plaintext on Windows, where a read starts before data has arrived.
  */
-const sharedBuffer = supports.nonBlockingIo ? Buffer.allocUnsafeSlow(bufferBytes) : null;
+const sharedBuffer = Buffer.allocUnsafeSlow(bufferBytes);
 
 interface SocketInternals {
   _handle?: { readonly useUserBuffer?: unknown } | null;
@@ -36,7 +36,7 @@ export function readIntoFixedBuffer(stream: Duplex, receive: Receive): Socket | 
   const handle = internals._handle;
   if (typeof handle?.useUserBuffer !== "function") return null;
   internals._handle = null;
-  const buffer = sharedBuffer ?? Buffer.allocUnsafeSlow(bufferBytes);
+  const buffer = supports.nonBlockingIo ? sharedBuffer : Buffer.allocUnsafeSlow(bufferBytes);
   const callback = (bytes: number): boolean => {
     receive(buffer.subarray(0, bytes));
     return true;
@@ -54,7 +54,7 @@ export function readIntoFixedBuffer(stream: Duplex, receive: Receive): Socket | 
  * internals.
  */
 export function readTlsIntoFixedBuffer(stream: Duplex, receive: Receive): boolean {
-  if (sharedBuffer === null || !("encrypted" in stream)) return false;
+  if (!("encrypted" in stream)) return false;
   const handle = (stream as SocketInternals)._handle;
   const symbols = Object.getOwnPropertySymbols(stream);
   const bufferKey = symbols.find(({ description }) => description === "kBuffer");

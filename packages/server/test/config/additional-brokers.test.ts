@@ -1,3 +1,4 @@
+import { normalize } from "node:path";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { processConfigsOf } from "../../src/config/additional-brokers.ts";
@@ -33,7 +34,7 @@ test("the first broker keeps its settings, and the others derive theirs", () => 
     isController: false,
     controllerListeners: [],
     voters: first?.voters,
-    logDirectory: "/data/broker-2002",
+    logDirectory: normalize("/data/broker-2002"),
     brokerListeners: [
       { name: "PLAINTEXT", port: 9112, advertised: { host: "kafka-2", port: 19112 } },
       { name: "LOCAL", port: 0, advertised: null },
@@ -45,7 +46,7 @@ test("the first broker keeps its settings, and the others derive theirs", () => 
     "node.id": "2002",
     "process.roles": "broker",
     "advertised.listeners": "PLAINTEXT://kafka-2:19112",
-    "sordini.audit.log": "/logs/audit-2002.log",
+    "sordini.audit.log": normalize("/logs/audit-2002.log"),
     "offsets.topic.replication.factor": "1",
   });
 });

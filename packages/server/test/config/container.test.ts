@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { supports } from "@sordini/platform";
 import { describe, expect, onTestFinished, test } from "vitest";
 import {
   type Container,
@@ -111,16 +112,19 @@ describe("the defaults of the image", () => {
   });
 });
 
-test("one volume that is visible at two paths counts as one directory", () => {
-  const root = mkdtempSync(join(tmpdir(), "sordini-"));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  const [volume, alias, other] = [join(root, "volume"), join(root, "alias"), join(root, "other")];
-  mkdirSync(volume);
-  mkdirSync(other);
-  // Like a second mount, a link leads to the same device and inode, but it needs no privileges.
-  symlinkSync(volume, alias, "junction");
-  expect(distinctDirectories([volume, other, alias])).toEqual([volume, other]);
-});
+test.runIf(supports.symbolicLinks)(
+  "one volume that is visible at two paths counts as one directory",
+  () => {
+    const root = mkdtempSync(join(tmpdir(), "sordini-"));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    const [volume, alias, other] = [join(root, "volume"), join(root, "alias"), join(root, "other")];
+    mkdirSync(volume);
+    mkdirSync(other);
+    // Like a second mount, a link leads to the same device and inode, but it needs no privileges.
+    symlinkSync(volume, alias);
+    expect(distinctDirectories([volume, other, alias])).toEqual([volume, other]);
+  },
+);
 
 describe("a log directory that a new container would not have", () => {
   test.each([

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join, posix } from "node:path";
 import { containerVariable } from "../../../src/config/container.ts";
 import type { Variables } from "../../../src/config/images/convention.ts";
 import { applyImageConventions } from "../../../src/config/images/apply.ts";
@@ -28,7 +28,7 @@ export function loadInImage(
   const files = {
     exists: (path: string) => path in texts,
     read(path: string) {
-      const text = texts[resolve(path)];
+      const text = texts[posix.resolve(path)];
       if (text === undefined) throw Object.assign(new Error(path), { code: "ENOENT" });
       return text;
     },
