@@ -8,6 +8,7 @@ import { eventTypes } from "@sordini/base";
 import { benchmarkDocuments } from "@sordini/bench/documents";
 import { compatibilityPage } from "@sordini/compat/compatibility-page";
 import { readResults } from "@sordini/compat/results";
+import { supports } from "@sordini/platform";
 import { describe, expect, test, vi } from "vitest";
 import { cliPage, unknownWordsIn } from "./docs/cli-reference.ts";
 import { errorsPage } from "./docs/error-reference.ts";
@@ -189,7 +190,7 @@ describe("code blocks", () => {
     ]);
   });
 
-  test.each([
+  test.runIf(supports.posixShell).each([
     [["js\nrun()"], "first line names it"],
     [["js\n// a.js\nrun()"], "no later block uses a.js"],
     [["text\nhello"], "has to follow an sh block"],
