@@ -329,7 +329,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   REBOOTSTRAP_REQUIRED: [
     "A Kafka client expected another broker or cluster at this address.",
-    "The client starts again from its bootstrap servers. If it repeats, check `advertised.listeners`.",
+    "The client returns to its bootstrap servers. If it repeats, check `advertised.listeners`.",
   ],
   INCOMPATIBLE_SCHEMA: [
     "The schema breaks the subject's compatibility level.",

@@ -62,7 +62,7 @@ test("a new producer aborts its predecessor's transaction in one request", async
   expect(await zombie.end("commit")).toBe("PRODUCER_FENCED");
 });
 
-test("a transaction that exceeds its timeout and the grace period is aborted and logged", async () => {
+test("a transaction is aborted and logged after its timeout and the grace period", async () => {
   const cluster = await TransactionCluster.create();
   await (await cluster.producer(2)).send(cluster.a, "slow");
   await cluster.time.advance(19_900);

@@ -5,7 +5,7 @@ import { apis } from "@sordini/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { Conversation } from "../conversation.ts";
 
-test("a controller listener serves every API that it announces, and no other (KIP-919)", async () => {
+test("a controller listener serves exactly the APIs that it announces (KIP-919)", async () => {
   const settings = {
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     "allow.everyone.if.no.acl.found": "true",
@@ -38,7 +38,9 @@ test("a controller listener serves every API that it announces, and no other (KI
   expect((await describe(2)).errorCode).toBe(errorCode("CLUSTER_AUTHORIZATION_FAILED"));
   const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
   expect((await controller.send(apis.describeQuorum, 2, { topics })).errorCode).toBe(0);
-  await expect(controller.send(apis.metadata, 1, { topics: [] })).rejects.toThrow();
+  await expect(controller.send(apis.metadata, 1, { topics: [] })).rejects.toThrow(
+    /closed|ECONNRESET/,
+  );
 });
 
 async function expectConfigs(controller: Conversation): Promise<void> {

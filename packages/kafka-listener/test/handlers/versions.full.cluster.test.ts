@@ -111,7 +111,11 @@ const transactionRequests: Requests = {
   28: async () => ({
     ...(await newTransaction()),
     topics: [
-      { ...inTopic, partitions: [{ ...offset, committedOffset: 0, committedMetadata: null }] },
+      {
+        ...inTopic,
+        topicId,
+        partitions: [{ ...offset, committedOffset: 0, committedMetadata: null }],
+      },
     ],
   }),
   65: async () => ({ transactionalIds: [(await newTransaction()).transactionalId] }),

@@ -13,7 +13,8 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     request: "ApiVersions",
     kafka: "Lists all of Kafka's APIs and features",
     sordini:
-      "Omits share and streams groups, UnregisterController, Fetch v18, and AddPartitionsToTxn v4 and v5",
+      "Omits share and streams groups, UnregisterController, Fetch v18, and " +
+      "AddPartitionsToTxn v4 and v5",
     reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
     patterns: [
       "ApiVersions v* | valid | apiKeys.24.maxVersion: 5 -> 3",
