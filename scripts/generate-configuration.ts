@@ -45,13 +45,10 @@ misspelled \`ssl.client.auth\` stops the start. The Helm chart does that.
 
 Kafka's three providers keep secrets out of the file. A node reads them once, when it starts.
 
-\`\`\`properties
-# providers.properties
-config.providers=file
-config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
-config.providers.file.param.allowed.paths=/run/secrets
-ssl.keystore.password=\${file:/run/secrets/tls.properties:password}
-\`\`\`
+With \`config.providers=file\` and
+\`config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider\`, you can
+write \`ssl.keystore.password=\${file:/run/secrets/tls.properties:password}\`. An allow-list is a
+parameter, as in \`config.providers.file.param.allowed.paths=/run/secrets\`.
 
 | Class | Reference | Optional allow-list |
 | --- | --- | --- |
