@@ -116,7 +116,8 @@ console:
     annotations: {}
 
 metrics:
-  # This needs the Prometheus Operator.
+  # This needs the Prometheus Operator. With SASL, Prometheus logs in as `metrics` if that user is in
+  # sasl.client.users, and otherwise as `admin`.
   serviceMonitor:
     enabled: false
     interval: 15s

@@ -35,6 +35,8 @@ export interface ScramCredential {
   readonly iterations: number;
   readonly storedKey: Uint8Array;
   readonly serverKey: Uint8Array;
+  /** True if a password has since been set for only the user's other mechanism. */
+  readonly isSuperseded?: boolean | undefined;
 }
 
 /** The users in a node's copy of the metadata log (KIP-554). */

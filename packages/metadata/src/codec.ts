@@ -254,6 +254,7 @@ const layouts: {
     user: text,
     mechanism: scramMechanism,
     credentialId: count,
+    isSuperseded: optional(flag),
     salt: secretBytes,
     iterations: count,
     storedKey: secretBytes,

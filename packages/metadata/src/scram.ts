@@ -32,6 +32,8 @@ export interface ScramCredentialSet extends EncodedCredential {
    * from one image to a much later one can therefore tell that a user was deleted and recreated.
    */
   readonly credentialId: number;
+  /** See `ScramCredential.isSuperseded`. Earlier releases ignore it. */
+  readonly isSuperseded?: boolean;
 }
 
 export interface ScramCredentialRemoved {

@@ -51,6 +51,7 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
     case "quotaSet":
       return `quota ${JSON.stringify(record.entity)} ${record.key} = ${record.value}`;
     case "scramCredentialSet":
+      if (record.isSuperseded) return `user ${record.user} ${record.mechanism} superseded`;
       return `user ${record.user} ${record.mechanism} set id=${record.credentialId}`;
     case "scramCredentialRemoved":
       return `user ${record.user} ${record.mechanism} removed`;

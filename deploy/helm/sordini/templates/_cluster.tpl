@@ -32,6 +32,7 @@ usesSasl: {{ $sasl }}
 clientsAuthenticate: {{ or (contains "SASL" $client) (and (eq $client "SSL") $certificates) }}
 usesCertificates: {{ and $certificates (has "SSL" $protocols) }}
 httpNeedsCertificate: {{ and $certificates (has "SSL" $protocols) (not $sasl) }}
+metricsUser: {{ ternary "metrics" "admin" (has "metrics" .Values.sasl.client.users) }}
 httpScheme: {{ ternary "https" "http" $tls }}
 passwordSecret: {{ .Values.sasl.existingSecret | default (printf "%s-passwords" $name) | quote }}
 readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (empty $access.host)) }}
@@ -83,6 +84,9 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
   {{- if not (has . $sasl.client.users) }}
     {{- fail (printf "The user %s has a password, but would not be created. Add %s to sasl.client.users." . .) }}
   {{- end }}
+{{- end }}
+{{- if and .Values.metrics.serviceMonitor.enabled $cluster.usesSasl (not $cluster.usesTls) (eq $cluster.metricsUser "admin") }}
+  {{- fail "Prometheus would send the password of admin without encryption. Add metrics to sasl.client.users." }}
 {{- end }}
 {{- $config := .Values.extraConfig }}
 {{- $hooksAllowed := or (contains "SASL" $cluster.clientProtocol) (get $config "super.users") (get $config "allow.everyone.if.no.acl.found") }}

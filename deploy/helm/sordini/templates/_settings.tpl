@@ -51,6 +51,8 @@ min.insync.replicas: {{ max 1 (sub $replicas 1) }}
 transaction.state.log.min.isr: {{ max 1 (sub $replicas 1) }}
 {{- if $cluster.usesSasl }}
 sasl.enabled.mechanisms: SCRAM-SHA-512,SCRAM-SHA-256,PLAIN
+# Without this, the metrics would reveal the names of topics and groups to every pod.
+sordini.http.authentication: basic{{ if hasKey .Values.extraConfig "sasl.oauthbearer.jwks.endpoint.url" }},bearer{{ end }}
 {{- end }}
 {{- if $cluster.httpNeedsCertificate }}
 sordini.http.authentication: certificate

@@ -6,6 +6,11 @@ sordini cluster resize "$BROKER_IDS" --timeout 30m
 {{- range .Values.sasl.client.users }}
 sordini user set {{ . }} --password-stdin </etc/sordini/passwords/{{ . }}
 {{- end }}
+{{- /* If resources without ACLs are open, the first ACL on the cluster would lock out other users. */}}
+{{- $isOpen := eq (get .Values.extraConfig "allow.everyone.if.no.acl.found" | toString) "true" }}
+{{- if and (has "metrics" .Values.sasl.client.users) (get .Values.extraConfig "authorizer.class.name") (not $isOpen) }}
+sordini acl allow metrics --cluster --operation describe
+{{- end }}
 {{- range .Values.provisioning.topics }}
 sordini topic create {{ .name }} --if-not-exists
   {{- with .partitions }} --partitions {{ int . }}{{ end }}

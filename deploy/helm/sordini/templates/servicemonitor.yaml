@@ -2,6 +2,17 @@
 {{- if $monitor.enabled }}
 {{- $cluster := include "sordini.cluster" . | fromYaml }}
 {{- $secret := quote .Values.tls.existingSecret }}
+{{- if $cluster.usesSasl }}
+# A ServiceMonitor can read a user name only from a Secret.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $cluster.name }}-metrics
+  {{- include "sordini.metadata" . | nindent 2 }}
+data:
+  username: {{ b64enc $cluster.metricsUser }}
+---
+{{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -25,6 +36,11 @@ spec:
         - { action: replace, targetLabel: job, replacement: sordini-{{ .Release.Namespace }}-{{ .Release.Name }} }
         # A pod keeps its name when it restarts, but not its address.
         - { action: replace, targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name] }
+      {{- if $cluster.usesSasl }}
+      basicAuth:
+        username: { name: {{ $cluster.name }}-metrics, key: username }
+        password: { name: {{ quote $cluster.passwordSecret }}, key: {{ $cluster.metricsUser }} }
+      {{- end }}
       {{- if $cluster.usesTls }}
       tlsConfig:
         serverName: {{ $cluster.bootstrapHost }}

@@ -34,6 +34,7 @@ export class CredentialStore implements ScramUsers {
       iterations: credential.iterations,
       storedKey: hexDecode(credential.storedKey),
       serverKey: hexDecode(credential.serverKey),
+      isSuperseded: credential.isSuperseded,
     };
   }
 

@@ -106,10 +106,14 @@ function checkAgainstImage(image: ScramImage, { user, set, remove }: UserChange)
 }
 
 function applyChange(draft: Draft, { user, set, remove }: UserChange): void {
-  const isRemoved = (mechanism: string): boolean =>
-    remove?.includes(mechanism) ?? set.every((credential) => credential.mechanism !== mechanism);
-  for (const { mechanism } of credentialsOf(draft.image.scram, user)) {
-    if (isRemoved(mechanism)) draft.add({ kind: "scramCredentialRemoved", v: 1, user, mechanism });
+  for (const existing of credentialsOf(draft.image.scram, user)) {
+    const { mechanism } = existing;
+    if (set.some((credential) => credential.mechanism === mechanism)) continue;
+    if (remove === null || remove.includes(mechanism)) {
+      draft.add({ kind: "scramCredentialRemoved", v: 1, user, mechanism });
+    } else if (set.length > 0 && existing.isSuperseded !== true) {
+      draft.add({ ...existing, isSuperseded: true });
+    }
   }
   for (const credential of set) setCredential(draft, user, credential);
 }

@@ -1,4 +1,4 @@
-import type { AuditSink, Clock, LogSink, ScramUsers, Timers } from "@sordini/base";
+import type { AuditSink, Clock, LogSink, ScramMechanism, ScramUsers, Timers } from "@sordini/base";
 import type { Step } from "./mechanism.ts";
 import { PlainMechanism } from "./plain.ts";
 import { scramMechanism } from "./scram.ts";
@@ -10,6 +10,8 @@ import { noUsers } from "./stored-users.ts";
 export interface SaslListenerPorts {
   /** Null on a listener without stored users, such as a controller's. */
   readonly users: ScramUsers | null;
+  /** The SCRAM mechanisms that decide which stored password PLAIN accepts. Default: none. */
+  readonly enabledScram?: readonly ScramMechanism[];
   /**
    * The key from which the salts of unknown users are derived. It should be the same on all nodes
    * and after a restart, and unknown to clients that have not logged in.
@@ -36,6 +38,7 @@ export class SaslListener {
     const complete = {
       ...ports,
       users: ports.users ?? noUsers,
+      enabledScram: ports.enabledScram ?? [],
       crypto: ports.crypto ?? systemCrypto,
     };
     const firstSteps = new Map<string, Step>();
@@ -54,7 +57,7 @@ export class SaslListener {
 
 async function firstStepOf(
   settings: MechanismSettings,
-  ports: SaslListenerPorts & { readonly users: ScramUsers; readonly crypto: SaslCrypto },
+  ports: Required<SaslListenerPorts> & { readonly users: ScramUsers },
 ): Promise<Step> {
   switch (settings.mechanism) {
     case "PLAIN": {

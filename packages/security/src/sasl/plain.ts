@@ -1,6 +1,6 @@
 import {
   FairScheduler,
-  scramMechanisms,
+  type ScramMechanism,
   type ScramUsers,
   type Timers,
   withoutPort,
@@ -12,7 +12,6 @@ import {
   type Outcome,
   type Proof,
   refused,
-  type StoredPassword,
 } from "./mechanism.ts";
 import {
   isSameSecret,
@@ -21,13 +20,15 @@ import {
   scramCredentialOf,
 } from "./scram-keys.ts";
 import type { NodeSecret } from "./settings.ts";
-import { awaitUsers, decoyCredential, usersNotLoaded } from "./stored-users.ts";
+import { awaitUsers, decoyCredential, storedPasswordOf, usersNotLoaded } from "./stored-users.ts";
 
 export interface PlainOptions {
   /** The password of each `user_NAME` option in the JAAS configuration. */
   readonly passwords: ReadonlyMap<string, string>;
   readonly nodeSecret: NodeSecret | null;
   readonly users: ScramUsers;
+  /** See `storedPasswordOf`. */
+  readonly enabledScram: readonly ScramMechanism[];
   readonly saltKey: Uint8Array;
   readonly timers: Timers;
   readonly crypto: SaslCrypto;
@@ -87,8 +88,8 @@ export class PlainMechanism {
       return { kind: "unavailable", reason: "Too many passwords are waiting to be checked" };
     }
     const isConfigured = nodeSecret?.username === user || passwords.has(user);
-    const proof = isConfigured ? null : storedPasswordOf(users, user);
-    const mechanism = proof?.mechanism ?? "SCRAM-SHA-256";
+    const proof = isConfigured ? null : storedPasswordOf(this.#options, user);
+    const mechanism = proof?.mechanism ?? this.#options.enabledScram[0] ?? "SCRAM-SHA-256";
     const expected = proof?.credential ?? decoyCredential(saltKey, user, mechanism);
     const cost = { mechanism, salt: expected.salt, iterations: expected.iterations };
     const saltedPassword = await this.#salt(host, { ...cost, password });
@@ -110,13 +111,4 @@ export class PlainMechanism {
     this.#saltingCount -= 1;
     return saltedPassword;
   }
-}
-
-/** A user with two credentials is checked against the SHA-256 one, which is the cheaper. */
-function storedPasswordOf(users: ScramUsers, user: string): StoredPassword | null {
-  for (const mechanism of scramMechanisms) {
-    const credential = users.credentialOf(user, mechanism);
-    if (credential !== undefined) return { kind: "storedPassword", mechanism, credential };
-  }
-  return null;
 }

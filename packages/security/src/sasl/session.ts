@@ -8,6 +8,7 @@ import {
   type Millis,
   quoted,
   type SaslMechanism,
+  type ScramMechanism,
   type ScramUsers,
   type Timer,
   type Timers,
@@ -21,9 +22,9 @@ import {
   type Refused,
   refused,
   type Step,
-  type StoredPassword,
 } from "./mechanism.ts";
 import { isSameSecret } from "./scram-keys.ts";
+import { storedPasswordOf } from "./stored-users.ts";
 import { textOf } from "./text.ts";
 
 /** What the sessions of one listener share. */
@@ -36,6 +37,7 @@ export interface SessionContext {
   /** `connection.failed.authentication.delay.ms`. */
   readonly failureDelayMs: Millis;
   readonly users: ScramUsers;
+  readonly enabledScram: readonly ScramMechanism[];
   readonly audit: AuditSink;
   readonly clock: Clock;
   readonly timers: Timers;
@@ -46,6 +48,8 @@ export interface SaslConnection {
   readonly address: string;
   /** Closes the connection immediately. The reason is for the log, not for the client. */
   readonly close: (reason: string) => void;
+  /** If true, the login ends when its password changes. By default it continues, as in Kafka. */
+  readonly endsWithPassword?: boolean;
   /** Called after each successful login, before the client learns of it. */
   readonly onLogin?: () => void;
 }
@@ -60,6 +64,7 @@ type State =
 
 interface Grant {
   readonly login: SaslLogin;
+  readonly accepted: Accepted;
   /** On the monotonic clock; Infinity if the login does not expire. */
   readonly expiresAtMs: Millis;
   /** Stops watching for the expiry, and for the deletion of the user. */
@@ -96,6 +101,7 @@ export class ServerSession implements SaslSession {
   get login(): SaslLogin | null {
     const grant = this.#grant;
     if (grant === null) return null;
+    if (this.#connection.endsWithPassword && !this.#isCurrent(grant.accepted)) return null;
     return this.#context.clock.monotonicMs() < grant.expiresAtMs ? grant.login : null;
   }
 
@@ -178,12 +184,13 @@ export class ServerSession implements SaslSession {
     }
   }
 
-  #checkAccepted({ user, proof }: Accepted): Refused | null {
+  #checkAccepted(accepted: Accepted): Refused | null {
+    const { user, proof } = accepted;
     // The login would gain what `super.users` and the ACLs grant on listeners without logins.
     if (`User:${user}` === anonymousPrincipal) {
       return refused(user, "The name ANONYMOUS is reserved for clients that have not logged in");
     }
-    if (proof.kind === "storedPassword" && !this.#isCurrent(user, proof)) {
+    if (!this.#isCurrent(accepted)) {
       return invalidCredentials(user, "The credential was changed or deleted during the login");
     }
     const previous = this.#grant?.login;
@@ -193,9 +200,14 @@ export class ServerSession implements SaslSession {
     return refused(user, "Re-authentication cannot change the principal");
   }
 
-  #isCurrent(user: string, { mechanism, credential }: StoredPassword): boolean {
-    const current = this.#context.users.credentialOf(user, mechanism);
-    return current !== undefined && isSameSecret(current.storedKey, credential.storedKey);
+  /** Returns false if the login used a stored password that would now be refused. */
+  #isCurrent({ user, proof }: Accepted): boolean {
+    if (proof.kind !== "storedPassword") return true;
+    const current =
+      this.#mechanism === "PLAIN"
+        ? storedPasswordOf(this.#context, user)?.credential
+        : this.#context.users.credentialOf(user, proof.mechanism);
+    return current !== undefined && isSameSecret(current.storedKey, proof.credential.storedKey);
   }
 
   #accept(accepted: Accepted): SaslChallenge {
@@ -209,6 +221,7 @@ export class ServerSession implements SaslSession {
     this.#grant?.stopWatching();
     this.#grant = {
       login,
+      accepted,
       expiresAtMs: clock.monotonicMs() + lifetimeMs,
       stopWatching: this.#watch(accepted, expires ? lifetimeMs : null),
     };

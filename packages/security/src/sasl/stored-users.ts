@@ -2,11 +2,12 @@ import {
   type ScramCredential,
   scramIterationsMin,
   type ScramMechanism,
+  scramMechanisms,
   type ScramUsers,
   type Timers,
 } from "@sordini/base";
 import { usersPollMs, usersWaitMsMax } from "./limits.ts";
-import type { Unavailable } from "./mechanism.ts";
+import type { StoredPassword, Unavailable } from "./mechanism.ts";
 import { hmac, saltFrom, scramHashes } from "./scram-keys.ts";
 
 /** The users of a listener that has no metadata. */
@@ -42,4 +43,25 @@ export function decoyCredential(
   const noKey = new Uint8Array(scramHashes[mechanism].bytes);
   const salt = saltFrom(hmac(mechanism, saltKey, user));
   return { salt, iterations: scramIterationsMin, storedKey: noKey, serverKey: noKey };
+}
+
+/**
+ * Returns the one credential against which a clear password is checked, or null if there is none.
+ * Kafka's tools change one mechanism at a time, so another credential may hold a revoked password.
+ * The result is the most recently set credential among the enabled SCRAM mechanisms. If none is
+ * enabled, a credential of either mechanism counts until it is superseded (docs/adr/0084).
+ */
+export function storedPasswordOf(
+  source: { readonly users: ScramUsers; readonly enabledScram: readonly ScramMechanism[] },
+  user: string,
+): StoredPassword | null {
+  const { users, enabledScram } = source;
+  const usesScram = enabledScram.length > 0;
+  const stored = (usesScram ? enabledScram : scramMechanisms).flatMap((mechanism) => {
+    const credential = users.credentialOf(user, mechanism);
+    return credential ? [{ kind: "storedPassword", mechanism, credential } as const] : [];
+  });
+  const latest = stored.find(({ credential }) => credential.isSuperseded !== true);
+  if (latest !== undefined) return latest;
+  return usesScram ? (stored[0] ?? null) : null;
 }

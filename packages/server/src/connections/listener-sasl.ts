@@ -5,11 +5,13 @@ import {
   type AuditSink,
   type LogSink,
   RateLimitedLogger,
+  type ScramMechanism,
+  scramMechanisms,
   type ScramUsers,
   usesSasl,
   type Uuid,
 } from "@sordini/base";
-import type { Listener } from "@sordini/configs";
+import { type Listener, parseList } from "@sordini/configs";
 import type {
   EnabledMechanisms,
   SaslListener,
@@ -171,7 +173,7 @@ export class ListenerSasl {
       const shared = { audit, log: this.#log, clock: systemClock, timers: systemTimers };
       const mechanisms = await sasl.SaslListener.create(
         { ...settings, listener: name },
-        { ...ports, ...shared },
+        { ...ports, ...shared, enabledScram: enabledScramOf(this.#config, settingsListener) },
       );
       return { settings, mechanisms };
     } catch (error) {
@@ -201,6 +203,25 @@ export class ListenerSasl {
     const fields = { listener, address, principal, mechanism, reason };
     this.#warnings.report("failed", { logMessage: "A SASL login failed", fields });
   }
+}
+
+/** Returns a listener's SCRAM mechanisms, or those of the broker's listeners if it has none. */
+function enabledScramOf(config: ServerConfig, listener: string): ScramMechanism[] {
+  const { security, brokerListeners } = config;
+  const enabledOn = (names: readonly string[]): ScramMechanism[] => {
+    const enabled = names.flatMap((name) =>
+      parseList(
+        security.forListener(name).optional("sasl.enabled.mechanisms")?.toUpperCase() ?? "",
+      ),
+    );
+    return scramMechanisms.filter((mechanism) => enabled.includes(mechanism));
+  };
+  const withSasl = brokerListeners
+    .map(({ name }) => name)
+    .filter((name) => usesSasl(security.protocolOf(name)));
+  // HTTP has no SCRAM of its own. Without SASL listeners, it follows the general setting.
+  const own = listener === httpListenerName && withSasl.length > 0 ? [] : enabledOn([listener]);
+  return own.length > 0 ? own : enabledOn(withSasl);
 }
 
 function needsStoredUsers(settings: SaslSettings["mechanisms"][number]): boolean {

@@ -29,7 +29,7 @@ export interface AccessOptions {
 export interface Identity {
   readonly kind: "accepted";
   readonly principal: string;
-  /** Returns false once the login has expired or its user has been deleted. */
+  /** Returns false once the login has expired, or its password has been changed or deleted. */
   readonly isStillValid: () => boolean;
 }
 

@@ -51,7 +51,7 @@ export function parseAuthorization(header: string): Credentials | null {
 /**
  * Checks credentials with the SASL mechanisms (docs/adr/0043), which hash passwords off the event
  * loop, delay failures and write the audit log. A connection keeps its session, so a scraper's
- * password is checked again only after the login has expired or its user has been deleted.
+ * password is checked again only after the login has expired or the password has been revoked.
  */
 export class Logins {
   readonly #sasl: SaslListener;
@@ -105,7 +105,7 @@ export class Logins {
 
   async #exchange(address: string, { mechanism, message }: Credentials): Promise<LoginResult> {
     // The connection can stay open when its login ends, because each request checks the login.
-    const session = this.#sasl.open({ address, close: () => undefined });
+    const session = this.#sasl.open({ address, close: () => undefined, endsWithPassword: true });
     const outcome = session.handshake(mechanism) ?? (await session.authenticate(message));
     if (session.login !== null) return { kind: "accepted", session };
     session.closed();

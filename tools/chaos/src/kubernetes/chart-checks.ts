@@ -75,6 +75,7 @@ const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
 /** Checks what needs only helm. */
 export async function checkRendering(): Promise<void> {
   await run(["helm", "lint", "--strict", chartDirectory]);
+  await checkMetricsLogin();
   for (const values of validValues) {
     const [first, second] = await Promise.all([render(values), render(values)]);
     assert.equal(first, second, "A template contains a random value");
@@ -120,4 +121,18 @@ async function configMapOfFirstHook(fullnameOverride: string): Promise<string> {
 function render(values: object, namespace = "default"): Promise<string> {
   const options = ["--namespace", namespace, "--kube-version", "1.28.0", "--values", "-"];
   return run(["helm", "template", "sordini", chartDirectory, ...options], JSON.stringify(values));
+}
+
+/** With SASL, the metrics need a login, and Prometheus gets one that may read them. */
+async function checkMetricsLogin(): Promise<void> {
+  const manifests = await render({
+    ...clientsUse("SASL_SSL"),
+    tls,
+    sasl: { existingSecret: "passwords", client: { users: ["metrics"] } },
+    extraConfig: { "authorizer.class.name": "StandardAuthorizer" },
+    metrics: { serviceMonitor: { enabled: true } },
+  });
+  assert.match(manifests, /sordini.http.authentication=basic/);
+  assert.match(manifests, /password: \{ name: "passwords", key: metrics \}/);
+  assert.match(manifests, /sordini acl allow metrics --cluster --operation describe/);
 }

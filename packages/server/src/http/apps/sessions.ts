@@ -6,7 +6,7 @@ import { sessionMsMax, sessionsMax, sessionsPerUserMax } from "../limits.ts";
 /** The login of one browser. */
 export interface ConsoleSession {
   readonly principal: string;
-  /** It loses its login when the token expires or the user is deleted. */
+  /** It loses its login when the token expires, or the password is changed or deleted. */
   readonly sasl: ServerSession;
   /** On the monotonic clock. */
   readonly expiresAtMs: Millis;
