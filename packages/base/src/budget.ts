@@ -1,11 +1,14 @@
 import { assert } from "./assert.ts";
 import { Fifo } from "./fifo.ts";
 import type { Clock } from "./ports.ts";
+import { principalShare, PrincipalShares, type Share } from "./principal-shares.ts";
 import type { Millis } from "./types.ts";
 
-export interface BudgetOptions {
-  /** The amount that all clients together may use. */
-  readonly total: number;
+export interface BudgetOptions<Client> {
+  /** The amount that all clients together may use. A function reads a dynamic setting. */
+  readonly total: number | (() => number);
+  /** Returns a client's principal, which must never change. Each principal then gets a share. */
+  readonly principalOf?: (client: Client) => string;
   /** The amount that one client may use. Default: `total`. */
   readonly perClient?: number;
   /** A client that uses at most this much has capacity even if `total` is used up. Default: 0. */
@@ -44,7 +47,8 @@ export function createLease<Client>(
 }
 
 /**
- * Limits a resource, measured in bytes or as a count, in total and per client (docs/adr/0035).
+ * Limits a resource, measured in bytes or as a count, in total, per client and per principal
+ * (docs/adr/0035, 0084).
  *
  * Acquiring never fails, because the memory is usually allocated by then. The limit applies one
  * step earlier: while a client has no capacity, its owner stops reading from it, grants it no
@@ -55,8 +59,10 @@ export function createLease<Client>(
  * than the latest one, so a client that fills the budget harms only itself.
  */
 export class Budget<Client = string> {
-  readonly total: number;
-  readonly perClient: number;
+  readonly #total: BudgetOptions<Client>["total"];
+  readonly #perClient: number | undefined;
+  readonly #principalOf: BudgetOptions<Client>["principalOf"];
+  readonly #shares = new PrincipalShares();
   readonly #reserved: number;
   readonly #eviction: EvictionPolicy | undefined;
   /** Clients that use nothing have no entry. */
@@ -68,15 +74,30 @@ export class Budget<Client = string> {
   /** Whether a client may be waiting for other clients to release their share. */
   #isContended = false;
 
-  constructor({ total, perClient = total, reserved = 0, eviction }: BudgetOptions) {
+  constructor(options: BudgetOptions<Client>) {
+    this.#total = options.total;
+    this.#perClient = options.perClient;
+    this.#principalOf = options.principalOf;
+    this.#reserved = options.reserved ?? 0;
+    this.#eviction = options.eviction;
+    const { total, perClient } = this;
     assert(
       total > 0 && perClient > 0,
       `Invalid budget: ${total} in total, ${perClient} per client`,
     );
-    this.total = total;
-    this.perClient = perClient;
-    this.#reserved = reserved;
-    this.#eviction = eviction;
+  }
+
+  get total(): number {
+    return typeof this.#total === "number" ? this.#total : this.#total();
+  }
+
+  get perClient(): number {
+    return this.#perClient ?? this.total;
+  }
+
+  /** The usage of each principal that uses anything. */
+  get usedByPrincipal(): ReadonlyMap<string, number> {
+    return this.#shares.usage;
   }
 
   /** The amount that all clients use together. */
@@ -91,14 +112,29 @@ export class Budget<Client = string> {
   /** Returns whether the client may start more work. */
   hasCapacity(client: Client): boolean {
     const own = this.usedBy(client);
-    return own < this.perClient && (this.#used < this.total || own <= this.#reserved);
+    return own < this.perClient && (own <= this.#reserved || this.isWithinShare(client));
+  }
+
+  /** Returns whether the client's principal may use more. Without shares, it checks the total. */
+  isWithinShare(client: Client): boolean {
+    const { total } = this;
+    // Below this level, no principal can have reached its share.
+    if (this.#used < total * principalShare) return true;
+    if (this.#principalOf === undefined) return this.#used < total;
+    const { used, limit } = this.shareOf(this.#principalOf(client));
+    return used < limit;
+  }
+
+  /** Returns a principal's usage and its current limit. The budget must have `principalOf`. */
+  shareOf(principal: string): Share {
+    return this.#shares.shareOf(principal, this.total);
   }
 
   /** Adds to the client's usage. Amounts are integers, because sums of fractions drift. */
   acquire(client: Client, amount: number): void {
     assert(Number.isSafeInteger(amount) && amount >= 0, "A budget takes non-negative integers");
     if (amount === 0) return;
-    this.#used += amount;
+    this.#add(client, amount);
     this.#usedByClient.set(client, this.usedBy(client) + amount);
   }
 
@@ -107,7 +143,7 @@ export class Budget<Client = string> {
     if (amount === 0) return;
     const left = this.usedBy(client) - amount;
     assert(left >= 0, "A client released more than it had acquired");
-    this.#used -= amount;
+    this.#add(client, -amount);
     if (left === 0) this.#usedByClient.delete(client);
     else this.#usedByClient.set(client, left);
     if (this.#waiters.size === 0) return;
@@ -150,6 +186,11 @@ export class Budget<Client = string> {
       if (lease.bytes === 0 || lease.lastProgressMs > cutoffMs) continue;
       lease.evict(`${subject} made no progress for ${stall.timeoutMs} ms`);
     }
+  }
+
+  #add(client: Client, amount: number): void {
+    this.#used += amount;
+    if (this.#principalOf !== undefined) this.#shares.add(this.#principalOf(client), amount);
   }
 
   #evictExcess(client: Client, { subject, total, perClient }: EvictionPolicy): void {

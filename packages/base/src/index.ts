@@ -1,6 +1,7 @@
 export * from "./assert.ts";
 export * from "./bounded-map.ts";
 export * from "./budget.ts";
+export type { Share } from "./principal-shares.ts";
 export * from "./bytes.ts";
 export * from "./counted.ts";
 export * from "./crc32c.ts";

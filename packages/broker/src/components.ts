@@ -1,4 +1,4 @@
-import { type BrokerEpoch, Budget, FairScheduler } from "@sordini/base";
+import { type BrokerEpoch, FairScheduler } from "@sordini/base";
 import { topicResource } from "@sordini/metadata";
 import { DeadlineWheel } from "./admission/deadlines.ts";
 import type { BrokerOptions } from "./broker-options.ts";
@@ -17,12 +17,7 @@ import { Groups } from "./groups/groups.ts";
 import type { MayDescribe } from "./groups/member-permissions.ts";
 import { AclAuthorizer } from "./requests/acl-authorizer.ts";
 import { offsetsTopic } from "./groups/offsets-topic.ts";
-import {
-  costPerTickMax,
-  offsetsDelayForReadersMsMax,
-  offsetsDelayMsMax,
-  produceCallerShare,
-} from "./limits.ts";
+import { costPerTickMax, offsetsDelayForReadersMsMax, offsetsDelayMsMax } from "./limits.ts";
 import { OtherReplicas } from "./maintenance/other-replicas.ts";
 import type { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { PartitionMarkerWriter } from "./produce/marker-writer.ts";
@@ -42,6 +37,7 @@ import { TopicCreator } from "./requests/topic-creator.ts";
 import { LazySchemaRegistry } from "./schemas/lazy-registry.ts";
 import { TransactionExchange } from "./transactions/exchange.ts";
 import { MarkerRouter } from "./transactions/marker-router.ts";
+import { createBudgets } from "./quotas/budgets.ts";
 
 /** The state that exists only after `Broker.start`. Components read it whenever they need it. */
 export interface StartedState {
@@ -72,6 +68,7 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
   const wheel = new DeadlineWheel({ clock, timers });
   const client = new ControllerClient({ peers, active, clock, timers, rng });
   const sync = new MetadataSync({ client, clock, timers, hasSession });
+  const budgets = createBudgets(view, produceInFlightBytesMax);
   return {
     clock,
     timers,
@@ -93,11 +90,14 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
     timeLookups: new TimeLookupQueue({ clock, timers }),
     quotas: new ClientQuotas({ view, clock, timers, meter: options.meter }),
-    produceBudget: new Budget({
-      total: produceInFlightBytesMax,
-      perClient: produceInFlightBytesMax * produceCallerShare,
+    budgets,
+    produceBudget: budgets.produceBytes,
+    producerBudget: new ProducerBudget({
+      budget: budgets.producerEntries,
+      settings: view,
+      clock,
+      log,
     }),
-    producerBudget: new ProducerBudget({ settings: view, clock, log }),
   };
 }
 

@@ -4,6 +4,7 @@ import {
   type Failure,
   type Millis,
   type Rng,
+  type Share,
   type TransactionRef,
 } from "@sordini/base";
 import type { Image as ClusterImage } from "@sordini/metadata";
@@ -66,8 +67,10 @@ export interface PlanContext {
   readonly patterns: TopicPatterns;
   /** Undefined if the broker has no authorizer, so that every member may see every topic. */
   readonly visibility?: TopicVisibility | undefined;
-  /** The sum of `memberBytesOf` and of the pending offsets' bytes, over the whole broker. */
-  readonly memberBytes: number;
+  /** The principal's share of the broker's memory for `memberBytesOf`. */
+  readonly memberShare: Share;
+  /** Its share of the memory for `offsetBytesOf`, or undefined if it has no limit. */
+  readonly offsetShare?: Share | undefined;
 }
 
 /** Resolves subscription patterns (RE2 syntax). Matching can be slow, so it runs outside plans. */

@@ -1,3 +1,4 @@
+import type { PersistentMap } from "@sordini/metadata";
 import type { Assignment } from "./assignment.ts";
 
 // Estimates of the memory that member metadata occupies. They enforce a limit (member-bytes.ts), so
@@ -23,4 +24,19 @@ function contentBytesOf(value: unknown): number {
   if (value instanceof Uint8Array) return fieldBytes + value.length;
   if (typeof value !== "object" || value === null) return 0;
   return Object.values(value).reduce((sum: number, field) => sum + contentBytesOf(field), 0);
+}
+
+/** Estimates the bytes of an offset in the planned and the committed image, or 0 for none. */
+export function footprintOfOffset(offset: { readonly metadata: string } | undefined): number {
+  return offset === undefined ? 0 : 4 * fieldBytes + 2 * offset.metadata.length;
+}
+
+/** The estimated bytes of each group that has any. */
+export type BytesByGroup = PersistentMap<string, number>;
+
+/** Adds to a group's bytes, or subtracts a negative number from them. */
+export function addBytes(sums: BytesByGroup, groupId: string, added: number): BytesByGroup {
+  if (added === 0) return sums;
+  const bytes = (sums.get(groupId) ?? 0) + added;
+  return bytes === 0 ? sums.delete(groupId) : sums.set(groupId, bytes);
 }

@@ -2,6 +2,7 @@ import type { Millis } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import type { CommittedOffset } from "./committed-offset.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
+import type { BytesByGroup } from "./footprint.ts";
 import { noPendingOffsets, type PendingOffsets } from "./pending-offsets.ts";
 
 /**
@@ -12,6 +13,8 @@ export interface Image {
   readonly groups: PersistentMap<string, Group>;
   /** The committed offsets by group id. A group that only stores offsets is not in `groups`. */
   readonly offsets: PersistentMap<string, GroupOffsets>;
+  /** Index: the sum of the committed offsets' footprints. */
+  readonly offsetBytes: BytesByGroup;
   /** The offsets of open transactions. */
   readonly pending: PendingOffsets;
 }
@@ -59,6 +62,7 @@ export interface ClassicMember {
 export const emptyImage: Image = {
   groups: PersistentMap.empty(),
   offsets: PersistentMap.empty(),
+  offsetBytes: PersistentMap.empty(),
   pending: noPendingOffsets,
 };
 

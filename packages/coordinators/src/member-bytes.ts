@@ -15,14 +15,15 @@ import { type CoordinatorState, isMember, membershipOf } from "./state.ts";
 // last. Kafka limits only the size of each group. Sordini also limits the bytes of all groups on a
 // broker. The pending offsets of open transactions count towards the same limit.
 
-/** Returns the estimated memory of a group's members in bytes. It takes constant time. */
+/** Returns the estimated memory of a group's members and pending offsets, in constant time. */
 export function memberBytesOf(state: CoordinatorState, groupId: string): number {
   const { memberBytes: liveBytes, pendingIds } = membershipOf(state, groupId);
   const storedBytes = state.image.groups.get(groupId)?.memberBytes ?? 0;
   const live = state.liveGroups.get(groupId);
   const preferenceBytes = live?.type === "consumer" ? live.preferenceBytes : 0;
   const bytes = liveBytes + storedBytes + preferenceBytes + pendingIds.size * entryBytes;
-  return bytes === 0 ? 0 : bytes + 2 * groupId.length;
+  const pendingBytes = state.image.pending.bytes.get(groupId) ?? 0;
+  return pendingBytes + (bytes === 0 ? 0 : bytes + 2 * groupId.length);
 }
 
 /**
@@ -33,20 +34,18 @@ export function memberBytesOf(state: CoordinatorState, groupId: string): number 
 export function checkMemberMemory(
   command: GroupCommand,
   { before, after }: { readonly before: CoordinatorState; readonly after: CoordinatorState },
-  { memberBytes, settings }: PlanContext,
+  { memberShare: { used, limit } }: PlanContext,
 ): Failure | null {
   if (!isLimited(command)) return null;
-  const bytesOf = (state: CoordinatorState) =>
-    memberBytesOf(state, command.groupId) + state.image.pending.bytes;
-  const addedBytes = bytesOf(after) - bytesOf(before);
+  const addedBytes = memberBytesOf(after, command.groupId) - memberBytesOf(before, command.groupId);
   if (addedBytes <= 0) return null;
   const share =
     command.kind !== "commitOffsets" && isMember(before, command) ? 1 : newMembersShareMax;
-  const bytesMax = Math.floor(settings.memberBytesMax * share);
-  if (memberBytes + addedBytes <= bytesMax) return null;
+  const bytesMax = Math.floor(limit * share);
+  if (used + addedBytes <= bytesMax) return null;
   return failure(
     "COORDINATOR_NOT_AVAILABLE",
-    `Group members use ${memberBytes} of ${bytesMax} bytes on this broker, and this request ` +
+    `Group members use ${used} of ${bytesMax} bytes in this principal's share, and this request ` +
       `needs ${addedBytes} more. Retry later, or raise sordini.group.members.max.bytes.`,
   );
 }

@@ -1,7 +1,7 @@
 import type { TransactionResult } from "@sordini/base";
 import { PersistentMap, type TopicPartition } from "@sordini/metadata";
 import type { CommittedOffset } from "./committed-offset.ts";
-import { footprintOf } from "./footprint.ts";
+import { addBytes, type BytesByGroup, footprintOf } from "./footprint.ts";
 
 /** A partition for which a group stores an offset. */
 export interface OffsetKey extends TopicPartition {
@@ -28,7 +28,7 @@ export interface PendingOffsets {
   /** Index: the same offsets by producer id and key. */
   readonly byProducer: Index<number, PendingOffset>;
   /** Index: the sum of the offsets' footprints. */
-  readonly bytes: number;
+  readonly bytes: BytesByGroup;
 }
 
 type Index<K extends string | number, V> = PersistentMap<K, PersistentMap<string, V>>;
@@ -36,7 +36,7 @@ type Index<K extends string | number, V> = PersistentMap<K, PersistentMap<string
 export const noPendingOffsets: PendingOffsets = {
   byGroup: PersistentMap.empty(),
   byProducer: PersistentMap.empty(),
-  bytes: 0,
+  bytes: PersistentMap.empty(),
 };
 
 /** Returns the pending offsets of one key, in log order. */
@@ -61,7 +61,7 @@ export function addPending(before: PendingOffsets, offset: PendingOffset): Pendi
       [...pendingAt(pending, offset), offset],
     ),
     byProducer: update(pending.byProducer, [producerId, encodedKey], offset),
-    bytes: pending.bytes + footprintOf(offset),
+    bytes: addBytes(pending.bytes, offset.group, footprintOf(offset)),
   };
 }
 
@@ -96,7 +96,7 @@ function remove(
   for (const [index, offset] of pendingAt(pending, key).entries()) {
     if (isRemoved(offset, index)) {
       byProducer = update(byProducer, [offset.producerId, encodedKey], undefined);
-      bytes -= footprintOf(offset);
+      bytes = addBytes(bytes, key.group, -footprintOf(offset));
     } else {
       kept.push(offset);
     }

@@ -19,6 +19,7 @@ import {
 import { planUpgrade } from "./migration/upgrade.ts";
 import { planCommitOffsets } from "./offsets/commit-offsets.ts";
 import { planDeleteOffsets, planDeleteTopicOffsets } from "./offsets/delete-offsets.ts";
+import { checkOffsetMemory } from "./offsets/offset-bytes.ts";
 import { unknownMember } from "./errors.ts";
 import { type CoordinatorState, isMember } from "./state.ts";
 import { planWakeGroup } from "./wake-group.ts";
@@ -41,6 +42,7 @@ export function plan(state: CoordinatorState, command: GroupCommand, context: Pl
   const planned = draft.plan(reply, { survivesFailedAppend });
   const refused =
     checkKeyBytes(draft, before) ??
+    checkOffsetMemory(command, state.image, context) ??
     checkMemberMemory(command, { before: state, after: planned.state }, context);
   return refused === null ? planned : new Draft(state, command.groupId, context).plan(refused);
 }

@@ -3,7 +3,7 @@ import { PersistentMap } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
 import type { CommittedOffset } from "./committed-offset.ts";
 import { replayConsumerGroup } from "./consumer/replay.ts";
-import { footprintOf } from "./footprint.ts";
+import { addBytes, footprintOf, footprintOfOffset } from "./footprint.ts";
 import {
   type ClassicGroup,
   consumerGroupOf,
@@ -51,9 +51,7 @@ export function replayMarker(
   const { pending, effective } = endPending(before.pending, marker);
   let image = { ...before, pending };
   for (const offset of effective) {
-    image = changeOffsets(image, offset, (ofTopic) =>
-      ofTopic.set(offset.partition, offset.committed),
-    );
+    image = setOffsets(image, offset, [[offset.partition, offset.committed]]);
   }
   return image;
 }
@@ -78,12 +76,14 @@ function withGroup(
  */
 export function replayAll(before: Image, records: Iterable<CoordinatorRecord>): Image {
   let image = before;
-  let buffered: { readonly key: GroupTopic; readonly offsets: [number, CommittedOffset][] } | null =
-    null;
+  let buffered: {
+    readonly key: GroupTopic;
+    readonly offsets: Map<number, CommittedOffset>;
+  } | null = null;
   const flush = (): void => {
     if (buffered === null) return;
     const { key, offsets } = buffered;
-    image = changeOffsets(image, key, (ofTopic) => ofTopic.setAll(offsets));
+    image = setOffsets(image, key, [...offsets]);
     buffered = null;
   };
   for (const record of records) {
@@ -98,8 +98,8 @@ export function replayAll(before: Image, records: Iterable<CoordinatorRecord>): 
     }
     const { key, value } = record;
     if (buffered?.key.group !== key.group || buffered.key.topic !== key.topic) flush();
-    buffered ??= { key, offsets: [] };
-    buffered.offsets.push([key.partition, committedOffsetOf(value)]);
+    buffered ??= { key, offsets: new Map() };
+    buffered.offsets.set(key.partition, committedOffsetOf(value));
   }
   flush();
   return image;
@@ -110,22 +110,38 @@ type GroupTopic = Pick<RecordOf<"offsetCommit">["key"], "group" | "topic">;
 function replayOffsetCommit(image: Image, { key, value }: RecordOf<"offsetCommit">): Image {
   const { partition } = key;
   const pending = supersedePending(image.pending, key);
-  return changeOffsets({ ...image, pending }, key, (ofTopic) =>
-    value === null ? ofTopic.delete(partition) : ofTopic.set(partition, committedOffsetOf(value)),
-  );
+  const superseded = { ...image, pending };
+  if (value !== null) return setOffsets(superseded, key, [[partition, committedOffsetOf(value)]]);
+  const before = topicOffsetsOf(image, key);
+  const addedBytes = -footprintOfOffset(before.get(partition));
+  return withTopicOffsets(superseded, key, { changed: before.delete(partition), addedBytes });
 }
 
-function changeOffsets(
+/** Stores offsets, whose partitions must be distinct. */
+function setOffsets(image: Image, key: GroupTopic, offsets: [number, CommittedOffset][]): Image {
+  const before = topicOffsetsOf(image, key);
+  let addedBytes = 0;
+  for (const [partition, offset] of offsets) {
+    addedBytes += footprintOfOffset(offset) - footprintOfOffset(before.get(partition));
+  }
+  return withTopicOffsets(image, key, { changed: before.setAll(offsets), addedBytes });
+}
+
+function topicOffsetsOf({ offsets }: Image, { group, topic }: GroupTopic): TopicOffsets {
+  return offsets.get(group)?.get(topic) ?? PersistentMap.empty();
+}
+
+function withTopicOffsets(
   image: Image,
   { group, topic }: GroupTopic,
-  change: (ofTopic: TopicOffsets) => TopicOffsets,
+  { changed, addedBytes }: { readonly changed: TopicOffsets; readonly addedBytes: number },
 ): Image {
   const ofGroup: GroupOffsets = image.offsets.get(group) ?? PersistentMap.empty();
-  const changed = change(ofGroup.get(topic) ?? PersistentMap.empty());
   const offsets = changed.size > 0 ? ofGroup.set(topic, changed) : ofGroup.delete(topic);
   return {
     ...image,
     offsets: offsets.size > 0 ? image.offsets.set(group, offsets) : image.offsets.delete(group),
+    offsetBytes: addBytes(image.offsetBytes, group, addedBytes),
   };
 }
 

@@ -14,8 +14,6 @@ export interface GroupSettings {
   readonly consumerGroupSizeMax: number;
   /** The assignor of a consumer group whose members request none. */
   readonly defaultAssignor: string;
-  /** The memory limit for the members of all groups on one broker. */
-  readonly memberBytesMax: number;
   /** How long the offsets of a group are kept after its last member has left. */
   readonly offsetsRetentionMs: Millis;
   readonly offsetsRetentionCheckIntervalMs: Millis;

@@ -8,7 +8,6 @@ import {
   encodeRecord,
   type GroupCommand,
   type GroupReply,
-  type GroupSettings,
   groupIdsOf,
   type Image,
   type KeyAndValue,
@@ -65,7 +64,7 @@ export class Coordinator {
   state = emptyState;
   /** The monotonic time. The wall clock is one day ahead. */
   now = 0;
-  settings: GroupSettings = defaultSettings;
+  settings = defaultSettings;
   cluster = smallCluster;
   /** All committed records, encoded. */
   readonly log: LoggedRecord[] = [];
@@ -87,11 +86,16 @@ export class Coordinator {
     const patterns = patternsOf(cluster);
     const wallMs = now + 86_400_000;
     const groupIds = this.state.liveGroups.keys();
-    const memberBytes = groupIds.reduce(
-      (sum, id) => sum + memberBytesOf(this.state, id),
-      this.state.image.pending.bytes,
-    );
-    return { now, wallMs, rng: this.#rng, settings, cluster, patterns, memberBytes };
+    const memberBytes = groupIds.reduce((sum, id) => sum + memberBytesOf(this.state, id), 0);
+    return {
+      now,
+      wallMs,
+      rng: this.#rng,
+      settings,
+      cluster,
+      patterns,
+      memberShare: { used: memberBytes, limit: settings.memberBytesMax },
+    };
   }
 
   /** Plans and applies a command. If `commits` is false, its records fail to commit. */

@@ -24,7 +24,7 @@ const context = {
   settings: defaultSettings,
   cluster: smallCluster,
   patterns: patternsOf(smallCluster),
-  memberBytes: 0,
+  memberShare: { used: 0, limit: 256 << 20 },
 };
 
 function stateWith({ groups, members }: { groups: number; members: number }) {

@@ -1,7 +1,7 @@
 import type { GroupSettings } from "../src/settings.ts";
 
 /** The defaults of the broker's configuration, with the key of each. */
-export const defaultSettings: GroupSettings = {
+export const defaultSettings: GroupSettings & { readonly memberBytesMax: number } = {
   sessionTimeoutMsMin: 6_000, // group.min.session.timeout.ms
   sessionTimeoutMsMax: 1_800_000, // group.max.session.timeout.ms
   initialRebalanceDelayMs: 3_000, // group.initial.rebalance.delay.ms

@@ -1,7 +1,7 @@
 import { Budget, type Failure, failure, type Millis } from "@sordini/base";
 import { partitionsPerPlanMax } from "@sordini/metadata";
 import { clientShare, commandCost, pendingEntriesMax } from "../limits.ts";
-import type { CallerId } from "./caller.ts";
+import { type CallerId, principalOf } from "./caller.ts";
 import { type LargeRequestLimits, runInTimeSlices } from "./large-requests.ts";
 
 /** The limits that all admin commands on one node share. See `admitCommand`. */
@@ -24,6 +24,7 @@ export function brokerCommandLimits(largeCommands: LargeRequestLimits): CommandL
   const budget = new Budget({
     total: pendingEntriesMax,
     perClient: pendingEntriesMax * clientShare,
+    principalOf,
   });
   return { budget, largeCommands };
 }

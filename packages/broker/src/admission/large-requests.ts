@@ -15,7 +15,7 @@ import {
   slowRequestsRunningMax,
   trackedEntriesMax,
 } from "../limits.ts";
-import type { CallerId } from "./caller.ts";
+import { type CallerId, principalOf } from "./caller.ts";
 
 /** The limits that all large requests of one kind share. See `runInTimeSlices`. */
 export interface LargeRequestLimits {
@@ -63,7 +63,11 @@ export function createLargeRequestLimits(
   return {
     clock,
     timers,
-    entries: new Budget({ total: trackedEntriesMax, perClient: trackedEntriesMax * clientShare }),
+    entries: new Budget({
+      total: trackedEntriesMax,
+      perClient: trackedEntriesMax * clientShare,
+      principalOf,
+    }),
     slots: new FairScheduler({ timers, concurrency }),
     slices: new FairScheduler({ timers: afterPause, costPerTick: 1 }),
   };

@@ -80,6 +80,12 @@ export function toLogBatch<R>(batch: BatchToWrite<R>, baseOffset: Offset): LogBa
   };
 }
 
+/** Writes and reads the header that says to which principal a record is charged. */
+interface RecordOwners<R> {
+  headerOf(record: R): RecordHeader | null;
+  onReplayed(record: R, view: RecordView): void;
+}
+
 export interface BatchCodecOptions {
   readonly clock: Clock;
   readonly crc32c: Crc32c;
@@ -103,13 +109,16 @@ export class BatchCodec<R> {
   }
 
   /** Encodes one batch. The leader stamps the base offset when it appends the batch. */
-  encode(batch: LogBatch<R>): Uint8Array {
+  encode(batch: LogBatch<R>, owners: RecordOwners<R>): Uint8Array {
     const crc32c = this.#crc32c;
     const now = this.#clock.wallMs();
     if (batch.kind === "marker") return buildMarkerBatch(batch, { timestamp: now, crc32c });
     this.#builder.reset();
     for (const { record } of batch.records) {
-      const fits = this.#builder.append(this.#records.encodeRecord(record), now);
+      let encoded = this.#records.encodeRecord(record);
+      const owner = encoded.value === null ? null : owners.headerOf(record);
+      if (owner !== null) encoded = { ...encoded, headers: [...(encoded.headers ?? []), owner] };
+      const fits = this.#builder.append(encoded, now);
       assert(fits, "the batch of one plan must be smaller than 2 GB");
     }
     const { producerId: id, producerEpoch: epoch, isTransactional } = batch;
@@ -120,7 +129,7 @@ export class BatchCodec<R> {
   }
 
   /** Decodes consecutive batches. It skips unknown types of control batch. */
-  *decode(bytes: Uint8Array): Generator<LogBatch<R>> {
+  *decode(bytes: Uint8Array, owners: RecordOwners<R>): Generator<LogBatch<R>> {
     for (const batch of iterateBatches(bytes)) {
       const { producerId, producerEpoch, isTransactional, isControl } = batch.header;
       if (isControl) {
@@ -128,12 +137,16 @@ export class BatchCodec<R> {
         if (marker !== null) yield { kind: "marker", offset: batch.header.baseOffset, ...marker };
         continue;
       }
-      const records = this.#decodeRecords(bytes, batch);
+      const records = this.#decodeRecords(bytes, batch, owners);
       yield { kind: "data", producerId, producerEpoch, isTransactional, records };
     }
   }
 
-  #decodeRecords(bytes: Uint8Array, batch: LocatedBatch): DataBatch<R>["records"] {
+  #decodeRecords(
+    bytes: Uint8Array,
+    batch: LocatedBatch,
+    owners: RecordOwners<R>,
+  ): DataBatch<R>["records"] {
     const { unreadableRecord } = this.#records;
     const records: DataBatch<R>["records"][number][] = [];
     try {
@@ -142,7 +155,9 @@ export class BatchCodec<R> {
         const { key, value, offset } = view;
         const record =
           key === null ? unreadableRecord : this.#records.decodeRecord({ key, value }, view);
-        if (record !== undefined) records.push({ offset, record });
+        if (record === undefined) continue;
+        records.push({ offset, record });
+        owners.onReplayed(record, view);
       }
       return records;
     } catch (error) {

@@ -6,15 +6,21 @@ import { requestTimeoutMsMax } from "../limits.ts";
 export class PendingCall<R> extends Deadline {
   /** Identifies the request in deferred replies. Later requests have larger ids. */
   readonly id: number;
+  /** The principal that is charged for the state that the request adds. */
+  readonly principal: string | undefined;
   readonly reply: Promise<R | Failure>;
   readonly #wheel: DeadlineWheel;
   readonly #resolve: (reply: R | Failure) => void;
   #isFinished = false;
 
-  constructor(wheel: DeadlineWheel, { id, timeoutMs }: { id: number; timeoutMs: Millis }) {
+  constructor(
+    wheel: DeadlineWheel,
+    { id, timeoutMs, principal }: { id: number; timeoutMs: Millis; principal?: string | undefined },
+  ) {
     super();
     const { promise, resolve } = Promise.withResolvers<R | Failure>();
     this.id = id;
+    this.principal = principal;
     this.reply = promise;
     this.#wheel = wheel;
     this.#resolve = resolve;

@@ -33,7 +33,10 @@ export interface CoordinatorPorts
 export interface CoordinatorSpec<T extends CoordinatorTypes, H extends ShardHandler<T>>
   extends Pick<InternalTopicOptions, "topic">,
     Pick<BatchCodecOptions, "decompression">,
-    Pick<ShardOptions<T, H>, "machine" | "createHandler" | "tooLargeError" | "isLinearizable"> {
+    Pick<
+      ShardOptions<T, H>,
+      "machine" | "accounting" | "createHandler" | "tooLargeError" | "isLinearizable"
+    > {
   /** The word for a key in error messages, for example "group". */
   readonly keyName: string;
 }
@@ -103,9 +106,9 @@ export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandl
   }
 
   /** Starts the timeout of a client request, which can then be passed to `submit`. */
-  newCall<R = T["reply"]>(timeoutMs: Millis): PendingCall<R> {
+  newCall<R = T["reply"]>(timeoutMs: Millis, principal?: string): PendingCall<R> {
     this.#lastCallId += 1;
-    return new PendingCall(this.#ports.wheel, { id: this.#lastCallId, timeoutMs });
+    return new PendingCall(this.#ports.wheel, { id: this.#lastCallId, timeoutMs, principal });
   }
 
   /** Runs a client's command on the shard of its key, and replies to `call`. */

@@ -1,4 +1,5 @@
 import {
+  anonymousPrincipal,
   type Failure,
   failure,
   type LogSink,
@@ -21,6 +22,7 @@ import { CoordinatorLog, type CoordinatorLogOptions } from "./coordinator-log.ts
 import { type DeferredCall, DeferredCalls } from "./deferred-calls.ts";
 import { FailedAppends } from "./failed-appends.ts";
 import { KeyTimers } from "./key-timers.ts";
+import { type Accounting, Ledger } from "./ledger.ts";
 import type { PendingCall } from "./pending-call.ts";
 import type {
   CoordinatorPlan,
@@ -37,6 +39,7 @@ export interface ShardOptions<T extends CoordinatorTypes, H extends ShardHandler
     "view" | "sync" | "hasControllerSession" | "isLinearizable" | "steps"
   > {
   readonly machine: StateMachine<T>;
+  readonly accounting?: Accounting<T>;
   readonly createHandler: (shard: Shard<T>) => H;
   readonly codec: BatchCodec<T["record"]>;
   readonly clock: ClusterClock;
@@ -107,6 +110,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   readonly #options: ShardOptions<T, H>;
   readonly #log: CoordinatorLog<ImageOf<T>>;
   readonly #pipeline: CommandPipeline<ImageOf<T>, Operation<T> | Marker, Batch<T>, null>;
+  readonly #ledger: Ledger<T>;
   readonly #timers: KeyTimers;
   readonly #deferred = new DeferredCalls<T>();
   readonly #failedAppends = new FailedAppends();
@@ -121,12 +125,13 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     this.leader = leader;
     this.#options = options;
     this.#state = machine.emptyState;
+    this.#ledger = new Ledger(options.accounting);
     this.#timers = new KeyTimers({ clock, wheel, onDue: (key) => this.wake(key) });
     this.#log = new CoordinatorLog<ImageOf<T>>({
       ...options,
       leader,
       emptyImage: machine.emptyState.image,
-      replay: (image, bytes) => machine.replay(image, codec.decode(bytes)),
+      replay: (image, bytes) => machine.replay(image, codec.decode(bytes, this.#ledger)),
       onLoaded: () => this.#takeOver(),
       onUnreadable: (reason) => {
         const fields = { partition: leader.name, reason: reason.message };
@@ -147,7 +152,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
         plan: (image, write) =>
           "command" in write ? this.#plan(image, write) : this.#planMarker(image, write),
         replay: (image, batch) => machine.replay(image, [batch]),
-        encode: ([batch]) => codec.encode(batch as Batch<T>),
+        encode: ([batch]) => codec.encode(batch as Batch<T>, this.#ledger),
       },
       log: this.#log,
       limits: {
@@ -157,6 +162,8 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
       },
       timers,
       onDiscarded: (write, outcome) => {
+        const batch = "command" in write ? (write.plan?.batch ?? null) : write;
+        this.#ledger.markStale(this.#log.committed(), batch);
         const isKeyAffected = "command" in write && write.plan?.survivesFailedAppend !== true;
         const key = isKeyAffected ? machine.keyOf(write.command) : null;
         this.#failedAppends.add(key, { isInDoubt: outcome === "inDoubt" });
@@ -243,12 +250,14 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const keys = machine.keysOf(image);
     const restore = (slice: readonly string[]): void => {
       this.#state = machine.restore(this.#state, slice, this.#context());
+      for (const key of slice) this.#ledger.measure(this.#state, key);
     };
     const startTimers = (slice: readonly string[]): void => {
       for (const key of slice) this.#timers.set(key, machine.wakeAt(this.state, key));
     };
     this.#state = { ...machine.emptyState, image };
     this.#inSlices(keys, restore, () => {
+      this.#ledger.settle(this.#state);
       this.#isLoaded = true;
       this.#inSlices(keys, startTimers);
       this.handler.onLoaded();
@@ -284,7 +293,9 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const before = this.#state;
     const image = this.#pipeline.plannedState();
     this.#state = machine.restore({ ...before, image }, keys, this.#context());
+    this.#ledger.settle(this.#state);
     for (const key of keys) {
+      this.#ledger.measure(this.#state, key);
       this.#deferred.fail(key, notWritten(this.leader));
       const atMs = machine.wakeAt(this.#state, key);
       this.#timers.setWithBackoff(key, { atMs, delayMs: retryBackoffMs });
@@ -295,6 +306,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   #stop(reason: Failure): void {
     this.#stopReason = reason;
     this.#pipeline.stop();
+    this.#ledger.close();
     this.#timers.clear();
     this.#deferred.failAll(reason);
     this.handler.onStopped(reason);
@@ -324,7 +336,13 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const { command, call } = operation;
     const key = machine.keyOf(command);
     const before = { ...this.#state, image };
-    const plan = machine.plan(before, command, this.#context());
+    const ledger = this.#ledger;
+    ledger.settle(before);
+    const principal = call?.principal ?? ledger.ownerOf(key);
+    const plan = machine.plan(before, command, this.#context(principal));
+    ledger.markStale(image, plan.batch);
+    ledger.measure(plan.state, key, principal);
+    ledger.settle(plan.state, principal);
     operation.plan = plan;
     this.#state = plan.state;
     if (plan.reply === null && call !== null) this.#deferred.add(key, { call, command });
@@ -342,11 +360,13 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const changes = [toLogBatch<T["record"]>(marker, this.leader.logEnd)];
     const image = this.#options.machine.replay(before, changes);
     this.#state = { ...this.#state, image };
+    this.#ledger.markStale(before, marker);
+    this.#ledger.settle(this.#state);
     return { changes, reply: null, state: image };
   }
 
-  #context(): T["context"] {
-    return this.handler.context(this.leader.logEnd);
+  #context(principal: string = anonymousPrincipal): T["context"] {
+    return this.handler.context(this.leader.logEnd, principal);
   }
 
   #revalidate(command: T["command"], reply: ReplyOf<T>): ReplyOf<T> {

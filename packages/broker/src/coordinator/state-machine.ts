@@ -64,8 +64,8 @@ export interface CoordinatorPlan<T extends CoordinatorTypes> {
  * context of plans and runs effects, such as notifying clients or writing transaction markers.
  */
 export interface ShardHandler<T extends CoordinatorTypes> {
-  /** Returns the context of the next plan. Its batch will start at `nextOffset`. */
-  context(nextOffset: Offset): T["context"];
+  /** Returns the context of a plan for `principal`. Its batch will start at `nextOffset`. */
+  context(nextOffset: Offset, principal: string): T["context"];
   /**
    * Called once the log is loaded. The handler resumes any effects that an earlier leader left
    * unfinished.

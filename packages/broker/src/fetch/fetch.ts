@@ -1,19 +1,14 @@
-import type { Caller } from "../admission/caller.ts";
-import {
-  Budget,
-  type Failure,
-  failure,
-  FairScheduler,
-  pendingBytesMax,
-  type Timers,
-} from "@sordini/base";
+import { type Caller, callerIdOf } from "../admission/caller.ts";
+import { type Budget, type Failure, failure, FairScheduler, type Timers } from "@sordini/base";
 import type { FetchCursor, FetchPartition } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Cursor, type CursorHost, type OpenCursor } from "./fetch-cursor.ts";
 import { FetchReader, type FetchReaderOptions } from "./fetch-reader.ts";
-import { clientShare, costPerTickMax, fetchCursorsMax, trackedEntriesMax } from "../limits.ts";
+import { clientShare, costPerTickMax, fetchCursorsMax } from "../limits.ts";
+import type { Budgets } from "../quotas/budgets.ts";
 
 export interface FetchPathOptions extends FetchReaderOptions {
+  readonly budgets: Budgets;
   readonly timers: Timers;
   readonly wheel: DeadlineWheel;
   readonly waits: CursorHost["waits"];
@@ -28,25 +23,17 @@ export class FetchPath {
   readonly #reader: FetchReader;
   readonly #host: CursorHost;
   readonly #open = new Set<OpenCursor>();
-  readonly #cursors = new Budget({
-    total: fetchCursorsMax,
-    perClient: fetchCursorsMax * clientShare,
-  });
+  readonly #cursors: Budget;
 
-  constructor({ timers, wheel, waits, ...readerOptions }: FetchPathOptions) {
+  constructor({ timers, wheel, waits, budgets, ...readerOptions }: FetchPathOptions) {
+    this.#cursors = budgets.fetchSessions;
     this.#reader = new FetchReader(readerOptions);
     this.#host = {
       reader: this.#reader,
       wheel,
       waits,
-      bytes: new Budget({
-        total: pendingBytesMax,
-        perClient: pendingBytesMax * clientShare,
-      }),
-      assignments: new Budget({
-        total: trackedEntriesMax,
-        perClient: trackedEntriesMax * clientShare,
-      }),
+      bytes: budgets.fetchBytes,
+      assignments: budgets.fetchPartitions,
       responseBytesMax: () => readerOptions.view.setting("fetch.max.bytes"),
       scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
       closed: (cursor) => {
@@ -57,20 +44,18 @@ export class FetchPath {
   }
 
   /** Opens a cursor for a consumer with this `client.rack`. Fails if too many are open. */
-  openCursor<P extends FetchPartition>(
-    { address: caller, listener }: Caller,
-    rack = "",
-  ): FetchCursor<P> | Failure {
-    if (!this.#cursors.hasCapacity(caller) || this.#cursors.used >= fetchCursorsMax) {
+  openCursor<P extends FetchPartition>(sender: Caller, rack = ""): FetchCursor<P> | Failure {
+    const caller = callerIdOf(sender);
+    if (!this.#cursors.hasCapacity(caller) || !this.#cursors.isWithinShare(caller)) {
       return failure(
         "THROTTLING_QUOTA_EXCEEDED",
         `Too many open fetches: ${this.#cursors.usedBy(caller)} on this connection ` +
           `(limit ${fetchCursorsMax * clientShare}) and ${this.#cursors.used} on this broker ` +
-          `(limit ${fetchCursorsMax}). Close some consumers.`,
+          `(limit ${fetchCursorsMax}, of which each principal has a share). Close some consumers.`,
       );
     }
     this.#cursors.acquire(caller, 1);
-    const cursor = new Cursor<P>(caller, { rack, listener }, this.#host);
+    const cursor = new Cursor<P>(caller, { rack, listener: sender.listener }, this.#host);
     this.#open.add(cursor);
     return cursor;
   }

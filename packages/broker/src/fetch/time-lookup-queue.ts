@@ -6,7 +6,7 @@ import {
   FairScheduler,
   type Timers,
 } from "@sordini/base";
-import type { Call } from "../admission/caller.ts";
+import { type Call, callerIdOf, principalOf } from "../admission/caller.ts";
 import {
   clientShare,
   slowRequestsRunningMax,
@@ -35,6 +35,7 @@ export class TimeLookupQueue {
   readonly #requests = new Budget({
     total: timeLookupRequestsMax,
     perClient: timeLookupRequestsMax * clientShare,
+    principalOf,
   });
   readonly #scheduler: FairScheduler;
 
@@ -53,7 +54,7 @@ export class TimeLookupQueue {
     call: Call,
     lookUp: (item: Item) => Promise<Result>,
   ): Promise<(Result | Failure)[]> {
-    const caller = call.caller.address;
+    const caller = callerIdOf(call.caller);
     if (!this.#requests.hasCapacity(caller)) return items.map(() => tooManyLookups);
     this.#requests.acquire(caller, 1);
     try {
@@ -66,9 +67,10 @@ export class TimeLookupQueue {
   /** Runs a few lookups at a time, so that other callers get a share, until the timeout. */
   async #runInSteps<Item, Result>(
     items: readonly Item[],
-    { caller: { address: caller }, timeoutMs }: Call,
+    { caller: sender, timeoutMs }: Call,
     lookUp: (item: Item) => Promise<Result>,
   ): Promise<(Result | Failure)[]> {
+    const caller = callerIdOf(sender);
     const dueMs = this.#clock.monotonicMs() + timeoutMs;
     const isLate = () => this.#clock.monotonicMs() >= dueMs;
     const results: (Result | Failure)[] = [];

@@ -1,11 +1,17 @@
-import { type EventSink, type Failure, isFailure, type Rng, type Timers } from "@sordini/base";
+import {
+  type EventSink,
+  type Failure,
+  isFailure,
+  type Offset,
+  type Rng,
+  type Timers,
+} from "@sordini/base";
 import {
   consumerGroupOf,
   type ConsumerHeartbeat,
   type GroupCommand,
   type GroupSettings,
   groupsSubscribedTo,
-  memberBytesOf,
   offsetsOfDeletedTopics,
   type PlanContext,
 } from "@sordini/coordinators";
@@ -15,7 +21,7 @@ import type { SettingsCache } from "../coordinator/settings-cache.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { CoordinatorPlan, ShardHandler, StateChange } from "../coordinator/state-machine.ts";
 import type { GroupTypes } from "./group-state-machine.ts";
-import type { MemberMemory } from "./member-memory.ts";
+import type { GroupMemory } from "./group-memory.ts";
 import { type MayDescribe, MemberPermissions } from "./member-permissions.ts";
 import { MemberSessions } from "./member-sessions.ts";
 import { OffsetTransactions, type OffsetTransactionsOptions } from "./offset-transactions.ts";
@@ -24,20 +30,20 @@ import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patte
 
 export interface GroupShardOptions
   extends Omit<ResolvedPatternsOptions, "onResolved">,
-    Omit<OffsetTransactionsOptions, "onWritten"> {
+    OffsetTransactionsOptions {
   readonly clock: ClusterClock;
   readonly timers: Timers;
   readonly rng: Rng;
   readonly events: EventSink;
   readonly settings: SettingsCache<GroupSettings>;
-  readonly memory: MemberMemory;
+  readonly memory: GroupMemory;
   /** Undefined if the broker has no authorizer. */
   readonly mayDescribe?: MayDescribe | undefined;
 }
 
 /**
  * The impure side of the group coordinator for one partition of `__consumer_offsets`: member
- * streams, transactions, pattern matching, memory accounting and the reaction to topic changes.
+ * streams, transactions, pattern matching and the reaction to topic changes.
  */
 export class GroupShard implements ShardHandler<GroupTypes> {
   readonly sessions: MemberSessions;
@@ -47,10 +53,6 @@ export class GroupShard implements ShardHandler<GroupTypes> {
   readonly #patterns: ResolvedPatterns;
   readonly #rebalances: RebalanceReporter;
   readonly #permissions: MemberPermissions | undefined;
-  /** The bytes that each group has added to the broker's `MemberMemory`. */
-  readonly #memberBytes = new Map<string, number>();
-  /** The bytes that the pending offsets have added to it. */
-  #pendingBytes = 0;
 
   constructor(shard: Shard<GroupTypes>, options: GroupShardOptions) {
     this.#shard = shard;
@@ -60,10 +62,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       image: () => shard.state.image,
       execute: (command) => shard.execute(command),
     });
-    this.transactions = new OffsetTransactions(shard, {
-      ...options,
-      onWritten: () => this.#updatePendingBytes(),
-    });
+    this.transactions = new OffsetTransactions(shard, options);
     this.#patterns = new ResolvedPatterns({
       ...options,
       onResolved: (groupId) => shard.wake(groupId),
@@ -72,7 +71,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     this.#permissions = options.mayDescribe && new MemberPermissions(options.mayDescribe);
   }
 
-  context(): PlanContext {
+  context(_: Offset, principal: string): PlanContext {
     const { clock, rng, settings, view, memory } = this.#options;
     return {
       now: clock.monotonicMs(),
@@ -83,16 +82,11 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       cluster: view.image,
       patterns: this.#patterns,
       visibility: this.#permissions,
-      memberBytes: memory.bytes,
+      ...memory.sharesOf(principal),
     };
   }
 
   onLoaded(): void {
-    const { state } = this.#shard;
-    for (const groupId of state.liveGroups.keys()) {
-      this.#setMemberBytes(groupId, memberBytesOf(state, groupId));
-    }
-    this.#updatePendingBytes();
     this.sessions.takeOver();
     // Topics may have been deleted while the partition had no coordinator.
     void this.deleteOffsetsOfDeletedTopics();
@@ -108,8 +102,6 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       this.#permissions?.retain(groupId, group);
     }
     if (group !== previous) this.sessions.onChanged(groupId);
-    this.#setMemberBytes(groupId, memberBytesOf(state, groupId));
-    this.#updatePendingBytes();
   }
 
   onCommitted(command: GroupCommand, plan: CoordinatorPlan<GroupTypes>): void {
@@ -118,8 +110,6 @@ export class GroupShard implements ShardHandler<GroupTypes> {
 
   onStopped(reason: Failure): void {
     this.#patterns.clear();
-    for (const groupId of this.#memberBytes.keys()) this.#setMemberBytes(groupId, 0);
-    this.#updatePendingBytes();
     this.sessions.stop(reason);
   }
 
@@ -155,17 +145,5 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       // The next topic deletion or the next coordinator will find the remaining offsets.
       if (reply === null || isFailure(reply)) return;
     }
-  }
-
-  #updatePendingBytes(): void {
-    const bytes = this.#shard.checkActive() === null ? this.#shard.state.image.pending.bytes : 0;
-    this.#options.memory.add(bytes - this.#pendingBytes);
-    this.#pendingBytes = bytes;
-  }
-
-  #setMemberBytes(groupId: string, bytes: number): void {
-    this.#options.memory.add(bytes - (this.#memberBytes.get(groupId) ?? 0));
-    if (bytes === 0) this.#memberBytes.delete(groupId);
-    else this.#memberBytes.set(groupId, bytes);
   }
 }

@@ -56,14 +56,16 @@ import { GroupShard } from "./group-shard.ts";
 import { groupStateMachine, type GroupTypes } from "./group-state-machine.ts";
 import { parsePattern } from "./internal-topic-patterns.ts";
 import type { MayDescribe } from "./member-permissions.ts";
-import { MemberMemory } from "./member-memory.ts";
+import { GroupMemory } from "./group-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
 import { offsetsTopicSpec } from "./offsets-topic.ts";
 import type { MatchTopics } from "./resolved-patterns.ts";
 import { groupSettingsOf } from "./settings.ts";
+import type { Budgets } from "../quotas/budgets.ts";
 
 export interface GroupsOptions extends CoordinatorPorts {
   readonly view: ClusterView;
+  readonly budgets: Budgets;
   readonly rng: Rng;
   readonly events: EventSink;
   readonly matchTopics: MatchTopics;
@@ -82,7 +84,7 @@ export class Groups implements GroupsApi, MarkerWriter {
   constructor(options: GroupsOptions) {
     const settings = new SettingsCache(options.view, groupSettingsOf);
     this.#settings = settings;
-    const memory = new MemberMemory(options.log, () => settings.current.memberBytesMax);
+    const memory = new GroupMemory(options);
     const producerConnections = new ProducerConnections(options);
     const scheduler = new FairScheduler<object>({
       timers: options.timers,
@@ -96,6 +98,7 @@ export class Groups implements GroupsApi, MarkerWriter {
         topic: offsetsTopicSpec(options.view),
         keyName: "group",
         machine: groupStateMachine,
+        accounting: memory,
         createHandler: (shard) =>
           new GroupShard(shard, { ...options, settings, memory, scheduler, producerConnections }),
         tooLargeError: ({ kind }) =>
@@ -140,7 +143,7 @@ export class Groups implements GroupsApi, MarkerWriter {
   }
 
   submit<C extends GroupRequest>(request: C, { caller, timeoutMs }: Call): GroupCall<C> {
-    const call = this.#runtime.newCall(timeoutMs);
+    const call = this.#runtime.newCall(timeoutMs, caller.principal);
     const clientHost = `/${caller.address.replace(/:\d+$/, "")}`;
     const client = { call: call.id, clientId: caller.clientId, clientHost };
     void this.#submit({ ...client, ...request }, call, { caller, timeoutMs });

@@ -17,8 +17,6 @@ export interface OffsetTransactionsOptions {
   readonly verifier: TransactionVerifier;
   readonly producerConnections: ProducerConnections;
   readonly wheel: DeadlineWheel;
-  /** Called when a write has ended, and may have changed the pending offsets. */
-  readonly onWritten: () => void;
 }
 
 /**
@@ -61,7 +59,7 @@ export class OffsetTransactions {
       this.#connections.check(transaction, caller, state);
     if (refused !== null) return call.respond(refused);
     await this.#shard.submit(command, call);
-    this.#onWritten();
+    this.#fetches.recheck();
   }
 
   /** Appends a marker, and resolves to null once fetches see its effect (I37, B52). */
@@ -71,7 +69,7 @@ export class OffsetTransactions {
     if (refused !== null) return refused;
     this.#shard.leader.verifications.onMarker(request);
     const failed = await this.#shard.appendMarker(request);
-    this.#onWritten();
+    this.#fetches.recheck();
     return failed;
   }
 
@@ -84,11 +82,6 @@ export class OffsetTransactions {
     const isStable = () =>
       !partitions.some((each) => isPending(this.#shard.committedImage, groupId, each));
     return this.#fetches.until(isStable, timeoutMs);
-  }
-
-  #onWritten(): void {
-    this.#fetches.recheck();
-    this.#options.onWritten();
   }
 }
 

@@ -12,7 +12,6 @@ export function groupSettingsOf(view: ClusterView): GroupSettings {
     consumerHeartbeatIntervalMs: view.setting("group.consumer.heartbeat.interval.ms"),
     consumerGroupSizeMax: view.setting("group.consumer.max.size"),
     defaultAssignor: view.setting("group.consumer.assignors"),
-    memberBytesMax: view.setting("sordini.group.members.max.bytes"),
     offsetsRetentionMs: view.setting("offsets.retention.minutes") * 60_000,
     offsetsRetentionCheckIntervalMs: view.setting("offsets.retention.check.interval.ms"),
     offsetMetadataLengthMax: view.setting("offset.metadata.max.bytes"),

@@ -37,6 +37,7 @@ import { ProducerAdmission } from "./producer-admission.ts";
 import type { RecordValidator } from "./record-validator.ts";
 import { RetryComparer } from "./retry-comparer.ts";
 import { checkTransaction, verificationFailure } from "./transaction-rules.ts";
+import { principalOf } from "../admission/caller.ts";
 
 export interface AppenderOptions extends ReplicaLookup {
   readonly budget: Budget;
@@ -69,12 +70,14 @@ export class Appender {
   /** Appends the batches, or acknowledges them as a retry. */
   append(entry: ParsedRequest, validated: ValidationResult, leader: LeaderReplica): Failure | null {
     if (isFailure<RecordSet>(validated)) return this.refuse(entry, validated, leader);
+    let isNewProducer = false;
     if (isIdempotent(entry.batches)) {
       // Retries are recognized by the batches as they were sent, before any recompression.
       const sequence = checkSequences(leader.producers, entry.batches);
       if (isDuplicate(sequence)) return this.#acknowledgeRetry(entry, sequence, leader);
       const refusal = this.#checkProducer(entry, sequence, leader);
       if (refusal !== null) return unlessInFlight(leader, entry.batches, refusal);
+      isNewProducer = !isFailure<NewBatches>(sequence) && sequence.isNewProducer;
     }
     const count = validated.batches.reduce((sum, { header }) => sum + header.recordCount, 0);
     const countMax = Math.min(produceRecordsMax, Number.MAX_SAFE_INTEGER - leader.logEnd);
@@ -82,7 +85,12 @@ export class Appender {
       const message = `Too many records for ${leader.name}: ${count}, but the limit is ${countMax}`;
       return failure("INVALID_RECORD", message);
     }
-    const location = this.#appendToLog(validated, leader);
+    const { producerBudget } = this.#options;
+    const location = isNewProducer
+      ? producerBudget.chargeTo(principalOf(entry.caller), () =>
+          this.#appendToLog(validated, leader),
+        )
+      : this.#appendToLog(validated, leader);
     const { sizeBytes } = location;
     this.#options.meter?.onAppended(leader.ref.topicId, { sizeBytes, recordCount: count });
     respondAfterAcks(entry, location, leader);
@@ -131,7 +139,9 @@ export class Appender {
     const { producers, name } = leader;
     const misplaced = checkTransaction(first, { producers, transaction, verification });
     if (misplaced !== null) return misplaced;
-    return sequence.isNewProducer ? this.#admission.admit(name, first) : null;
+    return sequence.isNewProducer
+      ? this.#admission.admit(name, first, principalOf(entry.caller))
+      : null;
   }
 
   /** Responds to a retry with the offset of its first copy, unless its records are different. */

@@ -3,6 +3,7 @@ import { batchLengthAtByte, batchLengthEndsAtByte } from "@sordini/records";
 import type { ProduceDone, ProducePartition, ProduceRequest } from "../api.ts";
 import { bytesPerCost, entriesPerStepMax } from "../limits.ts";
 import { newBatchAllowance, type ProducePath } from "./produce.ts";
+import { callerIdOf } from "../admission/caller.ts";
 
 export interface ProduceTarget {
   readonly scheduler: FairScheduler;
@@ -22,13 +23,13 @@ export function scheduleProduce(
 ): void {
   const { caller, partitions } = request;
   const totalCost = partitions.reduce((sum, partition) => sum + costOf(partition), 0);
-  if (totalCost <= scheduler.remainingCost && scheduler.tryStart(caller.address, totalCost)) {
+  if (totalCost <= scheduler.remainingCost && scheduler.tryStart(callerIdOf(caller), totalCost)) {
     path.produce(request, done);
     return;
   }
   const allowance = newBatchAllowance();
   for (const { start, end, cost } of slicesOf(partitions)) {
-    scheduler.enqueue(caller.address, () => {
+    scheduler.enqueue(callerIdOf(caller), () => {
       scheduler.charge(cost);
       const slice = { ...request, partitions: partitions.slice(start, end) };
       path.produce(slice, (index, result) => done(start + index, result), allowance);

@@ -1,6 +1,6 @@
 import { type Failure, failure, isFailure, isRetriable, type Millis } from "@sordini/base";
 import { type LocatedBatch, validateProduced } from "@sordini/records";
-import type { CallerId } from "../admission/caller.ts";
+import { type CallerId, callerIdOf } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type {
   Acks,
@@ -72,7 +72,7 @@ export class ProducePath {
   /** Calls `done` once for each partition of the request, possibly before this method returns. */
   produce(request: ProduceRequest, done: ProduceDone, allowance = newBatchAllowance()): void {
     const { partitions, transaction } = request;
-    const caller = request.caller.address;
+    const caller = callerIdOf(request.caller);
     const refusal = checkAcks(request) ?? this.#checkMemory(caller);
     const acks = request.acks as Acks;
     const timeoutMs = Math.min(Math.max(0, request.timeoutMs), requestTimeoutMsMax);
@@ -214,7 +214,7 @@ export class ProducePath {
           "Send less data at a time.",
       );
     }
-    if (used < total * produceInFlightOverrunMax) return null;
+    if (used < total * produceInFlightOverrunMax || budget.isWithinShare(caller)) return null;
     return failure(
       "THROTTLING_QUOTA_EXCEEDED",
       `This broker has ${used} bytes waiting to be written; the limit is ${total}. ` +

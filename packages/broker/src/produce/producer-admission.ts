@@ -25,7 +25,7 @@ export class ProducerAdmission {
   }
 
   /** Returns null if the batch may be appended now, and otherwise a retriable error. */
-  admit(partition: string, batch: FirstBatch): Failure | null {
+  admit(partition: string, batch: FirstBatch, principal: string): Failure | null {
     const key = keyOf(partition, batch);
     const awaited = this.#awaitedBefore(key, batch);
     if (awaited !== null) {
@@ -38,7 +38,7 @@ export class ProducerAdmission {
     }
     this.#older.delete(key);
     this.#recent.delete(key);
-    return this.#budget.checkCapacity(partition);
+    return this.#budget.checkCapacity(partition, principal);
   }
 
   /** Records that the batch got a retriable error, so that `admit` refuses those after it. */

@@ -1,6 +1,6 @@
 import { Budget, type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
 import type { DeletedRecords, DeleteRecordsPartition, PartitionFailure } from "../api.ts";
-import type { Call, CallerId } from "../admission/caller.ts";
+import { type Call, type CallerId, callerIdOf, principalOf } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { clientShare, pendingEntriesMax, requestTimeoutMsMax } from "../limits.ts";
 import { findLeaderReplica, type ReplicaLookup } from "./find-leader.ts";
@@ -24,6 +24,7 @@ export class RecordDeleter {
   readonly #pending = new Budget({
     total: pendingEntriesMax,
     perClient: pendingEntriesMax * clientShare,
+    principalOf,
   });
 
   constructor({ partitions, view, wheel }: RecordDeleterOptions) {
@@ -34,8 +35,9 @@ export class RecordDeleter {
   /** Resolves to one result per partition, in request order. Never rejects. */
   delete(
     partitions: readonly DeleteRecordsPartition[],
-    { caller: { address: caller }, timeoutMs }: Call,
+    { caller: sender, timeoutMs }: Call,
   ): Promise<readonly DeletedRecords[]> {
+    const caller = callerIdOf(sender);
     const waitMs = Math.max(0, Math.min(timeoutMs, requestTimeoutMsMax));
     return Promise.all(
       partitions.map((requested) => this.#deleteOne(requested, { caller, waitMs })),

@@ -9,7 +9,7 @@ import {
 } from "@sordini/base";
 import { partitionOf, type PartitionRef } from "@sordini/metadata";
 import type { RequestedTopic } from "../api.ts";
-import type { Call, CallerId } from "../admission/caller.ts";
+import { type Call, type CallerId, callerIdOf, principalOf } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { clientShare, pendingEntriesMax } from "../limits.ts";
@@ -45,6 +45,7 @@ export class LeaderWaits {
   readonly #budget = new Budget({
     total: pendingEntriesMax,
     perClient: pendingEntriesMax * clientShare,
+    principalOf,
   });
   /** Partitions whose waits are checked at the end of this event-loop tick. */
   readonly #changed = new Set<PartitionKey>();
@@ -88,7 +89,7 @@ export class LeaderWaits {
   /** Resolves when no partition has to wait any longer. Returns null if none has to wait at all. */
   waitForAll(partitions: readonly PartitionWithEpoch[], call: Call): Promise<unknown> | null {
     const { timeoutMs } = call;
-    const caller = call.caller.address;
+    const caller = callerIdOf(call.caller);
     const waits: Promise<void>[] = [];
     for (const requested of partitions) {
       if (this.#obstacleOf(requested) === null || !this.#budget.hasCapacity(caller)) continue;

@@ -12,7 +12,7 @@ import type {
   RequestedTopic,
   TopicState,
 } from "../api.ts";
-import type { Call, Caller } from "../admission/caller.ts";
+import { type Call, type Caller, callerIdOf } from "../admission/caller.ts";
 import type { ConnectionRateLimit } from "../quotas/client-quotas.ts";
 import type { Throttle } from "../quotas/throttle.ts";
 import * as aclOperations from "./acl-operations.ts";
@@ -176,9 +176,9 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
   return {
     ...createMetadataSupport(view, authorizer),
     awaitLeaders: (topics, call) => waits.awaitLeaders(topics, call),
-    canAccept: ({ address }) => produceBudget.hasCapacity(address),
-    onceAccepting: ({ address }, callback) =>
-      produceBudget.onceAvailable(address, () => timers.soon(callback)),
+    canAccept: (caller) => produceBudget.hasCapacity(callerIdOf(caller)),
+    onceAccepting: (caller, callback) =>
+      produceBudget.onceAvailable(callerIdOf(caller), () => timers.soon(callback)),
     produceAllowance(caller, throttle) {
       if (throttle.isActive) return 0;
       const account = core.quotas.accountOf({ caller, throttle }, "producer_byte_rate");

@@ -7,7 +7,7 @@ import {
   type Millis,
 } from "@sordini/base";
 import type { Decision } from "@sordini/metadata";
-import type { Caller } from "../admission/caller.ts";
+import { type Caller, callerIdOf } from "../admission/caller.ts";
 import {
   admitCommand,
   brokerCommandLimits,
@@ -225,7 +225,7 @@ export class RequestPipeline {
     if (cost === "query") return this.#admitQuery(next);
     return (invocation) => {
       const { request, core, context, onSlice } = invocation;
-      const sized = { caller: context.caller.address, entries: cost(request, core), onSlice };
+      const sized = { caller: callerIdOf(context.caller), entries: cost(request, core), onSlice };
       return runInTimeSlices(this.#largeRequests, sized, ({ pause, releaseSlot }) =>
         next({ ...invocation, pause, releaseSlot }),
       );
@@ -242,7 +242,12 @@ export class RequestPipeline {
     return (invocation) => {
       const { context, onSlice } = invocation;
       const { caller, timeoutMs } = context;
-      const sized = { caller: caller.address, entries: queryCost, withinMs: timeoutMs, onSlice };
+      const sized = {
+        caller: callerIdOf(caller),
+        entries: queryCost,
+        withinMs: timeoutMs,
+        onSlice,
+      };
       return runInTimeSlices(limits, sized, ({ pause }) => next({ ...invocation, pause }));
     };
   }
@@ -250,7 +255,11 @@ export class RequestPipeline {
   #admitCommand(next: Invoke): Invoke {
     return (invocation) => {
       const { caller, timeoutMs } = invocation.context;
-      const pending = { command: invocation.request as object, caller: caller.address, timeoutMs };
+      const pending = {
+        command: invocation.request as object,
+        caller: callerIdOf(caller),
+        timeoutMs,
+      };
       return admitCommand(this.#commands, pending, (remainingMs) =>
         next({ ...invocation, context: { caller, timeoutMs: remainingMs } }),
       );

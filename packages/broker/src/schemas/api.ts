@@ -1,4 +1,4 @@
-import type { Failure } from "@sordini/base";
+import type { Budget, Failure } from "@sordini/base";
 import type {
   RegistryLeaderOperation,
   RegistryRequest,
@@ -26,6 +26,7 @@ export interface RegistryCall extends Call {
 
 /** The schema registry of one broker. */
 export interface SchemaRegistry {
+  readonly budget: Budget;
   readonly handlers: RegistryHandlers;
   onLeader(leader: LeaderReplica): void;
   onMetadata(): void;

@@ -31,6 +31,7 @@ export function createSchemaRegistry(options: SchemaRegistryOptions): SchemaRegi
   const store = new RegistryStore(options);
   const schemas = new SchemaRequests(store, options);
   return {
+    budget: store.budget,
     handlers: {
       registerSchema: (request, call) => schemas.register(request, call),
       lookUpSchema: (request, call) => schemas.lookUp(request, call),
@@ -89,11 +90,11 @@ function getReadableVersion(
 function createChanges(store: RegistryStore) {
   const change = async <C extends RegistryCommand>(
     command: C,
-    { timeoutMs }: RegistryCall,
+    call: RegistryCall,
   ): Promise<ReplyTo<C> | Failure> => {
-    const image = await store.read(timeoutMs);
+    const image = await store.read(call.timeoutMs);
     if (isFailure(image)) return image;
-    return store.replyWithoutWriting(image, command) ?? store.write(command, timeoutMs);
+    return store.replyWithoutWriting(image, command) ?? store.write(command, call);
   };
   return {
     takeOverSchemaRegistry: (_, call) => change({ kind: "takeOverSchemaRegistry" }, call),

@@ -1,4 +1,4 @@
-import { type Failure, failure, type NodeId } from "@sordini/base";
+import { type Budget, type Failure, failure, type NodeId } from "@sordini/base";
 import { schemasTopic } from "@sordini/base/schemas";
 import { topicByName } from "@sordini/metadata";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
@@ -19,6 +19,11 @@ export class LazySchemaRegistry {
   constructor(ports: SchemaRegistryPorts, open: OpenSchemaRegistry | undefined) {
     this.#ports = ports;
     this.#open = open;
+  }
+
+  /** The memory of the schemas, or undefined until the registry has been opened. */
+  get budget(): Budget | undefined {
+    return this.#registry?.budget;
   }
 
   /**

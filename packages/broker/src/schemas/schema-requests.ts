@@ -48,7 +48,7 @@ export class SchemaRequests {
   async register(request: RegisterRequest, call: RegistryCall): Promise<SchemaVersion | Failure> {
     for (let attempt = 1; ; attempt++) {
       const result = await this.#withChecks(request, call, (checks, checker) =>
-        this.#tryToRegister(request, checks, checker),
+        this.#tryToRegister(request, checks, () => ({ ...call, timeoutMs: checker.remainingMs() })),
       );
       if (result !== basisChanged || attempt === registrationAttemptsMax) return result;
     }
@@ -91,7 +91,7 @@ export class SchemaRequests {
   async #tryToRegister(
     request: RegisterRequest,
     checks: SchemaChecks,
-    checker: RequestChecker,
+    remainingCall: () => RegistryCall,
   ): Promise<SchemaVersion | Failure> {
     const { image } = checks;
     const { subject, id, version } = request;
@@ -106,7 +106,7 @@ export class SchemaRequests {
     const comparisons = id === undefined ? requiredComparisons(image, command) : [];
     const messages = await checks.findIncompatibilities(command, comparisons);
     if (isFailure(messages)) return messages;
-    if (messages.length === 0) return this.#store.write(command, checker.remainingMs());
+    if (messages.length === 0) return this.#store.write(command, remainingCall());
     return failure(
       "INCOMPATIBLE_SCHEMA",
       `The schema is incompatible with subject ${quoted(subject)}, whose compatibility level is ` +

@@ -1,4 +1,5 @@
 import {
+  type Budget,
   coordinatorBatchBytesMax,
   type Failure,
   failure,
@@ -16,6 +17,7 @@ import {
   registryStateMachine,
   type RegistryTypes,
   type ReplyTo,
+  subjectBytes,
 } from "@sordini/coordinators/schemas";
 import { topicByName } from "@sordini/metadata";
 import type { Compression } from "@sordini/records";
@@ -26,6 +28,8 @@ import { internalTimeoutMs } from "../limits.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { SchemaRegistryPorts } from "./api.ts";
 import { findTopicProblem, schemasTopicSpec } from "./topic.ts";
+import { createStateBudget } from "../quotas/budgets.ts";
+import type { Call } from "../admission/caller.ts";
 
 export interface RegistryStoreOptions extends SchemaRegistryPorts {
   /** Other registries may compress their batches. */
@@ -39,18 +43,28 @@ type Shard = CoordinatorShard<RegistryTypes, Handler>;
 
 /** Runs the registry's state machine on `_schemas`, which does not exist before the first write. */
 export class RegistryStore {
+  readonly budget: Budget;
   readonly #options: RegistryStoreOptions;
   readonly #runtime: CoordinatorRuntime<RegistryTypes, Handler>;
 
   constructor(options: RegistryStoreOptions) {
     this.#options = options;
+    this.budget = createStateBudget(() => this.context().bytesMax);
     this.#runtime = new CoordinatorRuntime<RegistryTypes, Handler>(
       {
         topic: schemasTopicSpec(options.view),
         keyName: "schema registry",
         machine: registryStateMachine,
+        accounting: {
+          budgets: [this.budget],
+          entryOf: (record) => ("subject" in record ? record.subject : null),
+          usageOf: ({ image }, subject) => [subjectBytes(image, subject)],
+        },
         createHandler: () => ({
-          context: (nextOffset) => this.context(nextOffset),
+          context: (nextOffset, principal) => ({
+            ...this.context(nextOffset),
+            share: this.budget.shareOf(principal),
+          }),
           onLoaded: () => undefined,
           onStopped: () => undefined,
         }),
@@ -111,13 +125,13 @@ export class RegistryStore {
   /** Runs a command, and resolves after its commit. It creates the topic if necessary. */
   async write<C extends RegistryCommand>(
     command: C,
-    timeoutMs: Millis,
+    { caller, timeoutMs }: Call,
   ): Promise<ReplyTo<C> | Failure> {
     const leader = await this.#runtime.coordinatorOf(registryKey, timeoutMs);
     if (typeof leader !== "number") return leader;
     const shard = await this.#shard();
     if (isFailure<Shard>(shard)) return shard;
-    const call = this.#runtime.newCall(timeoutMs);
+    const call = this.#runtime.newCall(timeoutMs, caller.principal);
     void shard.submit(command, call);
     return call.reply;
   }

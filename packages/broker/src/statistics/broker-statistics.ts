@@ -1,4 +1,11 @@
-import { type Clock, isFailure, type Millis, type Offset, type Timers } from "@sordini/base";
+import {
+  type Budget,
+  type Clock,
+  isFailure,
+  type Millis,
+  type Offset,
+  type Timers,
+} from "@sordini/base";
 import { type Image, partitionOf, type PartitionRef, type PartitionState } from "@sordini/metadata";
 import { effectiveMinIsr, type Replica } from "@sordini/replication";
 import type { Call } from "../admission/caller.ts";
@@ -11,12 +18,15 @@ import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
 import { runInSlices } from "./run-in-slices.ts";
+import type { Budgets } from "../quotas/budgets.ts";
 
 export interface BrokerStatisticsOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly view: ClusterView;
   readonly partitions: PartitionTable;
+  readonly budgets: Budgets;
+  readonly schemas: { readonly budget: Budget | undefined };
   readonly groups: Groups;
   readonly backlogs: BacklogReader;
   readonly scrubCounts: ScrubCounts;
@@ -67,6 +77,14 @@ export class BrokerStatistics {
 
   get hasControllerSession(): boolean {
     return this.#options.hasSession();
+  }
+
+  /** The budgets that principals share, by name. */
+  get budgets(): Readonly<
+    Record<string, Pick<Budget, "used" | "total" | "usedByPrincipal" | "shareOf">>
+  > {
+    const { budgets, schemas } = this.#options;
+    return schemas.budget === undefined ? budgets : { ...budgets, schemaBytes: schemas.budget };
   }
 
   get scrubCounts(): Readonly<ScrubCounts> {

@@ -21,7 +21,7 @@ import {
   type TransactionSettings,
   transactionStateMachine,
   type TransactionTypes,
-  type TransactionUsage,
+  usageOf,
 } from "@sordini/coordinators/transactions";
 import { checkTransactionsEnabled, type TopicPartition } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
@@ -56,9 +56,12 @@ import {
   transactionStateTopicSpec,
 } from "./state-topic.ts";
 import { TransactionShard } from "./transaction-shard.ts";
+import type { Budgets } from "../quotas/budgets.ts";
+import type { Accounting } from "../coordinator/ledger.ts";
 
 export interface TransactionCoordinatorOptions extends CoordinatorPorts {
   readonly view: ClusterView;
+  readonly budgets: Budgets;
   readonly markers: Pick<MarkerSender, "send">;
   /** Returns an unused producer id, or null if this broker is waiting for more. */
   readonly takeProducerId: () => number | null;
@@ -80,7 +83,11 @@ export class TransactionCoordinator implements TransactionsApi {
   constructor(options: TransactionCoordinatorOptions) {
     const now = () => options.clock.monotonicMs();
     const logger = new RateLimitedLogger({ log: options.log, now, pauseMs: limitLogIntervalMs });
-    const shardOptions = { ...options, logger, context: () => this.#context() };
+    const shardOptions = {
+      ...options,
+      logger,
+      context: (principal: string) => this.#context(principal),
+    };
     this.#options = options;
     this.#connections = new ProducerConnections(options);
     this.#settings = new SettingsCache(options.view, transactionSettingsOf);
@@ -89,6 +96,7 @@ export class TransactionCoordinator implements TransactionsApi {
         topic: transactionStateTopicSpec(options.view),
         keyName: "transactional id",
         machine: transactionStateMachine,
+        accounting: accountingOf(options.budgets),
         createHandler: (shard) => new TransactionShard(shard, shardOptions),
         tooLargeError: () => "UNKNOWN_SERVER_ERROR",
         // A deposed coordinator could otherwise verify a write that no marker will follow.
@@ -119,14 +127,14 @@ export class TransactionCoordinator implements TransactionsApi {
   async init(request: InitTransactionsRequest, call: Call): Promise<ProducerIdentity | Failure> {
     const refused = checkTransactionalId(request.transactionalId) ?? (await this.#checkEnabled());
     if (refused !== null) return refused;
-    return identityOf(await this.#submit({ ...request, kind: "initProducer" }, call.timeoutMs));
+    return identityOf(await this.#submit({ ...request, kind: "initProducer" }, call));
   }
 
   async addPartitions(request: AddPartitionsRequest, call: Call): Promise<Failure | null> {
     const isInvalid = request.partitions.some(({ topic }) => topic === transactionStateTopic);
     if (isInvalid) return stateTopicInTransaction();
     const command = { ...request, kind: "addPartitions", connection: call.caller.address } as const;
-    const refused = errorOf(await this.#submit(command, call.timeoutMs));
+    const refused = errorOf(await this.#submit(command, call));
     if (refused === null) this.#connections.onAdded(request, call.caller);
     return refused;
   }
@@ -148,11 +156,11 @@ export class TransactionCoordinator implements TransactionsApi {
     if (isFailure<TopicPartition>(partition)) return partition;
     if (partition.topic === transactionStateTopic) return stateTopicInTransaction();
     const command = { ...request, kind: "verifyPartition", partition } as const;
-    return errorOf(await this.#submitTo(shard, command, timeoutMs));
+    return errorOf(await this.#submitTo(shard, command, { timeoutMs }));
   }
 
   async end(request: EndTransactionRequest, call: Call): Promise<ProducerIdentity | Failure> {
-    const { caller, timeoutMs } = call;
+    const { caller } = call;
     const shard = await this.#runtime.shardOf(request.transactionalId);
     if (isFailure<Shard>(shard)) return shard;
     const command = {
@@ -161,14 +169,14 @@ export class TransactionCoordinator implements TransactionsApi {
       connection: caller.address,
       isSuspect: request.version === 1 && this.#connections.isSuspect(request, caller),
     } as const;
-    const reply = await this.#submitTo(shard, command, timeoutMs);
+    const reply = await this.#submitTo(shard, command, call);
     if (request.version === 1 && !isFailure(reply)) this.#connections.onAccepted(request, caller);
     return identityOf(reply);
   }
 
   async abort(transactionalId: string, call: Call): Promise<{ wasOpen: boolean } | Failure> {
     const command = { kind: "abortTransaction", transactionalId, cause: "operator" } as const;
-    const reply = await this.#submit(command, call.timeoutMs);
+    const reply = await this.#submit(command, call);
     return isFailure(reply) ? reply : { wasOpen: reply.wasOpen };
   }
 
@@ -223,9 +231,9 @@ export class TransactionCoordinator implements TransactionsApi {
     return { ...refused, error: "COORDINATOR_NOT_AVAILABLE" };
   }
 
-  async #submit<C extends TransactionCommand>(command: C, timeoutMs: Millis): Promise<ReplyTo<C>> {
+  async #submit<C extends TransactionCommand>(command: C, call: Call): Promise<ReplyTo<C>> {
     const shard = await this.#runtime.shardOf(command.transactionalId);
-    return isFailure<Shard>(shard) ? shard : this.#submitTo(shard, command, timeoutMs);
+    return isFailure<Shard>(shard) ? shard : this.#submitTo(shard, command, call);
   }
 
   /**
@@ -235,7 +243,7 @@ export class TransactionCoordinator implements TransactionsApi {
   async #submitTo<C extends TransactionCommand>(
     shard: Shard,
     command: C,
-    timeoutMs: Millis,
+    { timeoutMs, caller }: Partial<Call> & Pick<Call, "timeoutMs">,
   ): Promise<ReplyTo<C>> {
     const { clock } = this.#options;
     const { transactionalId } = command;
@@ -246,7 +254,7 @@ export class TransactionCoordinator implements TransactionsApi {
         await this.#waitForCompletion(shard, transactionalId, deadlineMs - clock.monotonicMs());
         if (shard.handler.isCompleting(transactionalId)) return stillCompleting(transactionalId);
       }
-      const call = this.#runtime.newCall(deadlineMs - clock.monotonicMs());
+      const call = this.#runtime.newCall(deadlineMs - clock.monotonicMs(), caller?.principal);
       void shard.submit(command, call);
       // Each kind of command has its own kind of reply, which the runtime's types do not show.
       const reply = (await call.reply) as ReplyTo<C>;
@@ -269,27 +277,31 @@ export class TransactionCoordinator implements TransactionsApi {
     this.#waitingCount -= 1;
   }
 
-  #context(): TransactionContext {
-    const { clock, takeProducerId } = this.#options;
+  #context(principal: string): TransactionContext {
+    const { clock, takeProducerId, budgets } = this.#options;
     return {
       now: clock.monotonicMs(),
       wallMs: clock.wallMs(),
       isClockSuspect: clock.isSuspect,
       settings: this.#settings.current,
       takeProducerId,
-      brokerUsage: () => this.#usage(),
+      openShare: budgets.openTransactions.shareOf(principal),
+      bytesShare: budgets.transactionalIdBytes.shareOf(principal),
     };
   }
+}
 
-  #usage(): TransactionUsage {
-    const total = { openTransactions: 0, bytes: 0 };
-    for (const shard of this.#runtime.shards.values()) {
-      const { openTransactions, bytes } = shard.state.image.usage;
-      total.openTransactions += openTransactions;
-      total.bytes += bytes;
-    }
-    return total;
-  }
+function accountingOf(budgets: Budgets): Accounting<TransactionTypes> {
+  return {
+    budgets: [budgets.transactionalIdBytes, budgets.openTransactions],
+    entryOf: ({ transactionalId }) => transactionalId,
+    usageOf({ image }, transactionalId) {
+      const metadata = image.ids.get(transactionalId);
+      if (metadata === undefined) return [0, 0];
+      const { bytes, openTransactions } = usageOf(transactionalId, metadata);
+      return [bytes, openTransactions];
+    },
+  };
 }
 
 /** Returns whether the command can succeed only after the previous transaction has completed. */

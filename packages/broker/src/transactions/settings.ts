@@ -7,7 +7,5 @@ export function transactionSettingsOf(view: ClusterView): TransactionSettings {
     transactionTimeoutMsMax: view.setting("transaction.max.timeout.ms"),
     timeoutGraceMs: view.setting("transaction.abort.timed.out.transaction.cleanup.interval.ms"),
     idExpirationMs: view.setting("transactional.id.expiration.ms"),
-    openTransactionsMax: view.setting("sordini.transactions.max.open"),
-    idBytesMax: view.setting("sordini.transactional.ids.max.bytes"),
   };
 }

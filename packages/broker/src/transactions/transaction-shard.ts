@@ -4,6 +4,7 @@ import {
   failure,
   isFailure,
   type Millis,
+  type Offset,
   quoted,
   type RateLimitedLogger,
   retryBackoffMs,
@@ -34,7 +35,7 @@ export interface TransactionShardOptions {
   readonly wheel: DeadlineWheel;
   readonly logger: RateLimitedLogger;
   readonly markers: Pick<MarkerSender, "send">;
-  readonly context: () => TransactionContext;
+  readonly context: (principal: string) => TransactionContext;
 }
 
 /**
@@ -61,8 +62,8 @@ export class TransactionShard implements ShardHandler<TransactionTypes> {
     });
   }
 
-  context(): TransactionContext {
-    return this.#options.context();
+  context(_: Offset, principal: string): TransactionContext {
+    return this.#options.context(principal);
   }
 
   onLoaded(): void {

@@ -25,8 +25,8 @@ export function setPreference(
   if (before.size === 0 && requested.length === 0) return;
   const preferred = existingPartitions(context.cluster, requested);
   const addedBytes = footprintOfAssignment(preferred) - footprintOfAssignment(before);
-  const bytesMax = context.settings.memberBytesMax * newMembersShareMax;
-  const fits = addedBytes <= 0 || context.memberBytes + addedBytes <= bytesMax;
+  const bytesMax = context.memberShare.limit * newMembersShareMax;
+  const fits = addedBytes <= 0 || context.memberShare.used + addedBytes <= bytesMax;
   if (!fits) return setPreference(draft, memberId, []);
   draft.setLive({
     ...sessions,

@@ -146,6 +146,13 @@ function updateIndexes(
   return Object.fromEntries(updated) as Indexes;
 }
 
+/** Returns what one subject adds to `imageBytes`. */
+export function subjectBytes(image: RegistryImage, subject: string): number {
+  const versions = image.bySubject.get(subject)?.values() ?? [];
+  const settings = [image.compatibility, image.mode].filter((each) => each.has(scopeKey(subject)));
+  return versions.reduce((sum, each) => sum + bytesOf(each), settings.length * entryOverheadBytes);
+}
+
 /** Returns the estimated memory of the image. */
 export function imageBytes({
   versionBytes,

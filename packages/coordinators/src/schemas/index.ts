@@ -6,6 +6,7 @@ export {
   findVersion,
   type RegistryImage,
   type StoredVersion,
+  subjectBytes,
   versionsOf,
 } from "./image.ts";
 export * from "./limits.ts";

@@ -1,4 +1,4 @@
-import { assert, type Failure, isFailure, unreachable } from "@sordini/base";
+import { assert, type Failure, isFailure, type Share, unreachable } from "@sordini/base";
 import { type RegistryDescription, schemasTopic } from "@sordini/base/schemas";
 import type { Change, RegistryCommand, RegistryContext, ReplyTo } from "./commands.ts";
 import { deleteSubject, deleteVersion } from "./delete.ts";
@@ -74,6 +74,11 @@ function plan(
   if (imageBytes(image) > Math.max(context.bytesMax, imageBytes(state.image))) {
     return withoutChange(registryFull(context));
   }
+  const { share } = context;
+  const addedBytes = imageBytes(image) - imageBytes(state.image);
+  if (share !== undefined && addedBytes > 0 && share.used + addedBytes > share.limit) {
+    return withoutChange(shareUsedUp(share));
+  }
   return { state: { image }, batch: { kind: "data", records }, reply };
 }
 
@@ -125,5 +130,12 @@ function registryFull({ bytesMax }: RegistryContext): Failure {
   return notPermitted(
     `The schema registry is full: it may use ${bytesMax} bytes of memory. Delete schemas ` +
       "permanently, or raise sordini.schema.registry.max.bytes (at most a quarter of the heap).",
+  );
+}
+
+function shareUsedUp({ used, limit }: Share): Failure {
+  return notPermitted(
+    `The schema registry is full for this principal, which uses ${used} of its ${limit} bytes. ` +
+      "Delete schemas permanently, or raise sordini.schema.registry.max.bytes.",
   );
 }

@@ -82,16 +82,16 @@ function checkLimits(
         `transaction of ${quoted(transactionalId)} and split it into smaller ones.`,
     );
   }
-  const { openTransactionsMax, idBytesMax } = context.settings;
-  const usage = context.brokerUsage();
-  if (before.state !== "Ongoing" && usage.openTransactions >= openTransactionsMax) {
+  const { openShare, bytesShare } = context;
+  if (before.state !== "Ongoing" && openShare.used >= openShare.limit) {
     return failure(
       "TRANSACTION_ABORTABLE",
       `Too many open transactions: the coordinator of ${quoted(transactionalId)} allows ` +
-        `${openTransactionsMax} (sordini.transactions.max.open). Abort and try again later.`,
+        `${openShare.limit} for this principal (sordini.transactions.max.open). ` +
+        "Abort and try again later.",
     );
   }
   const addedBytes = usageOf(transactionalId, after).bytes - usageOf(transactionalId, before).bytes;
-  if (usage.bytes + addedBytes > idBytesMax) return outOfMemory("TRANSACTION_ABORTABLE", context);
-  return null;
+  if (bytesShare.used + addedBytes <= bytesShare.limit) return null;
+  return outOfMemory("TRANSACTION_ABORTABLE", context);
 }

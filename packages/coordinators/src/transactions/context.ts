@@ -1,5 +1,4 @@
-import type { Millis } from "@sordini/base";
-import type { TransactionUsage } from "./image.ts";
+import type { Millis, Share } from "@sordini/base";
 
 /** The inputs of a plan other than the state and the command. */
 export interface TransactionContext {
@@ -17,11 +16,10 @@ export interface TransactionContext {
    * request more ids. The abort of a transaction that has timed out is retried after a backoff.
    */
   takeProducerId(): number | null;
-  /**
-   * Returns the sum of `image.usage` over all shards of this broker. A plan calls it only before it
-   * creates an id or adds partitions.
-   */
-  brokerUsage(): TransactionUsage;
+  /** The principal's share of `sordini.transactions.max.open` on this broker. */
+  readonly openShare: Share;
+  /** Its share of `sordini.transactional.ids.max.bytes`. */
+  readonly bytesShare: Share;
 }
 
 /** The broker's transaction settings. */
@@ -32,8 +30,4 @@ export interface TransactionSettings {
   readonly timeoutGraceMs: Millis;
   /** `transactional.id.expiration.ms` */
   readonly idExpirationMs: Millis;
-  /** `sordini.transactions.max.open` */
-  readonly openTransactionsMax: number;
-  /** `sordini.transactional.ids.max.bytes` */
-  readonly idBytesMax: number;
 }

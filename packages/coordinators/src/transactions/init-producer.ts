@@ -75,8 +75,8 @@ function createId(draft: Draft, command: InitProducer): ReplyTo<InitProducer> {
     startedAtMs: -1,
     updatedAtMs: draft.wallMs,
   };
-  const bytes = context.brokerUsage().bytes + usageOf(transactionalId, metadata).bytes;
-  if (bytes > newIdsShareMax * context.settings.idBytesMax) {
+  const bytes = context.bytesShare.used + usageOf(transactionalId, metadata).bytes;
+  if (bytes > newIdsShareMax * context.bytesShare.limit) {
     return outOfMemory("POLICY_VIOLATION", context);
   }
   const producerId = context.takeProducerId();

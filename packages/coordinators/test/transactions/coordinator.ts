@@ -21,7 +21,7 @@ export class Coordinator {
   /** The wall-clock time at which `now` was 0. Changing it makes the wall clock jump. */
   wallOffsetMs: Millis = 1_000_000;
   hasProducerIds = true;
-  settings: TransactionSettings = {
+  settings: TransactionSettings & Record<"openTransactionsMax" | "idBytesMax", number> = {
     transactionTimeoutMsMax: 900_000,
     timeoutGraceMs: 0,
     idExpirationMs: 3_600_000,
@@ -36,7 +36,11 @@ export class Coordinator {
       wallMs: this.wallOffsetMs + this.now,
       settings: this.settings,
       takeProducerId: () => (this.hasProducerIds ? this.#nextProducerId++ : null),
-      brokerUsage: () => this.state.image.usage,
+      openShare: {
+        used: this.state.image.usage.openTransactions,
+        limit: this.settings.openTransactionsMax,
+      },
+      bytesShare: { used: this.state.image.usage.bytes, limit: this.settings.idBytesMax },
     };
   }
 

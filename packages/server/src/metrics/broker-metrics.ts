@@ -2,6 +2,7 @@ import type { Clock, NodeId, Timers } from "@sordini/base";
 import type { Broker, BrokerStatistics, GroupReport } from "@sordini/broker";
 import type { MetricsPeers } from "@sordini/grpc-listener";
 import { emptyImage, type Image } from "@sordini/metadata";
+import { budgetLines } from "./budget-lines.ts";
 import { OffsetExchange } from "./exchange.ts";
 import type { Brokers, Scope } from "./exchange-round.ts";
 import { groupLines } from "./group-lines.ts";
@@ -79,6 +80,7 @@ export class BrokerMetrics {
     yield* single("sordini_log_scrubbed_bytes_total", verifiedBytes);
     yield* single("sordini_log_corrupt_ranges_total", corruptRanges);
     yield* single("sordini_log_repaired_ranges_total", repairedRanges);
+    yield* budgetLines(statistics.budgets);
     const replicas = yield* replicaRowsOf(statistics);
     yield* replicaLines(replicas);
     // The controller learns before the broker that a partition has lost its leader.

@@ -127,6 +127,15 @@ const replication = {
     ["code", "severity"],
   ),
   sordini_broker_fenced: gauge("1 if this broker may not lead partitions, and otherwise 0."),
+  sordini_budget_used: gauge(
+    "What all principals use of a budget, in the unit that its name ends with.",
+    ["budget"],
+  ),
+  sordini_budget_limit: gauge("The size of the budget.", ["budget"]),
+  sordini_budget_share_used_ratio: gauge(
+    "The fraction of its share that a principal uses, for the budget's five largest principals.",
+    ["budget", "principal"],
+  ),
   sordini_broker_controller_connected: gauge(
     "1 if this broker has a session with the active controller, and otherwise 0.",
   ),

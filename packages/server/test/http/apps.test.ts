@@ -1,7 +1,7 @@
-import { generateKeyPairSync, sign } from "node:crypto";
+import { generateKeyPairSync, pbkdf2Sync, sign } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { request as httpRequest, type IncomingMessage } from "node:http";
+import { Agent, type IncomingMessage, request as httpRequest } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { connect } from "node:net";
 import { networkInterfaces, tmpdir } from "node:os";
@@ -9,9 +9,19 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
+import { isFailure, Prng, type ScramMechanism } from "@sordini/base";
 import type { Caller } from "@sordini/broker";
 import type { ClientApi } from "@sordini/client";
-import { emptyImage } from "@sordini/metadata";
+import {
+  emptyImage,
+  metadataVersionRecord,
+  newCredential,
+  plan,
+  replay,
+  securityLevel,
+  type UserChange,
+} from "@sordini/metadata";
+import { scramCredentialOf } from "@sordini/security/sasl";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { HttpConfig } from "../../src/config/http.ts";
 import { loadConfig } from "../../src/config/load.ts";
@@ -43,6 +53,7 @@ const externalAddress = Object.values(networkInterfaces())
   .find((each) => each?.family === "IPv4" && !each.internal)?.address;
 
 interface Sent {
+  readonly agent?: Agent;
   readonly path?: string;
   readonly method?: string;
   readonly headers?: Settings;
@@ -68,9 +79,10 @@ async function serve(settings: Settings = {}, host = "127.0.0.1") {
   const callers: Caller[] = [];
   const subjects: string[] = [];
   const client = { schemaRegistry: () => ({ listSubjects: () => Promise.resolve(subjects) }) };
+  const metadata = { image: emptyImage, isCaughtUp: true };
   listener.onStarted({
     nodeId: 1,
-    metadata: { image: emptyImage, isCaughtUp: true },
+    metadata,
     broker: { isFenced: false, offlineDirectories: [] },
     metrics: null,
     audit: { record: () => undefined },
@@ -95,7 +107,7 @@ async function serve(settings: Settings = {}, host = "127.0.0.1") {
   };
   const principalOf = async (cookie: string) =>
     (JSON.parse((await session("GET", { cookie })).body) as { principal: string | null }).principal;
-  return { listener, log, callers, subjects, send, session, logIn, principalOf };
+  return { listener, metadata, log, callers, subjects, send, session, logIn, principalOf };
 }
 
 function temporaryDirectory(): string {
@@ -397,4 +409,48 @@ describe.skipIf(externalAddress === undefined)("connections from the network", (
     expect(await statusFor({ "user-agent": "Java/21" })).toBe(200);
     expect(await statusFor({ "accept-language": "*", "sec-fetch-mode": "cors" })).toBe(200);
   });
+});
+
+function credentialFor(mechanism: ScramMechanism, password: string) {
+  const [bits, salt] = [Number(mechanism.slice(-3)), Buffer.from("salt")];
+  const saltedPassword = pbkdf2Sync(password, salt, 4096, bits / 8, `sha${bits}`);
+  return newCredential(
+    mechanism,
+    scramCredentialOf({ mechanism, salt, iterations: 4096, saltedPassword }),
+  );
+}
+
+test.each([
+  ["SCRAM-SHA-512", "", 401],
+  ["SCRAM-SHA-512", "basic", 401],
+  ["PLAIN", "", 401],
+  // The remaining credential still opens the listener itself.
+  ["SCRAM-SHA-256,SCRAM-SHA-512", "", 200],
+])("changing one credential revokes the password: %s %s", async (enabled, http, afterDeletion) => {
+  const { "listener.name.client.plain.sasl.jaas.config": _, ...withoutJaas } = sasl;
+  const { metadata, send, logIn, principalOf } = await serve({
+    ...withoutJaas,
+    "sasl.enabled.mechanisms": enabled,
+    ...(http !== "" && { "sordini.http.authentication": http }),
+  });
+  metadata.image = replay(emptyImage, metadataVersionRecord(securityLevel));
+  const alter = (change: Partial<UserChange>): void => {
+    const changes = [{ user: "alice", set: [], remove: [], ...change }];
+    const context = { rng: new Prng(1), staticConfigs: new Map<string, string>() };
+    const planned = plan(metadata.image, { kind: "alterUsers", changes }, context);
+    if (isFailure(planned)) throw new Error(planned.message);
+    metadata.image = planned.image;
+  };
+  // One connection carries all requests, so its login is cached.
+  const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+  const statusOf = async (auth: string) => (await send("/subjects", { agent, auth })).status;
+
+  alter({ set: [credentialFor("SCRAM-SHA-256", "a"), credentialFor("SCRAM-SHA-512", "a")] });
+  const cookie = await logIn();
+  expect([await principalOf(cookie), await statusOf("alice:a")]).toEqual(["User:alice", 200]);
+  alter({ set: [credentialFor("SCRAM-SHA-512", "b")] });
+  expect([await principalOf(cookie), await statusOf("alice:a")]).toEqual([null, 401]);
+  expect(await statusOf("alice:b")).toBe(200);
+  alter({ remove: ["SCRAM-SHA-512"] });
+  expect([await statusOf("alice:b"), await statusOf("alice:a")]).toEqual([401, afterDeletion]);
 });

@@ -77,6 +77,7 @@ export class ScriptedBroker {
       });
     const statistics = {
       hasControllerSession: true,
+      budgets: {},
       bytesLeftToMove: 0,
       scrubCounts: { verifiedBytes: 0, corruptRanges: 0, repairedRanges: 0 },
       image,

@@ -21,6 +21,7 @@ import { IntegrityChecker } from "./integrity-checker.ts";
 import type { Scenario } from "./scenario.ts";
 import { watchExemptElections } from "./exempt-elections.ts";
 import { Workloads } from "./workloads.ts";
+import { BudgetChecker } from "../checkers/budget-checker.ts";
 
 export interface RunOptions {
   /** Stops the run after this many events and skips the remaining checks. */
@@ -92,6 +93,7 @@ export class Simulation {
       security,
       checkers: (view) => [
         new RaftChecker(view),
+        new BudgetChecker(),
         new IntegrityChecker(() => this.cluster),
         hasManyPartitions(shape) ? this.#newTickChecker() : this.replication,
         ...(shape.transactionalWriters > 0 ? [new LastStableOffsetChecker()] : []),

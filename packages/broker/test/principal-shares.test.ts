@@ -1,0 +1,149 @@
+import { crc32c, isFailure, type NodeId } from "@sordini/base";
+import { transactionsLevel } from "@sordini/metadata";
+import { BatchBuilder } from "@sordini/records";
+import { expect, test } from "vitest";
+import type { Call } from "../src/admission/caller.ts";
+import { fetchCursorsMax } from "../src/limits.ts";
+import { callerAt } from "./client.ts";
+import { commitOf } from "./group-member.ts";
+import { RegistryCluster } from "./registry-cluster.ts";
+
+const settings = {
+  "offsets.topic.num.partitions": 1,
+  "transaction.state.log.num.partitions": 1,
+  "sordini.group.members.max.bytes": 1 << 20,
+  "sordini.group.offsets.max.bytes": 1 << 20,
+  "sordini.transactional.ids.max.bytes": 1 << 20,
+  "sordini.producer.state.max.entries": 64,
+};
+
+async function start() {
+  const cluster = await RegistryCluster.withTopic();
+  cluster.controller.run({ kind: "finalizeMetadataVersion", level: transactionsLevel });
+  const resource = { type: "cluster", name: "" } as const;
+  const changes = Object.entries(settings).map(([key, n]) => ({ resource, key, value: `${n}` }));
+  const { results } = cluster.controller.run({
+    kind: "alterConfigs",
+    changes,
+    validateOnly: false,
+  });
+  expect(results.filter((result) => "error" in result)).toEqual([]);
+  return { cluster, ref: await cluster.topic("t", { replicas: [1, 2, 3] }) };
+}
+
+function callOf(principal: string, address = "host:1"): Call {
+  return { caller: { ...callerAt(address), principal }, timeoutMs: 3_000 };
+}
+
+interface Addition {
+  readonly at: NodeId;
+  readonly name: string;
+  readonly call: Call;
+}
+
+/** Each function adds state whose size grows with the length of the name. */
+const additions = {
+  schemaBytes(cluster, { at, name, call }) {
+    const [subject, as] = [name.slice(0, 8), call.caller.principal];
+    cluster.allowed.add(`${as} write ${subject}`);
+    return cluster.register(subject, name, { at, as });
+  },
+  transactionalIdBytes(cluster, { at, name, call }) {
+    const request = {
+      transactionalId: name,
+      transactionTimeoutMs: 9_000,
+      known: null,
+      hasSession: false,
+    };
+    return cluster.settled(cluster.broker(at).transactions.init(request, call));
+  },
+  groupMemberBytes(cluster, { at, name, call }) {
+    const request = {
+      kind: "consumerHeartbeat",
+      groupId: name.slice(0, 8),
+      memberId: "me",
+      memberEpoch: 0,
+      instanceId: null,
+      rackId: null,
+      serverAssignor: null,
+      rebalanceTimeoutMs: 10_000,
+      subscribedTopicRegex: null,
+      subscribedTopicNames: [name],
+      owned: [],
+    } as const;
+    return cluster.settled(cluster.broker(at).groups.submit(request, call).reply);
+  },
+  groupOffsetBytes(cluster, { at, name, call }) {
+    const offsets = [{ topic: "t", partition: 0, offset: 1, leaderEpoch: -1, metadata: "" }];
+    const request = { ...commitOf(name, { memberId: "", generation: -1 }), offsets };
+    return cluster.settled(cluster.broker(at).groups.submit(request, call).reply);
+  },
+} satisfies Record<string, (cluster: RegistryCluster, addition: Addition) => Promise<object>>;
+
+const budgets = Object.keys(additions) as (keyof typeof additions)[];
+
+test.each(budgets)("one principal cannot use up %s, even after a failover", async (budget) => {
+  const { cluster } = await start();
+  const find = async (via: NodeId): Promise<NodeId> => {
+    if (budget === "schemaBytes") return cluster.leader;
+    const { groups, transactions } = cluster.broker(via);
+    const coordinators = budget === "transactionalIdBytes" ? transactions : groups;
+    return (await cluster.settled(coordinators.coordinatorOf("key", callOf("a")))) as NodeId;
+  };
+  let at = await find(1);
+  await cluster.time.advance(200);
+  let serial = 0;
+  const add = async (principal: string, length = 8, id = serial++) => {
+    const name = `${id}`.padEnd(length, "x");
+    return !isFailure<object>(
+      await additions[budget](cluster, { at, name, call: callOf(principal) }),
+    );
+  };
+  const usage = () => new Map(cluster.broker(at).statistics.budgets[budget]?.usedByPrincipal);
+  for (const length of [10_000, 2_000, 8]) while (await add("a", length));
+  expect(usage().get("a")).toBeGreaterThan(1 << 19);
+  expect(await add("b")).toBe(true);
+  expect(await add("a", 10_000, 0), "what exists keeps working").toBe(true);
+
+  const before = usage();
+  cluster.killAndFence(at);
+  await cluster.time.advance(500);
+  at = await find((at % 3) + 1);
+  expect(await add("a")).toBe(false);
+  expect(usage()).toEqual(before);
+  expect(await add("b")).toBe(true);
+});
+
+test("one principal cannot use up the producer state, even after a failover", async () => {
+  const { cluster, ref } = await start();
+  cluster.allowed.add("a write t").add("b write t");
+  let id = 0;
+  const add = async (principal: string) => {
+    const builder = new BatchBuilder({ bytesMax: 1000 });
+    builder.append({ value: "x" }, 1000);
+    const batches = builder.build({ crc32c, producer: { id: id++, epoch: 0, baseSequence: 0 } });
+    const partitions = [{ ...ref, leaderEpoch: -1, batches }];
+    const { promise, resolve } = Promise.withResolvers<object>();
+    const { api } = cluster.broker(cluster.state(ref).leader);
+    void api.produce(
+      { acks: -1, partitions, onResult: (_, result) => resolve(result) },
+      callOf(principal),
+    );
+    return !isFailure(await cluster.settled(promise));
+  };
+  while (await add("a"));
+  expect([id, await add("b")]).toEqual([49, true]);
+  cluster.killAndFence(1);
+  await cluster.time.advance(500);
+  while (await add("a"));
+  expect(await add("b")).toBe(true);
+});
+
+test("one principal cannot use up the fetch sessions with many connections", async () => {
+  const { api } = (await start()).cluster.broker(1);
+  let count = 0;
+  const open = (principal: string) =>
+    !isFailure(api.openCursor(callOf(principal, `host:${count % 100}`).caller));
+  while (open("a")) count += 1;
+  expect([count, open("b")]).toEqual([0.75 * fetchCursorsMax, true]);
+});
