@@ -21,7 +21,7 @@ import {
   securityLevel,
   type UserChange,
 } from "@sordini/metadata";
-import { scramCredentialOf } from "@sordini/security/sasl";
+import { scramCredentialOf } from "@sordini/security/sasl-client";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { HttpConfig } from "../../src/config/http.ts";
 import { loadConfig } from "../../src/config/load.ts";
