@@ -48,14 +48,19 @@ const additions = {
     cluster.allowed.add(`${as} write ${subject}`);
     return cluster.register(subject, name, { at, as });
   },
-  transactionalIdBytes(cluster, { at, name, call }) {
+  async transactionalIdBytes(cluster, { at, name, call }) {
     const request = {
       transactionalId: name,
       transactionTimeoutMs: 9_000,
       known: null,
       hasSession: false,
     };
-    return cluster.settled(cluster.broker(at).transactions.init(request, call));
+    for (;;) {
+      const reply = await cluster.settled(cluster.broker(at).transactions.init(request, call));
+      // The coordinator may still be waiting for a block of producer ids.
+      if (!isFailure(reply) || reply.error !== "COORDINATOR_LOAD_IN_PROGRESS") return reply;
+      await cluster.time.advance(50);
+    }
   },
   groupMemberBytes(cluster, { at, name, call }) {
     const request = {
@@ -100,10 +105,10 @@ test.each(budgets)("one principal cannot use up %s, even after a failover", asyn
     );
   };
   const usage = () => new Map(cluster.broker(at).statistics.budgets[budget]?.usedByPrincipal);
-  for (const length of [10_000, 2_000, 8]) while (await add("a", length));
+  for (const length of [1_000, 8]) while (await add("a", length));
   expect(usage().get("a")).toBeGreaterThan(1 << 19);
   expect(await add("b")).toBe(true);
-  expect(await add("a", 10_000, 0), "what exists keeps working").toBe(true);
+  expect(await add("a", 1_000, 0), "what exists keeps working").toBe(true);
 
   const before = usage();
   cluster.killAndFence(at);

@@ -150,7 +150,9 @@ function updateIndexes(
 export function subjectBytes(image: RegistryImage, subject: string): number {
   const versions = image.bySubject.get(subject)?.values() ?? [];
   const settings = [image.compatibility, image.mode].filter((each) => each.has(scopeKey(subject)));
-  return versions.reduce((sum, each) => sum + bytesOf(each), settings.length * entryOverheadBytes);
+  const optionBytes = optionBytesOf(image.compatibility.get(scopeKey(subject)));
+  const settingBytes = optionBytes + settings.length * entryOverheadBytes;
+  return versions.reduce((sum, each) => sum + bytesOf(each), settingBytes);
 }
 
 /** Returns the estimated memory of the image. */
