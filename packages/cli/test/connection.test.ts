@@ -1,7 +1,7 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { supports } from "@sordini/platform";
+import { supports, withForwardSlashes } from "@sordini/platform";
 import type { SaslOptions } from "@sordini/security";
 import { createCa, issueClientCertificate } from "@sordini/security/certificates";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -27,16 +27,19 @@ beforeEach(() => {
 async function sordini(line: string, environment: Record<string, string> = {}, typed?: string) {
   const context = contextOf({ environment: { HOME: home, ...environment } });
   let connection: ({ bootstrap: string } & ConnectSettings) | undefined;
-  const exitCode = await run(line.replaceAll("~", home).split(" "), {
-    ...context,
-    stdin: Object.assign(new PassThrough().end(typed), { isTTY: typed !== undefined }),
-    connect: async (bootstrap, { tls, sasl }) => {
-      connection = { bootstrap, tls, sasl };
-      return new FakeClient({
-        admin: { summarizeTopics: async () => ({ topics: [], warnings: [] }) },
-      });
+  const exitCode = await run(
+    line.split(" ").map((word) => word.replaceAll("~", home)),
+    {
+      ...context,
+      stdin: Object.assign(new PassThrough().end(typed), { isTTY: typed !== undefined }),
+      connect: async (bootstrap, { tls, sasl }) => {
+        connection = { bootstrap, tls, sasl };
+        return new FakeClient({
+          admin: { summarizeTopics: async () => ({ topics: [], warnings: [] }) },
+        });
+      },
     },
-  });
+  );
   return { exitCode, connection, stdout: context.stdout.text, stderr: context.stderr.text };
 }
 
@@ -180,7 +183,10 @@ describe("--command-config", () => {
   const jaas =
     'sasl.jaas.config=x.ScramLoginModule required \\\n username="alice" password="s3cret"';
   function properties(...lines: string[]): string {
-    writeFileSync(join(home, "client.properties"), lines.join("\n").replaceAll("~", home));
+    writeFileSync(
+      join(home, "client.properties"),
+      lines.join("\n").replaceAll("~", withForwardSlashes(home)),
+    );
     return "--command-config ~/client.properties";
   }
 

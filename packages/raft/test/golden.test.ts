@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { rerender } from "./script.ts";
 
@@ -8,7 +9,7 @@ describe("golden scripts", () => {
   for (const file of readdirSync(directory)) {
     test(file, async () => {
       const source = readFileSync(new URL(file, directory), "utf8");
-      await expect(rerender(source)).toMatchFileSnapshot(new URL(file, directory).pathname);
+      await expect(rerender(source)).toMatchFileSnapshot(fileURLToPath(new URL(file, directory)));
     });
   }
 });

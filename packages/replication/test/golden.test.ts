@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { runScript } from "./script.ts";
 
@@ -7,7 +8,7 @@ const directory = new URL("../testdata/", import.meta.url);
 
 for (const name of readdirSync(directory).sort()) {
   test(name, async () => {
-    const file = new URL(name, directory).pathname;
+    const file = fileURLToPath(new URL(name, directory));
     await expect(runScript(readFileSync(file, "utf8"))).toMatchFileSnapshot(file);
   });
 }

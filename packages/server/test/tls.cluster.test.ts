@@ -1,9 +1,11 @@
 import { randomBytes } from "node:crypto";
-import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { rename } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ConnectionOptions } from "node:tls";
 import { Client } from "@sordini/client";
+import { retryWhileBusy } from "@sordini/platform";
 import {
   createCa,
   issueClientCertificate,
@@ -18,9 +20,9 @@ const [oldCa, newCa] = [await createCa(), await createCa()];
 const alice = { ...(await issueClientCertificate(oldCa, { name: "alice" })), ca: oldCa.cert };
 let cluster: Cluster;
 
-function write(name: string, contents: string): string {
+async function write(name: string, contents: string): Promise<string> {
   writeFileSync(join(directory, "new"), contents);
-  renameSync(join(directory, "new"), join(directory, name));
+  await retryWhileBusy(() => rename(join(directory, "new"), join(directory, name)));
   return join(directory, name);
 }
 
@@ -36,7 +38,7 @@ beforeAll(async () => {
       // The test cluster's client listener is always named PLAINTEXT.
       "listener.security.protocol.map": "PLAINTEXT:SSL,CONTROLLER:PLAINTEXT",
       "ssl.keystore.location": await writeNodeCertificate(oldCa),
-      "ssl.truststore.location": write("ca.pem", oldCa.cert),
+      "ssl.truststore.location": await write("ca.pem", oldCa.cert),
       "ssl.client.auth": "required",
       "sordini.tls.reload.interval.ms": "20",
     },
@@ -100,7 +102,7 @@ test("S23: the CA changes under load without a failed send", async () => {
   const bob = { ...(await issueClientCertificate(newCa, { name: "bob" })), ca: bothCas };
   const reloads = () => linesWith("Reloaded the TLS stores").length;
   await producerWith(alice);
-  write("ca.pem", bothCas);
+  await write("ca.pem", bothCas);
   await expect.poll(reloads, wait).toBe(1);
 
   await using client = new Client({ bootstrap: cluster.bootstrap, tls: bob });
@@ -113,11 +115,11 @@ test("S23: the CA changes under load without a failed send", async () => {
       offsets.push(Number(result?.baseOffset));
     } while (!isDone());
   };
-  write("node.pem", "not a key store");
+  await write("node.pem", "not a key store");
   await sendUntil(() => linesWith("Cannot reload the TLS stores").length === 1);
   await writeNodeCertificate(newCa);
   await sendUntil(() => reloads() === 2);
-  write("ca.pem", newCa.cert);
+  await write("ca.pem", newCa.cert);
   await sendUntil(() => linesWith("its CA is no longer trusted").length === 1);
 
   expect(offsets).toEqual(offsets.map((_, index) => index));

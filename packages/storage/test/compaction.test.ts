@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import type { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { FileError, type PartitionLog } from "../src/index.ts";
@@ -126,7 +127,7 @@ test("compaction matches the golden script", async () => {
     rendered.push("----", await runner.run(line));
     isOutput = true;
   }
-  await expect(`${rendered.join("\n")}\n`).toMatchFileSnapshot(script.pathname);
+  await expect(`${rendered.join("\n")}\n`).toMatchFileSnapshot(fileURLToPath(script));
 });
 
 test.each([

@@ -136,16 +136,16 @@ describe("reloading", () => {
     const old = listener.connect({ key: alice.key, cert: alice.cert + otherCa.cert });
     expect(await nextReply(old)).toBe("User:CN=alice");
 
-    listener.write("ca.pem", trust.ca);
+    await listener.write("ca.pem", trust.ca);
     await expect.poll(reloads).toBe(1);
     const renewed = await issueNodeCertificate(otherCa, { nodeId: 1, hosts: ["127.0.0.1"] });
-    listener.write("node.pem", renewed.key + renewed.cert);
+    await listener.write("node.pem", renewed.key + renewed.cert);
     await expect.poll(reloads).toBe(2);
     const fresh = listener.connect({ ...bob, ca: otherCa.cert });
     expect(await nextReply(fresh)).toBe("User:CN=bob");
     expect(await nextReply(write(old))).toBe("ping");
 
-    listener.write("ca.pem", otherCa.cert);
+    await listener.write("ca.pem", otherCa.cert);
     await closed(old);
     expect(await nextReply(write(fresh))).toBe("ping");
     expect(await listener.principalOf({ ...alice, ...trust })).toBeNull();
@@ -153,7 +153,7 @@ describe("reloading", () => {
 
   test("a bad file leaves the listener working", async () => {
     const listener = await open(required);
-    listener.write("node.pem", alice.key + node.cert);
+    await listener.write("node.pem", alice.key + node.cert);
     await expect.poll(() => listener.linesWith("Cannot reload").length).toBe(1);
     expect(await listener.principalOf(alice)).toBe("User:CN=alice");
   });

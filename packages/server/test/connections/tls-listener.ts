@@ -1,10 +1,12 @@
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ConnectionOptions, connect, type TLSSocket } from "node:tls";
 import type { AuditEvent, LogSink } from "@sordini/base";
+import { retryWhileBusy } from "@sordini/platform";
 import { type ConnectionIdentity, principalOf } from "@sordini/security";
 import { writeFileAtomically } from "@sordini/security/atomic-file";
 import { createCa, issueNodeCertificate } from "@sordini/security/certificates";
@@ -36,14 +38,15 @@ export class TlsListener {
   serve: Serve | null = null;
 
   constructor() {
-    onTestFinished(() => rmSync(this.directory, { recursive: true }));
-    this.write("node.pem", node.key + node.cert);
-    this.write("ca.pem", ca.cert);
+    onTestFinished(() => rm(this.directory, { recursive: true, maxRetries: 5 }));
+    writeFileSync(join(this.directory, "node.pem"), node.key + node.cert);
+    writeFileSync(join(this.directory, "ca.pem"), ca.cert);
   }
 
   /** Replaces a file atomically. */
-  write(name: string, contents: string): void {
-    writeFileAtomically(join(this.directory, name), contents, { isSecret: true });
+  write(name: string, contents: string): Promise<void> {
+    const path = join(this.directory, name);
+    return retryWhileBusy(async () => writeFileAtomically(path, contents, { isSecret: true }));
   }
 
   async open(settings: Settings = {}): Promise<ListenerTls> {
