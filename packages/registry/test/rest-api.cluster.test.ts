@@ -255,6 +255,19 @@ test("a stored schema keeps working although it would be refused as a new one", 
   expect(await register("old", avroRecord("Old", "name?"))).toMatchObject({ version: 2 });
 });
 
+test("Java finds a schema with a map only if its message indexes will be right", async () => {
+  const trip = (body: string) => ({
+    schemaType: "PROTOBUF",
+    schema: `syntax = "proto3"; message Trip { ${body} }`,
+  });
+  const entry = `repeated tagsEntry tags = 1;
+    message tagsEntry { option map_entry = true; string key = 1; string value = 2; }`;
+  await ok("POST /subjects/trips/versions", trip("map<string, string> tags = 1; message Stop {}"));
+  await ok("POST /subjects/trips", trip(`message Stop {} ${entry}`));
+  await ok("POST /subjects/trips?normalize=true", trip(`${entry} message Stop {}`));
+  expect(await errorCodeOf("POST /subjects/trips", trip(`${entry} message Stop {}`))).toBe(40403);
+});
+
 test("the registry names its cluster", async () => {
   const clusters = { "kafka-cluster": expect.stringMatching(/^[\w-]{22}$/) as string };
   expect(await ok("GET /v1/metadata/id")).toMatchObject({ scope: { clusters } });

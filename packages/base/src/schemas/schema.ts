@@ -95,6 +95,8 @@ export interface ParsedSchema {
   readonly normalized: string;
   /** For Avro with references, the normalized text in which the referenced types are inline. */
   readonly inlined?: string;
+  /** For Protobuf, the normalized text in which nested messages come before all maps. */
+  readonly reordered?: string;
 }
 
 /** One reason why a reader's schema cannot read data that was written with a writer's schema. */

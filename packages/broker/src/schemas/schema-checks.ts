@@ -89,9 +89,10 @@ export class SchemaChecks {
     const parsed = mayBeStored ? await parse("lenient") : validated;
     if (isFailure(parsed)) return parsed;
     const schema = isNormalized ? parsed.normalized : parsed.canonical;
+    // To a client that normalizes, the position of a map among nested messages means nothing.
+    const wanted = (isNormalizedByClient && parsed.reordered) || parsed.normalized;
     const stored =
-      findText(schema) ??
-      (await this.#findEquivalent({ ...given, schema: parsed.normalized }, candidates));
+      findText(schema) ?? (await this.#findEquivalent({ ...given, schema: wanted }, candidates));
     if (stored !== null) return isFailure(stored) ? stored : contentOf(stored);
     if (isFailure(validated)) return validated;
     const metadata = id === undefined ? withNextVersion(image, subject, inherited) : own;
@@ -165,8 +166,11 @@ export class SchemaChecks {
   ): Promise<StoredVersion | Failure | null> {
     const { normalizedFingerprints: fingerprints } = this.#options;
     const { schemaType, references } = normalized;
-    const fingerprint = (schema: string) => fingerprintOf({ schemaType, schema, references: [] });
-    const wanted = fingerprint(normalized.schema);
+    const wanted = fingerprintOf({
+      schemaType,
+      schema: normalized.schema,
+      references: sorted(references),
+    });
     const hasSameReferences = referenceMatcher(references);
     const mayBeInlined = schemaType === "AVRO" && references.length === 0;
     for (const version of versions) {
@@ -174,8 +178,7 @@ export class SchemaChecks {
       if (!fingerprints.has(version)) {
         const parsed = await this.#parse(version, { strictness: "lenient" });
         if (isFailure(parsed) && parsed.error !== "INVALID_SCHEMA") return parsed;
-        const texts = isFailure(parsed) ? [] : [parsed.normalized, parsed.inlined ?? []].flat();
-        fingerprints.set(version, texts.map(fingerprint));
+        fingerprints.set(version, isFailure(parsed) ? [] : fingerprintsOf(version, parsed));
       }
       if (fingerprints.get(version)?.includes(wanted)) return version;
     }
@@ -191,6 +194,14 @@ export class SchemaChecks {
     const resolved = resolveSchema(this.image, schema);
     return isFailure(resolved) ? resolved : this.#options.checker.parse(resolved, options);
   }
+}
+
+/** Returns the fingerprints of the normalized forms in which a client may send a version. */
+function fingerprintsOf({ schemaType, references }: Schema, parsed: ParsedSchema): string[] {
+  const texts = new Set([parsed.normalized, parsed.reordered ?? parsed.normalized]);
+  const forms = [...texts].map((schema) => ({ schema, references: sorted(references) }));
+  if (parsed.inlined !== undefined) forms.push({ schema: parsed.inlined, references: [] });
+  return forms.map((form) => fingerprintOf({ schemaType, ...form }));
 }
 
 function sorted(references: readonly SchemaReference[]): SchemaReference[] {

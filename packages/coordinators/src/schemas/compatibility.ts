@@ -37,8 +37,8 @@ export function comparisonsWith(version: StoredVersion, level: CompatibilityLeve
 
 /**
  * Summarizes everything in the image on which the validity, compatibility and metadata of a new
- * schema depend. The checks run on a committed image, outside of the plan. Their result still holds in
- * any image that has the same basis.
+ * schema depend. The checks run on a committed image, outside of the plan. Their result still holds
+ * in any image that has the same basis.
  */
 export function basisOf(
   image: RegistryImage,

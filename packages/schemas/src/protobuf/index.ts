@@ -37,6 +37,7 @@ export const protobufFormat: SchemaFormat = {
     return {
       canonical: printProto(file, { details }),
       normalized: printProto(file, { details, normalize: true }),
+      reordered: printProto(file, { details, normalize: true, mapsLast: true }),
     };
   },
 

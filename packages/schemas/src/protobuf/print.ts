@@ -42,6 +42,8 @@ export interface SourceDetails {
 export interface PrintOptions {
   /** Sorts the imports, fields and reserved lists. Messages keep their indexes. */
   readonly normalize?: boolean;
+  /** Prints nested messages before maps, as Java's client orders them when it parses text. */
+  readonly mapsLast?: boolean;
   readonly details?: SourceDetails | undefined;
 }
 
@@ -155,7 +157,7 @@ class Printer {
       const inlinedCount = fields.filter((field) => inlined.has(field)).length;
       for (let due = pending[0]; due !== undefined; due = pending[0]) {
         const [index, type] = due;
-        if (inlinedCount === 0 || index > nextIndex) break;
+        if (inlinedCount === 0 || (index > nextIndex && !this.#settings.mapsLast)) break;
         printed.push(fieldLines.flat(), this.#message(type, name));
         fieldLines = [];
         pending.shift();

@@ -17,7 +17,9 @@ const sources = Object.fromEntries(
   readdirSync(testdata).map((name) => [name, readFileSync(join(testdata, name), "utf8")]),
 );
 const names = Object.keys(sources);
-const parse = (text = "") => protobufFormat.parse(schemaOf(text, sources));
+// Without this option, a descriptor keeps the map entries on which message indexes depend.
+const parse = (text = "") =>
+  protobufFormat.parse(schemaOf(text, sources), { isNormalizedByClient: true });
 const expected = compileWithBuf(sources);
 
 describe.each(names)("%s", (name) => {

@@ -19,7 +19,7 @@ export interface Example {
   readonly references: readonly { readonly name: string; readonly schema: string }[];
   /** The Protobuf message, within the package `shop`. */
   readonly messageName?: string;
-  /** A schema has one id for each way in which clients count its nested messages. Default: 1. */
+  /** A schema has one id for each way in which clients declare its map entries. Default: 1. */
   readonly formsMax?: number;
   /** Whether records name their schema by a guid in a header. */
   readonly hasGuidHeader?: boolean;
@@ -175,7 +175,7 @@ export const examples: readonly Example[] = [
       "protobuf-nested-after-map",
       "map<string, int32> lots = 1; message Gift { string note = 1; }",
     ),
-    formsMax: 2,
+    formsMax: 3,
   },
   ...examplesWithReferences.map(withGuidHeader),
 ];

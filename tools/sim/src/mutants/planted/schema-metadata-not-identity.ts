@@ -5,7 +5,7 @@ export default {
   name: "schema-metadata-not-identity",
   what: "Two schemas that differ only in their metadata get the same id.",
   focus: registryFocus,
-  breaks: ["I61"],
+  breaks: ["I60"],
   edits: [
     {
       file: "packages/coordinators/src/schemas/fingerprint.ts",
