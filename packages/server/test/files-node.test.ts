@@ -3,7 +3,7 @@ import { once } from "node:events";
 import fs from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import { supports } from "@sordini/platform";
+import { listProcesses, supports } from "@sordini/platform";
 import type { File } from "@sordini/storage";
 import { runRandomFileOperations, filesContractTests, MemoryFiles } from "@sordini/storage-testing";
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
@@ -181,7 +181,7 @@ describe("special files do not block the process", () => {
     expect(ended.stderr).toMatch(/\.lock is not a Sordini lock file.*Move it away/);
   });
 
-  onLinux("a directory under /proc", async () => {
+  test.runIf(listProcesses().length > 0)("a directory under /proc", async () => {
     const made = new NodeFiles().makeDirectory("/proc/nowhere/at/all");
     await expect(made).rejects.toMatchObject({ code: "ENOENT" });
   });

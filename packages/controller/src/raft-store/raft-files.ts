@@ -1,4 +1,4 @@
-import { type File, FileError, type Files, readWhole } from "@sordini/storage";
+import { type File, FileError, type Files, parentOf, readWhole } from "@sordini/storage";
 
 /**
  * The files next to the key-value store: state slots and snapshots. When `write` or `remove`
@@ -101,8 +101,7 @@ export class DirectoryRaftFiles implements RaftFiles {
   async #makeDirectory(): Promise<void> {
     if (this.#directoryMade) return;
     await this.#files.makeDirectory(this.#directory);
-    const parentEnd = this.#directory.lastIndexOf("/");
-    await this.#files.syncDirectory(this.#directory.slice(0, parentEnd) || "/");
+    await this.#files.syncDirectory(parentOf(this.#directory));
     this.#directoryMade = true;
   }
 

@@ -26,6 +26,7 @@ import {
   FileError,
   type FileLock,
   type Files,
+  parentOf,
   withFile,
 } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
@@ -263,10 +264,6 @@ async function readOwner(
     "KAFKA_STORAGE_ERROR",
     `${directory} contains logs but no meta.properties: restore the file, or empty the directory`,
   );
-}
-
-function parentOf(path: string): string {
-  return path.slice(0, Math.max(path.lastIndexOf("/"), 1));
 }
 
 interface RecoveredLogs {

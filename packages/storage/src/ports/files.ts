@@ -160,3 +160,9 @@ export async function replaceFile(
   await files.rename({ from: temporary, to: `${directory}/${name}` });
   await files.syncDirectory(directory);
 }
+
+/** Returns the parent of an absolute path. Only a Windows path can lack a forward slash. */
+export function parentOf(path: string): string {
+  const end = path.lastIndexOf(path.includes("/") ? "/" : "\\");
+  return path.slice(0, Math.max(end, 1));
+}
