@@ -142,6 +142,19 @@ const saslSettings: Settings = {
     defaultValue: "false",
     doc: "Whether tokens for any audience are valid if no expected audience is set.",
   },
+  "sasl.oauthbearer.token.endpoint.url": text(
+    "Where this node obtains its token if nodes log in to each other with OAUTHBEARER: the " +
+      "provider's token endpoint, or a `file:` URL.",
+  ),
+  "sasl.oauthbearer.client.credentials.client.id": text(
+    "This node's client id at the token endpoint. The default is the JAAS option `clientId`.",
+  ),
+  "sasl.oauthbearer.client.credentials.client.secret": secret(
+    "This node's secret at the token endpoint. The default is the JAAS option `clientSecret`.",
+  ),
+  "sasl.oauthbearer.scope": text(
+    "The scope that this node requests for its token. The default is the JAAS option `scope`.",
+  ),
   "sasl.oauthbearer.sub.claim.name": text("The claim that holds the user name.", "sub"),
   "sasl.oauthbearer.clock.skew.seconds": {
     type: integer("int"),
@@ -226,7 +239,15 @@ export const nodeSecuritySettings: Settings = {
     defaultValue: "false",
     doc:
       "Lets the node start although a listener no longer requires the TLS or the authentication " +
-      "that it has required before. One start with this setting is enough.",
+      "that it has required before, which stops a strict node. One start with this setting is enough.",
+  },
+  "sordini.node.authentication": {
+    type: oneOf(["kafka", "strict"]),
+    defaultValue: "kafka",
+    doc:
+      "Who may act as a node on a listener with TLS or SASL. With `kafka`, that includes every " +
+      "principal with ClusterAction, and every client if there is no authorizer. With `strict`, " +
+      "a node must prove that it is one, and missing or expired credentials stop the start.",
   },
   "sordini.node.principals": text(
     "The principals that may act as nodes although their certificate names no node, separated by " +

@@ -48,7 +48,7 @@ const ignoredKeys: readonly RegExp[] = [
   /^(producer\.id\.expiration\.check|unclean\.leader\.election)\.interval\.ms$/,
   /^ssl\.allow\.(dn|san)\.changes$/,
   /^sasl\.(mechanism(\.(controller|inter\.broker)\.protocol)?|server\.max\.receive\.size)$/,
-  /^sasl\.oauthbearer\.(assertion|client\.credentials|scope|token\.endpoint\.url)\b/,
+  /^sasl\.oauthbearer\.(assertion\b|scope\.)/,
 ];
 
 /** Each rule applies to the keys that enable a feature if their value satisfies `when`. */

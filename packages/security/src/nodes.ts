@@ -1,9 +1,9 @@
 import { anonymousPrincipal, type NodeId } from "@sordini/base";
-import type { CertifiedNode, ConnectionIdentity } from "./identity.ts";
+import { type CertifiedNode, type ConnectionIdentity, principalOf } from "./identity.ts";
 
 // These pure functions decide whether the other end of a connection is a node of this cluster
-// (docs/adr/0045). A certificate of the right CA or a valid login is never enough, because clients
-// have those too.
+// (docs/adr/0045). Under the strict rules, a certificate of the right CA or a valid login is never
+// enough, because clients have those too.
 
 /** What a call says about the node at the other end. Null matches any role or id. */
 export interface NodeClaim {
@@ -17,6 +17,13 @@ export interface NodePolicy {
   readonly principals: ReadonlySet<string>;
   /** True during a migration to TLS, when nodes may still connect in plaintext. */
   readonly acceptsPlaintext: boolean;
+  /** Kafka's rule, for a principal at `host:port`. It is absent if only the strict rules apply. */
+  readonly hasClusterAction?: ((caller: NodeCaller) => boolean) | undefined;
+}
+
+export interface NodeCaller {
+  readonly principal: string;
+  readonly address: string;
 }
 
 /**
@@ -25,11 +32,12 @@ export interface NodePolicy {
  * 1. A certificate that names a node must name the claimed id and role.
  * 2. A login with the nodes' own secret passes.
  * 3. A principal of the policy passes.
+ * 4. Unless the policy is strict, a caller that Kafka would accept passes, even an anonymous one.
  *
  * @returns Null if the caller passes, and otherwise the reason, with the fix.
  */
 export function checkCallingNode(
-  identity: ConnectionIdentity,
+  { identity, address }: { readonly identity: ConnectionIdentity; readonly address: string },
   claim: NodeClaim,
   policy: NodePolicy,
 ): string | null {
@@ -42,10 +50,15 @@ export function checkCallingNode(
   if (sasl?.login?.isNode) return null;
   // This avoids `principalOf`, because super.users often lists User:ANONYMOUS.
   const principal = sasl?.login?.principal ?? certificate?.principal;
+  if (principal !== undefined && policy.principals.has(principal)) return null;
+  if (policy.hasClusterAction !== undefined) {
+    const caller = { principal: principalOf(identity) ?? anonymousPrincipal, address };
+    if (policy.hasClusterAction(caller)) return null;
+    return `${caller.principal} is not a node. If it is one, add it to super.users everywhere.`;
+  }
   if (principal === undefined) {
     return "The caller has no trusted certificate. Add the CA of all nodes to the trust store.";
   }
-  if (policy.principals.has(principal)) return null;
   return `${principal} is not a node. If it is one, add it to sordini.node.principals everywhere.`;
 }
 

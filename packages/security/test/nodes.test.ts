@@ -24,9 +24,13 @@ function withLogin(login: SaslLogin | null, identity = plaintextIdentity): Conne
   return { ...identity, sasl: { login } as SaslSession };
 }
 
+function from(identity: ConnectionIdentity) {
+  return { identity, address: "10.0.0.1:5000" };
+}
+
 function check(identity: ConnectionIdentity, claim: NodeClaim, principals: string[] = []) {
   const policy = { principals: new Set(principals), acceptsPlaintext: false };
-  return checkCallingNode(identity, claim, policy);
+  return checkCallingNode(from(identity), claim, policy);
 }
 
 describe("a caller whose certificate names a node", () => {
@@ -88,9 +92,9 @@ describe("any other caller", () => {
 test("a migration admits plaintext callers, and still checks those that authenticate", () => {
   const policy = { principals: new Set<string>(), acceptsPlaintext: true };
   const client = withLogin({ principal: "User:a", isNode: false });
-  expect(checkCallingNode(plaintextIdentity, broker1, policy)).toBeNull();
-  expect(checkCallingNode(withCertificate("User:a"), broker1, policy)).not.toBeNull();
-  expect(checkCallingNode(client, broker1, policy)).not.toBeNull();
+  expect(checkCallingNode(from(plaintextIdentity), broker1, policy)).toBeNull();
+  expect(checkCallingNode(from(withCertificate("User:a")), broker1, policy)).not.toBeNull();
+  expect(checkCallingNode(from(client), broker1, policy)).not.toBeNull();
 });
 
 test("a called node must be the expected one if either certificate names a node", () => {

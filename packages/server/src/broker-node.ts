@@ -81,6 +81,9 @@ import {
 } from "./listen.ts";
 import { memoryLimitBytes } from "./memory-limit.ts";
 import type { NodeMetrics } from "./metrics/index.ts";
+import type { OpenNodeSecurity } from "./peers/node-security.ts";
+import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
+import { liveBrokersOf, watchPeers } from "./peers/watch-peers.ts";
 import { canConnect } from "./ports/connection-probe.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { descriptorShares } from "./ports/descriptors.ts";
@@ -96,6 +99,7 @@ export interface BrokerNodeOptions {
   readonly rng: Rng;
   readonly log: ServerLog;
   readonly warnings: ConfigWarnings;
+  readonly nodes: OpenNodeSecurity;
   readonly events: EventLog;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
@@ -115,6 +119,7 @@ interface BrokerNodeParts {
   readonly listeners: readonly OpenListener[];
   readonly peers: GrpcPeers;
   readonly health: Health;
+  readonly acceptance: PeerAcceptance | null;
   readonly ready: Promise<void>;
   readonly userClients: LazyUserClients;
 }
@@ -126,11 +131,14 @@ export class BrokerNode {
   readonly ready: Promise<void>;
   readonly broker: Broker;
   readonly userClients: LazyUserClients;
+  readonly acceptance: PeerAcceptance | null;
   readonly #listeners: readonly OpenListener[];
   readonly #peers: GrpcPeers;
   readonly #health: Health;
 
-  private constructor({ broker, listeners, peers, health, ready, userClients }: BrokerNodeParts) {
+  private constructor(parts: BrokerNodeParts) {
+    const { broker, listeners, peers, health, acceptance, ready, userClients } = parts;
+    this.acceptance = acceptance;
     this.endpoints = boundEndpointsOf(listeners);
     this.ready = ready;
     this.broker = broker;
@@ -159,14 +167,11 @@ export class BrokerNode {
       log,
       channelTo: listenerContext.nodes.channelTo,
     });
-    const health = new Health(() => broker.offlineDirectories.length === 0);
-    const { promise: ready, resolve: onReady } = Promise.withResolvers<void>();
-    const onFencing = (fenced: boolean): void => {
-      health.setServing(!fenced);
-      if (!fenced) onReady();
-    };
+    const { health, ready, acceptance, onFencing } = trackReadiness(options, () => broker);
     const incarnationId = randomUuid(options.rng);
-    const broker: Broker = createBroker(options, { peers, listeners, onFencing, incarnationId });
+    const dependencies = { peers, listeners, onFencing, acceptance, incarnationId };
+    const broker: Broker = createBroker(options, dependencies);
+    options.nodes.useMetadata("broker", broker.metadata);
     listenerContext.sasl.setUsers(broker.scramUsers);
     void ready.then(() => {
       if (broker.scramUsers.isEmpty) listenerContext.sasl.warnAboutMissingUsers();
@@ -186,17 +191,40 @@ export class BrokerNode {
     }
     log.debug("Opened the log directories");
     const userClients = createUserClients(options, broker, listeners);
-    return new BrokerNode({ broker, listeners, peers, health, ready, userClients });
+    return new BrokerNode({ broker, listeners, peers, health, acceptance, ready, userClients });
   }
 
   /** Stops the broker. A controlled shutdown first waits for partition leadership to move. */
   async stop({ controlled }: { readonly controlled: boolean }): Promise<void> {
+    this.acceptance?.close();
     this.#health.setServing(false);
     await this.userClients.close();
     await this.broker.shutdown(controlled ? undefined : 0);
     closeListeners(this.#listeners);
     this.#peers.close();
   }
+}
+
+/** A broker serves while it is unfenced, unless the other brokers refuse it. */
+function trackReadiness(options: BrokerNodeOptions, broker: () => Broker) {
+  const health = new Health(() => broker().offlineDirectories.length === 0);
+  const { promise: ready, resolve: onReady } = Promise.withResolvers<void>();
+  let isFenced = true;
+  const update = (): void => {
+    const isServing = !isFenced && (acceptance?.isReady ?? true);
+    health.setServing(isServing);
+    if (isServing) onReady();
+  };
+  const acceptance = watchPeers("broker", options, {
+    peers: () => liveBrokersOf(broker().metadata.image, options.config),
+    onChecked: update,
+  });
+  const onFencing = (fenced: boolean): void => {
+    isFenced = fenced;
+    if (!fenced) acceptance?.start();
+    update();
+  };
+  return { health, ready, acceptance, onFencing };
 }
 
 /** Every configured listener serves clients, including the one that brokers use for replication. */
@@ -278,6 +306,7 @@ function createUserClients(
 }
 
 interface BrokerDependencies {
+  readonly acceptance: PeerAcceptance | null;
   readonly incarnationId: Uuid;
   readonly peers: GrpcPeers;
   readonly listeners: readonly OpenListener[];
@@ -286,7 +315,7 @@ interface BrokerDependencies {
 
 function createBroker(
   options: BrokerNodeOptions,
-  { peers, listeners, onFencing, incarnationId }: BrokerDependencies,
+  { peers, listeners, onFencing, acceptance, incarnationId }: BrokerDependencies,
 ): Broker {
   const { config, clusterId, rng, log, listenerContext } = options;
   const { onFailed, onWantsRestart } = options;
@@ -327,7 +356,10 @@ function createBroker(
     meter: options.metrics?.recorder,
     traffic: options.metrics?.recorder,
     aclSettings: config.acls,
-    configReport: () => ({ configWarnings: options.warnings.current() }),
+    configReport: () => ({
+      configWarnings: options.warnings.current(),
+      peerRefusal: acceptance?.refusal ?? "",
+    }),
     onReplaced: onFailed,
     onSpaceFreed: onWantsRestart,
     onSettings: (metadata) => {

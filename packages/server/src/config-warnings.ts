@@ -18,11 +18,12 @@ export class ConfigWarnings implements Pick<LogSink, "warn"> {
     this.#permanent = new Set(logged);
   }
 
-  /** Logs a warning, and reports it with the field `listener` until the node restarts. */
+  /** Logs a warning, and reports it with the fields `listener` and `reason` until a restart. */
   readonly warn: LogSink["warn"] = (message, fields) => {
     this.#log.warn(message, fields);
-    const listener = fields?.listener;
-    this.#permanent.add(typeof listener === "string" ? `${message} (${listener})` : message);
+    const { listener, reason } = fields ?? {};
+    const text = typeof listener === "string" ? `${message} (${listener})` : message;
+    this.#permanent.add(typeof reason === "string" ? `${text}. ${reason}` : text);
   };
 
   /** Adds warnings that can end without a restart. The source logs them itself. */

@@ -43,6 +43,10 @@ import type { ServerConfig } from "./config/server-config.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
 import { LevelStoreLocation } from "./level-store.ts";
 import { NodeFiles } from "./files-node.ts";
+import { controllerUsers } from "./peers/controller-users.ts";
+import type { OpenNodeSecurity } from "./peers/node-security.ts";
+import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
+import { watchPeers } from "./peers/watch-peers.ts";
 import { connectionProbe } from "./ports/connection-probe.ts";
 import {
   closeListeners,
@@ -63,6 +67,7 @@ export interface ControllerNodeOptions {
   readonly directory: string;
   readonly rng: Rng;
   readonly log: LogSink;
+  readonly nodes: OpenNodeSecurity;
   readonly events: EventLog;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
@@ -72,6 +77,9 @@ export interface ControllerNodeOptions {
 export class ControllerNode {
   readonly endpoints: readonly (Endpoint & { readonly name: string })[];
   readonly controller: Controller;
+  /** Resolves once the controller listens, unless the other controllers refuse it. */
+  readonly ready: Promise<void>;
+  readonly acceptance: PeerAcceptance | null;
   readonly #listeners: readonly OpenListener[];
   readonly #transport: GrpcRaftTransport;
 
@@ -79,7 +87,11 @@ export class ControllerNode {
     readonly controller: Controller;
     readonly listeners: readonly OpenListener[];
     readonly transport: GrpcRaftTransport;
+    readonly ready: Promise<void>;
+    readonly acceptance: PeerAcceptance | null;
   }) {
+    this.ready = parts.ready;
+    this.acceptance = parts.acceptance;
     this.endpoints = boundEndpointsOf(parts.listeners);
     this.controller = parts.controller;
     this.#listeners = parts.listeners;
@@ -144,11 +156,12 @@ export class ControllerNode {
     }
     startController(controller, options.directory);
     serveAdminClients(controller, listeners, options);
-    health.setServing(true);
-    return new ControllerNode({ controller, listeners, transport });
+    const serving = startServing(options, controller, health);
+    return new ControllerNode({ controller, listeners, transport, ...serving });
   }
 
   async stop(): Promise<void> {
+    this.acceptance?.close();
     await this.controller.stop();
     this.#transport.close();
     closeListeners(this.#listeners);
@@ -172,6 +185,25 @@ function serveAdminClients(
     timers: systemTimers,
   });
   for (const { kafka } of listeners) kafka?.open(api);
+}
+
+/** Gives the listeners the users and ACLs, and reports health unless the peers refuse this node. */
+function startServing(options: ControllerNodeOptions, controller: Controller, health: Health) {
+  options.nodes.useMetadata("controller", controller);
+  options.listenerContext.sasl.setControllerUsers(controllerUsers(controller));
+  const { isBroker, voters } = options.config;
+  const { promise: ready, resolve: onReady } = Promise.withResolvers<void>();
+  const onChecked = (): void => {
+    const isServing = acceptance?.isReady ?? true;
+    health.setServing(isServing);
+    if (isServing) onReady();
+  };
+  const peers = () => voters;
+  // If the controllers refuse a node that is also a broker, that broker stays fenced.
+  const acceptance = isBroker ? null : watchPeers("controller", options, { peers, onChecked });
+  acceptance?.start();
+  onChecked();
+  return { ready, acceptance };
 }
 
 /** Returns the users of `kafka-storage format` and the configured ones, which take precedence. */

@@ -135,7 +135,9 @@ function createKafkaServer(
   return new LazyKafkaServer({
     ...options,
     checkIdentity(identity) {
-      const reason = checkCallingNode(identity, { role: null, nodeId: null }, policy);
+      // Only ACLs depend on the address.
+      const caller = { identity, address: "" };
+      const reason = checkCallingNode(caller, { role: null, nodeId: null }, policy);
       return (
         reason && `Without authorizer.class.name, this controller serves only nodes. ${reason}`
       );

@@ -21,13 +21,9 @@ export interface NodeDirectories {
  * releases the locks last at shutdown. Throws ServerError if another process holds a lock.
  */
 export async function lockNodeDirectories(config: ServerConfig): Promise<NodeDirectories> {
-  const { logDirectory, isBroker, isController } = config;
   const metadata = metadataDirectoryOf(config);
-  const keepsLogs = isBroker || metadata === defaultMetadataDirectory(logDirectory);
-  const directories = [
-    ...(keepsLogs ? [resolve(logDirectory)] : []),
-    ...(isController ? [metadata] : []),
-  ];
+  const first = firstDirectoryOf(config);
+  const directories = config.isController ? [first, metadata] : [first];
   const locks: FileLock[] = [];
   const release = async (): Promise<void> => {
     for (const lock of locks.splice(0).toReversed()) await lock.release();
@@ -38,7 +34,15 @@ export async function lockNodeDirectories(config: ServerConfig): Promise<NodeDir
     await release();
     throw error;
   }
-  return { metadata, first: directories[0] as string, logLock: locks[0] as FileLock, release };
+  return { metadata, first, logLock: locks[0] as FileLock, release };
+}
+
+/** Returns `NodeDirectories.first`. */
+export function firstDirectoryOf(config: ServerConfig): string {
+  const { logDirectory, isBroker } = config;
+  const metadata = metadataDirectoryOf(config);
+  const keepsLogs = isBroker || metadata === defaultMetadataDirectory(logDirectory);
+  return keepsLogs ? resolve(logDirectory) : metadata;
 }
 
 /** Returns the directory in which a controller with these settings stores the metadata log. */

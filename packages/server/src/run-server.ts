@@ -6,12 +6,7 @@ import { cacheLoadedCode } from "./compile-cache.ts";
 import { processConfigsOf } from "./config/additional-brokers.ts";
 import { isInContainer } from "./config/container.ts";
 import type { Notice } from "./config/notices.ts";
-import {
-  type ConfigSources,
-  loadResolvingHosts,
-  type RawSettings,
-  readSettings,
-} from "./config/read.ts";
+import { type ConfigSources, type RawSettings, readSettings } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { ConfigWarnings } from "./config-warnings.ts";
 import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
@@ -20,6 +15,7 @@ import type { HttpListener } from "./http/http-listener.ts";
 import { collectWithinLimit, shareMemoryLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { isOperatorError } from "./operator-error.ts";
+import { loadKeepingStrictness } from "./peers/required-security.ts";
 import { LineOutput } from "./ports/line-output.ts";
 import { createLog, type ServerLog } from "./ports/log.ts";
 import { type RunningServer, startServer } from "./server.ts";
@@ -70,7 +66,7 @@ async function runProcess(
   let prefix = "sordini";
   try {
     const settings = getSettings();
-    const { config: first, notices } = await loadResolvingHosts(settings);
+    const { config: first, notices } = await loadKeepingStrictness(settings);
     const configs = processConfigsOf(first);
     const config = configs[supervised?.index ?? 0];
     assert(config !== undefined, "the settings must include this broker");
@@ -231,8 +227,9 @@ interface ServerRun {
   readonly onFatal: (reason: string) => void;
 }
 
-/** Applies the rule of `sordini health`. A controller is healthy as soon as it listens. */
-function isHealthy({ served: { broker } }: RunningServer): boolean {
+/** Applies the rule of `sordini health`. A controller need not be part of a quorum yet. */
+function isHealthy({ served: { broker, isAccepted } }: RunningServer): boolean {
+  if (isAccepted?.() === false) return false;
   return broker === null || (!broker.isFenced && broker.offlineDirectories.length === 0);
 }
 

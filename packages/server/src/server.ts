@@ -13,7 +13,7 @@ import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { ConfigWarnings } from "./config-warnings.ts";
-import { createListenerContext, type NodeSecurity } from "./connections/listener-context.ts";
+import { createListenerContext } from "./connections/listener-context.ts";
 import { ListenerTls } from "./connections/listener-tls.ts";
 import { ControllerNode } from "./controller-node.ts";
 import { discoverControllers } from "./discover-controllers.ts";
@@ -21,7 +21,7 @@ import { NodeFiles } from "./files-node.ts";
 import type { ServedNode } from "./http/served-node.ts";
 import type { NodeMetrics, NodeMetricsOptions } from "./metrics/index.ts";
 import { lockNodeDirectories, type NodeDirectories } from "./node-directories.ts";
-import { openNodeSecurity } from "./peers/node-security.ts";
+import { type OpenNodeSecurity, openNodeSecurity } from "./peers/node-security.ts";
 import { checkRequiredSecurity, requiredSecurityOf } from "./peers/required-security.ts";
 import { warnAboutOpenPeers } from "./peers/security-warnings.ts";
 import type { ServerLog } from "./ports/log.ts";
@@ -35,7 +35,7 @@ export interface RunningServer {
   readonly clusterId: Uuid;
   /** The addresses that the listeners are bound to, with port 0 replaced by the actual port. */
   readonly endpoints: readonly (Endpoint & { readonly name: string })[];
-  /** Resolves once the broker is unfenced and the controller is listening. */
+  /** Resolves once the broker is unfenced and the controller listens, unless peers refuse it. */
   readonly ready: Promise<void>;
   /** Resolves to the reason when the server cannot safely continue. Never rejects. */
   readonly failed: Promise<string>;
@@ -71,9 +71,10 @@ export async function startServer(
   let server: RunningServer | null = null;
   try {
     tls = await ListenerTls.open(config, log);
-    const nodes = await openNodeSecurity(config, tls);
+    warnings.watch(() => [tls, httpsTls].flatMap((each) => each?.warnings() ?? []));
+    const nodes = await openNodeSecurity(config, tls, warnings);
     const storeRequiredSecurity = await withFileAdvice(() =>
-      checkRequiredSecurity(requiredSecurityOf(config, directories.first)),
+      checkRequiredSecurity(requiredSecurityOf(config, directories.first, nodes), warnings),
     );
     warnAboutOpenPeers(config, warnings);
     audit = await openAuditLog(config, log);
@@ -99,7 +100,7 @@ export async function startServer(
 interface RoleOptions extends Required<StartOptions> {
   readonly audit: OpenAuditLog;
   readonly tls: ListenerTls;
-  readonly nodes: NodeSecurity;
+  readonly nodes: OpenNodeSecurity;
   readonly storeRequiredSecurity: () => Promise<void>;
 }
 
@@ -121,21 +122,18 @@ async function startRoles(
   if (config.isBroker) await validateLogDirectory(config, clusterId);
   await listenerContext.sasl.prepareBrokerListeners(clusterId);
   await withFileAdvice(storeRequiredSecurity);
-  const events = new EventLog({
-    nodeId: config.nodeId,
-    clock: systemClock,
-    timers: systemTimers,
-    log,
-  });
+  const { nodeId } = config;
+  const events = new EventLog({ nodeId, clock: systemClock, timers: systemTimers, log });
   const metrics = await loadMetrics({ config, clusterId, directories, listenerContext, httpsTls });
-  const shared = { config, clusterId, rng, log, events, listenerContext, onFailed, metrics };
+  const sinks = { log, warnings, events, metrics, onFailed };
+  const shared = { ...sinks, config, clusterId, rng, listenerContext, nodes };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })
     : null;
   let broker: BrokerNode | null = null;
   try {
     broker = config.isBroker
-      ? await BrokerNode.start({ ...shared, warnings, lock: directories.logLock, onWantsRestart })
+      ? await BrokerNode.start({ ...shared, lock: directories.logLock, onWantsRestart })
       : null;
   } catch (error) {
     await controller?.stop();
@@ -145,17 +143,18 @@ async function startRoles(
   const metadata = broker?.broker.metadata ?? controller?.controller;
   assert(metadata !== undefined, "a node must have a role");
   return {
-    nodeId: config.nodeId,
+    nodeId,
     clusterId,
     endpoints: [...(broker?.endpoints ?? []), ...(controller?.endpoints ?? [])],
-    ready: broker?.ready ?? Promise.resolve(),
+    ready: broker?.ready ?? controller?.ready ?? Promise.resolve(),
     failed,
     wantsRestart,
     served: {
-      nodeId: config.nodeId,
+      nodeId,
       metadata,
       controller: controller?.controller ?? null,
       broker: broker?.broker ?? null,
+      isAccepted: () => (broker ?? controller)?.acceptance?.isReady ?? true,
       metrics,
       audit: listenerContext.logins,
       clientFor: broker?.userClients.clientFor ?? null,

@@ -67,6 +67,7 @@ export class SecureCluster implements ClusterSecurity {
     const settings: Record<string, string> = {
       "listener.security.protocol.map": `CLIENT:${protocol},INTERNAL:SSL,CONTROLLER:SSL`,
       "inter.broker.listener.name": "INTERNAL",
+      "sordini.node.authentication": "strict",
       "ssl.keystore.location": keyStoreFile,
       "ssl.truststore.location": trustStoreFile,
       "listener.name.internal.ssl.client.auth": "required",

@@ -21,6 +21,7 @@ controller.listener.names: CONTROLLER
 controller.quorum.voters: {{ join "," $cluster.voters }}
 controller.quorum.auto.join.enable: true
 inter.broker.listener.name: INTERNAL
+sordini.node.authentication: strict
 listener.security.protocol.map: CLIENT:{{ $cluster.clientProtocol }},INTERNAL:{{ $cluster.nodeProtocol }},CONTROLLER:{{ $cluster.nodeProtocol }}
   {{- if .Values.externalAccess.enabled }},EXTERNAL:{{ $cluster.externalProtocol }}{{ end }}
 # The root of a volume may contain lost+found, which the server's user cannot read.

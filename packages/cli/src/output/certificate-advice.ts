@@ -15,6 +15,7 @@ export function nodeAdvice(
     `listeners=${listeners.filter(Boolean).join(",")}`,
     ...(isBroker ? [`advertised.listeners=${advertised}`] : []),
     "listener.security.protocol.map=SSL:SSL,CONTROLLER:SSL",
+    "sordini.node.authentication=strict",
     "inter.broker.listener.name=SSL",
     "ssl.client.auth=required",
     ...storeSettings(files),

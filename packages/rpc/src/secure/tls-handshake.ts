@@ -9,6 +9,7 @@ import {
   type TLSSocket,
 } from "node:tls";
 import type { Pem, TlsOptions } from "@sordini/security";
+import { certificatesOf, isMistakenForSelfSigned } from "@sordini/security/trust";
 import { secureStepMsMax } from "../limits.ts";
 import { ConnectError } from "../security-problem.ts";
 
@@ -38,8 +39,9 @@ export async function startTls(
   onOutcome: (error: ConnectError | null) => void,
 ): Promise<TLSSocket> {
   try {
-    const { connectionOptions, hasCertificate } = prepare(options);
-    const socket = await handshake(tcpSocket, connectionOptions, hasCertificate);
+    const prepared = prepare(options);
+    const { hasCertificate } = prepared;
+    const socket = await handshake(tcpSocket, prepared);
     const onEnded = (): void => {
       onOutcome(socket.bytesRead > 0 ? null : clientCertificateError(hasCertificate));
     };
@@ -50,10 +52,27 @@ export async function startTls(
   }
 }
 
-function prepare({ host, tls, checkCertificate }: HandshakeOptions) {
+interface Prepared {
+  readonly connectionOptions: ConnectionOptions;
+  readonly hasCertificate: boolean;
+  /** Decides about the server after the handshake. Null if the runtime has done that. */
+  readonly verify: ((socket: TLSSocket) => Error | undefined) | null;
+}
+
+/** Only Node is known to verify a chain although it is told not to reject it. */
+const reportsVerification = !("bun" in process.versions || "deno" in process.versions);
+
+function prepare({ host, tls, checkCertificate }: HandshakeOptions): Prepared {
   try {
     const given: TlsOptions = typeof tls === "function" ? tls() : tls === true ? {} : tls;
     const { ca, cert, key, passphrase, servername = host, verifyHostname = true } = given;
+    const checkIdentity = (certificate: PeerCertificate) =>
+      (verifyHostname ? checkHostName(servername, certificate) : undefined) ??
+      runCheck(checkCertificate, certificate);
+    const verify: Prepared["verify"] =
+      ca !== undefined && reportsVerification
+        ? (socket) => checkChain(socket, [ca].flat()) ?? checkIdentity(socket.getPeerCertificate())
+        : null;
     const connectionOptions: ConnectionOptions = {
       secureContext: createSecureContext({
         ca: ca === undefined ? undefined : [ca].flat().map(toNodePem),
@@ -67,15 +86,28 @@ function prepare({ host, tls, checkCertificate }: HandshakeOptions) {
       // RFC 6066 does not allow an IP address as the server name.
       ...(isIP(servername) === 0 ? { servername } : {}),
       ALPNProtocols: ["h2"],
-      rejectUnauthorized: true,
-      checkServerIdentity: (name, certificate) =>
-        (verifyHostname ? checkHostName(name, certificate) : undefined) ??
-        runCheck(checkCertificate, certificate),
+      rejectUnauthorized: verify === null,
+      checkServerIdentity: (_, certificate) =>
+        verify === null ? checkIdentity(certificate) : undefined,
     };
-    return { connectionOptions, hasCertificate: cert !== undefined };
+    return { connectionOptions, hasCertificate: cert !== undefined, verify };
   } catch (error) {
     const message = `the client's TLS settings cannot be used (${reasonOf(error)})`;
     throw new ConnectError("invalidTlsOptions", message);
+  }
+}
+
+/** Accepts what OpenSSL accepts, and a certificate that has the same subject as its CA. */
+function checkChain(socket: TLSSocket, ca: readonly Pem[]): Error | undefined {
+  if (socket.authorized) return undefined;
+  const code = String(socket.authorizationError);
+  const refusal = Object.assign(new Error("the certificate is not trusted"), { code });
+  try {
+    const leaf = new X509Certificate(socket.getPeerCertificate().raw);
+    const trusted = certificatesOf(ca.map(toNodePem).join("\n"));
+    return isMistakenForSelfSigned(leaf, { code, trusted, usage: "server" }) ? undefined : refusal;
+  } catch {
+    return refusal; // A malformed certificate cannot overrule OpenSSL.
   }
 }
 
@@ -105,13 +137,12 @@ function runCheck(
 
 function handshake(
   tcpSocket: Socket,
-  options: ConnectionOptions,
-  hasCertificate: boolean,
+  { connectionOptions, hasCertificate, verify }: Prepared,
 ): Promise<TLSSocket> {
   const closed = new ConnectError(null, "the connection was closed during the TLS handshake");
   if (tcpSocket.destroyed) return Promise.reject(closed);
   return new Promise((resolve, reject) => {
-    const socket = connect({ ...options, socket: tcpSocket });
+    const socket = connect({ ...connectionOptions, socket: tcpSocket });
     const timer = setTimeout(() => {
       const message = `the TLS handshake did not complete within ${secureStepMsMax} ms`;
       socket.destroy(new ConnectError(null, message));
@@ -127,7 +158,9 @@ function handshake(
     });
     socket.once("secureConnect", () => {
       clearTimeout(timer);
-      resolve(socket);
+      const refusal = verify?.(socket);
+      if (refusal === undefined) resolve(socket);
+      else socket.destroy(refusal);
     });
   });
 }

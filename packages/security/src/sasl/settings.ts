@@ -5,9 +5,10 @@ import {
   saslMechanisms,
   type ScramMechanism,
 } from "@sordini/base";
-import type { PasswordOptions } from "../client-options.ts";
+import type { SaslOptions } from "../client-options.ts";
 import { listOf, type SecuritySettings } from "../settings.ts";
 import { type JaasEntry, JaasSyntaxError, parseJaasEntries, parseJaasFile } from "./jaas.ts";
+import { nodeTokenSource } from "./node-token.ts";
 
 /** The SASL settings are invalid. The message names the setting and contains no secret. */
 export class SaslConfigError extends Error {
@@ -127,13 +128,17 @@ export function readSaslSettings(
 export function nodeSaslOptions(
   source: ListenerSettings,
   target: "broker" | "controller",
-): PasswordOptions {
+): SaslOptions {
   const settings = source.settingsOf();
   const key = `sasl.mechanism.${target === "broker" ? "inter.broker" : "controller"}.protocol`;
   const chosen = saslMechanisms.find((each) => each === settings.optional(key)?.toUpperCase());
   if (chosen === "OAUTHBEARER") {
+    const entry = serverEntries(source, chosen).find(({ module }) => module === tokenModule);
+    const token = nodeTokenSource(source.settingsOf(chosen), entry?.options ?? new Map());
+    if (token !== null) return { mechanism: "oauthbearer", token };
     throw new SaslConfigError(
-      `${settings.describe(key)} cannot be OAUTHBEARER: use SCRAM, PLAIN or mutual TLS.`,
+      `${settings.describe(key)} is OAUTHBEARER, but this node cannot obtain a token: set ` +
+        "sasl.oauthbearer.token.endpoint.url, and the JAAS options clientId and clientSecret.",
     );
   }
   const candidates = (chosen === undefined ? enabledMechanisms(settings) : [chosen]).filter(

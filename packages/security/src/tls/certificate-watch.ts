@@ -1,7 +1,6 @@
 import type { X509Certificate } from "node:crypto";
 import { type Clock, FairScheduler, type Timer, type Timers } from "@sordini/base";
-import { certificatesOf } from "./key-material.ts";
-import { expiryMsOf, trustedUntilMs } from "./trust.ts";
+import { certificatesOf, expiryMsOf, trustedUntilMs } from "./trust.ts";
 
 /** How long one event-loop tick may spend on checking open connections against new CAs. */
 const checkSliceMs = 2;
@@ -28,6 +27,11 @@ export class CertificateWatch {
     this.#clock = clock;
     this.#timers = timers;
     this.#scheduler = new FairScheduler({ timers, timeSlice: { clock, ms: checkSliceMs } });
+  }
+
+  /** The certificates of the current trust store. */
+  get trusted(): readonly X509Certificate[] {
+    return this.#trusted;
   }
 
   /**

@@ -1,21 +1,25 @@
 // This module uses a TLSSocket without a `tls.Server`, and therefore three of its private members
 // (docs/adr/0042). A `tls.Server` discards the intermediate certificates that a client sends, and
-// cannot trust an intermediate CA without its root. The tests fail if Node changes those members.
+// cannot trust an intermediate CA without its root. Each listener proves at its start that they
+// still refuse a bad certificate (`proveClientVerification`).
 
 import type { X509Certificate } from "node:crypto";
 import type { Duplex } from "node:stream";
 import { type SecureContext, TLSSocket } from "node:tls";
+import { isMistakenForSelfSigned } from "./trust.ts";
 
 interface SocketInternals {
   /** While this is true, Node's HTTP/2 server does not use the socket. */
   secureConnecting: boolean;
-  readonly ssl: { verifyError(): Error | null };
+  readonly ssl: { verifyError(): NodeJS.ErrnoException | null };
   /** Makes the socket report TLS errors as "error" events. */
   _releaseControl(): void;
 }
 
 export interface HandshakeOptions {
   readonly secureContext: SecureContext;
+  /** The CAs of `secureContext`. */
+  readonly trusted: readonly X509Certificate[];
   readonly requestCert: boolean;
   /** Whether a client without a certificate receives an alert. */
   readonly requireCert: boolean;
@@ -28,7 +32,7 @@ export interface Handshake {
   readonly socket: TLSSocket;
   /** The client's certificate and the issuers that it sent. Empty if it sent none. */
   readonly chain: readonly X509Certificate[];
-  /** Why OpenSSL does not trust `chain`. Null if it does, or if the chain is empty. */
+  /** Why `chain` is not trusted. Null if it is, or if the chain is empty. */
   readonly untrustedReason: string | null;
 }
 
@@ -39,7 +43,7 @@ export interface Handshake {
  */
 export async function acceptHandshake(
   stream: Duplex,
-  { secureContext, requestCert, requireCert, alpnProtocol }: HandshakeOptions,
+  { secureContext, trusted, requestCert, requireCert, alpnProtocol }: HandshakeOptions,
 ): Promise<Handshake> {
   const socket = new TLSSocket(stream, {
     isServer: true,
@@ -63,7 +67,10 @@ export async function acceptHandshake(
     chain.push(each);
   }
   const error = chain.length === 0 ? null : internals.ssl.verifyError();
-  return { socket, chain, untrustedReason: error === null ? null : error.message };
+  if (error === null) return { socket, chain, untrustedReason: null };
+  const isValid = isMistakenForSelfSigned(chain[0], { code: error.code, trusted, usage: "client" });
+  // After a semicolon, Node suggests a flag that has no effect on a trust store.
+  return { socket, chain, untrustedReason: isValid ? null : error.message.replace(/;.*/s, "") };
 }
 
 function whenSecure(socket: TLSSocket): Promise<void> {

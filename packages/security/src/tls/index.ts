@@ -1,7 +1,6 @@
 export type { SecuritySettings } from "../settings.ts";
 export * from "./certificate-names.ts";
 export {
-  certificatesOf,
   type KeyMaterial,
   readKeyMaterial,
   storeSettingKeys,
@@ -11,3 +10,5 @@ export * from "./principal-rules.ts";
 export * from "./protocol-options.ts";
 export { TlsConfigError } from "./settings.ts";
 export * from "./tls-server.ts";
+export { trialHandshake } from "./trial-handshake.ts";
+export { allowsUsage, certificatesOf } from "./trust.ts";

@@ -1,4 +1,4 @@
-import { X509Certificate } from "node:crypto";
+import type { X509Certificate } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { SecuritySettings } from "../settings.ts";
@@ -63,11 +63,6 @@ export async function parseKeyMaterial(
   const own = keystore === null ? null : await parseKeystore(keystore, settings);
   const ca = truststore === null ? undefined : await parseTruststore(truststore, settings);
   return { ca, cert: own?.cert, key: own?.key };
-}
-
-/** Parses the `ca` or the `cert` of a `KeyMaterial`. */
-export function certificatesOf(pem: string | undefined): X509Certificate[] {
-  return pem?.split(/(?=-----BEGIN )/).map((block) => new X509Certificate(block)) ?? [];
 }
 
 async function readStore(

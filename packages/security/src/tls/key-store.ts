@@ -1,11 +1,7 @@
-import { once } from "node:events";
-import { duplexPair } from "node:stream";
-import { connect, createSecureContext, type SecureContextOptions, TLSSocket } from "node:tls";
 import type { Clock, LogSink, Millis, Timer, Timers } from "@sordini/base";
 import type { SecuritySettings } from "../settings.ts";
 import { subjectOf } from "./certificate-names.ts";
 import {
-  certificatesOf,
   type KeyMaterial,
   parseKeyMaterial,
   readStores,
@@ -13,7 +9,8 @@ import {
 } from "./key-material.ts";
 import { protocolOptionsOf } from "./protocol-options.ts";
 import { TlsConfigError } from "./settings.ts";
-import { expiryMsOf, trustedUntilMs } from "./trust.ts";
+import { trialHandshake } from "./trial-handshake.ts";
+import { certificatesOf, expiryMsOf, trustedUntilMs } from "./trust.ts";
 
 export interface KeyStoreOptions {
   readonly settings: SecuritySettings;
@@ -26,12 +23,16 @@ export interface KeyStoreOptions {
 
 type Unsubscribe = () => void;
 
+/** Resolves to the reason why new contents must not replace the current ones, or to null. */
+export type ReloadCheck = (next: KeyMaterial) => Promise<string | null>;
+
 const dayMs = 24 * 60 * 60 * 1_000;
 /** Warnings start this long before the expiry, but only in the last fifth of the validity. */
 const expiryWarningMs = 30 * dayMs;
 
 /** Stores that have passed every check that does not depend on the time. */
 interface Loaded {
+  readonly sources: StoreSources;
   readonly material: KeyMaterial;
   readonly certificate: OwnCertificate | null;
 }
@@ -54,6 +55,7 @@ interface OwnCertificate {
 export class KeyStore {
   readonly #options: KeyStoreOptions;
   readonly #listeners = new Set<() => void>();
+  readonly #checks: ReloadCheck[] = [];
   #current: Loaded;
   /** The files as they were last read. The outcome is kept so that they are parsed only once. */
   #latest: { readonly sources: StoreSources; readonly outcome: Promise<Loaded> };
@@ -70,11 +72,10 @@ export class KeyStore {
     this.#schedulePoll();
   }
 
-  /** Reads and validates the stores. Throws TlsConfigError, also for an expired certificate. */
+  /** Reads and validates the stores. Throws TlsConfigError, but not because of a date. */
   static async open(options: KeyStoreOptions): Promise<KeyStore> {
     const sources = await readStores(options.settings);
     const loaded = await load(sources, options.settings);
-    validateDates(loaded, options.clock.wallMs());
     return new KeyStore(options, sources, loaded);
   }
 
@@ -86,6 +87,21 @@ export class KeyStore {
   /** The wall-clock time at which the certificate or its CA expires; null without a key store. */
   get expiresAtMs(): Millis | null {
     return this.#current.certificate?.trustedUntilMs ?? null;
+  }
+
+  /** Returns why the current certificate is not valid now, or null. */
+  checkDates(): string | null {
+    return checkDates(this.#current, this.#options.clock.wallMs());
+  }
+
+  /** Why the files on disk are not in use, or null if they are. */
+  get reloadProblem(): string | null {
+    return this.#loggedProblem;
+  }
+
+  /** Adds a condition for every later reload. */
+  addCheck(check: ReloadCheck): void {
+    this.#checks.push(check);
   }
 
   /** Calls `listener` after each reload. Returns a function that removes the listener. */
@@ -116,15 +132,40 @@ export class KeyStore {
   }
 
   async #readLatest(): Promise<Loaded> {
-    const { settings, clock } = this.#options;
+    const { settings } = this.#options;
     const sources = await readStores(settings);
     if (!haveSameContents(sources, this.#latest.sources)) {
       this.#latest = { sources, outcome: load(sources, settings) };
     }
     const loaded = await this.#latest.outcome;
-    // A certificate that is not valid yet is applied by a later poll.
-    if (loaded !== this.#current) validateDates(loaded, clock.wallMs());
-    return loaded;
+    // Each poll repeats the checks, because their outcome depends on the time.
+    const problem = loaded === this.#current ? null : await this.#check(loaded);
+    if (problem === null) return loaded;
+    const step = await this.#findStepTowards(sources);
+    if (step === null) throw new TlsConfigError(problem);
+    return step;
+  }
+
+  /**
+   * Two steps of a rotation can arrive together. This returns the current stores with only one file
+   * replaced, if that is valid. The next poll then tries the other file again.
+   */
+  async #findStepTowards(target: StoreSources): Promise<Loaded | null> {
+    const { sources } = this.#current;
+    for (const kind of ["truststore", "keystore"] as const) {
+      const mixed = { ...sources, [kind]: target[kind] };
+      if (haveSameContents(mixed, sources) || haveSameContents(mixed, target)) continue;
+      const step = await load(mixed, this.#options.settings);
+      if ((await this.#check(step)) === null) return step;
+    }
+    return null;
+  }
+
+  async #check(next: Loaded): Promise<string | null> {
+    const keepsCertificate = next.material.cert === this.#current.material.cert;
+    let problem = keepsCertificate ? null : checkDates(next, this.#options.clock.wallMs());
+    for (const check of this.#checks) problem ??= await check(next.material);
+    return problem;
   }
 
   #apply(loaded: Loaded): void {
@@ -168,10 +209,13 @@ async function load(sources: StoreSources, settings: SecuritySettings): Promise<
   const material = await parseKeyMaterial(sources, settings);
   const chain = certificatesOf(material.cert);
   const [leaf] = chain;
-  if (leaf === undefined || sources.keystore === null) return { material, certificate: null };
+  if (leaf === undefined || sources.keystore === null)
+    return { sources, material, certificate: null };
   const store = sources.keystore.name;
   try {
-    await handshakeInMemory({ ...material, ...protocolOptions, dhparam: "auto" });
+    // Node accepts some keys with which every handshake then fails.
+    const server = { ...material, ...protocolOptions, dhparam: "auto" };
+    await trialHandshake({ server, client: { ...server, cert: undefined, key: undefined } });
   } catch (error) {
     const { reason, message } = error as Error & { readonly reason?: string };
     throw new TlsConfigError(
@@ -187,40 +231,23 @@ async function load(sources: StoreSources, settings: SecuritySettings): Promise<
     validToMs: expiryMsOf(leaf),
     trustedUntilMs: trustedUntilMs(chain, certificatesOf(material.ca)) ?? expiryMsOf(leaf),
   };
-  return { material, certificate };
+  return { sources, material, certificate };
 }
 
-/** Node accepts some keys with which every handshake then fails, so this tries one. */
-async function handshakeInMemory(options: SecureContextOptions): Promise<void> {
-  const secureContext = createSecureContext(options);
-  const [clientSide, serverSide] = duplexPair();
-  const server = new TLSSocket(serverSide, { isServer: true, secureContext });
-  // The trust store is for the other side's certificates, and need not cover this one.
-  const client = connect({ socket: clientSide, secureContext, rejectUnauthorized: false });
-  server.on("error", (error) => client.destroy(error));
-  try {
-    await once(client, "secureConnect");
-  } finally {
-    client.destroy();
-    server.destroy();
-  }
-}
-
-function validateDates({ certificate }: Loaded, nowMs: Millis): void {
-  if (certificate === null) return;
+function checkDates({ certificate }: Loaded, nowMs: Millis): string | null {
+  if (certificate === null) return null;
   const { subject, store, validFromMs, validToMs } = certificate;
   if (nowMs > validToMs) {
-    throw new TlsConfigError(
+    return (
       `The certificate "${subject}" in ${store} expired at ${isoTime(validToMs)}. ` +
-        "Replace it with a renewed one.",
+      "Replace it with a renewed one."
     );
   }
-  if (nowMs < validFromMs) {
-    throw new TlsConfigError(
-      `The certificate "${subject}" in ${store} is not valid before ${isoTime(validFromMs)}. ` +
-        "Check this machine's clock.",
-    );
-  }
+  if (nowMs >= validFromMs) return null;
+  return (
+    `The certificate "${subject}" in ${store} is not valid before ${isoTime(validFromMs)}. ` +
+    "Check this machine's clock."
+  );
 }
 
 function haveSameContents(first: StoreSources, second: StoreSources): boolean {

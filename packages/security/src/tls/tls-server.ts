@@ -10,7 +10,7 @@ import { acceptHandshake, type Handshake } from "./handshake.ts";
 import type { KeyStore } from "./key-store.ts";
 import { type PrincipalMapper, principalMapperOf } from "./principal-rules.ts";
 import { type ProtocolOptions, protocolOptionsOf } from "./protocol-options.ts";
-import { TlsConfigError } from "./settings.ts";
+import { proveClientVerification } from "./trial-handshake.ts";
 
 /** The values of `ssl.client.auth`. */
 export type ClientAuth = "none" | "requested" | "required";
@@ -74,19 +74,10 @@ export class TlsServer {
 
   /** Creates a server that applies each reload of the key store. Throws TlsConfigError. */
   static async create(options: TlsServerOptions): Promise<TlsServer> {
-    const { keyStore, settings, clientAuth } = options;
-    const { key, ca } = keyStore.current();
-    if (key === undefined) {
-      throw new TlsConfigError(
-        "It has no key store. Set ssl.keystore.location; `sordini certs` can create the file.",
-      );
-    }
-    if (ca === undefined && clientAuth !== "none") {
-      throw new TlsConfigError(
-        `${settings.describe("ssl.client.auth")} needs a trust store, or any public CA could ` +
-          "vouch for a client. Set ssl.truststore.location.",
-      );
-    }
+    const { keyStore, settings } = options;
+    const material = keyStore.current();
+    const verifiesClients = material.key !== undefined && requestsCertificates(options);
+    if (verifiesClients) await proveClientVerification(material);
     return new TlsServer(options, await principalMapperOf(settings));
   }
 
@@ -100,10 +91,11 @@ export class TlsServer {
     stream: Duplex,
     onInvalid: (failure: TlsFailure) => void,
   ): Promise<SecureConnection | TlsFailure> {
-    const { clientAuth, servesPeers, alpnProtocol = "h2" } = this.#options;
+    const { clientAuth, alpnProtocol = "h2" } = this.#options;
     const outcome = await acceptHandshake(stream, {
       secureContext: this.#secureContext,
-      requestCert: servesPeers || clientAuth !== "none",
+      trusted: this.#watch.trusted,
+      requestCert: requestsCertificates(this.#options),
       requireCert: clientAuth === "required",
       alpnProtocol,
     })
@@ -166,6 +158,11 @@ export class TlsServer {
       sessionIdContext: "sordini",
     });
   }
+}
+
+/** Without a trust store, a certificate from any public CA could pass as that of a node. */
+function requestsCertificates({ clientAuth, servesPeers, keyStore }: TlsServerOptions): boolean {
+  return clientAuth !== "none" || (servesPeers && keyStore.current().ca !== undefined);
 }
 
 const missingCertificate: TlsFailure = {

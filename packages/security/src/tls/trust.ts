@@ -1,4 +1,4 @@
-import type { X509Certificate } from "node:crypto";
+import { X509Certificate } from "node:crypto";
 import type { Millis } from "@sordini/base";
 
 /** Bounds the signatures that one chain can make this module verify. */
@@ -27,6 +27,43 @@ export function trustedUntilMs(
     next = [...unused].find((each) => each.ca && signs(each, subject));
   }
   return null;
+}
+
+/** The object identifiers of the extended key usages (RFC 5280, section 4.2.1.12). */
+const usageIds = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as const;
+
+/** Returns whether a certificate is for that side. One without extended key usages is for both. */
+export function allowsUsage(certificate: X509Certificate, usage: keyof typeof usageIds): boolean {
+  return certificate.keyUsage?.includes(usageIds[usage]) ?? true;
+}
+
+export interface RefusedVerification {
+  /** The code of the last error in OpenSSL's verification. */
+  readonly code: string | undefined;
+  readonly trusted: readonly X509Certificate[];
+  readonly usage: keyof typeof usageIds;
+}
+
+/**
+ * Returns whether a certificate is valid although OpenSSL has refused it as self-signed. OpenSSL
+ * does that, without checking the signature, if the certificate has no key identifiers and the same
+ * subject as its CA. Kafka's guide leads to such certificates, and Java accepts them.
+ */
+export function isMistakenForSelfSigned(
+  leaf: X509Certificate | undefined,
+  { code, trusted, usage }: RefusedVerification,
+): boolean {
+  if (leaf === undefined || code !== "DEPTH_ZERO_SELF_SIGNED_CERT") return false;
+  const now = new Date();
+  const isCurrent = (each: X509Certificate) => each.validFromDate <= now && now <= each.validToDate;
+  if (!isCurrent(leaf) || !allowsUsage(leaf, usage)) return false;
+  return trusted.some((issuer) => issuer.ca && isCurrent(issuer) && signs(issuer, leaf));
+}
+
+/** Parses the certificates in a PEM text, and ignores anything else in it. */
+export function certificatesOf(pem: string | undefined): X509Certificate[] {
+  const blocks = pem?.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return blocks.map((block) => new X509Certificate(block));
 }
 
 /** Returns the wall-clock time at which a certificate expires. */

@@ -102,5 +102,5 @@ test("a node logs in with the mechanism that is set for its target, or else the 
 test("a node cannot log in without a secret, or with a token", () => {
   expect(() => nodeSaslOptions(settingsFrom({}), "broker")).toThrow("set sasl.jaas.config");
   const withToken = settingsFrom({ "sasl.mechanism.inter.broker.protocol": "OAUTHBEARER" });
-  expect(() => nodeSaslOptions(withToken, "broker")).toThrow("cannot be OAUTHBEARER");
+  expect(() => nodeSaslOptions(withToken, "broker")).toThrow("cannot obtain a token");
 });

@@ -126,9 +126,9 @@ test("the expiry is that of the CA if the CA expires first", async () => {
 test.each([
   [-9, -1, /"CN=node-1" in the file .*node\.pem .* expired at 2029-12-31/],
   [1, 9, /is not valid before 2030-01-02.* Check this machine's clock/],
-])("a certificate for days %i to %i cannot be opened", async (firstDay, lastDay, message) => {
+])("a certificate for days %i to %i is reported", async (firstDay, lastDay, message) => {
   const files = new Files().write(await validDuring(firstDay, lastDay));
-  await expect(files.open()).rejects.toThrow(message);
+  expect((await files.open()).checkDates()).toMatch(message);
 });
 
 test("a key with which no handshake can succeed is refused", async () => {

@@ -49,3 +49,12 @@ export function withCertifiedHost(internal: Listener, others: readonly Listener[
   if (!usesName || internal.advertised?.host !== "127.0.0.1") return internal;
   return { ...internal, advertised: { ...internal.advertised, host: "localhost" } };
 }
+
+/**
+ * Moves the default inter-broker listener to the interface of a plaintext listener, so that it is
+ * not open on a network that otherwise reaches only secure listeners.
+ */
+export function withHostsOf({ host, advertised }: Listener, internal: Listener): Listener {
+  if (advertised === null || isLoopback(internal.host)) return internal;
+  return { ...internal, host, advertised: { host: advertised.host, port: 0 } };
+}

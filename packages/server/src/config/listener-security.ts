@@ -1,4 +1,5 @@
 import { usesSasl, usesTls } from "@sordini/base";
+import type { ClientAuth } from "@sordini/security/tls";
 import type { ServerConfig } from "./server-config.ts";
 
 // These functions derive what a listener accepts from the settings. The listeners, the warnings and
@@ -31,8 +32,27 @@ export function requiresAuthentication(config: ServerConfig, listener: string): 
   const protocol = security.protocolOf(listener);
   if (protocol === "PLAINTEXT" || isMigratingToTls(config, listener)) return false;
   if (usesSasl(protocol)) return true;
-  // Calls between nodes need a certificate whatever `ssl.client.auth` says.
+  // Under the strict rules, nodes need a certificate whatever `ssl.client.auth` says.
   const servesClients = brokerListeners.some(({ name }) => name === listener);
-  if (!servesClients) return true;
-  return security.forListener(listener).optional("ssl.client.auth") === "required";
+  if (!servesClients && identifiesNodes(config)) return true;
+  return clientAuthOf(config, listener) === "required";
+}
+
+/** Returns `ssl.client.auth`. A SASL_SSL listener honours it only with its prefix (KIP-684). */
+export function clientAuthOf({ security }: ServerConfig, listener: string): ClientAuth {
+  const settings = security.forListener(listener);
+  const key = "ssl.client.auth";
+  if (security.protocolOf(listener) === "SASL_SSL" && !settings.isPrefixed(key)) return "none";
+  const value = settings.optional(key);
+  return value === "required" || value === "requested" ? value : "none";
+}
+
+/** Returns whether credentials that are missing or have expired stop the start (docs/adr/0085). */
+export function isStrict(config: ServerConfig): boolean {
+  return config.text("sordini.node.authentication") === "strict";
+}
+
+/** Returns whether the settings make a node prove that it is one, which Kafka does not. */
+export function identifiesNodes(config: ServerConfig): boolean {
+  return isStrict(config) || config.settings.has("sordini.node.principals");
 }

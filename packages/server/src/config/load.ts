@@ -18,7 +18,7 @@ import {
 } from "./controllers.ts";
 import { ConfigError, GivenSettings, showSetting } from "./given-settings.ts";
 import { readHttpConfig } from "./http.ts";
-import { withCertifiedHost } from "./internal-listener.ts";
+import { withCertifiedHost, withHostsOf } from "./internal-listener.ts";
 import { ListenerConflict, type Listeners, resolveListeners } from "./listeners.ts";
 import { type Machine, thisMachine } from "./machine.ts";
 import { type Notice, noticesOfAdjusted, noticesOfSecurity, noticesOfVoters } from "./notices.ts";
@@ -164,6 +164,11 @@ function internalListenerOf(
   { protocolOf }: SecurityConfig,
 ): Listeners["internalListener"] {
   if (internalListener === null) return null;
+  const isPlaintext = ({ name }: { readonly name: string }) => protocolOf(name) === "PLAINTEXT";
+  const kafkaDefault = brokerListeners.find(({ name }) => name === "PLAINTEXT");
+  if (kafkaDefault && isPlaintext(internalListener) && !brokerListeners.every(isPlaintext)) {
+    return withHostsOf(kafkaDefault, internalListener);
+  }
   if (!usesTls(protocolOf(internalListener.name))) return internalListener;
   return withCertifiedHost(internalListener, brokerListeners);
 }

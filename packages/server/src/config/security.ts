@@ -1,10 +1,11 @@
-import { type SecurityProtocol, securityProtocols } from "@sordini/base";
+import { anonymousPrincipal, type SecurityProtocol, securityProtocols } from "@sordini/base";
 import {
   listenerSecuritySettings,
   parsePrefixedKey,
   type ScopedSettings,
   serverConfigs,
 } from "@sordini/configs";
+import { readAclSettings } from "./acl-settings.ts";
 import { ConfigError, type GivenSettings, validate } from "./given-settings.ts";
 import { httpListenerName } from "./http.ts";
 import { internalListenerName } from "./internal-listener.ts";
@@ -149,6 +150,8 @@ function checkInterBrokerProtocol(
   const key = "security.inter.broker.protocol";
   const configured = given.optional(key)?.toUpperCase() ?? actual;
   if (actual === undefined || configured === actual) return;
+  // Kafka starts with this default value too, and the listener is no weaker than it says.
+  if (configured === "PLAINTEXT") return;
   throw given.invalid(key, `${actual}, which is the protocol of the inter-broker listener`);
 }
 
@@ -157,14 +160,19 @@ const byStrength: readonly SecurityProtocol[] = ["SASL_SSL", "SSL", "SASL_PLAINT
 
 /**
  * Chooses the protocol of the INTER.BROKER listener, and the listener whose TLS and SASL settings
- * it uses. It is never weaker than a client listener. It follows the controller listener if it
- * can, because the nodes already authenticate each other there.
+ * it uses. It is weaker than a client listener only if Kafka would replicate in plaintext too. It
+ * follows the controller listener if it can, because nodes already authenticate each other there.
  */
 function internalSecurity(
   { given, listeners, controllerListenerName }: SecurityInput,
   protocols: ReadonlyMap<string, SecurityProtocol>,
 ): { readonly protocol: SecurityProtocol; readonly settingsFrom: string } {
   const clientListeners = listeners.brokerListeners.map(({ name }) => name);
+  const kafkaDefault = listeners.brokerListeners.find(({ name }) => name === "PLAINTEXT");
+  const isOpen = kafkaDefault?.advertised && protocols.get("PLAINTEXT") === "PLAINTEXT";
+  if (isOpen && allowsAnonymousBrokers(given)) {
+    return { protocol: "PLAINTEXT", settingsFrom: "PLAINTEXT" };
+  }
   const withProtocol = (protocol: SecurityProtocol, names: readonly string[]) =>
     names.find((name) => protocols.get(name) === protocol);
   const strongest = byStrength.find((each) => withProtocol(each, clientListeners)) ?? "PLAINTEXT";
@@ -181,4 +189,14 @@ function internalSecurity(
   const names = [controllerListenerName, ...clientListeners];
   const settingsFrom = withProtocol(protocol, names) ?? withProtocol(strongest, names);
   return { protocol, settingsFrom: settingsFrom ?? controllerListenerName };
+}
+
+/** Returns whether Kafka's default applies: any client of the PLAINTEXT listener may replicate. */
+function allowsAnonymousBrokers(given: GivenSettings): boolean {
+  const stricterKeys = ["security.inter.broker.protocol", "sordini.node.principals"];
+  if (stricterKeys.some((key) => given.optional(key) !== null)) return false;
+  if (given.text("sordini.node.authentication") === "strict") return false;
+  const acls = readAclSettings(given.canonical);
+  if (acls === undefined) return true;
+  return acls.allowsEveryoneIfNoAclFound || acls.superUsers.has(anonymousPrincipal);
 }

@@ -19,7 +19,7 @@ import type {
   SaslSettings,
 } from "@sordini/security/sasl";
 import { httpListenerName } from "../config/http.ts";
-import { isMigratingToTls, servesNodes } from "../config/listener-security.ts";
+import { isMigratingToTls, isStrict, servesNodes } from "../config/listener-security.ts";
 import { isLoopback } from "../config/machine.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
@@ -43,6 +43,7 @@ export class ListenerSasl {
   /** The listeners on which clients can log in only as stored users. */
   readonly #needingUsers = new Set<string>();
   #users: ScramUsers | null = null;
+  #controllerUsers: ScramUsers | null = null;
 
   constructor(config: ServerConfig, log: LogSink, audit: AuditSink) {
     this.#config = config;
@@ -53,13 +54,23 @@ export class ListenerSasl {
   }
 
   /**
-   * A controller listener has no stored users, so the salts of unknown users need not survive a
-   * restart. Throws ServerError.
+   * As in Kafka, a controller listener has the stored users if the settings enable SCRAM on it.
+   * Under the strict rules it has none. Throws ServerError.
    */
   async prepareControllerListeners(): Promise<void> {
+    const key = "sasl.enabled.mechanisms";
     for (const listener of this.#config.controllerListeners) {
-      await this.#prepare(listener, { users: null, saltKey: randomBytes(32) });
+      const settings = this.#config.security.forListener(listener.name);
+      const hasScram = settings.isGiven(key) && /SCRAM/i.test(settings.optional(key) ?? "");
+      const hasUsers = hasScram && !isStrict(this.#config);
+      const users = hasUsers ? deferredUsers(() => this.#controllerUsers) : null;
+      await this.#prepare(listener, { users, saltKey: randomBytes(32) });
     }
+  }
+
+  /** Provides the users for the controller listeners, once the controller has been created. */
+  setControllerUsers(users: ScramUsers): void {
+    this.#controllerUsers = users;
   }
 
   /** Logins of stored users wait until `setUsers` has been called. Throws ServerError. */

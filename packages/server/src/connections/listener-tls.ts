@@ -2,8 +2,14 @@ import { type LogSink, type Millis, usesTls } from "@sordini/base";
 import type { ScopedSettings } from "@sordini/configs";
 import type * as Tls from "@sordini/security/tls";
 import { httpListenerName } from "../config/http.ts";
-import { isMigratingToTls, servesNodes } from "../config/listener-security.ts";
+import {
+  clientAuthOf,
+  isMigratingToTls,
+  isStrict,
+  servesNodes,
+} from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
+import { ConfigWarnings } from "../config-warnings.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
 
@@ -23,10 +29,12 @@ export class ListenerTls {
   /** Every use of a store, including that for connecting to a listener of other nodes. */
   readonly #uses: { readonly listener: string; readonly keyStore: Tls.KeyStore }[] = [];
   readonly #servers = new Map<string, Tls.TlsServer>();
+  readonly #warnings: ConfigWarnings;
 
   constructor(config: ServerConfig, log: LogSink) {
     this.#config = config;
     this.#log = log;
+    this.#warnings = new ConfigWarnings(log);
   }
 
   /** Reads and validates all stores. A node without TLS loads nothing. Throws ServerError. */
@@ -80,7 +88,26 @@ export class ListenerTls {
       }));
     this.#keyStoresBySettings.set(values, keyStore);
     this.#uses.push({ listener, keyStore });
+    const reason = keyStore.checkDates();
+    if (reason !== null) {
+      if (isStrict(this.#config)) throw new tls.TlsConfigError(reason);
+      this.#log.warn("Clients will refuse the certificate of a listener", { listener, reason });
+    }
     return keyStore;
+  }
+
+  /** Returns the host at which others reach one of this node's listeners, or null. */
+  advertisedHostOf(listener: string): string | null {
+    return advertisedHostsOf(this.#config).get(listener) ?? null;
+  }
+
+  /** Returns what is wrong with the stores now, for the health report. */
+  warnings(): string[] {
+    const changing = [...this.#keyStoresBySettings.values()].flatMap((keyStore) => [
+      keyStore.checkDates(),
+      keyStore.reloadProblem && `New TLS files were refused. ${keyStore.reloadProblem}`,
+    ]);
+    return [...changing.filter((each) => each !== null), ...this.#warnings.current()];
   }
 
   /** Returns when the first of this node's certificates expires, for each listener that has one. */
@@ -99,8 +126,11 @@ export class ListenerTls {
     const tls = await import("@sordini/security/tls");
     const settings = this.#config.security.forListener(httpListenerName);
     try {
+      const keyStore = await this.openKeyStore(httpListenerName, settings);
+      const problem = checkStores(keyStore, { settings, clientAuth });
+      if (problem !== null) throw new tls.TlsConfigError(problem);
       return await tls.TlsServer.create({
-        keyStore: await this.openKeyStore(httpListenerName, settings),
+        keyStore,
         settings,
         clientAuth,
         servesPeers: false,
@@ -127,7 +157,7 @@ export class ListenerTls {
     this.#keyStores.set(name, keyStore);
     const suites = tls.unsupportedSuitesOf(settings);
     if (suites.length > 0) {
-      this.#log.warn("Ignoring unsupported entries of ssl.cipher.suites", {
+      this.#warnings.warn("Ignoring unsupported entries of ssl.cipher.suites", {
         listener: name,
         suites,
       });
@@ -136,11 +166,19 @@ export class ListenerTls {
     if (host === undefined) return; // This node only connects to the listener.
 
     const usesSasl = security.protocolOf(name) === "SASL_SSL";
-    const clientAuth = this.#clientAuthOf(name);
+    const clientAuth = clientAuthOf(this.#config, name);
     if (usesSasl && clientAuth !== settings.optional("ssl.client.auth")) {
-      this.#log.warn("Ignoring ssl.client.auth on a SASL_SSL listener, as Kafka does", {
+      this.#warnings.warn("Ignoring ssl.client.auth on a SASL_SSL listener, as Kafka does", {
         listener: name,
         advice: "To request certificates there, set listener.name.NAME.ssl.client.auth",
+      });
+    }
+    const reason = checkStores(keyStore, { settings, clientAuth });
+    if (reason !== null) {
+      if (isStrict(this.#config)) throw new tls.TlsConfigError(reason);
+      this.#warnings.warn("The TLS settings of a listener are incomplete", {
+        listener: name,
+        reason,
       });
     }
     const server = await tls.TlsServer.create({
@@ -171,16 +209,22 @@ export class ListenerTls {
     check();
     keyStore.onChanged(check);
   }
+}
 
-  /** A SASL_SSL listener honours `ssl.client.auth` only with its prefix (KIP-684). */
-  #clientAuthOf(listener: string): Tls.ClientAuth {
-    const { security } = this.#config;
-    const settings = security.forListener(listener);
-    const key = "ssl.client.auth";
-    if (security.protocolOf(listener) === "SASL_SSL" && !settings.isPrefixed(key)) return "none";
-    const value = settings.optional(key);
-    return value === "required" || value === "requested" ? value : "none";
+/** Kafka starts in each of these cases, although the listener is useless or trusts too much. */
+function checkStores(
+  keyStore: Tls.KeyStore,
+  { settings, clientAuth }: Pick<Tls.TlsServerOptions, "settings" | "clientAuth">,
+): string | null {
+  const { key, ca } = keyStore.current();
+  if (key === undefined) {
+    return "The listener has no key store. Set ssl.keystore.location; `sordini certs` can create it.";
   }
+  if (ca !== undefined || clientAuth === "none") return null;
+  return (
+    `${settings.describe("ssl.client.auth")} needs a trust store, or any public CA could ` +
+    "vouch for a client. Set ssl.truststore.location."
+  );
 }
 
 /** Maps each listener that the node opens to its advertised host, or to null if it has none. */

@@ -9,6 +9,9 @@ export interface ReadinessOptions {
   readonly log: LogSink;
 }
 
+const fencedReason = "The broker is waiting for the active controller";
+const refusedReason = "No other node has accepted this one; its log has the reason";
+
 /** The progress of the node since its latest start. It only advances. */
 type Progress =
   | { readonly kind: "joining" }
@@ -42,6 +45,9 @@ export class Readiness {
     if (node.broker !== null && node.broker.offlineDirectories.length > 0) {
       return "A log directory is full or has failed";
     }
+    if (node.isAccepted?.() === false) {
+      return node.broker?.isFenced === true ? fencedReason : refusedReason;
+    }
     return this.#checkProgress(node);
   }
 
@@ -49,7 +55,7 @@ export class Readiness {
     const { catchUpMsMax, clock, log } = this.#options;
     let progress = this.#progress.get(node) ?? { kind: "joining" };
     if (progress.kind === "ready") return null;
-    if (node.broker?.isFenced === true) return "The broker is waiting for the active controller";
+    if (node.broker?.isFenced === true) return fencedReason;
     if (progress.kind === "joining") {
       progress = { kind: "catchingUp", deadlineMs: clock.monotonicMs() + catchUpMsMax };
       this.#progress.set(node, progress);

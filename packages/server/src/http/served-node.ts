@@ -32,6 +32,8 @@ export interface ServedNode {
     readonly isFenced: boolean;
     readonly offlineDirectories: readonly string[];
   } | null;
+  /** Returns false while the other nodes refuse this one, or have not been probed yet. */
+  readonly isAccepted?: () => boolean;
   readonly metrics: MetricsSource | null;
   readonly audit: AuditSink;
   /**

@@ -27,12 +27,14 @@ export async function localSecurityOf(
 async function localTlsOptionsOf(config: ServerConfig, listener: string): Promise<TlsOptions> {
   const { rootCertificates } = await import("node:tls");
   const { readKeyMaterial, TlsConfigError } = await import("@sordini/security/tls");
+  const { presentable } = await import("./store-faults.ts");
   const settings = config.security.forListener(listener);
   const dialingSettings = dialingSettingsOf(settings);
   try {
     const accepting = await readKeyMaterial(settings);
-    const { cert, key } =
-      dialingSettings === settings ? accepting : await readKeyMaterial(dialingSettings);
+    const { cert, key } = presentable(
+      dialingSettings === settings ? accepting : await readKeyMaterial(dialingSettings),
+    );
     // The trust store is for the certificates of clients, and need not cover the listener's own.
     const ca = [accepting.ca, accepting.cert, ...rootCertificates].filter(
       (pem) => pem !== undefined,

@@ -1,5 +1,4 @@
-import type { X509Certificate } from "node:crypto";
-import type { NodeId } from "@sordini/base";
+import { anonymousPrincipal, type LogSink } from "@sordini/base";
 import type { ScopedSettings } from "@sordini/configs";
 import type { NodeRole } from "@sordini/grpc-listener";
 import type { OpenChannelOptions } from "@sordini/rpc";
@@ -11,28 +10,43 @@ import {
   type TlsOptions,
 } from "@sordini/security";
 import {
-  certificatesOf,
+  allowsUsage,
   certifiedNodeOf,
+  type KeyMaterial,
   type KeyStore,
   principalMapperOf,
   subjectOf,
   TlsConfigError,
 } from "@sordini/security/tls";
+import { parsePrincipals } from "../config/acl-settings.ts";
+import { clientAuthOf, identifiesNodes } from "../config/listener-security.ts";
+import type { ServerConfig } from "../config/server-config.ts";
+import {
+  checkHost,
+  checkReload,
+  findFaults,
+  leafOf,
+  type NodeStores,
+  type PeerDemands,
+  presentable,
+} from "./store-faults.ts";
 
 export { TlsConfigError };
 
 export interface NodeCertificatesOptions {
-  readonly nodeId: NodeId;
+  readonly config: ServerConfig;
+  readonly listener: string;
   /** The roles in which this node connects to the listener. */
   readonly dialingRoles: readonly NodeRole[];
   /** The role in which this node serves the listener, or null if it only connects to it. */
   readonly acceptingRole: NodeRole | null;
-  readonly settings: ScopedSettings;
+  /** The host at which other nodes reach this listener of this node, or null. */
+  readonly host: string | null;
   /** The listener's own stores. */
   readonly accepting: KeyStore;
   /** The stores for connecting, which differ if `sordini.node.keystore.location` is set. */
   readonly dialing: KeyStore;
-  readonly usesSasl: boolean;
+  readonly warnings: Pick<LogSink, "warn">;
 }
 
 /** How this node uses TLS with other nodes on one listener. */
@@ -45,64 +59,142 @@ export interface NodeCertificates {
   readonly ownIdentity: () => OwnIdentity;
   /** Calls `listener` after each reload of that certificate. */
   readonly onChanged: (listener: () => void) => void;
+  /** Returns why a node that connects to this one is certain to refuse its certificate, or null. */
+  readonly checkOwn: () => string | null;
 }
 
-/** The object identifier of the extended key usage clientAuth (RFC 5280, section 4.2.1.12). */
-const clientAuthUsage = "1.3.6.1.5.5.7.3.2";
-
-/** Throws TlsConfigError if other nodes could never accept this node's certificates. */
+/**
+ * Validates the stores, and makes them refuse files with which this node could not talk to the
+ * others. Throws TlsConfigError if nodes must identify themselves and this one cannot.
+ */
 export async function openNodeCertificates(
   options: NodeCertificatesOptions,
 ): Promise<NodeCertificates> {
-  const { nodeId, dialingRoles, acceptingRole, settings, accepting, dialing, usesSasl } = options;
-  if (acceptingRole !== null) validateClaim(accepting, { nodeId, role: acceptingRole });
-  for (const role of dialingRoles) validateClaim(dialing, { nodeId, role });
-  if (!usesSasl) validateMutualTls(dialing, settings);
+  const { config, listener, accepting, dialing } = options;
+  const settings = config.security.forListener(listener);
+  const current = () => ({ accepting: accepting.current(), dialing: dialing.current() });
+  const wrongClaim = checkClaims(current(), options);
+  if (wrongClaim !== null) throw new TlsConfigError(wrongClaim);
+  const isStrict = identifiesNodes(config) || nodeIn(dialing.current()) !== null;
+  if (isStrict && config.security.protocolOf(listener) === "SSL") {
+    validateMutualTls(dialing.current(), settings);
+  }
 
-  const verifyHostname = settings.optional("ssl.endpoint.identification.algorithm") !== "";
+  const verifyHostname = verifiesHosts(settings);
   // This is decided once, so that reloading the files can introduce certificates that name nodes.
-  const mustNameNode = nodeIn(accepting) !== null && !settings.isGiven("sordini.node.principals");
+  const mustNameNode =
+    nodeIn(accepting.current()) !== null && !settings.isGiven("sordini.node.principals");
   const mapSubject = await principalMapperOf(settings);
+  const identityOf = (material: KeyMaterial): OwnIdentity => {
+    const certificate = leafOf(material);
+    const subject = certificate === undefined ? null : subjectOf(certificate);
+    const principal = subject === null ? null : `User:${mapSubject(subject) ?? subject}`;
+    return { principal, isCertified: nodeIn(material) !== null };
+  };
+  const demands = demandsOf(options, { isStrict, mustNameNode, identityOf });
+  await guardStores(options, current, demands);
   return {
-    tlsOptions() {
-      const material = dialing.current();
-      // With SASL a certificate is optional, and the other node may refuse one that is unsuitable.
-      const isPresented = !usesSasl || canIdentifyClient(certificateIn(dialing));
-      return isPresented ? { ...material, verifyHostname } : { ca: material.ca, verifyHostname };
-    },
+    tlsOptions: () => ({ ...presentable(dialing.current()), verifyHostname }),
     checkFor: (expected) => (certificate) =>
       checkCalledNode(certifiedNodeOf(certificate), expected, { mustNameNode }),
-    ownIdentity() {
-      const certificate = certificateIn(dialing);
-      const subject = certificate === undefined ? null : subjectOf(certificate);
-      const principal = subject === null ? null : `User:${mapSubject(subject) ?? subject}`;
-      return { principal, isCertified: nodeIn(dialing) !== null };
-    },
-    onChanged: (listener) => void dialing.onChanged(listener),
+    ownIdentity: () => identityOf(dialing.current()),
+    onChanged: (onChange) => void dialing.onChanged(onChange),
+    checkOwn: () => accepting.checkDates() ?? checkHost(current(), demands),
   };
 }
 
-function validateClaim(store: KeyStore, claim: NodeClaim): void {
-  const node = nodeIn(store);
-  const problem = node === null ? null : checkCertifiedNode(node, claim);
-  if (problem !== null) throw new TlsConfigError(problem);
+/** Warns if the stores do not trust themselves, and checks each later reload. */
+async function guardStores(
+  { listener, accepting, dialing, acceptingRole, warnings }: NodeCertificatesOptions,
+  current: () => NodeStores,
+  demands: PeerDemands,
+): Promise<void> {
+  const faults = await findFaults(current(), [], demands);
+  const reason = faults.get("serverTrust") ?? faults.get("clientTrust");
+  if (reason !== undefined && acceptingRole !== null) {
+    warnings.warn("This node has started with TLS stores that refuse its own certificate", {
+      listener,
+      reason,
+    });
+  }
+  for (const store of new Set([accepting, dialing])) {
+    store.addCheck(async (material) => {
+      const next = {
+        accepting: store === accepting ? material : accepting.current(),
+        dialing: store === dialing ? material : dialing.current(),
+      };
+      const fault = await checkReload({ current: current(), next }, demands);
+      return fault === null ? null : `Nodes could not connect on ${listener}. ${fault}`;
+    });
+  }
 }
 
-function validateMutualTls(dialing: KeyStore, settings: ScopedSettings): void {
-  const certificate = certificateIn(dialing);
+interface IdentityRules {
+  readonly isStrict: boolean;
+  readonly mustNameNode: boolean;
+  readonly identityOf: (material: KeyMaterial) => OwnIdentity;
+}
+
+function demandsOf(options: NodeCertificatesOptions, rules: IdentityRules): PeerDemands {
+  const { config, listener, host } = options;
+  const { acls, security } = config;
+  const settings = security.forListener(listener);
+  const clientAuth = clientAuthOf(config, listener);
+  const mayBeAnonymous =
+    acls === undefined ||
+    acls.allowsEveryoneIfNoAclFound ||
+    (clientAuth === "none" && acls.superUsers.has(anonymousPrincipal));
+  const needsPrincipal =
+    security.protocolOf(listener) === "SSL" && (rules.isStrict || !mayBeAnonymous);
+  const key = settings.isGiven("sordini.node.principals")
+    ? "sordini.node.principals"
+    : "super.users";
+  const listed = parsePrincipals(settings.optional(key) ?? "");
+  const checkPrincipal = ({ accepting, dialing }: NodeStores): string | null => {
+    if (rules.mustNameNode && nodeIn(accepting) === null) return "The certificate names no node.";
+    const { principal, isCertified } = rules.identityOf(dialing);
+    if (!needsPrincipal || isCertified || listed.includes(principal ?? "")) return null;
+    return `The certificate's principal ${principal} is not in ${key}.`;
+  };
+  const byClientAuth = { none: "ignored", requested: "optional", required: "required" } as const;
+  return {
+    host: verifiesHosts(settings) ? host : null,
+    clientCertificate: needsPrincipal ? "required" : byClientAuth[clientAuth],
+    checkClaims: (stores) => checkClaims(stores, options),
+    checkPrincipal,
+  };
+}
+
+function verifiesHosts(settings: ScopedSettings): boolean {
+  return settings.optional("ssl.endpoint.identification.algorithm") !== "";
+}
+
+/** Returns null unless a certificate names another node, or lacks one of this node's roles. */
+function checkClaims(
+  stores: NodeStores,
+  { config: { nodeId }, acceptingRole, dialingRoles }: NodeCertificatesOptions,
+): string | null {
+  const uses = dialingRoles.map((role) => ({ role, node: nodeIn(stores.dialing) }));
+  if (acceptingRole !== null) uses.unshift({ role: acceptingRole, node: nodeIn(stores.accepting) });
+  const problems = uses.map(({ role, node }) => node && checkCertifiedNode(node, { nodeId, role }));
+  return problems.find((problem) => problem !== null) ?? null;
+}
+
+function validateMutualTls(dialing: KeyMaterial, settings: ScopedSettings): void {
+  const certificate = leafOf(dialing);
   if (certificate === undefined) {
     throw new TlsConfigError(
       "Nodes identify themselves by a certificate, but this node has none. Set " +
         `${settings.describe("ssl.keystore.location")}; \`sordini certs\` can create the file.`,
     );
   }
-  if (dialing.current().ca === undefined) {
+  if (dialing.ca === undefined) {
     throw new TlsConfigError(
       "Without a trust store, any public CA could vouch for a node. Set " +
         `${settings.describe("ssl.truststore.location")}.`,
     );
   }
-  if (!canIdentifyClient(certificate)) {
+  if (!allowsUsage(certificate, "client")) {
     throw new TlsConfigError(
       `The certificate "${subjectOf(certificate)}" lacks the clientAuth usage, so other nodes ` +
         "would refuse it. Put a client certificate in sordini.node.keystore.location.",
@@ -110,16 +202,7 @@ function validateMutualTls(dialing: KeyStore, settings: ScopedSettings): void {
   }
 }
 
-/** A certificate without extended key usages may be used for anything. */
-function canIdentifyClient(certificate: X509Certificate | undefined): boolean {
-  return certificate !== undefined && (certificate.keyUsage?.includes(clientAuthUsage) ?? true);
-}
-
-function nodeIn(store: KeyStore) {
-  const certificate = certificateIn(store);
+function nodeIn(material: KeyMaterial) {
+  const certificate = leafOf(material);
   return certificate === undefined ? null : certifiedNodeOf(certificate);
-}
-
-function certificateIn(store: KeyStore): X509Certificate | undefined {
-  return certificatesOf(store.current().cert)[0];
 }

@@ -1,17 +1,21 @@
-import { usesSasl } from "@sordini/base";
+import { type LogSink, usesSasl } from "@sordini/base";
 import type { NodeRole } from "@sordini/grpc-listener";
-import type { PasswordOptions } from "@sordini/security";
+import type { SaslOptions } from "@sordini/security";
+import { isStrict } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { ServerError } from "../server-error.ts";
 
 /**
  * Returns the credentials with which this node logs in to a listener of the given role, or
- * undefined if that listener does not use SASL. Throws ServerError if there are none.
+ * undefined if that listener does not use SASL. As in Kafka, a node that may never have to log in
+ * can start without them. Otherwise this throws ServerError if there are none.
  */
 export async function nodeLoginOf(
-  { security }: ServerConfig,
+  config: ServerConfig,
   { listener, role }: { readonly listener: string; readonly role: NodeRole },
-): Promise<PasswordOptions | undefined> {
+  warnings?: Pick<LogSink, "warn">,
+): Promise<SaslOptions | undefined> {
+  const { security } = config;
   if (!usesSasl(security.protocolOf(listener))) return undefined;
   const { nodeSaslOptions, SaslConfigError } = await import("@sordini/security/sasl");
   const settingsOf = (mechanism?: string) => security.forListener(listener, mechanism);
@@ -19,6 +23,9 @@ export async function nodeLoginOf(
     return nodeSaslOptions({ listener, settingsOf }, role);
   } catch (error) {
     if (!(error instanceof SaslConfigError)) throw error;
-    throw new ServerError(error.message);
+    const mustRegister = role === "controller" && config.isBroker;
+    if (mustRegister || isStrict(config)) throw new ServerError(error.message);
+    warnings?.warn("This node cannot log in to other nodes", { listener, reason: error.message });
+    return undefined;
   }
 }

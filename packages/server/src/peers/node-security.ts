@@ -1,10 +1,24 @@
-import { usesSasl } from "@sordini/base";
+import { anonymousPrincipal, type LogSink, usesSasl } from "@sordini/base";
+import { AclAuthorizer } from "@sordini/broker";
 import type { NodeRole } from "@sordini/grpc-listener";
-import { defaultNodePrincipals, type OwnIdentity, type PasswordOptions } from "@sordini/security";
+import { clusterResource, emptyImage } from "@sordini/metadata";
+import {
+  defaultNodePrincipals,
+  type NodeCaller,
+  type NodePolicy,
+  type OwnIdentity,
+  type SaslOptions,
+} from "@sordini/security";
 import { parsePrincipals } from "../config/acl-settings.ts";
+import {
+  identifiesNodes,
+  requiresAuthentication,
+  servesNodes,
+} from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { NodeSecurity } from "../connections/listener-context.ts";
 import type { ListenerTls } from "../connections/listener-tls.ts";
+import type { NodeMetadata } from "../http/served-node.ts";
 import { ServerError } from "../server-error.ts";
 import { dialingSettingsOf } from "./dialing-settings.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
@@ -21,32 +35,59 @@ interface PeerListener {
 
 interface Credentials {
   readonly certificates: NodeCertificates | undefined;
-  readonly login: PasswordOptions | undefined;
+  readonly login: SaslOptions | undefined;
+}
+
+/** Adds what only the code that starts the node needs. */
+export interface OpenNodeSecurity extends NodeSecurity {
+  /** Whether only the strict rules apply on at least one listener. */
+  readonly hasStrictListener: boolean;
+  /** Provides the ACLs for the listeners of a role. Until then, only super users pass. */
+  useMetadata(role: NodeRole, metadata: NodeMetadata): void;
+  /** Returns why the other nodes of a role must refuse this node's certificate, or null. */
+  checkOwnCertificate(role: NodeRole): string | null;
+}
+
+interface Opening {
+  readonly config: ServerConfig;
+  readonly tls: ListenerTls;
+  readonly warnings: Pick<LogSink, "warn">;
 }
 
 /** Loads and validates this node's credentials. Throws ServerError. */
 export async function openNodeSecurity(
   config: ServerConfig,
   tls: ListenerTls,
-): Promise<NodeSecurity> {
+  warnings: Opening["warnings"],
+): Promise<OpenNodeSecurity> {
+  const opening = { config, tls, warnings };
   const migration = config.text("sordini.tls.migration");
   const dialing = new Map<NodeRole, Credentials>();
-  const principals = new Map<string, ReadonlySet<string>>();
+  const policies = new Map<string, Omit<NodePolicy, "acceptsPlaintext">>();
+  const metadata = new Map<NodeRole, NodeMetadata>();
   for (const peerListener of peerListenersOf(config)) {
     const { listener, role, dialingRoles } = peerListener;
     if (config.security.protocolOf(listener) === "PLAINTEXT") continue;
     const isDialed = dialingRoles.length > 0;
-    const credentials = {
-      certificates: await loadCertificates(peerListener, { config, tls }),
-      login: isDialed ? await nodeLoginOf(config, peerListener) : undefined,
-    };
-    principals.set(listener, nodePrincipalsOf(config, listener, credentials.certificates));
+    const certificates = await loadCertificates(peerListener, opening);
+    const login = isDialed ? await nodeLoginOf(config, peerListener, warnings) : undefined;
+    const isStrict = identifiesNodes(config) || certificates?.ownIdentity().isCertified === true;
+    if (!isStrict) warnIfClientsPass(listener, opening);
+    policies.set(listener, {
+      principals: nodePrincipalsOf(config, listener, certificates),
+      hasClusterAction: isStrict
+        ? undefined
+        : (caller) => hasClusterAction({ ...caller, listener }, config, metadata.get(role)),
+    });
     // Until every node accepts TLS, no node may use it.
-    const isTooEarly = credentials.certificates && migration === "accept-both";
-    if (isDialed && !isTooEarly) dialing.set(role, credentials);
+    const isTooEarly = certificates !== undefined && migration === "accept-both";
+    if (isDialed && !isTooEarly) dialing.set(role, { certificates, login });
   }
   const grpcOptions = { "grpc.primary_user_agent": `sordini-node-${config.nodeId}` };
   return {
+    hasStrictListener: [...policies.values()].some((each) => each.hasClusterAction === undefined),
+    useMetadata: (role, view) => void metadata.set(role, view),
+    checkOwnCertificate: (role) => dialing.get(role)?.certificates?.checkOwn() ?? null,
     channelTo(expected) {
       const { certificates, login } = dialing.get(expected.role) ?? {};
       const security = { tls: certificates?.tlsOptions, sasl: login };
@@ -54,12 +95,37 @@ export async function openNodeSecurity(
     },
     policyOf(listener) {
       if (config.security.protocolOf(listener) === "PLAINTEXT") return null;
-      return {
-        principals: principals.get(listener) ?? new Set(),
-        acceptsPlaintext: tls.acceptsPlaintext(listener),
-      };
+      const policy = policies.get(listener) ?? { principals: new Set<string>() };
+      return { ...policy, acceptsPlaintext: tls.acceptsPlaintext(listener) };
     },
   };
+}
+
+/** Applies Kafka's rule. Audit-only mode is for clients, so it admits no node. */
+function hasClusterAction(
+  caller: NodeCaller & { readonly listener: string },
+  { acls }: ServerConfig,
+  view: NodeMetadata = { image: emptyImage, isCaughtUp: false },
+): boolean {
+  if (acls === undefined) return true;
+  const authorizer = new AclAuthorizer({ view, settings: { ...acls, isAuditOnly: false } });
+  return authorizer.authorize(
+    { ...caller, clientId: "" },
+    { operation: "clusterAction", resource: clusterResource, isRequired: true },
+  );
+}
+
+function warnIfClientsPass(listener: string, { config, warnings }: Opening): void {
+  const { acls } = config;
+  const doClientsPass =
+    acls === undefined ||
+    acls.allowsEveryoneIfNoAclFound ||
+    (acls.superUsers.has(anonymousPrincipal) && !requiresAuthentication(config, listener));
+  if (!doClientsPass || !servesNodes(config, listener)) return;
+  warnings.warn("Every client that a listener between nodes accepts can act as a node", {
+    listener,
+    advice: "Set sordini.node.authentication=strict; see docs/security/nodes.md",
+  });
 }
 
 function peerListenersOf(config: ServerConfig): PeerListener[] {
@@ -83,7 +149,7 @@ function peerListenersOf(config: ServerConfig): PeerListener[] {
 /** Returns undefined if the listener does not use TLS. Throws ServerError. */
 async function loadCertificates(
   { listener, role, dialingRoles }: PeerListener,
-  { config, tls }: { readonly config: ServerConfig; readonly tls: ListenerTls },
+  { config, tls, warnings }: Opening,
 ): Promise<NodeCertificates | undefined> {
   const accepting = tls.keyStoreOf(listener);
   if (accepting === null) return undefined;
@@ -91,13 +157,14 @@ async function loadCertificates(
   const settings = config.security.forListener(listener);
   try {
     return await openNodeCertificates({
-      nodeId: config.nodeId,
+      config,
+      listener,
       dialingRoles,
       acceptingRole: tls.serverOf(listener) === null ? null : role,
-      settings,
+      host: tls.advertisedHostOf(listener),
       accepting,
       dialing: await tls.openKeyStore(listener, dialingSettingsOf(settings)),
-      usesSasl: config.security.protocolOf(listener) === "SASL_SSL",
+      warnings,
     });
   } catch (error) {
     if (!(error instanceof TlsConfigError)) throw error;

@@ -28,9 +28,10 @@ export function createPeerCheck(
   const report = createRefusalReporter(listener, sinks);
   return (call) => {
     const { identity, claim } = call;
-    const reason = checkCallingNode(identity, claim, policy);
+    const reason = checkCallingNode(call, claim, policy);
     if (reason === null) return null;
-    const rule = identity.certificate?.node ? "node certificate" : "sordini.node.principals";
+    const list = policy.hasClusterAction ? "super.users" : "sordini.node.principals";
+    const rule = identity.certificate?.node ? "node certificate" : list;
     report(call, { rule, reason });
     return reason;
   };

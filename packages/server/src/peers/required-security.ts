@@ -1,7 +1,11 @@
+import type { LogSink } from "@sordini/base";
 import { FileError, type Files, readWhole, replaceFile } from "@sordini/storage";
-import { requiresAuthentication, requiresTls } from "../config/listener-security.ts";
+import { isStrict, requiresAuthentication, requiresTls } from "../config/listener-security.ts";
+import type { LoadedConfig } from "../config/load.ts";
+import { loadResolvingHosts, type RawSettings } from "../config/read.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { NodeFiles } from "../files-node.ts";
+import { firstDirectoryOf } from "../node-directories.ts";
 import { ServerError } from "../server-error.ts";
 
 // A node remembers what it has required on each listener. Otherwise an old configuration file, or a
@@ -9,6 +13,12 @@ import { ServerError } from "../server-error.ts";
 
 /** Each line of the file has a requirement and a listener, such as `TLS on CLIENTS`. */
 const fileName = "required-security";
+
+/**
+ * A line `mode MODE` says how the node has authenticated other nodes. Without it, the mode is
+ * "strict". It is "named" if only certificates or `sordini.node.principals` made a listener strict.
+ */
+type Mode = "strict" | "named" | "kafka";
 
 /** A listener refuses connections that are not encrypted, or clients that do not authenticate. */
 export type Requirement = "TLS" | "authentication";
@@ -21,6 +31,9 @@ export interface RequiredSecurityOptions {
   readonly listeners: ReadonlyMap<string, readonly Requirement[]>;
   /** `sordini.security.allow.downgrade`. */
   readonly allowsDowngrade: boolean;
+  readonly mode: Mode;
+  /** Kafka has no `sordini.tls.migration`, so a downgrade by that setting is always refused. */
+  readonly isMigrating: boolean;
 }
 
 /**
@@ -30,12 +43,16 @@ export interface RequiredSecurityOptions {
 export function requiredSecurityOf(
   config: ServerConfig,
   directory: string,
+  { hasStrictListener } = { hasStrictListener: false },
 ): RequiredSecurityOptions {
   const { brokerListeners, controllerListeners, replicationListener, security } = config;
   const names = [...brokerListeners, ...controllerListeners].map(({ name }) => name);
   names.push(security.controllerListenerName);
   if (replicationListener !== null) names.push(replicationListener);
+  const impliedMode = hasStrictListener ? "named" : "kafka";
   return {
+    mode: isStrict(config) ? "strict" : impliedMode,
+    isMigrating: config.text("sordini.tls.migration") !== "none",
     files: new NodeFiles(),
     directory,
     listeners: new Map(names.map((name) => [name, requirementsOf(config, name)])),
@@ -52,23 +69,29 @@ function requirementsOf(config: ServerConfig, listener: string): readonly Requir
 
 /**
  * Checks that every listener still requires what it has required before. Throws ServerError if one
- * does not, and FileError if the directory cannot be read.
+ * does not, and FileError if the directory cannot be read. A node that has followed Kafka's rules
+ * only warns, because Kafka would start.
  *
  * @returns A function that durably stores the current state. Call it just before the roles
  *   start, so that settings which stop the start earlier can still be reverted.
  */
 export async function checkRequiredSecurity(
   options: RequiredSecurityOptions,
+  warnings?: Pick<LogSink, "warn">,
 ): Promise<() => Promise<void>> {
-  const { files, directory, listeners, allowsDowngrade } = options;
-  const stored = await readLines(files, directory);
+  const { files, directory, listeners, allowsDowngrade, mode, isMigrating } = options;
+  const { stored, storedMode } = await readState(files, directory);
   const current = [...listeners].flatMap(([name, requirements]) =>
     requirements.map((requirement) => `${requirement} on ${name}`),
   );
   // The lines of a listener that has been removed stay in the file, because it may come back.
   const isConfigured = (line: string): boolean => listeners.has(line.split(" ").at(-1) ?? "");
   const dropped = stored.filter((line) => isConfigured(line) && !current.includes(line));
-  if (dropped.length > 0 && !allowsDowngrade) {
+  if (dropped.length > 0 && storedMode === "kafka" && !isMigrating) {
+    warnings?.warn("This node requires less than before", {
+      reason: `It has required ${dropped.join(", ")}.`,
+    });
+  } else if (dropped.length > 0 && !allowsDowngrade) {
     throw new ServerError(
       `This node has required ${dropped.join(", ")} before, and these settings do not. Restore ` +
         "them and leave sordini.tls.migration unset, or start once with " +
@@ -77,11 +100,46 @@ export async function checkRequiredSecurity(
   }
   const added = current.filter((line) => !stored.includes(line));
   return async () => {
-    if (added.length === 0 && dropped.length === 0) return;
+    const keepsMode = stored.length === 0 || storedMode === mode;
+    if (added.length === 0 && dropped.length === 0 && keepsMode) return;
     const lines = [...stored.filter((line) => !dropped.includes(line)), ...added];
+    if (mode !== "strict") lines.push(`mode ${mode}`);
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(""));
     await replaceFile(files, { directory, name: fileName, bytes });
   };
+}
+
+/**
+ * Loads the settings. A node that has been strict stays so unless they say otherwise, so that
+ * neither an old configuration file nor an upgrade lets clients act as nodes. Throws ConfigError.
+ */
+export async function loadKeepingStrictness(settings: RawSettings): Promise<LoadedConfig> {
+  const key = "sordini.node.authentication";
+  const loaded = await loadResolvingHosts(settings);
+  if (loaded.config.settings.has(key) || !(await hasBeenStrict(loaded.config))) return loaded;
+  const kept = { key, value: "strict", origin: "file", source: fileName } as const;
+  const properties = [...settings.properties, kept];
+  const { config, notices } = await loadResolvingHosts({ ...settings, properties });
+  const message = `Keeping ${key}=strict from the previous start; set it explicitly on all nodes`;
+  return { config, notices: [...notices, { level: "warn", message }] };
+}
+
+async function hasBeenStrict(config: ServerConfig): Promise<boolean> {
+  try {
+    const { stored, storedMode } = await readState(new NodeFiles(), firstDirectoryOf(config));
+    return stored.length > 0 && storedMode === "strict";
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    // The start reads the file again once it has locked the directory, and stops with advice.
+    return false;
+  }
+}
+
+async function readState(files: Files, directory: string) {
+  const lines = await readLines(files, directory);
+  const modeLine = lines.find((line) => line.startsWith("mode "));
+  const stored = lines.filter((line) => line !== modeLine);
+  return { stored, storedMode: modeLine?.slice("mode ".length) ?? "strict" };
 }
 
 async function readLines(files: Files, directory: string): Promise<readonly string[]> {

@@ -26,7 +26,7 @@ test.each(["clients", "peers"] as const)(
     };
     const { config } = loadConfig(parseProperties(settings, "server.properties"));
     const tls = await ListenerTls.open(config, log);
-    const nodes = await openNodeSecurity(config, tls);
+    const nodes = await openNodeSecurity(config, tls, log);
     const quota = createListenerContext(config, { log, audit: disabledAudit, tls, nodes })[kind];
     const connect = (address: string): boolean => {
       const admitted = quota.admit({ host: address, close: silent });

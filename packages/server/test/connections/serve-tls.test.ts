@@ -293,8 +293,10 @@ describe("the start", () => {
     [{ "ssl.keystore.location": "/missing" }, /\/missing of ssl.keystore.location .*not exist/],
     [{ ...required, "ssl.truststore.location": "" }, /ssl.client.auth .* needs a trust store/],
     [{ "ssl.principal.mapping.rules": "RULE:(/x/" }, /ssl.principal.mapping.rules .* is invalid/],
-  ])("fails with %j", async (settings, message) => {
-    await expect(open(settings)).rejects.toMatchObject({
+  ])("of a strict node fails with %j", async (settings, message) => {
+    await expect(
+      open({ ...settings, "sordini.node.authentication": "strict" }),
+    ).rejects.toMatchObject({
       name: "ServerError",
       message: expect.stringMatching(message),
     });

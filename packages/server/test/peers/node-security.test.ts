@@ -2,7 +2,8 @@ import { X509Certificate } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { TlsOptions } from "@sordini/security";
+import { emptyImage } from "@sordini/metadata";
+import { checkCallingNode, type TlsOptions } from "@sordini/security";
 import type { CertificateAndKey } from "@sordini/security/certificates";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
@@ -43,7 +44,7 @@ async function open(certificate: CertificateAndKey, settings: Settings = {}) {
   const config = configOf(protocols("SSL"), storesIn(directory, certificate), settings);
   const tls = await ListenerTls.open(config, log);
   onTestFinished(() => tls.close());
-  return openNodeSecurity(config, tls);
+  return openNodeSecurity(config, tls, log);
 }
 
 test.each<[string, Settings, RegExp]>([
@@ -59,8 +60,10 @@ test.each<[string, Settings, RegExp]>([
     { "sordini.node.keystore.location": "missing.pem" },
     /missing.pem of sordini.node.keystore.location/,
   ],
-])("a node with %s does not start", async (_, settings, message) => {
-  await expect(open(node1, settings)).rejects.toThrow(message);
+])("a strict node with %s does not start", async (_, settings, message) => {
+  await expect(
+    open(node1, { ...settings, "sordini.node.authentication": "strict" }),
+  ).rejects.toThrow(message);
 });
 
 test("a node whose certificate lacks one of its roles does not start", async () => {
@@ -96,6 +99,64 @@ describe("the principals that count as nodes", () => {
   test("are only those of the setting if it is given", async () => {
     const listed = { ...superUsers, "sordini.node.principals": "User:a;User:b" };
     expect(await principalsOf(unnamed, listed)).toEqual(["User:a", "User:b"]);
+  });
+});
+
+describe("a client on a listener between nodes", () => {
+  const acls = {
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  };
+  const everyone = { ...acls, "allow.everyone.if.no.acl.found": "true" };
+  async function passes(own: CertificateAndKey, settings: Settings, isCaughtUp = true) {
+    const nodes = await open(own, settings);
+    nodes.useMetadata("controller", { image: emptyImage, isCaughtUp });
+    const policy = nodes.policyOf("CONTROLLER");
+    const identity = { isEncrypted: true, certificate: null, sasl: null };
+    const claim = { role: "broker", nodeId: 2 } as const;
+    return policy && checkCallingNode({ identity, address: "10.0.0.2:1" }, claim, policy) === null;
+  }
+
+  test.each<[Settings, boolean]>([
+    [{}, true],
+    [{ "ssl.truststore.location": "" }, true],
+    [acls, false],
+    [{ ...acls, "sordini.acl.audit.only": "true" }, false],
+    [{ ...acls, "super.users": "User:ANONYMOUS" }, true],
+    [everyone, true],
+    [{ "sordini.node.authentication": "strict" }, false],
+    [{ "sordini.node.principals": "User:a" }, false],
+  ])("with %j may act as a node: %s", async (settings, expected) => {
+    expect(await passes(unnamed, settings)).toBe(expected);
+  });
+
+  test("is refused if certificates name nodes, and before the ACLs are loaded", async () => {
+    expect(await passes(node1, {})).toBe(false);
+    expect(await passes(unnamed, everyone, false)).toBe(false);
+  });
+});
+
+test("a broker starts without credentials for other brokers, but not for the controller", async () => {
+  await open(unnamed, protocols("SASL_SSL", "PLAINTEXT"));
+  await expect(open(unnamed, protocols("SASL_SSL"))).rejects.toThrow("set sasl.jaas.config");
+});
+
+describe("next to a secure listener and one named PLAINTEXT, brokers replicate", () => {
+  const mixed = {
+    listeners: "PUBLIC://192.0.2.1:9094,PLAINTEXT://10.0.0.1:9092,CONTROLLER://10.0.0.1:9093",
+    "listener.security.protocol.map": "PUBLIC:SASL_SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+  };
+
+  test("in plaintext as in Kafka, on the interface of that listener", () => {
+    const { security, internalListener } = configOf(mixed);
+    expect(security.protocolOf("INTER.BROKER")).toBe("PLAINTEXT");
+    expect(internalListener).toMatchObject({ host: "10.0.0.1", advertised: { host: "10.0.0.1" } });
+  });
+
+  test.each([
+    ["sordini.node.authentication", "strict"],
+    ["authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"],
+  ])("securely with %s", (key, value) => {
+    expect(configOf(mixed, { [key]: value }).security.protocolOf("INTER.BROKER")).toBe("SASL_SSL");
   });
 });
 

@@ -1,11 +1,15 @@
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
-import { parseProperties } from "../../src/config/properties.ts";
+import { formatProperties, parseProperties } from "../../src/config/properties.ts";
 import { NodeFiles } from "../../src/files-node.ts";
-import { checkRequiredSecurity, requiredSecurityOf } from "../../src/peers/required-security.ts";
+import {
+  checkRequiredSecurity,
+  loadKeepingStrictness,
+  requiredSecurityOf,
+} from "../../src/peers/required-security.ts";
 
 let directory: string;
 beforeEach(() => {
@@ -17,7 +21,8 @@ function check(requiresTls: Record<string, boolean>, allowsDowngrade = false) {
   const listeners = new Map(
     Object.entries(requiresTls).map(([name, tls]) => [name, tls ? (["TLS"] as const) : []]),
   );
-  return checkRequiredSecurity({ files: new NodeFiles(), directory, listeners, allowsDowngrade });
+  const state = { listeners, allowsDowngrade, mode: "strict", isMigrating: false } as const;
+  return checkRequiredSecurity({ files: new NodeFiles(), directory, ...state });
 }
 
 async function start(...settings: Parameters<typeof check>): Promise<void> {
@@ -71,4 +76,41 @@ test("a migration to TLS cannot open a SASL_PLAINTEXT listener to anonymous clie
   await store();
   await expect(checkWith("SASL_SSL", "accept-both")).rejects.toThrow("authentication on A");
   await expect(checkWith("SASL_SSL", "none")).resolves.toBeDefined();
+});
+
+/** Starts a broker with a PLAINTEXT listener and another one, and returns what it has decided. */
+async function startWith(protocol: string, more: Record<string, string> = {}) {
+  const text = formatProperties({
+    "node.id": "2",
+    "process.roles": "broker",
+    "controller.quorum.voters": "1@127.0.0.1:9093",
+    listeners: "PLAINTEXT://127.0.0.1:0,A://127.0.0.1:0",
+    "listener.security.protocol.map": `PLAINTEXT:PLAINTEXT,A:${protocol},CONTROLLER:PLAINTEXT`,
+    "log.dirs": directory,
+    ...more,
+  });
+  const properties = parseProperties(text, "server.properties");
+  const { config, notices } = await loadKeepingStrictness({ properties, environment: {} });
+  const warnings = notices.map(({ message }) => message);
+  const warn = (message: string) => void warnings.push(message);
+  const store = await checkRequiredSecurity(requiredSecurityOf(config, directory), { warn });
+  await store();
+  return { internal: config.security.protocolOf("INTER.BROKER"), warnings };
+}
+
+test("under Kafka's rules, a downgrade only gives a warning", async () => {
+  await startWith("SSL");
+  expect(await startWith("SSL")).toEqual({ internal: "PLAINTEXT", warnings: [] });
+  expect((await startWith("PLAINTEXT")).warnings).toEqual(["This node requires less than before"]);
+});
+
+test("a node stays strict after an upgrade, until its settings say otherwise", async () => {
+  const lines = "TLS on A\nTLS on INTER.BROKER\nauthentication on INTER.BROKER\n";
+  writeFileSync(join(directory, "required-security"), lines);
+  const warnings = [expect.stringContaining("Keeping sordini.node.authentication=strict")];
+  expect(await startWith("SSL")).toEqual({ internal: "SSL", warnings });
+  const lenient = { "sordini.node.authentication": "kafka" };
+  await expect(startWith("SSL", lenient)).rejects.toThrow("TLS on INTER.BROKER");
+  await startWith("SSL", { ...lenient, "sordini.security.allow.downgrade": "true" });
+  expect(await startWith("SSL")).toEqual({ internal: "PLAINTEXT", warnings: [] });
 });

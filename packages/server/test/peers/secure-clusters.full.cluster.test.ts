@@ -1,6 +1,7 @@
 import { Client } from "@sordini/client";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
+import { bareCertificate } from "./bare-certificates.ts";
 import {
   ca,
   clientCertificate,
@@ -20,6 +21,18 @@ const modules = "org.apache.kafka.common.security";
 
 function startAll(cluster: Cluster): Promise<unknown> {
   return Promise.all(cluster.nodes.map((node) => node.start()));
+}
+
+/** Makes the second of two nodes a broker only. */
+function keepOneController(cluster: Cluster): void {
+  const [voter = ""] = settingOf(cluster, 1, "controller.quorum.voters").split(",");
+  const [listeners = ""] = settingOf(cluster, 2, "listeners").split(",");
+  configure(cluster, 1, { "controller.quorum.voters": voter });
+  configure(cluster, 2, {
+    "controller.quorum.voters": voter,
+    "process.roles": "broker",
+    listeners,
+  });
 }
 
 test("mutual TLS with separate roles, where brokers discover the controller", async () => {
@@ -54,8 +67,9 @@ test("TLS with one shared certificate, where controllers agree on a cluster id",
   await expectTransaction(client, 3);
 });
 
-test("TLS with one certificate for each node needs the nodes to be listed", async () => {
-  await using cluster = await createCluster({ brokers: 2 });
+test("strict nodes with a certificate each need to be listed", async () => {
+  const settings = { "sordini.node.authentication": "strict" };
+  await using cluster = await createCluster({ brokers: 2, settings });
   for (const { nodeId } of cluster.nodes) {
     const stores = storesIn(directoryOf(cluster, nodeId), await nodeCertificate(nodeId, []));
     configure(cluster, nodeId, protocols("SSL"), stores);
@@ -104,5 +118,66 @@ test("SASL/PLAIN over TLS with one user for each node", async () => {
   await startAll(cluster);
   const sasl = { mechanism: "plain", username: "alice", password: "a" } as const;
   await using client = new Client({ bootstrap: cluster.bootstrap, tls: { ca: ca.cert }, sasl });
+  await expectTransaction(client, 2);
+});
+
+test("TLS without an authorizer accepts a certificate each, even one only for servers", async () => {
+  await using cluster = await createCluster({ brokers: 2, settings: protocols("SSL") });
+  const serverOnly = await bareCertificate(ca, { subject: "CN=public", usage: "serverAuth" });
+  configure(cluster, 1, storesIn(directoryOf(cluster, 1), serverOnly));
+  configure(cluster, 2, storesIn(directoryOf(cluster, 2), await bareCertificate(ca)));
+  await startAll(cluster);
+  await using client = new Client({ bootstrap: cluster.bootstrap, tls: { ca: ca.cert } });
+  await expectTransaction(client, 2);
+  const message = expect.stringContaining("Brokers 1, 2: Every client that a listener");
+  const { findings } = await client.admin().checkHealth();
+  expect(findings).toContainEqual(expect.objectContaining({ code: "config-warnings", message }));
+});
+
+test("OAUTHBEARER between brokers, and a stored SCRAM user at the controller", async () => {
+  const settings = {
+    ...protocols("SASL_PLAINTEXT"),
+    "inter.broker.listener.name": "PLAINTEXT",
+    "sasl.enabled.mechanisms": "SCRAM-SHA-256",
+    "listener.name.plaintext.sasl.enabled.mechanisms": "OAUTHBEARER,SCRAM-SHA-256",
+    "sasl.mechanism.inter.broker.protocol": "OAUTHBEARER",
+    "listener.name.plaintext.oauthbearer.sasl.jaas.config":
+      `${modules}.oauthbearer.OAuthBearerLoginModule required ` +
+      'unsecuredLoginStringClaim_sub="broker";',
+    "sordini.initial.users": "n2:p",
+  };
+  await using cluster = await createCluster({ brokers: 2, settings });
+  keepOneController(cluster);
+  for (const { nodeId } of cluster.nodes) {
+    const jaas = `${modules}.scram.ScramLoginModule required username="n${nodeId}" password="p";`;
+    configure(cluster, nodeId, { "sasl.jaas.config": jaas });
+  }
+  await startAll(cluster);
+  const sasl = { mechanism: "scram-sha-256", username: "n2", password: "p" } as const;
+  await using client = new Client({ bootstrap: cluster.bootstrap, sasl });
+  await expectTransaction(client, 2);
+});
+
+test("a broker that the others refuse is not ready until its certificate is replaced", async () => {
+  const settings = {
+    ...protocols("SSL", "PLAINTEXT"),
+    "sordini.node.principals": "User:CN=node-1",
+    "sordini.tls.reload.interval.ms": "100",
+  };
+  await using cluster = await createCluster({ brokers: 2, settings });
+  keepOneController(cluster);
+  for (const { nodeId } of cluster.nodes) {
+    const stores = storesIn(directoryOf(cluster, nodeId), await nodeCertificate(nodeId, []));
+    configure(cluster, nodeId, stores);
+  }
+  await cluster.node(1).start();
+  const started = cluster.node(2).start();
+  await using client = new Client({ bootstrap: cluster.bootstrap, tls: { ca: ca.cert } });
+  const findings = async () => (await client.admin().checkHealth()).findings;
+  const refused = expect.objectContaining({ code: "brokers-refused", examples: ["2"] });
+  await expect.poll(findings, { timeout: 30_000 }).toContainEqual(refused);
+  expect(await Promise.race([started, Promise.resolve("waiting")])).toBe("waiting");
+  storesIn(directoryOf(cluster, 2), await nodeCertificate(1, []));
+  await started;
   await expectTransaction(client, 2);
 });
