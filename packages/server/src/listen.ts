@@ -71,10 +71,11 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
   const register: ClientServers["register"] = (connection) =>
     listenerContext.connections.add({ ...connection, listener: name });
   const serve = serveBothProtocols({ grpc: server, kafka, register }, listenerContext);
+  const needsCertificate = audience === "peers" && policy?.hasClusterAction === undefined;
   const accepting = {
     ...poolsOf(audience, listenerContext),
     listener: name,
-    serve: withSecurity(withAdmission(serve, audience), name, listenerContext),
+    serve: withSecurity(withAdmission(serve, needsCertificate), name, listenerContext),
   };
   try {
     const acceptor = await Acceptor.open({ host, port: listener.port }, accepting);
@@ -102,10 +103,10 @@ function poolsOf(
  * Admits a connection that has nothing left to prove. Any other stays pending until it logs in, or
  * until it is allowed to make a call as a node.
  */
-function withAdmission(serve: Serve, audience: Audience): Serve {
+function withAdmission(serve: Serve, needsCertificate: boolean): Serve {
   return (connection) => {
     const { isEncrypted, certificate, sasl } = connection.identity;
-    const lacksCertificate = audience === "peers" && isEncrypted && certificate === null;
+    const lacksCertificate = needsCertificate && isEncrypted && certificate === null;
     const staysPending = sasl !== null || lacksCertificate;
     if (staysPending || connection.admission.complete()) serve(connection);
   };
