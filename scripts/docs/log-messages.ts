@@ -15,6 +15,7 @@ const outside = /^packages\/(cli|client|streams|testing)\//;
  */
 export const computedMessages: Readonly<Record<string, readonly string[]>> = {
   "persistent-problem-logger.ts: problem.logMessage": [],
+  "config-warnings.ts: message": [],
   "rate-limited-logger.ts: logMessage": [],
   // docs/operations/events.md lists the events.
   "event-log.ts: message": [],

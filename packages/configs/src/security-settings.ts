@@ -238,8 +238,8 @@ export const nodeSecuritySettings: Settings = {
     type: boolean(),
     defaultValue: "false",
     doc:
-      "Lets the node start although a listener no longer requires the TLS or the authentication " +
-      "that it has required before, which stops a strict node. One start with this setting is enough.",
+      "Lets a strict node start although a listener no longer requires the TLS or authentication " +
+      "that it has required before. One start with this setting is enough.",
   },
   "sordini.node.authentication": {
     type: oneOf(["kafka", "strict"]),

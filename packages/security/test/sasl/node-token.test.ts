@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { nodeTokenSource } from "../../src/sasl/node-token.ts";
 import { settingsOf } from "../tls/fixtures.ts";
 
-test("a node requests a token, and keeps it while it is valid and the provider is down", async () => {
+test("a node requests a token, and keeps it while the provider is down", async () => {
   const now = vi.spyOn(performance, "now").mockReturnValue(0);
   const request = vi
     .spyOn(globalThis, "fetch")

@@ -218,7 +218,7 @@ function checkStores(
 ): string | null {
   const { key, ca } = keyStore.current();
   if (key === undefined) {
-    return "The listener has no key store. Set ssl.keystore.location; `sordini certs` can create it.";
+    return "It has no key store. Set ssl.keystore.location; `sordini certs` can create it.";
   }
   if (ca !== undefined || clientAuth === "none") return null;
   return (

@@ -23,6 +23,8 @@ type Mode = "strict" | "named" | "kafka";
 /** A listener refuses connections that are not encrypted, or clients that do not authenticate. */
 export type Requirement = "TLS" | "authentication";
 
+type StoreState = () => Promise<void>;
+
 export interface RequiredSecurityOptions {
   readonly files: Files;
   /** The node's directory. It must be locked before the current state is stored. */
@@ -78,7 +80,7 @@ function requirementsOf(config: ServerConfig, listener: string): readonly Requir
 export async function checkRequiredSecurity(
   options: RequiredSecurityOptions,
   warnings?: Pick<LogSink, "warn">,
-): Promise<() => Promise<void>> {
+): Promise<StoreState> {
   const { files, directory, listeners, allowsDowngrade, mode, isMigrating } = options;
   const { stored, storedMode } = await readState(files, directory);
   const current = [...listeners].flatMap(([name, requirements]) =>

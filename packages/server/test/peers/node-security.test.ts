@@ -135,7 +135,7 @@ describe("a client on a listener between nodes", () => {
   });
 });
 
-test("a broker starts without credentials for other brokers, but not for the controller", async () => {
+test("a broker needs credentials only for the controller in order to start", async () => {
   await open(unnamed, protocols("SASL_SSL", "PLAINTEXT"));
   await expect(open(unnamed, protocols("SASL_SSL"))).rejects.toThrow("set sasl.jaas.config");
 });

@@ -121,7 +121,7 @@ test("SASL/PLAIN over TLS with one user for each node", async () => {
   await expectTransaction(client, 2);
 });
 
-test("TLS without an authorizer accepts a certificate each, even one only for servers", async () => {
+test("TLS without an authorizer accepts a certificate each, even one for servers", async () => {
   await using cluster = await createCluster({ brokers: 2, settings: protocols("SSL") });
   const serverOnly = await bareCertificate(ca, { subject: "CN=public", usage: "serverAuth" });
   configure(cluster, 1, storesIn(directoryOf(cluster, 1), serverOnly));
@@ -176,7 +176,7 @@ test("a broker that the others refuse is not ready until its certificate is repl
   const findings = async () => (await client.admin().checkHealth()).findings;
   const refused = expect.objectContaining({ code: "brokers-refused", examples: ["2"] });
   await expect.poll(findings, { timeout: 30_000 }).toContainEqual(refused);
-  expect(await Promise.race([started, Promise.resolve("waiting")])).toBe("waiting");
+  expect(await Promise.race([started, Promise.resolve(false)])).toBe(false);
   storesIn(directoryOf(cluster, 2), await nodeCertificate(1, []));
   await started;
   await expectTransaction(client, 2);

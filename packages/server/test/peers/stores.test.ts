@@ -113,7 +113,7 @@ test("a strict node does not start with an expired certificate", async () => {
   await expect(startNode(expired, strict)).rejects.toThrow("expired at");
 });
 
-test("without a trust store, a listener starts and refuses certificates of a private CA", async () => {
+test("without a trust store, a listener starts and trusts no private CA", async () => {
   const listener = new TlsListener();
   const tls = await listener.open({ "ssl.client.auth": "required", "ssl.truststore.location": "" });
   expect(tls.warnings().join()).toContain("needs a trust store");
