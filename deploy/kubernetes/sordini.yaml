@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run task gen:kubernetes` renders this file from deploy/helm/sordini. Do not edit it.
-# Digest: 86b88dbc47d91d92
+# Digest: 3abec78a356a38ab
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -57,6 +57,7 @@ data:
     sordini.config.strict=true
     sordini.http.console.enable=true
     sordini.http.listeners=http://:8080
+    sordini.node.authentication=strict
     transaction.state.log.min.isr=2
     transaction.state.log.replication.factor=3
   before-stop.sh: |
@@ -197,7 +198,7 @@ spec:
         sordini/broker: "true"
         app.kubernetes.io/component: controller
       annotations:
-        checksum/settings: "c170dfa63534a0cfd5b1020d030474f69f4aefd6dae0eb747208cae038cff34a"
+        checksum/settings: "b6d7bb48bc5f66cc04b52ddc596d80be64f3dd907b7646f47e3f71d39e787e69"
     spec:
       serviceAccountName: sordini
       terminationGracePeriodSeconds: 300
