@@ -10,7 +10,7 @@ import { connectorsVersion, kafkaClassPath } from "./clients/java.ts";
 export const toolClasses: Readonly<Record<string, string>> = {
   "kafka-broker-api-versions.sh": "org.apache.kafka.tools.BrokerApiVersionsCommand",
   "kafka-topics.sh": "org.apache.kafka.tools.TopicCommand",
-  "kafka-configs.sh": "kafka.admin.ConfigCommand",
+  "kafka-configs.sh": "org.apache.kafka.tools.ConfigCommand",
   "kafka-console-producer.sh": "org.apache.kafka.tools.ConsoleProducer",
   "kafka-console-consumer.sh": "org.apache.kafka.tools.consumer.ConsoleConsumer",
   "kafka-consumer-groups.sh": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
@@ -49,8 +49,10 @@ export async function installKafkaScripts(): Promise<string> {
   const home = installDirectory(`kafka-home-${connectorsVersion}`);
   if (!existsSync(join(home, "libs"))) symlinkSync(relative(home, jars), join(home, "libs"));
   mkdirSync(join(home, "bin"), { recursive: true });
+  // This class moved in Kafka 4.4.
+  const tools = { ...toolClasses, "kafka-configs.sh": "kafka.admin.ConfigCommand" };
   // Like the originals, the tools log only warnings, and the servers also log their progress.
-  for (const [logLevel, classes] of Object.entries({ warn: toolClasses, info: serverClasses })) {
+  for (const [logLevel, classes] of Object.entries({ warn: tools, info: serverClasses })) {
     for (const [name, mainClass] of Object.entries(classes)) {
       writeFileSync(join(home, "bin", name), scriptOf({ mainClass, logLevel }), { mode: 0o755 });
     }
