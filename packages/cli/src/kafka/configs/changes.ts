@@ -32,7 +32,7 @@ function parseSettings(list: string | undefined): [key: string, value: string][]
     if (key === undefined || value === undefined) {
       // The message does not quote the setting, which may contain a password.
       throw new UsageError(
-        "requirement failed: Invalid entity config: all configs to be added must be in the " +
+        "Invalid entity config: all configs to be added must be in the " +
           'format "key=val" or  "key=[val1,val2]" to group values which contain commas.',
       );
     }
