@@ -70,8 +70,8 @@ test("produces and consumes, and resumes from --data after a restart", async () 
   await expectReplicatedDefaults(bootstrap);
 
   dev.process.kill("SIGINT");
-  const interrupted = await dev.finished;
-  if (supports.signals) expect(interrupted).toMatchObject({ exitCode: 0, stderr: "stopping\n" });
+  const interrupted = supports.signals ? { exitCode: 0, stderr: "stopping\n" } : { exitCode: null };
+  expect(await dev.finished).toMatchObject(interrupted);
 
   await using again = new Sordini(["dev", "--data", join(data, "walk"), "--port", String(port)]);
   await served(again);

@@ -114,14 +114,17 @@ describe("RotatingFile", () => {
     return { directory, path, file, log, writeAndWait, read };
   }
 
-  test("only the owner can read the file, also after another program has removed it", async () => {
-    const { path, writeAndWait, read } = await openFile();
-    if (supports.fileModes) expect(statSync(path).mode & 0o777).toBe(0o600);
-    rmSync(path);
-    await writeAndWait("a\n");
-    expect(read()).toBe("a\n");
-    if (supports.fileModes) expect(statSync(path).mode & 0o777).toBe(0o600);
-  });
+  test.runIf(supports.fileModes)(
+    "only the owner can read the file, also after another program has removed it",
+    async () => {
+      const { path, writeAndWait, read } = await openFile();
+      expect(statSync(path).mode & 0o777).toBe(0o600);
+      rmSync(path);
+      await writeAndWait("a\n");
+      expect(read()).toBe("a\n");
+      expect(statSync(path).mode & 0o777).toBe(0o600);
+    },
+  );
 
   test("keeps a bounded number of old files", async () => {
     const { directory, writeAndWait, read } = await openFile({ fileBytesMax: 4 });

@@ -55,23 +55,24 @@ class KillableFiles extends NodeFiles {
 }
 
 // MemoryFiles has the error codes of Linux. Other systems differ, as for a rename onto a directory.
-const onLinux = test.runIf(process.platform === "linux");
-
-onLinux("NodeFiles and MemoryFiles give the same results for random operations", async () => {
-  await check(
-    asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
-      const { directory } = await emptyDirectory();
-      const real = new KillableFiles();
-      const kill = () => real.kill();
-      const results = await runRandomFileOperations(
-        { files: real, directory, kill },
-        { seed, steps },
-      );
-      expect(results).toEqual(await memoryResults({ seed, steps }));
-    }),
-    { numRuns: 50 * inject("runsFactor") },
-  );
-});
+test.runIf(process.platform === "linux")(
+  "NodeFiles and MemoryFiles give the same results for random operations",
+  async () => {
+    await check(
+      asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
+        const { directory } = await emptyDirectory();
+        const real = new KillableFiles();
+        const kill = () => real.kill();
+        const results = await runRandomFileOperations(
+          { files: real, directory, kill },
+          { seed, steps },
+        );
+        expect(results).toEqual(await memoryResults({ seed, steps }));
+      }),
+      { numRuns: 50 * inject("runsFactor") },
+    );
+  },
+);
 
 async function memoryResults(scenario: { seed: number; steps: number }): Promise<string[]> {
   let files = new MemoryFiles();

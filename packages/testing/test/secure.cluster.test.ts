@@ -53,7 +53,7 @@ test("a client without the password is refused", async () => {
   await expect(client.admin().listTopics()).rejects.toThrow("pass the sasl option");
 });
 
-test("only the owner can read the files that contain a secret", () => {
+test.runIf(supports.fileModes)("only the owner can read the files that contain a secret", () => {
   const { directory } = cluster.security;
   const files = [
     join(directory, "ca.key"),
@@ -61,8 +61,8 @@ test("only the owner can read the files that contain a secret", () => {
     cluster.security.storesOf(1).keyStoreFile,
     join(cluster.directory, "node-1", "server.properties"),
   ];
-  if (supports.fileModes)
-    expect(files.map((file) => statSync(file).mode & 0o777)).toEqual(files.map(() => 0o600));
+
+  expect(files.map((file) => statSync(file).mode & 0o777)).toEqual(files.map(() => 0o600));
 });
 
 test("a misspelled permission is refused", async () => {

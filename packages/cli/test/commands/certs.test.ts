@@ -35,7 +35,7 @@ describe("certs create", () => {
     const directory = temporaryDirectory();
     const { exitCode } = await create(directory, "--node 1=kafka-1,10.0.0.1 --client alice");
     expect(exitCode).toBe(0);
-    const ownerOnly: unknown = supports.fileModes ? 0o600 : expect.any(Number);
+    const ownerOnly = supports.fileModes ? 0o600 : 0o666;
     expect(modesIn(directory)).toEqual({
       "ca.crt": expect.any(Number),
       "ca.key": ownerOnly,
