@@ -20,11 +20,11 @@ const polling = { interval: 5, timeout: 10_000 };
 
 async function startNode(first: CertificateAndKey = node, settings = {}) {
   const listener = new TlsListener();
-  const install = ({ key, cert }: CertificateAndKey, trusted: string): void => {
-    listener.write("node.pem", key + cert);
-    listener.write("ca.pem", trusted);
+  const install = async ({ key, cert }: CertificateAndKey, trusted: string) => {
+    await listener.write("node.pem", key + cert);
+    await listener.write("ca.pem", trusted);
   };
-  install(first, ca.cert);
+  await install(first, ca.cert);
   const tls = await listener.open(settings);
   await openNodeSecurity(listener.configOf(settings), tls, { warn: () => undefined });
   const current = () => tls.keyStoreOf("CLIENT")?.current();
@@ -32,12 +32,12 @@ async function startNode(first: CertificateAndKey = node, settings = {}) {
   return {
     warnings,
     async applies(certificate: CertificateAndKey, trusted: string) {
-      install(certificate, trusted);
+      await install(certificate, trusted);
       await expect.poll(current, polling).toEqual({ ...certificate, ca: trusted });
       await expect.poll(warnings, polling).toBe("");
     },
     async refuses(certificate: CertificateAndKey, trusted: string, reason: string) {
-      install(certificate, trusted);
+      await install(certificate, trusted);
       await expect.poll(warnings, polling).toContain(reason);
       expect(current()?.key).toBe(first.key || undefined);
       expect(current()?.ca).toBe(ca.cert);
@@ -143,7 +143,7 @@ describe("a certificate with the subject of its CA", async () => {
   test("does not identify a server if it is invalid, or for another host", async () => {
     const connectTo = async ({ key, cert }: CertificateAndKey, servername?: string) => {
       const listener = new TlsListener();
-      listener.write("node.pem", key + cert);
+      await listener.write("node.pem", key + cert);
       await listener.open();
       const security = { tls: { ca: ca.cert, servername } };
       return identify({ host: "127.0.0.1", port: listener.port }, 10_000, { security });
