@@ -2,7 +2,7 @@ import type { LogSink } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
-import { checkCallingNode } from "@sordini/security";
+import { checkCallingNode, type NodePolicy } from "@sordini/security";
 import { requiresAuthentication } from "./config/listener-security.ts";
 import { isLoopback } from "./config/machine.ts";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -71,11 +71,10 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
   const register: ClientServers["register"] = (connection) =>
     listenerContext.connections.add({ ...connection, listener: name });
   const serve = serveBothProtocols({ grpc: server, kafka, register }, listenerContext);
-  const needsCertificate = audience === "peers" && policy?.hasClusterAction === undefined;
   const accepting = {
     ...poolsOf(audience, listenerContext),
     listener: name,
-    serve: withSecurity(withAdmission(serve, needsCertificate), name, listenerContext),
+    serve: withSecurity(withAdmission(serve, servesClients ? null : policy), name, listenerContext),
   };
   try {
     const acceptor = await Acceptor.open({ host, port: listener.port }, accepting);
@@ -100,14 +99,18 @@ function poolsOf(
 }
 
 /**
- * Admits a connection that has nothing left to prove. Any other stays pending until it logs in, or
- * until it is allowed to make a call as a node.
+ * Admits a connection that has nothing left to prove. Any other stays pending until it logs in.
+ *
+ * @param policy The check that a caller without a certificate must pass, or null if there is none.
  */
-function withAdmission(serve: Serve, needsCertificate: boolean): Serve {
+function withAdmission(serve: Serve, policy: NodePolicy | null): Serve {
   return (connection) => {
-    const { isEncrypted, certificate, sasl } = connection.identity;
-    const lacksCertificate = needsCertificate && isEncrypted && certificate === null;
-    const staysPending = sasl !== null || lacksCertificate;
+    const { identity } = connection;
+    const lacksCertificate =
+      policy !== null &&
+      identity.certificate === null &&
+      checkCallingNode(connection, { role: null, nodeId: null }, policy) !== null;
+    const staysPending = identity.sasl !== null || lacksCertificate;
     if (staysPending || connection.admission.complete()) serve(connection);
   };
 }

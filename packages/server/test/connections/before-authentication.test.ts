@@ -26,7 +26,8 @@ async function openListener(protocol: string, audience: Audience) {
   });
   const log = { ...silentLog, warn: vi.fn() };
   const tls = await ListenerTls.open(config, log);
-  const nodes = { channelTo: () => ({}), policyOf: () => null };
+  const policy = { principals: new Set<string>(), acceptsPlaintext: false };
+  const nodes = { channelTo: () => ({}), policyOf: () => policy };
   const context = createListenerContext(config, { log, audit: disabledAudit, tls, nodes });
   await context.sasl.prepareBrokerListeners("AAAAAAAAAAAAAAAAAAAAAQ");
   const opened = await openListeners(
