@@ -11,7 +11,8 @@ import { isMistakenForSelfSigned } from "./trust.ts";
 interface SocketInternals {
   /** While this is true, Node's HTTP/2 server does not use the socket. */
   secureConnecting: boolean;
-  readonly ssl: { verifyError(): NodeJS.ErrnoException | null };
+  /** Deno returns only the error's code, or an empty string for a trusted certificate. */
+  readonly ssl: { verifyError(): NodeJS.ErrnoException | string | null };
   /** Makes the socket report TLS errors as "error" events. */
   _releaseControl(): void;
 }
@@ -67,7 +68,8 @@ export async function acceptHandshake(
     chain.push(each);
   }
   const error = chain.length === 0 ? null : internals.ssl.verifyError();
-  if (error === null) return { socket, chain, untrustedReason: null };
+  if (error === null || error === "") return { socket, chain, untrustedReason: null };
+  if (typeof error === "string") return { socket, chain, untrustedReason: error };
   const isValid = isMistakenForSelfSigned(chain[0], { code: error.code, trusted, usage: "client" });
   // After a semicolon, Node suggests a flag that has no effect on a trust store.
   return { socket, chain, untrustedReason: isValid ? null : error.message.replace(/;.*/s, "") };

@@ -7,7 +7,7 @@ import {
   readStores,
   type StoreSources,
 } from "./key-material.ts";
-import { protocolOptionsOf } from "./protocol-options.ts";
+import { dhparam, protocolOptionsOf } from "./protocol-options.ts";
 import { TlsConfigError } from "./settings.ts";
 import { trialHandshake } from "./trial-handshake.ts";
 import { certificatesOf, expiryMsOf, trustedUntilMs } from "./trust.ts";
@@ -214,7 +214,7 @@ async function load(sources: StoreSources, settings: SecuritySettings): Promise<
   const store = sources.keystore.name;
   try {
     // Node accepts some keys with which every handshake then fails.
-    const server = { ...material, ...protocolOptions, dhparam: "auto" };
+    const server = { ...material, ...protocolOptions, dhparam };
     await trialHandshake({ server, client: { ...server, cert: undefined, key: undefined } });
   } catch (error) {
     const { reason, message } = error as Error & { readonly reason?: string };

@@ -12,6 +12,9 @@ export interface ProtocolOptions {
   readonly ciphers: string;
 }
 
+/** Enables a server's DHE cipher suites. Bun has none, and refuses the option. */
+export const dhparam = "bun" in process.versions ? undefined : "auto";
+
 /** Every setting that `protocolOptionsOf` reads. */
 export const protocolSettingKeys: readonly string[] = [
   "ssl.enabled.protocols",

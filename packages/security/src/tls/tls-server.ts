@@ -9,7 +9,7 @@ import { CertificateWatch } from "./certificate-watch.ts";
 import { acceptHandshake, type Handshake } from "./handshake.ts";
 import type { KeyStore } from "./key-store.ts";
 import { type PrincipalMapper, principalMapperOf } from "./principal-rules.ts";
-import { type ProtocolOptions, protocolOptionsOf } from "./protocol-options.ts";
+import { dhparam, type ProtocolOptions, protocolOptionsOf } from "./protocol-options.ts";
 import { proveClientVerification } from "./trial-handshake.ts";
 
 /** The values of `ssl.client.auth`. */
@@ -148,7 +148,7 @@ export class TlsServer {
     return createSecureContext({
       ...material,
       ...this.#protocolOptions,
-      dhparam: "auto",
+      dhparam,
       honorCipherOrder: true,
       // As in Java, an intermediate CA in the trust store is trusted without its root.
       allowPartialTrustChain: true,

@@ -34,6 +34,8 @@ const usageIds = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as
 
 /** Returns whether a certificate is for that side. One without extended key usages is for both. */
 export function allowsUsage(certificate: X509Certificate, usage: keyof typeof usageIds): boolean {
+  // Deno lists the names of the basic key usages instead, which say nothing about the side.
+  if ("deno" in process.versions) return true;
   return certificate.keyUsage?.includes(usageIds[usage]) ?? true;
 }
 
