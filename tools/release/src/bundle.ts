@@ -34,7 +34,7 @@ export async function bundle(product: Product, directory: string): Promise<strin
       prebuiltConsole(consoleModules),
       levelBinding(product),
       relocation(),
-      isProgram ? [] : portability(),
+      isProgram ? [] : portability(nodeVersionCheck(product)),
     ],
     // This optimization warns if a package is imported both statically and dynamically.
     experimental: { chunkOptimization: { avoidRedundantChunkLoads: !isProgram } },

@@ -22,7 +22,7 @@ export const ownFile =
   'process.getBuiltinModule("node:util").getCallSites(1, { sourceMap: false })[0].scriptName)';
 
 /** Returns the plugin that applies the rewrites, and adds an ES module for each entry. */
-export function portability(): Plugin {
+export function portability(versionCheck: string): Plugin {
   return {
     name: "portability",
     intro: ({ modules }) =>
@@ -37,9 +37,13 @@ export function portability(): Plugin {
       return { code, map: null };
     },
     generateBundle(_, files) {
+      // Node 20 reports an error of an imported CommonJS file as unhandled, even if it is caught.
+      this.emitFile({ type: "asset", fileName: "node-version.mjs", source: versionCheck });
       for (const file of Object.values(files)) {
         if (file.type !== "chunk" || !file.isEntry) continue;
-        const source = `export { ${file.exports.join(", ")} } from "./${file.fileName}";\n`;
+        const source =
+          'import "./node-version.mjs";\n' +
+          `export { ${file.exports.join(", ")} } from "./${file.fileName}";\n`;
         this.emitFile({ type: "asset", fileName: `${file.name}.mjs`, source });
       }
     },

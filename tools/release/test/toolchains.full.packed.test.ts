@@ -35,8 +35,15 @@ beforeAll(async () => {
   tarballs = await buildTarballs(join(scratch, "dist"));
   project = await install("npm", { command: "npm" });
   cluster = await startCluster({ brokers: 1 });
-  const created = project.run("npx", "sordini", "-b", cluster.bootstrap, "topic", "create", "cli");
-  expect(created).toMatchObject({ status: 0 });
+  await project.runInBackground(
+    "npx",
+    "sordini",
+    "-b",
+    cluster.bootstrap,
+    "topic",
+    "create",
+    "cli",
+  );
 });
 afterAll(async () => {
   await cluster?.close();
@@ -53,7 +60,7 @@ function tool(name: keyof typeof tools): string {
     const shell = new UserShell(directory);
     shell.write("package.json", { allowScripts: { [command]: true } });
     const installed = shell.run("npm", "install", "--prefer-offline", "--no-audit", specifier);
-    expect(installed).toMatchObject({ status: 0 });
+    if (installed.status !== 0) throw new Error(`Cannot install ${name}: ${installed.stderr}`);
     installedTools.add(name);
   }
   return join(directory, "node_modules/.bin", command);
@@ -114,7 +121,7 @@ describe.each([oldestNode, ...nightly("24")])("on Node %s", (version) => {
 
   test("Jest runs the scenario without flags or configuration", () => {
     const { status, stderr } = project.run(node, tool("Jest"));
-    expect(status, stderr).toBe(0);
+    expect({ status, stderr }).toEqual({ status: 0, stderr: expect.stringContaining("1 passed") });
     expect(stderr).not.toMatch(/did not exit|torn down|Warning/);
   });
 
