@@ -8,8 +8,8 @@ import { join } from "node:path";
 
 const uid = process.geteuid?.(); // Undefined on Windows, where each user has a temporary directory.
 const directory = join(tmpdir(), `node-compile-cache-${uid ?? "own"}`);
-// If NODE_COMPILE_CACHE is set, Node has already enabled the cache.
-if (!process.env.NODE_COMPILE_CACHE && isPrivate()) module.enableCompileCache(directory);
+// If NODE_COMPILE_CACHE is set, Node has already enabled the cache. Deno has no such cache.
+if (!process.env.NODE_COMPILE_CACHE && isPrivate()) module.enableCompileCache?.(directory);
 
 function isPrivate() {
   try {

@@ -24,7 +24,9 @@ export class UserShell {
     this.#directory = directory;
     const { PATH = "", ...others } = process.env;
     const path = PATH.split(delimiter).filter((each) => !each.includes("node_modules"));
-    const own = Object.entries(others).filter(([name]) => !/^(npm_|NODE_PATH|VITEST)/.test(name));
+    const own = Object.entries(others).filter(
+      ([name]) => !/^(npm_|NODE_PATH|NODE_COMPILE|VITEST)/.test(name),
+    );
     this.#environment = {
       ...Object.fromEntries(own),
       PATH: [dirname(node), ...path].join(delimiter),
