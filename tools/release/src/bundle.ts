@@ -48,8 +48,8 @@ export async function bundle(product: Product, directory: string): Promise<strin
       dynamicImportInCjs: false,
       strict: true,
       assetFileNames: "[name]-[hash][extname]",
-      // The names have no hashes, because after an upgrade Deno reuses the cached bytecode of a file
-      // whose length is unchanged, and would load the old names.
+      // The names have no hashes, because after an upgrade Deno reuses the cached bytecode of a
+      // file whose length is unchanged, and would load the old names.
       chunkFileNames: (chunk) => `${chunkName(chunk)}-chunk.js`,
       banner: ({ isEntry }) => (isEntry && !isProgram ? nodeVersionCheck(product) : ""),
       // Node keeps a module's source in memory, at two bytes per character unless it is all

@@ -79,12 +79,11 @@ async function install(
   const registry = await startRecordingRegistry(upstream);
   try {
     shell.write(".npmrc", `registry=${registry.url}\naudit=false\n`);
-    shell.write(".yarnrc", `registry "${registry.url}"\ncache-folder "./.cache"\n`);
+    shell.write(".yarnrc", `registry "${registry.url}"\n`);
     shell.write(".yarnrc.yml", {
       npmRegistryServer: registry.url,
       unsafeHttpWhitelist: ["127.0.0.1"],
       enableTelemetry: false,
-      globalFolder: join(scratch, "yarn"),
     });
     const wanted = tarballs.filter(({ product }) => only?.includes(product.directory) ?? true);
     const paths = wanted.map(({ product, path }) => {

@@ -31,6 +31,8 @@ export class UserShell {
       ...Object.fromEntries(own),
       PATH: [dirname(node), ...path].join(delimiter),
       XDG_CONFIG_HOME: join(directory, ".config"),
+      // Yarn 1 would otherwise install its cached copy of an earlier tarball.
+      XDG_CACHE_HOME: join(directory, ".cache"),
       npm_config_update_notifier: "false",
     };
   }
