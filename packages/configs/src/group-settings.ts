@@ -63,14 +63,15 @@ export const groupSettings = {
     doc:
       "The maximum memory that a broker uses for the members, subscriptions and pending " +
       "transactional offsets of all groups that it coordinates. Once three quarters of a " +
-      "principal's share are in use, its new members and transactional offset commits have to wait.",
+      "principal's share are in use, its new members and transactional offset commits have to " +
+      "wait.",
   }),
   "sordini.group.offsets.max.bytes": clusterWide("536870912", {
     type: integer("long", { min: 1024 * 1024 }),
     doc:
       "The memory for committed offsets that authenticated principals share on each broker. A " +
-      "principal that has used its share can update its offsets, but not add offsets or groups. As in " +
-      "Kafka, anonymous clients have no limit.",
+      "principal that has used its share can update its offsets, but not add offsets or " +
+      "groups. As in Kafka, anonymous clients have no limit.",
   }),
   "offset.metadata.max.bytes": clusterWide("4096", {
     type: clamped(integer("int"), { min: 0 }),
