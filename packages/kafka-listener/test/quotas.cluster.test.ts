@@ -30,7 +30,9 @@ test("Kafka's protocol and the SDK manage the same quotas", async () => {
     { entity: entity.slice(1), ops: [set("request_percentage", Number.NaN)] },
   ];
   const altered = await broker.send(apis.alterClientQuotas, 1, { entries, validateOnly: false });
-  expect(altered.entries).toMatchObject([{ entity, errorCode: 0 }, { errorCode: 42 }]);
+  // As in Kafka, a response lists the client id before the user.
+  const sorted = entity.toReversed();
+  expect(altered.entries).toMatchObject([{ entity: sorted, errorCode: 0 }, { errorCode: 42 }]);
 
   const admin = client.admin();
   const alice = { user: "alice", clientId: null };
@@ -44,7 +46,7 @@ test("Kafka's protocol and the SDK manage the same quotas", async () => {
   const components = [{ entityType: "client-id", matchType: 1, match: null }];
   const described = await broker.send(apis.describeClientQuotas, 0, { components, strict: false });
   expect(described.entries).toEqual([
-    { entity, values: [{ key: "request_percentage", value: 12.5 }] },
+    { entity: sorted, values: [{ key: "request_percentage", value: 12.5 }] },
   ]);
 });
 
