@@ -332,7 +332,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "The client returns to its bootstrap servers. If it repeats, check `advertised.listeners`.",
   ],
   INCOMPATIBLE_SCHEMA: [
-    "The schema breaks the subject's compatibility level.",
+    "The schema breaks the subject's compatibility level. The REST API reports it as 40901.",
     "Change the field that the message names, or change the subject's level.",
   ],
   SUBJECT_NOT_FOUND: [

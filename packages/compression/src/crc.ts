@@ -17,7 +17,7 @@ export const systemCrc32c: Crc32c = (bytes, seed = 0) =>
 
 function loadNative(): Crc32c | null {
   try {
-    // Bundlers do not follow this call, so they never meet the binary file.
+    // Bundlers do not follow this call, so they do not try to bundle the native module.
     return (createRequire(import.meta.url)("@node-rs/crc32") as typeof NativeCrc).crc32c;
   } catch (error) {
     debuglog("sordini")("Computing CRC-32C in JavaScript: %s", String(error));

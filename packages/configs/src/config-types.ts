@@ -4,7 +4,7 @@ import { parseDouble, parseInteger, parseList, trimValue } from "./java-syntax.t
 // which completes a sentence that starts with "key=value".
 
 export type Checked<T> =
-  /** A warning continues the sentence too. It says that a part of the value has no effect. */
+  /** Like a problem, a warning follows "key=value". It says which part has no effect. */
   { readonly value: T; readonly warning?: string } | { readonly problem: string };
 
 export interface ConfigType<T> {

@@ -99,7 +99,7 @@ function poolsOf(
 }
 
 /**
- * Admits a connection that has nothing left to prove. Any other stays pending until it logs in.
+ * Admits a connection that needs no further authentication. Any other stays pending.
  *
  * @param policy The check that a caller without a certificate must pass, or null if there is none.
  */

@@ -69,12 +69,12 @@ export class Ledger<T extends CoordinatorTypes> {
     for (const entry of entries ?? []) if (entry !== null) this.#stale.add(entry);
   }
 
-  /** Measures the stale entries. Those that have grown pass to `principal`, if there is one. */
+  /** Measures the stale entries. A given `principal` becomes the owner of those that grew. */
   settle(state: T["state"], principal?: string): void {
     for (const entry of this.#stale) this.measure(state, entry, principal);
   }
 
-  /** Measures one entry. If it has grown, it passes to `principal`, if there is one. */
+  /** Measures one entry. If it has grown, a given `principal` becomes its owner. */
   measure(state: T["state"], entry: string, principal?: string): void {
     this.#stale.delete(entry);
     if (this.#isClosed) return;

@@ -1,5 +1,5 @@
 import { BoundedMap, type Clock, type Millis, type ProducerIdentity } from "@sordini/base";
-import type { Caller, CallerId } from "../admission/caller.ts";
+import type { Caller } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { pendingEntriesMax } from "../limits.ts";
 
@@ -11,7 +11,7 @@ export interface ProducerConnectionsOptions {
 /** The connection that a producer uses. */
 interface Current {
   readonly producerEpoch: number;
-  readonly address: CallerId;
+  readonly address: Caller["address"];
   /** It replaces the other connections that were open at this monotonic time. */
   readonly sinceMs: Millis;
 }
@@ -38,7 +38,10 @@ export class ProducerConnections {
     return isStrict || this.#isReplaced(producer, caller);
   }
 
-  /** Records an add. Adds are never challenged, so one on a replaced connection proves nothing. */
+  /**
+   * Records an AddPartitionsToTxn or an AddOffsetsToTxn. These are never challenged, so one on a
+   * replaced connection may be a delayed copy, and is ignored.
+   */
   onAdded(producer: ProducerIdentity, caller: Caller): void {
     if (this.#isReplaced(producer, caller)) return;
     this.#record(producer, caller, Number.NEGATIVE_INFINITY);

@@ -1,6 +1,6 @@
 import { BoundedMap, type Failure, failure, quoted, type TransactionRef } from "@sordini/base";
 import type { ProducerTransactionState } from "@sordini/replication";
-import type { Caller, CallerId } from "../admission/caller.ts";
+import type { Caller } from "../admission/caller.ts";
 import type { ProducerConnections } from "../coordinator/producer-connections.ts";
 import { pendingEntriesMax } from "../limits.ts";
 
@@ -12,7 +12,7 @@ import { pendingEntriesMax } from "../limits.ts";
  */
 export class OffsetConnections {
   /** The connection of each producer's latest request, least recently used first. */
-  readonly #latest = new BoundedMap<number, CallerId>(pendingEntriesMax);
+  readonly #latest = new BoundedMap<number, Caller["address"]>(pendingEntriesMax);
   readonly #producers: ProducerConnections;
 
   constructor(producers: ProducerConnections) {
@@ -42,7 +42,7 @@ export class OffsetConnections {
   }
 
   /** A producer that is forgotten only has to repeat one request. */
-  #remember(producerId: number, connection: CallerId): void {
+  #remember(producerId: number, connection: Caller["address"]): void {
     this.#latest.delete(producerId);
     this.#latest.set(producerId, connection);
   }

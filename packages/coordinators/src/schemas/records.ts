@@ -44,7 +44,7 @@ interface Setting<Kind, Value> {
   readonly value: Value | null;
 }
 
-/** It has at least one field. */
+/** The value of a CONFIG record. It has at least one field. */
 export interface ConfigValue extends SubjectOptions {
   readonly compatibilityLevel?: CompatibilityLevel;
 }

@@ -26,7 +26,7 @@ export function compatibilityOf(image: RegistryImage, subject: string | null): C
   return configOf(image, subject).level;
 }
 
-/** Returns the level and the options of a subject. Each that it lacks is the global one. */
+/** Returns the level and the options of a subject. The global ones are the defaults. */
 export function configOf(
   { compatibility }: RegistryImage,
   subject: string | null,

@@ -100,7 +100,7 @@ function* compareDeclarations(
   }
 }
 
-/** A number may gain or lose a label, but it may not exchange one for another. */
+/** A numeric field may gain or lose a label, but it may not exchange one for another. */
 function compareLabels({ reader, writer }: Pair<DescField>): string | null {
   const isNumber = reader.message === undefined && encodingOf(reader) !== "bytes";
   const [read, written] = [labelOf(reader), labelOf(writer)];

@@ -8,7 +8,7 @@ import type { MechanismSettings, SaslSettings } from "./settings.ts";
 import { noUsers } from "./stored-users.ts";
 
 export interface SaslListenerPorts {
-  /** Null on a listener without stored users, such as a controller's. */
+  /** Null on a listener without stored users, such as a strict controller's. */
   readonly users: ScramUsers | null;
   /** The SCRAM mechanisms that decide which stored password PLAIN accepts. Default: none. */
   readonly enabledScram?: readonly ScramMechanism[];

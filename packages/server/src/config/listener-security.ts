@@ -52,7 +52,7 @@ export function isStrict(config: ServerConfig): boolean {
   return config.text("sordini.node.authentication") === "strict";
 }
 
-/** Returns whether the settings make a node prove that it is one, which Kafka does not. */
+/** Returns whether the settings require nodes to prove their identity. Kafka never does. */
 export function identifiesNodes(config: ServerConfig): boolean {
   return isStrict(config) || config.settings.has("sordini.node.principals");
 }

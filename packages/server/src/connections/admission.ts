@@ -50,7 +50,7 @@ export class SocketAdmission implements Admission {
     pools.pending.add(socket);
   }
 
-  /** Returns null, before the costly handshake, if the address is blocked or too fast. */
+  /** Returns null, before the costly handshake, if the address is blocked or exceeds a rate. */
   static start(socket: AdmittedSocket, pools: ConnectionPools): SocketAdmission | null {
     if (pools.quota.blocks(socket.host)) return null;
     const isWithinRate = pools.quota.countAttempt(socket.host);
