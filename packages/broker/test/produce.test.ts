@@ -312,11 +312,19 @@ describe("memory is bounded", () => {
     const batch = batchOf(["a"]);
     const padded = new Uint8Array(4 << 20);
     padded.set(batch);
-    const sent = cluster.at(1).sendBatches(flights, padded.subarray(0, batch.length));
-    expect(cluster.broker(1).api.canAccept(callerAt("test"))).toBe(false);
-    await cluster.time.settle();
-    expect(sent.responses).toMatchObject([{ baseOffset: 0 }]);
-    expect(cluster.broker(1).api.canAccept(callerAt("test"))).toBe(true);
+    const { api } = cluster.broker(1);
+    const partitions = [{ ...flights, leaderEpoch: -1, batches: padded.subarray(0, batch.length) }];
+    const responses: unknown[] = [];
+    for (const caller of [callerAt("test"), { ...callerAt("test"), principal: "User:alice" }]) {
+      void api.produce(
+        { acks: -1, partitions, onResult: (_, result) => responses.push(result) },
+        { ...callFrom("test"), caller },
+      );
+      expect(api.canAccept(caller)).toBe(false);
+      await cluster.time.settle();
+      expect(api.canAccept(caller)).toBe(true);
+    }
+    expect(responses).toMatchObject([{ baseOffset: 0 }, { baseOffset: 1 }]);
   });
 
   test("one caller cannot use all of it, so others can still produce", async () => {

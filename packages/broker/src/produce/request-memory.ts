@@ -1,4 +1,5 @@
 import type { Budget } from "@sordini/base";
+import { callerIdOf } from "../admission/caller.ts";
 import type { ProduceDone, ProduceRequest } from "../api.ts";
 import { pooledBufferBytesMax } from "../limits.ts";
 
@@ -28,8 +29,8 @@ export function withRequestMemory(
     const bytes = waitingCount === 0 ? 0 : Math.max(0, bufferBytes - waitingBytes);
     const change = bytes - chargedBytes;
     chargedBytes = bytes;
-    if (change < 0) budget.release(caller.address, -change);
-    else budget.acquire(caller.address, change);
+    if (change < 0) budget.release(callerIdOf(caller), -change);
+    else budget.acquire(callerIdOf(caller), change);
   };
   produce((index, result) => {
     waitingCount -= 1;
