@@ -12,6 +12,7 @@ import { assert, type LogSink } from "@sordini/base";
 import {
   type Admission,
   authenticationService,
+  deferDestroy,
   delegated,
   type GrpcCall,
   type Handlers,
@@ -218,6 +219,7 @@ export class GrpcServer {
   #onSession(session: ServerHttp2Session): void {
     const accepted = this.#accepted;
     assert(accepted !== null, "grpc-js creates each session synchronously in injectConnection");
+    deferDestroy(session);
     const connection = new Connection(session, this.#budgets, accepted);
     const { sasl } = accepted.identity;
     if (sasl !== null) this.#bySaslSession.set(sasl, connection);

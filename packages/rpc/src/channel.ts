@@ -2,6 +2,7 @@ import { type ChannelOptions, Client, credentials } from "@grpc/grpc-js";
 import { type Endpoint, formatEndpoint } from "@sordini/base";
 import type { ClientSecurity } from "@sordini/security";
 import { channelOptions } from "./channel-options.ts";
+import { needsDeferredDestroy } from "./deno-sessions.ts";
 import { SecureCredentials } from "./secure/credentials.ts";
 import type { CertificateCheck } from "./secure/tls-handshake.ts";
 
@@ -33,7 +34,8 @@ export function openChannel(endpoint: Endpoint, options: OpenChannelOptions = {}
   const { tls = false, sasl } = security;
   const address = formatEndpoint(via);
   const allOptions = { ...channelOptions, ...grpcOptions };
-  if (tls === false && sasl === undefined) {
+  // The workaround for Deno needs each socket, which only our own credentials receive.
+  if (tls === false && sasl === undefined && !needsDeferredDestroy) {
     return new Client(address, credentials.createInsecure(), allOptions);
   }
   const secure: SecureCredentials = new SecureCredentials({

@@ -8,6 +8,7 @@ export * from "./channel.ts";
 export { connectionService } from "./connection-service.ts";
 export { channelOptions } from "./channel-options.ts";
 export * from "./delegation.ts";
+export { deferDestroy } from "./deno-sessions.ts";
 export { readDescriptorSet } from "./descriptors.ts";
 export {
   endWithFailure,

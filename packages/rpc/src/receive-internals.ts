@@ -101,6 +101,7 @@ function readIntoSharedBuffer(
   return true;
 }
 
-function symbolOf(owner: object, name: string): symbol | undefined {
+/** Finds the key of a private field by the symbol's description. */
+export function symbolOf(owner: object, name: string): symbol | undefined {
   return Object.getOwnPropertySymbols(owner).find(({ description }) => description === name);
 }

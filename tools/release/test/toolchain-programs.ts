@@ -80,6 +80,8 @@ async function useSecurity() {
     await client.admin().createTopics([{ name: "orders" }]);
     assert.equal((await client.producer().send("orders", { value: "x" })).offset, 0);
     await assert.rejects(client.admin().createTopics([{ name: "other" }]), SordiniError);
+    // The client's idle TLS connections receive a GOAWAY frame.
+    assert.equal(await cluster.node(1).stop(), 0);
   } finally {
     await client.close();
     await cluster.close();
@@ -136,11 +138,10 @@ cluster.faults.heal();
 while ((await leader()) === first) await sleep(20);
 assert.match(await (await fetch(cluster.node(first).httpUrl + "/metrics")).text(), /^sordini_/m);
 await client.close();
-const code = await cluster.node(first).stop();
+assert.equal(await cluster.node(first).stop(), 0);
 await cluster.node(first).start();
-// Deno 2.9 fails an assertion of its own HTTP/2 library here (docs/start/toolchains.md).
-const log = globalThis.Deno?.readTextFileSync(cluster.node(first).logFile) ?? "";
-if (!log.includes("find_stream_on_goaway_func")) assert.equal(code, 0);
+// The other nodes must have survived the GOAWAY frames of that shutdown.
+assert.deepEqual(cluster.nodes.map((node) => node.lastExit), [null, null, null]);
 await cluster.close();
 console.log("passed");
 `;

@@ -180,7 +180,9 @@ test.each(nightly("Bun"))("%s installs the packages, and runs them", async (name
 });
 
 test.each(nightly("Deno"))("%s runs the packages that npm has installed", (name) => {
-  expect(project.runCleanly(tool(name), "run", "-A", "app.mjs")).toBe("passed\n");
-  expect(project.runCleanly(tool(name), "run", "-A", "failover.mjs")).toBe("passed\n");
+  // With these variables, glibc overwrites freed memory, so a use after free crashes reliably.
+  const deno = ["MALLOC_PERTURB_=165", "GLIBC_TUNABLES=glibc.malloc.tcache_count=0", tool(name)];
+  expect(project.runCleanly("env", ...deno, "run", "-A", "app.mjs")).toBe("passed\n");
+  expect(project.runCleanly("env", ...deno, "run", "-A", "failover.mjs")).toBe("passed\n");
   checkCli(project, tool(name), "run", "-A", "node_modules/sordini/lib/sordini.js");
 });

@@ -12,6 +12,7 @@ import {
 } from "@grpc/grpc-js";
 import { authenticationService } from "../authentication-service.ts";
 import { wasNeverConnected } from "../call-error.ts";
+import { withDeferredDestroy } from "../deno-sessions.ts";
 import { ConnectError, notSentStatus } from "../security-problem.ts";
 import type { ConnectionLogin, LoginOptions } from "./login.ts";
 import type { HandshakeOptions } from "./tls-handshake.ts";
@@ -116,12 +117,12 @@ class Connector implements experimental.SecureConnector {
       const { ConnectionLogin } = await import("./login.ts");
       this.#login = new ConnectionLogin(tcpSocket, login);
     }
-    if (tls === null) return { socket: tcpSocket, secure: false };
+    if (tls === null) return { socket: withDeferredDestroy(tcpSocket), secure: false };
     const { startTls } = await import("./tls-handshake.ts");
     const socket = await startTls(tcpSocket, tls, (error) => {
       this.handshakeError = error;
     });
-    return { socket, secure: true };
+    return { socket: withDeferredDestroy(socket), secure: true };
   }
 
   getCallCredentials(): CallCredentials {
