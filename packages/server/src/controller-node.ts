@@ -122,7 +122,7 @@ export class ControllerNode {
     const listeners = await openListeners(config.controllerListeners, {
       listenerContext,
       audienceOf: () => "peers",
-      controller: { hasAuthorizer: config.acls !== undefined },
+      controller: { enforcesAcls: config.acls !== undefined && !config.acls.isAuditOnly },
     }).catch(async (error: unknown) => {
       await opened.store.close();
       transport.close();

@@ -1,8 +1,8 @@
-import type { LogSink } from "@sordini/base";
+import { anonymousPrincipal, type LogSink } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
-import { checkCallingNode, type NodePolicy } from "@sordini/security";
+import { checkCallingNode, type NodePolicy, principalOf } from "@sordini/security";
 import { requiresAuthentication } from "./config/listener-security.ts";
 import { isLoopback } from "./config/machine.ts";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -30,7 +30,7 @@ export interface ListenOptions {
   readonly listenerContext: ListenerContext;
   readonly audienceOf: (listener: Listener) => Audience;
   /** Set for a controller's listeners, which also serve Kafka's admin clients (KIP-919). */
-  readonly controller?: { readonly hasAuthorizer: boolean };
+  readonly controller?: { readonly enforcesAcls: boolean };
 }
 
 /**
@@ -126,8 +126,9 @@ function withSecurity(serveProtocols: Serve, listener: string, context: Listener
 }
 
 /**
- * Without an authorizer, an admin client of a controller can do what a node can. It must then pass
- * the same check, or it would bypass `sordini.node.principals`.
+ * Unless ACLs are enforced, an admin client of a controller can do what a node can. It must then
+ * pass the same check, or it would bypass `sordini.node.principals`. So must an anonymous client
+ * of a strict node, because `super.users` often lists User:ANONYMOUS for another listener.
  */
 function createKafkaServer(
   listener: string,
@@ -135,15 +136,19 @@ function createKafkaServer(
 ): LazyKafkaServer {
   const policy = listenerContext.nodes.policyOf(listener);
   const options = { listener, ...listenerContext };
-  if (controller?.hasAuthorizer !== false || policy === null) return new LazyKafkaServer(options);
+  if (controller === undefined || policy === null) return new LazyKafkaServer(options);
+  const isStrict = policy.hasClusterAction === undefined;
   return new LazyKafkaServer({
     ...options,
     checkIdentity(identity) {
+      const lacksPrincipal = isStrict && principalOf(identity) === anonymousPrincipal;
+      if (controller.enforcesAcls && !lacksPrincipal) return null;
       // Only ACLs depend on the address.
       const caller = { identity, address: "" };
       const reason = checkCallingNode(caller, { role: null, nodeId: null }, policy);
       return (
-        reason && `Without authorizer.class.name, this controller serves only nodes. ${reason}`
+        reason &&
+        `Without a principal and enforced ACLs, this controller serves only nodes. ${reason}`
       );
     },
   });

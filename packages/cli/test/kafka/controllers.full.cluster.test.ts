@@ -80,7 +80,18 @@ test("the check needs a login and the permissions", async () => {
   expect(await check(1, impatient)).toContain("check security.protocol");
 });
 
-test("without an authorizer, a listener that admits only nodes refuses other clients", async () => {
+const authorizer = {
+  "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+};
+
+test.each([
+  ["there is no authorizer", {}],
+  ["ACLs are only audited", { ...authorizer, "sordini.acl.audit.only": "true" }],
+  [
+    "they are anonymous",
+    { ...authorizer, "super.users": "User:ANONYMOUS", "ssl.client.auth": "none" },
+  ],
+])("a listener that admits only nodes refuses other clients if %s", async (_, settings) => {
   const ca = await createCa();
   const storesOf = ({ key, cert }: CertificateAndKey) => ({
     "ssl.keystore.type": "PEM",
@@ -94,6 +105,7 @@ test("without an authorizer, a listener that admits only nodes refuses other cli
     ...own,
     "listener.security.protocol.map": "CONTROLLER:SSL",
     "ssl.client.auth": "required",
+    ...settings,
   });
   const tls = { "security.protocol": "SSL" };
   expect(await check(1, { ...tls, ...own })).toMatch(/LeaderId: +1/);

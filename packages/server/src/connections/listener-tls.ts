@@ -1,6 +1,7 @@
 import { type LogSink, type Millis, usesTls } from "@sordini/base";
 import type { ScopedSettings } from "@sordini/configs";
 import type * as Tls from "@sordini/security/tls";
+import { javaSystemProperty } from "../config/environment.ts";
 import { httpListenerName } from "../config/http.ts";
 import {
   clientAuthOf,
@@ -175,7 +176,10 @@ export class ListenerTls {
     }
     const reason = checkStores(keyStore, { settings, clientAuth });
     if (reason !== null) {
-      if (isStrict(this.#config)) throw new tls.TlsConfigError(reason);
+      // With this property, Kafka would trust only that store, and not the public CAs.
+      const javaStore = javaSystemProperty(process.env, "javax.net.ssl.trustStore");
+      const trustsMore = javaStore !== undefined && keyStore.current().key !== undefined;
+      if (isStrict(this.#config) || trustsMore) throw new tls.TlsConfigError(reason);
       this.#warnings.warn("The TLS settings of a listener are incomplete", {
         listener: name,
         reason,

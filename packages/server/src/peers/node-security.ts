@@ -10,6 +10,7 @@ import {
   type SaslOptions,
 } from "@sordini/security";
 import { parsePrincipals } from "../config/acl-settings.ts";
+import { internalListenerName } from "../config/internal-listener.ts";
 import {
   identifiesNodes,
   requiresAuthentication,
@@ -40,7 +41,7 @@ interface Credentials {
 
 /** Adds what only the code that starts the node needs. */
 export interface OpenNodeSecurity extends NodeSecurity {
-  /** Whether only the strict rules apply on at least one listener. */
+  /** Whether the settings or a certificate ask for the strict rules on at least one listener. */
   readonly hasStrictListener: boolean;
   /** Provides the ACLs for the listeners of a role. Until then, only super users pass. */
   useMetadata(role: NodeRole, metadata: NodeMetadata): void;
@@ -65,6 +66,7 @@ export async function openNodeSecurity(
   const dialing = new Map<NodeRole, Credentials>();
   const policies = new Map<string, Omit<NodePolicy, "acceptsPlaintext">>();
   const metadata = new Map<NodeRole, NodeMetadata>();
+  let hasStrictListener = false;
   for (const peerListener of peerListenersOf(config)) {
     const { listener, role, dialingRoles } = peerListener;
     if (config.security.protocolOf(listener) === "PLAINTEXT") continue;
@@ -72,10 +74,12 @@ export async function openNodeSecurity(
     const certificates = await loadCertificates(peerListener, opening);
     const login = isDialed ? await nodeLoginOf(config, peerListener, warnings) : undefined;
     const isStrict = identifiesNodes(config) || certificates?.ownIdentity().isCertified === true;
-    if (!isStrict) warnIfClientsPass(listener, opening);
+    hasStrictListener ||= isStrict;
+    const admitsOnlyNodes = isStrict || wouldBypassLogins(config, listener);
+    if (!admitsOnlyNodes) warnIfClientsPass(listener, opening);
     policies.set(listener, {
       principals: nodePrincipalsOf(config, listener, certificates),
-      hasClusterAction: isStrict
+      hasClusterAction: admitsOnlyNodes
         ? undefined
         : (caller) => hasClusterAction({ ...caller, listener }, config, metadata.get(role)),
     });
@@ -85,7 +89,7 @@ export async function openNodeSecurity(
   }
   const grpcOptions = { "grpc.primary_user_agent": `sordini-node-${config.nodeId}` };
   return {
-    hasStrictListener: [...policies.values()].some((each) => each.hasClusterAction === undefined),
+    hasStrictListener,
     useMetadata: (role, view) => void metadata.set(role, view),
     checkOwnCertificate: (role) => dialing.get(role)?.certificates?.checkOwn() ?? null,
     channelTo(expected) {
@@ -99,6 +103,12 @@ export async function openNodeSecurity(
       return { ...policy, acceptsPlaintext: tls.acceptsPlaintext(listener) };
     },
   };
+}
+
+/** Kafka has no INTER.BROKER listener, so anonymous callers must gain nothing from it. */
+function wouldBypassLogins(config: ServerConfig, listener: string): boolean {
+  if (listener !== internalListenerName || requiresAuthentication(config, listener)) return false;
+  return config.brokerListeners.every(({ name }) => requiresAuthentication(config, name));
 }
 
 /** Applies Kafka's rule. Audit-only mode is for clients, so it admits no node. */

@@ -16,7 +16,11 @@ import { closed, nextReply, TlsListener } from "./tls-listener.ts";
 const ignore = (): void => undefined;
 
 /** Opens a real listener, whose broker can only answer ApiVersions. */
-async function openListener(protocol: string, audience: Audience) {
+async function openListener(
+  protocol: string,
+  audience: Audience,
+  hasClusterAction?: () => boolean,
+) {
   const files = new TlsListener();
   const config = files.configOf({
     "listener.security.protocol.map": `CLIENT:${protocol},CONTROLLER:SSL`,
@@ -26,7 +30,7 @@ async function openListener(protocol: string, audience: Audience) {
   });
   const log = { ...silentLog, warn: vi.fn() };
   const tls = await ListenerTls.open(config, log);
-  const policy = { principals: new Set<string>(), acceptsPlaintext: false };
+  const policy = { principals: new Set<string>(), acceptsPlaintext: false, hasClusterAction };
   const nodes = { channelTo: () => ({}), policyOf: () => policy };
   const context = createListenerContext(config, { log, audit: disabledAudit, tls, nodes });
   await context.sasl.prepareBrokerListeners("AAAAAAAAAAAAAAAAAAAAAQ");
@@ -99,6 +103,19 @@ describe.each([
     await expectClosedAtLimit();
   });
 });
+
+test.each([
+  [false, [1, 0]],
+  [true, [0, 1]],
+])(
+  "ClusterAction (%s) decides whether an anonymous peer is admitted",
+  async (isAllowed, counts) => {
+    const hasClusterAction = vi.fn(() => isAllowed);
+    const { context } = await openListener("SSL", "peers", hasClusterAction);
+    await expect.poll(() => hasClusterAction).toHaveBeenCalled();
+    expect([context.pending.count, context.peers.count]).toEqual(counts);
+  },
+);
 
 describe("Kafka's protocol", () => {
   const incompleteRequest = Buffer.concat([Buffer.from("00100000", "hex")], 512 << 10);

@@ -135,6 +135,15 @@ describe("a client on a listener between nodes", () => {
   });
 });
 
+test("INTER.BROKER refuses anonymous callers if all client listeners do", async () => {
+  const nodes = await open(unnamed, { ...protocols("SASL_SSL", "SSL"), "ssl.client.auth": "none" });
+  const policy = nodes.policyOf("INTER.BROKER");
+  const caller = { identity: { isEncrypted: true, certificate: null, sasl: null }, address: "a:1" };
+  const refusal = policy && checkCallingNode(caller, { role: "broker", nodeId: 2 }, policy);
+  expect(refusal).toMatch("no trusted certificate");
+  expect(nodes.hasStrictListener).toBe(false);
+});
+
 test("a broker needs credentials only for the controller in order to start", async () => {
   await open(unnamed, protocols("SASL_SSL", "PLAINTEXT"));
   await expect(open(unnamed, protocols("SASL_SSL"))).rejects.toThrow("set sasl.jaas.config");

@@ -120,6 +120,13 @@ test("without a trust store, a listener starts and trusts no private CA", async 
   expect(await listener.principalOf(node)).toBeNull();
 });
 
+test("the public CAs never replace a trust store that is named in Java's options", async () => {
+  vi.stubEnv("KAFKA_OPTS", "-Djavax.net.ssl.trustStore=private.jks");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const settings = { "ssl.client.auth": "required", "ssl.truststore.location": "" };
+  await expect(new TlsListener().open(settings)).rejects.toThrow("Set ssl.truststore.location");
+});
+
 describe("a certificate with the subject of its CA", async () => {
   const subject = certificatesOf(ca.cert)[0]?.subject;
   const forger = await createCa({ subject });
