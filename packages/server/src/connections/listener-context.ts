@@ -40,7 +40,7 @@ export interface ListenerContext {
 /** How this node proves its identity to other nodes, and checks theirs (docs/adr/0045). */
 export interface NodeSecurity {
   readonly channelTo: ChannelTo;
-  /** Returns null for a PLAINTEXT listener, on which every connection may act as a node. */
+  /** Returns null for a PLAINTEXT listener on which every connection may act as a node. */
   policyOf(listener: string): NodePolicy | null;
 }
 

@@ -69,7 +69,13 @@ export async function openNodeSecurity(
   let hasStrictListener = false;
   for (const peerListener of peerListenersOf(config)) {
     const { listener, role, dialingRoles } = peerListener;
-    if (config.security.protocolOf(listener) === "PLAINTEXT") continue;
+    const kafkaRule = (caller: NodeCaller) =>
+      hasClusterAction({ ...caller, listener }, config, metadata.get(role));
+    if (config.security.protocolOf(listener) === "PLAINTEXT") {
+      const policy = { principals: new Set<string>(), hasClusterAction: kafkaRule };
+      if (wouldBypassAcls(config, listener)) policies.set(listener, policy);
+      continue;
+    }
     const isDialed = dialingRoles.length > 0;
     const certificates = await loadCertificates(peerListener, opening);
     const login = isDialed ? await nodeLoginOf(config, peerListener, warnings) : undefined;
@@ -79,9 +85,7 @@ export async function openNodeSecurity(
     if (!admitsOnlyNodes) warnIfClientsPass(listener, opening);
     policies.set(listener, {
       principals: nodePrincipalsOf(config, listener, certificates),
-      hasClusterAction: admitsOnlyNodes
-        ? undefined
-        : (caller) => hasClusterAction({ ...caller, listener }, config, metadata.get(role)),
+      hasClusterAction: admitsOnlyNodes ? undefined : kafkaRule,
     });
     // Until every node accepts TLS, no node may use it.
     const isTooEarly = certificates !== undefined && migration === "accept-both";
@@ -98,7 +102,8 @@ export async function openNodeSecurity(
       return { security, checkCertificate: certificates?.checkFor(expected), grpcOptions };
     },
     policyOf(listener) {
-      if (config.security.protocolOf(listener) === "PLAINTEXT") return null;
+      if (config.security.protocolOf(listener) === "PLAINTEXT" && !policies.has(listener))
+        return null;
       const policy = policies.get(listener) ?? { principals: new Set<string>() };
       return { ...policy, acceptsPlaintext: tls.acceptsPlaintext(listener) };
     },
@@ -109,6 +114,15 @@ export async function openNodeSecurity(
 function wouldBypassLogins(config: ServerConfig, listener: string): boolean {
   if (listener !== internalListenerName || requiresAuthentication(config, listener)) return false;
   return config.brokerListeners.every(({ name }) => requiresAuthentication(config, name));
+}
+
+/** Next to a secure listener, a plaintext INTER.BROKER is open only while the ACLs allow that. */
+function wouldBypassAcls(
+  { acls, brokerListeners, security }: ServerConfig,
+  listener: string,
+): boolean {
+  if (listener !== internalListenerName || acls === undefined) return false;
+  return brokerListeners.some(({ name }) => security.protocolOf(name) !== "PLAINTEXT");
 }
 
 /** Applies Kafka's rule. Audit-only mode is for clients, so it admits no node. */

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { emptyImage } from "@sordini/metadata";
-import { checkCallingNode, type TlsOptions } from "@sordini/security";
+import { checkCallingNode, plaintextIdentity, type TlsOptions } from "@sordini/security";
 import type { CertificateAndKey } from "@sordini/security/certificates";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
@@ -154,6 +154,20 @@ describe("next to a secure listener and one named PLAINTEXT, brokers replicate",
     listeners: "PUBLIC://192.0.2.1:9094,PLAINTEXT://10.0.0.1:9092,CONTROLLER://10.0.0.1:9093",
     "listener.security.protocol.map": "PUBLIC:SASL_SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
   };
+
+  test("in plaintext only while the authorizer allows it", async () => {
+    const nodes = await open(unnamed, {
+      ...mixed,
+      "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+      "allow.everyone.if.no.acl.found": "true",
+    });
+    const policy = nodes.policyOf("INTER.BROKER");
+    const caller = { identity: plaintextIdentity, address: "10.0.0.2:1" };
+    const refusal = () => policy && checkCallingNode(caller, { role: "broker", nodeId: 2 }, policy);
+    expect(refusal()).toMatch("User:ANONYMOUS is not a node");
+    nodes.useMetadata("broker", { image: emptyImage, isCaughtUp: true });
+    expect(refusal()).toBeNull();
+  });
 
   test("in plaintext as in Kafka, on the interface of that listener", () => {
     const { security, internalListener } = configOf(mixed);
