@@ -120,7 +120,9 @@ function peerListener(
  */
 function endpointsOf(settings: ListenerSettings): readonly ListenerEndpoint[] {
   const { isBroker, listeners, advertised, controllerNames, controllerPort } = settings;
-  if (listeners !== null) return listeners;
+  if (listeners !== null) {
+    return listeners.filter(({ name }) => settings.isController || !controllerNames.includes(name));
+  }
   const found = advertised?.map((endpoint) => ({ ...endpoint, host: "0.0.0.0" }));
   const endpoints = found ?? (isBroker ? listenersDefault : []);
   const [name] = controllerNames;
@@ -171,9 +173,6 @@ function checkRoles(
     refuse(
       `no listener ${name} without process.roles=broker, unless it is in controller.listener.names`,
     );
-  }
-  if (!isController && controllers !== undefined) {
-    refuse(`no listener ${controllers.name} without process.roles=controller`);
   }
 }
 

@@ -21,7 +21,13 @@ import { readHttpConfig } from "./http.ts";
 import { withCertifiedHost, withHostsOf } from "./internal-listener.ts";
 import { ListenerConflict, type Listeners, resolveListeners } from "./listeners.ts";
 import { type Machine, thisMachine } from "./machine.ts";
-import { type Notice, noticesOfAdjusted, noticesOfSecurity, noticesOfVoters } from "./notices.ts";
+import {
+  type Notice,
+  noticesOfAdjusted,
+  noticesOfListeners,
+  noticesOfSecurity,
+  noticesOfVoters,
+} from "./notices.ts";
 import type { Property } from "./properties.ts";
 import { readSecurity, type SecurityConfig } from "./security.ts";
 import type { ServerConfig } from "./server-config.ts";
@@ -49,6 +55,7 @@ export function loadConfig(
   const notices = [
     ...noticesOfSettings([...latest.values()], config),
     ...noticesOfAdjusted(given, config),
+    ...noticesOfListeners(given, config),
     ...noticesOfVoters(config),
     ...noticesOfSecurity(given, config),
   ];

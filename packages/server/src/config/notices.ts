@@ -1,6 +1,6 @@
 import { usesSasl, usesTls } from "@sordini/base";
 import type { AclSettings } from "@sordini/broker";
-import { serverConfigs } from "@sordini/configs";
+import { parseListeners, serverConfigs } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
 import { isHttps } from "./http.ts";
 import type { ServerConfig } from "./server-config.ts";
@@ -23,6 +23,17 @@ export function noticesOfAdjusted(given: GivenSettings, config: ServerConfig): N
     const setting = `${key}=${unresolvedValue} (${source})`;
     return [{ level: "warn", message: `Using the nearest supported value ${used} for ${setting}` }];
   });
+}
+
+/** Warns about each controller listener of a broker-only node, which stays closed. */
+export function noticesOfListeners(given: GivenSettings, config: ServerConfig): Notice[] {
+  if (config.isController) return [];
+  return (given.parsed("listeners", parseListeners) ?? [])
+    .filter(({ name }) => !config.brokerListeners.some((listener) => listener.name === name))
+    .map(({ name }) => ({
+      level: "warn",
+      message: `Ignoring the listener ${name}, because process.roles does not include controller`,
+    }));
 }
 
 /** Warns when the voter list names this node at a port on which it does not listen. */

@@ -38,6 +38,15 @@ describe("listeners", () => {
     });
   });
 
+  test("a broker-only node leaves a controller listener closed, and warns", () => {
+    const { config, notices } = loadConfig(environmentProperties({ ...twoListeners, ...broker }));
+    expect(config.controllerListeners).toEqual([]);
+    expect(config.brokerListeners.map(({ name }) => name)).toEqual(["INSIDE", "OUTSIDE"]);
+    expect(notices.map(({ message }) => message)).toEqual([
+      "Ignoring the listener CONTROLLER, because process.roles does not include controller",
+    ]);
+  });
+
   test("advertised listeners bind all interfaces if listeners is not set", () => {
     const config = load({ ...broker, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://broker-4:9092" });
     expect(config.brokerListeners).toEqual([
@@ -216,11 +225,6 @@ describe("the error for conflicting settings names the setting to change", () =>
       "a protocol given twice",
       { ...broker, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "IN:PLAINTEXT,in:SSL" },
       "allowed: one protocol for each listener, found two for IN",
-    ],
-    [
-      "a broker-only node with a controller listener",
-      { ...broker, KAFKA_LISTENERS: "PLAINTEXT://a:1,CONTROLLER://a:2" },
-      "allowed: no listener CONTROLLER without process.roles=controller",
     ],
     [
       "a controller-only node with a client listener",

@@ -2,7 +2,7 @@ import { isInContainer } from "../container.ts";
 import { environmentProperties } from "../environment.ts";
 import type { Property } from "../properties.ts";
 import { apacheStores } from "./apache-stores.ts";
-import { bitnamiSasl } from "./bitnami-sasl.ts";
+import { bitnamiSasl, namesGeneratedJaasFile } from "./bitnami-sasl.ts";
 import { bitnamiTls } from "./bitnami-tls.ts";
 import { resolveBitnamiVariables } from "./bitnami-variables.ts";
 import { otherFileProperties } from "./config-files.ts";
@@ -42,9 +42,11 @@ export function applyImageConventions(input: ImageInput): Property[] {
     files,
     setting: (key) => given.findLast((each) => each.key === key && each.value.trim() !== ""),
   };
-  const ofBitnami = [...bitnamiTls.translate(visible), ...bitnamiSasl.translate(visible)];
+  const logins = bitnamiSasl.translate(visible);
+  const ofBitnami = [...bitnamiTls.translate(visible), ...logins];
+  const kept = direct.filter((each) => logins.length === 0 || !namesGeneratedJaasFile(each, files));
   // Bitnami's script yields to a variable that sets a key directly, whereas Apache's replaces it.
-  return [...fromFiles, ...ofBitnami, ...direct, ...apacheStores.translate(visible), ...overrides];
+  return [...fromFiles, ...ofBitnami, ...kept, ...apacheStores.translate(visible), ...overrides];
 }
 
 function mountedPropertiesOf({ configFile, environment, files }: ImageInput): Property[] {

@@ -2,7 +2,13 @@ import { parseList } from "@sordini/configs";
 import { ConfigError } from "../given-settings.ts";
 import type { Property } from "../properties.ts";
 import { findConfigFile } from "./bitnami-files.ts";
-import { type ConventionInput, type Convention, derived, type Variables } from "./convention.ts";
+import {
+  type ConventionInput,
+  type Convention,
+  derived,
+  type MountedFiles,
+  type Variables,
+} from "./convention.ts";
 
 interface Login {
   readonly user: string;
@@ -63,6 +69,15 @@ export const bitnamiSasl: Convention = {
     ];
   },
 };
+
+/**
+ * Returns whether the property names the JAAS file that Bitnami's image would generate from the
+ * variables or copy from its other directory. The derived settings take the place of that file.
+ */
+export function namesGeneratedJaasFile({ key, value }: Property, files: MountedFiles): boolean {
+  const generated = /^\/opt\/bitnami\/kafka\/conf(ig)?\/kafka_jaas\.conf$/;
+  return key === "sordini.sasl.jaas.file" && generated.test(value) && !files.exists(value);
+}
 
 function loginOf(names: LoginVariables, variables: Variables): Login | undefined {
   const user = variables[names.user];

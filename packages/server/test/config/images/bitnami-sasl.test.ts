@@ -55,6 +55,18 @@ test("no user is stored if only PLAIN is enabled, so a removed user cannot log i
   expect(await readInitialUsers(config)).toEqual([]);
 });
 
+test("KAFKA_OPTS may name the JAAS file that Bitnami's image generates or copies", () => {
+  const fileFor = (path: string, files = {}) => {
+    const options = { KAFKA_OPTS: `-Djava.security.auth.login.config=${path}` };
+    const loaded = loadInImage({ ...variables, ...options }, files);
+    return valuesOn(loaded, "CONTROLLER", ["sordini.sasl.jaas.file"])[0];
+  };
+  const mounted = "/bitnami/kafka/config/kafka_jaas.conf";
+  expect(fileFor(`/opt${mounted}`)).toBeNull();
+  expect(fileFor(`/opt${mounted}`, { [mounted]: "" })).toBe(mounted);
+  expect(fileFor("/etc/missing.conf")).toBe("/etc/missing.conf");
+});
+
 test("a mounted JAAS file replaces the entries for the variables", () => {
   const path = "/opt/bitnami/kafka/config/kafka_jaas.conf";
   const loaded = loadInImage(variables, { [path]: "" });
