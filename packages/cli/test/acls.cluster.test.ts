@@ -57,6 +57,43 @@ async function rowsOf(line: string): Promise<string[]> {
   return lines.slice(1);
 }
 
+describe("sordini kafka acls", () => {
+  const acls = (flags: string) =>
+    run(`kafka acls --bootstrap-server ${cluster.bootstrap} ${flags}`);
+
+  test("adds, lists and removes ACLs with Kafka's flags", async () => {
+    await acls("--add --allow-principal User:app --producer --consumer --topic jobs --group app");
+    const denial = "--deny-principal User:eve --deny-host 10.0.0.1 --operation DescribeConfigs";
+    await acls(`--add ${denial} --topic jo --resource-pattern-type PREFIXED`);
+    const matching = "--topic jobs --resource-pattern-type match";
+    expect((await acls(`--list --principal User:eve ${matching}`)).lines).toEqual([
+      "ACLs for principal `User:eve`",
+      "Current ACLs for resource " +
+        "`ResourcePattern(resourceType=TOPIC, name=jo, patternType=PREFIXED)`:",
+      "(principal=User:eve, host=10.0.0.1, operation=DESCRIBE_CONFIGS, permissionType=DENY)",
+    ]);
+
+    await acls("--remove --force --allow-principal User:app --producer --topic jobs --group app");
+    await acls("--remove --force --topic jo --resource-pattern-type any");
+    expect(await rowsOf("acl list")).toEqual([
+      "allow User:app read group:app literal *",
+      "allow User:app read topic:jobs literal *",
+    ]);
+  });
+
+  test.each([
+    ["--add --topic jobs", "--allow-principal or --deny-principal"],
+    ["--add --allow-principal User:app --group app --operation Write", "only supports"],
+    ["--remove --topic jobs", "Add --force"],
+    ["--remove --force", "at least one resource"],
+    ["--remove --force --topic jobs --principal User:app", "can't be used with"],
+  ])("refuses %s", async (flags, message) => {
+    const { exitCode, stderr } = await acls(flags);
+    expect(stderr).toContain(message);
+    expect(exitCode).toBe(1);
+  });
+});
+
 describe("sordini acl", () => {
   test("allow creates the sets of kafka-acls.sh, and list shows what applies", async () => {
     await rowsOf("acl allow etl --producer --topic etl. --transactional-id etl. --prefixed");

@@ -21,6 +21,11 @@ export const kafkaTools: readonly ToolEntry[] = [
     load: () => import("./configs/tool.ts"),
   },
   {
+    name: "acls",
+    summary: "Add, remove and list ACLs.",
+    load: () => import("./acls/tool.ts"),
+  },
+  {
     name: "cluster",
     summary: "Show the cluster's id and brokers, or unregister one.",
     load: () => import("./cluster.ts"),

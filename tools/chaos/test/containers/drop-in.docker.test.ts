@@ -39,7 +39,8 @@ describe.skipIf(!(await hasEngineFor("the drop-in image")))("in place of Kafka's
     expect(await shell(`kafka-broker-api-versions.sh ${server}`)).toMatch(
       /^localhost:9092 \(id: 1/,
     );
-    await expect(shell("kafka-acls --list")).rejects.toThrow("Use `sordini acl`");
+    await expect(shell("kafka-log-dirs")).rejects.toThrow("Use `sordini cluster log-dirs`");
+    expect(await shell("kafka-acls --help")).toContain("--allow-principal");
 
     await shell('nc -z "$(hostname -i)" 9092');
     await expect(shell("nc -zv localhost 1 -w 5")).rejects.toThrow("cannot connect");
@@ -92,6 +93,16 @@ describe.skipIf(!(await hasEngineFor("the drop-in image")))("in place of Kafka's
       ./configure && ./launch`;
     const { shell } = await start(["--env", "CLUSTER_ID=test-cluster"], ["bash", "-c", steps]);
     expect(await shell(`kafka-cluster cluster-id ${server}`)).toBe("Cluster ID: test-cluster");
+  });
+
+  test("an init container writes secrets, renders the settings and formats", async () => {
+    const steps = `
+      touch /etc/kafka/secrets/password /etc/kafka/jaas.conf /opt/kafka/config/admin.properties
+      dub template /etc/confluent/docker/kafka.properties.template /etc/kafka/kafka.properties
+      kafka-storage format -t prepared -c /etc/kafka/kafka.properties`;
+    const run = (script: string) => docker("run", "--rm", imageName, "bash", "-ec", script);
+    expect(await run(steps)).toContain("Formatting");
+    await expect(run("dub template own.template own")).rejects.toThrow("supports only");
   });
 
   test.each(["/tmp/kraft-combined-logs", "/var/lib/kafka", "/bitnami/kafka"])(
