@@ -59,7 +59,37 @@ export function isMistakenForSelfSigned(
   const now = new Date();
   const isCurrent = (each: X509Certificate) => each.validFromDate <= now && now <= each.validToDate;
   if (!isCurrent(leaf) || !allowsUsage(leaf, usage)) return false;
-  return trusted.some((issuer) => issuer.ca && isCurrent(issuer) && signs(issuer, leaf));
+  const issuer = trusted.find((each) => each.ca && isCurrent(each) && signs(each, leaf));
+  return issuer !== undefined && hasStrongSignature(leaf) && [leaf, issuer].every(hasStrongKey);
+}
+
+/** Matches the start of an AlgorithmIdentifier's contents, as DER in hexadecimal. */
+const strongSignatures = [
+  /^06092a864886f70d01010[b-e]/, // RSA with SHA-2
+  /^06092a864886f70d01010a30..a0..30..06096086480165030402/, // RSA-PSS with SHA-2 or SHA-3
+  /^06082a8648ce3d0403/, // ECDSA with SHA-2
+  /^06096086480165030403/, // DSA with SHA-2, and NIST's later algorithms
+  /^06032b657[01]/, // Ed25519 and Ed448
+];
+
+/** `verify` also accepts MD5 and SHA-1, and Node names the algorithm only since version 24.9. */
+function hasStrongSignature({ raw }: X509Certificate): boolean {
+  const contentsAt = (offset: number) => {
+    const first = raw.readUInt8(offset + 1);
+    const start = offset + 2 + Math.max(0, first - 0x80);
+    const lengthBytes = first < 0x80 ? [first] : [...raw.subarray(offset + 2, start)];
+    return { start, end: start + lengthBytes.reduce((sum, byte) => sum * 256 + byte, 0) };
+  };
+  const signedPart = contentsAt(contentsAt(0).start);
+  const { start, end } = contentsAt(signedPart.end);
+  return strongSignatures.some((pattern) => pattern.test(raw.toString("hex", start, end)));
+}
+
+/** Java's minimum for RSA and DSA keys. */
+const modulusBitsMin = 1024;
+
+function hasStrongKey({ publicKey }: X509Certificate): boolean {
+  return (publicKey.asymmetricKeyDetails?.modulusLength ?? modulusBitsMin) >= modulusBitsMin;
 }
 
 /** Parses the certificates in a PEM text, and ignores anything else in it. */

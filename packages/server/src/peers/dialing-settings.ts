@@ -1,4 +1,6 @@
+import { existsSync } from "node:fs";
 import type { ScopedSettings } from "@sordini/configs";
+import { javaSystemProperty } from "../config/environment.ts";
 
 /** The keys that replace a listener's key store when this node connects. Null means "unset". */
 const replacements = new Map([
@@ -22,5 +24,36 @@ export function dialingSettingsOf(settings: ScopedSettings): ScopedSettings {
     isGiven: (key) => !isUnset(key) && settings.isGiven(keyFor(key)),
     isPrefixed: (key) => !isUnset(key) && settings.isPrefixed(keyFor(key)),
     describe: (key) => settings.describe(keyFor(key)),
+  };
+}
+
+const javaProperties = new Map([
+  ["ssl.truststore.location", "javax.net.ssl.trustStore"],
+  ["ssl.truststore.password", "javax.net.ssl.trustStorePassword"],
+]);
+
+/**
+ * Adds the trust store in the options for Kafka's JVM to settings that have none. As in Java, the
+ * public CAs apply if that file does not exist.
+ */
+export function withJavaTrustStore(
+  settings: ScopedSettings,
+  environment: NodeJS.ProcessEnv,
+): ScopedSettings {
+  const ownKeys = ["ssl.truststore.location", "ssl.truststore.certificates"];
+  if (ownKeys.some((key) => settings.optional(key))) return settings;
+  const store = javaSystemProperty(environment, "javax.net.ssl.trustStore");
+  if (store === undefined || !existsSync(store.value)) return settings;
+  return {
+    ...settings,
+    optional(key) {
+      const name = javaProperties.get(key);
+      if (name === undefined) return settings.optional(key);
+      return javaSystemProperty(environment, name)?.value ?? null;
+    },
+    describe(key) {
+      const name = javaProperties.get(key);
+      return name === undefined ? settings.describe(key) : `-D${name} (${store.source})`;
+    },
   };
 }

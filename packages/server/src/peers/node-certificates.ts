@@ -44,7 +44,7 @@ export interface NodeCertificatesOptions {
   readonly host: string | null;
   /** The listener's own stores. */
   readonly accepting: KeyStore;
-  /** The stores for connecting, which differ if `sordini.node.keystore.location` is set. */
+  /** The stores for connecting, which `sordini.node.keystore.*` or Java's options may name. */
   readonly dialing: KeyStore;
   readonly warnings: Pick<LogSink, "warn">;
 }
@@ -77,7 +77,7 @@ export async function openNodeCertificates(
   if (wrongClaim !== null) throw new TlsConfigError(wrongClaim);
   const isStrict = identifiesNodes(config) || nodeIn(dialing.current()) !== null;
   if (isStrict && config.security.protocolOf(listener) === "SSL") {
-    validateMutualTls(dialing.current(), settings);
+    validateMutualTls(current(), settings);
   }
 
   const verifyHostname = verifiesHosts(settings);
@@ -180,7 +180,7 @@ function checkClaims(
   return problems.find((problem) => problem !== null) ?? null;
 }
 
-function validateMutualTls(dialing: KeyMaterial, settings: ScopedSettings): void {
+function validateMutualTls({ accepting, dialing }: NodeStores, settings: ScopedSettings): void {
   const certificate = leafOf(dialing);
   if (certificate === undefined) {
     throw new TlsConfigError(
@@ -188,7 +188,7 @@ function validateMutualTls(dialing: KeyMaterial, settings: ScopedSettings): void
         `${settings.describe("ssl.keystore.location")}; \`sordini certs\` can create the file.`,
     );
   }
-  if (dialing.ca === undefined) {
+  if (accepting.ca === undefined) {
     throw new TlsConfigError(
       "Without a trust store, any public CA could vouch for a node. Set " +
         `${settings.describe("ssl.truststore.location")}.`,

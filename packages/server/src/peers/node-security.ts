@@ -10,7 +10,6 @@ import {
   type SaslOptions,
 } from "@sordini/security";
 import { parsePrincipals } from "../config/acl-settings.ts";
-import { internalListenerName } from "../config/internal-listener.ts";
 import {
   identifiesNodes,
   requiresAuthentication,
@@ -21,7 +20,8 @@ import type { NodeSecurity } from "../connections/listener-context.ts";
 import type { ListenerTls } from "../connections/listener-tls.ts";
 import type { NodeMetadata } from "../http/served-node.ts";
 import { ServerError } from "../server-error.ts";
-import { dialingSettingsOf } from "./dialing-settings.ts";
+import { dialingSettingsOf, withJavaTrustStore } from "./dialing-settings.ts";
+import { nodeAccessOf } from "./node-access.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
 import { nodeLoginOf } from "./node-login.ts";
 
@@ -71,22 +71,19 @@ export async function openNodeSecurity(
     const { listener, role, dialingRoles } = peerListener;
     const kafkaRule = (caller: NodeCaller) =>
       hasClusterAction({ ...caller, listener }, config, metadata.get(role));
-    if (config.security.protocolOf(listener) === "PLAINTEXT") {
-      const policy = { principals: new Set<string>(), hasClusterAction: kafkaRule };
-      if (wouldBypassAcls(config, listener)) policies.set(listener, policy);
-      continue;
-    }
-    const isDialed = dialingRoles.length > 0;
     const certificates = await loadCertificates(peerListener, opening);
-    const login = isDialed ? await nodeLoginOf(config, peerListener, warnings) : undefined;
     const isStrict = identifiesNodes(config) || certificates?.ownIdentity().isCertified === true;
-    hasStrictListener ||= isStrict;
-    const admitsOnlyNodes = isStrict || wouldBypassLogins(config, listener);
-    if (!admitsOnlyNodes) warnIfClientsPass(listener, opening);
+    const access = nodeAccessOf(config, listener, { isStrict });
+    if (access === "anyone") continue;
     policies.set(listener, {
       principals: nodePrincipalsOf(config, listener, certificates),
-      hasClusterAction: admitsOnlyNodes ? undefined : kafkaRule,
+      hasClusterAction: access === "nodes" ? undefined : kafkaRule,
     });
+    if (config.security.protocolOf(listener) === "PLAINTEXT") continue;
+    const isDialed = dialingRoles.length > 0;
+    const login = isDialed ? await nodeLoginOf(config, peerListener, warnings) : undefined;
+    hasStrictListener ||= isStrict;
+    if (access === "clusterAction") warnIfClientsPass(listener, opening);
     // Until every node accepts TLS, no node may use it.
     const isTooEarly = certificates !== undefined && migration === "accept-both";
     if (isDialed && !isTooEarly) dialing.set(role, { certificates, login });
@@ -108,21 +105,6 @@ export async function openNodeSecurity(
       return { ...policy, acceptsPlaintext: tls.acceptsPlaintext(listener) };
     },
   };
-}
-
-/** Kafka has no INTER.BROKER listener, so anonymous callers must gain nothing from it. */
-function wouldBypassLogins(config: ServerConfig, listener: string): boolean {
-  if (listener !== internalListenerName || requiresAuthentication(config, listener)) return false;
-  return config.brokerListeners.every(({ name }) => requiresAuthentication(config, name));
-}
-
-/** Next to a secure listener, a plaintext INTER.BROKER is open only while the ACLs allow that. */
-function wouldBypassAcls(
-  { acls, brokerListeners, security }: ServerConfig,
-  listener: string,
-): boolean {
-  if (listener !== internalListenerName || acls === undefined) return false;
-  return brokerListeners.some(({ name }) => security.protocolOf(name) !== "PLAINTEXT");
 }
 
 /** Applies Kafka's rule. Audit-only mode is for clients, so it admits no node. */
@@ -178,7 +160,7 @@ async function loadCertificates(
   const accepting = tls.keyStoreOf(listener);
   if (accepting === null) return undefined;
   const { openNodeCertificates, TlsConfigError } = await import("./node-certificates.ts");
-  const settings = config.security.forListener(listener);
+  const settings = withJavaTrustStore(config.security.forListener(listener), process.env);
   try {
     return await openNodeCertificates({
       config,

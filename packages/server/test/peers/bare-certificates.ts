@@ -11,12 +11,18 @@ interface BareOptions {
   readonly subject?: string;
   readonly usage?: "serverAuth" | "clientAuth" | "codeSigning";
   readonly notAfter?: Date;
+  readonly hash?: string;
 }
 
 /** Issues a certificate for 127.0.0.1 without key identifiers, as Kafka's guide does. */
 export async function bareCertificate(
   ca: CertificateAndKey,
-  { subject, usage, notAfter = new Date(Date.now() + 86_400_000) }: BareOptions = {},
+  {
+    subject,
+    usage,
+    hash = "SHA-256",
+    notAfter = new Date(Date.now() + 86_400_000),
+  }: BareOptions = {},
 ): Promise<CertificateAndKey> {
   const issuer = new x509.X509Certificate(ca.cert).subjectName;
   const caKey = createPrivateKey(ca.key).export({ type: "pkcs8", format: "der" });
@@ -26,7 +32,7 @@ export async function bareCertificate(
     issuer,
     publicKey: keys.publicKey,
     signingKey: await webcrypto.subtle.importKey("pkcs8", caKey, algorithm, false, ["sign"]),
-    signingAlgorithm: algorithm,
+    signingAlgorithm: { ...algorithm, hash },
     notBefore: new Date(Date.now() - 3_600_000),
     notAfter,
     extensions: [

@@ -1,11 +1,11 @@
 import { X509Certificate } from "node:crypto";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { emptyImage } from "@sordini/metadata";
 import { checkCallingNode, plaintextIdentity, type TlsOptions } from "@sordini/security";
 import type { CertificateAndKey } from "@sordini/security/certificates";
-import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
 import { formatProperties, parseProperties } from "../../src/config/properties.ts";
 import { ListenerTls } from "../../src/connections/listener-tls.ts";
@@ -133,6 +133,63 @@ describe("a client on a listener between nodes", () => {
     expect(await passes(node1, {})).toBe(false);
     expect(await passes(unnamed, everyone, false)).toBe(false);
   });
+});
+
+// The columns say whether a client passes: by default, with an authorizer, if strict, and with both.
+describe.each([
+  ["PLAINTEXT", [true, true, true, true]],
+  ["SSL", [true, false, false, false]],
+  ["SASL_PLAINTEXT", [true, false, false, false]],
+  ["SASL_SSL", [true, false, false, false]],
+])("who may act as a node with %s", (protocol, expected) => {
+  const acls = {
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  };
+  const strict = { "sordini.node.authentication": "strict" };
+  const module = "org.apache.kafka.common.security.plain.PlainLoginModule";
+  const common = {
+    listeners: "CLIENT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093,SECOND://127.0.0.1:9094",
+    "controller.listener.names": "CONTROLLER,SECOND",
+    "listener.security.protocol.map": `CLIENT:${protocol},CONTROLLER:${protocol},SECOND:${protocol}`,
+    "sasl.jaas.config": `${module} required username="node" password="secret";`,
+  };
+  const sasl = protocol.startsWith("SASL") ? { login: { principal: "User:alice" } } : null;
+  const identity = { isEncrypted: protocol.endsWith("SSL"), certificate: null, sasl };
+  const caller = { identity: identity as typeof plaintextIdentity, address: "10.0.0.2:1" };
+
+  test.each<[string, Settings]>([
+    ["CONTROLLER", {}],
+    ["SECOND", {}],
+    ["INTER.BROKER", {}],
+    ["CLIENT", { "inter.broker.listener.name": "CLIENT" }],
+  ])("on the listener %s", async (listener, settings) => {
+    const passes = [];
+    for (const mode of [{}, acls, strict, { ...acls, ...strict }]) {
+      const nodes = await open(unnamed, { ...common, ...settings, ...mode });
+      nodes.useMetadata("broker", { image: emptyImage, isCaughtUp: true });
+      nodes.useMetadata("controller", { image: emptyImage, isCaughtUp: true });
+      const policy = nodes.policyOf(listener);
+      const refusal = policy && checkCallingNode(caller, { role: "broker", nodeId: 2 }, policy);
+      passes.push(refusal === null);
+    }
+    expect(passes).toEqual(expected);
+  });
+});
+
+test("a node without a trust store connects with the one in Java's options", async () => {
+  const path = join(directory, "java.pem");
+  const trustedWith = async (settings: Settings) => {
+    const { security } = (await open(unnamed, settings)).channelTo({ role: "broker", nodeId: 2 });
+    return typeof security?.tls === "function" ? (security.tls() as TlsOptions).ca : null;
+  };
+  vi.stubEnv("KAFKA_OPTS", `-Djavax.net.ssl.trustStore=${path}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const none = { "ssl.truststore.location": "" };
+  expect(await trustedWith(none)).toBeUndefined();
+  writeFileSync(path, new X509Certificate(node1.cert).toString());
+  expect(await trustedWith(none)).toBe(readFileSync(path, "utf8"));
+  expect(await trustedWith({})).not.toBe(readFileSync(path, "utf8"));
+  await expect(open(node1, none)).rejects.toThrow("Set ssl.truststore.location");
 });
 
 test("INTER.BROKER refuses anonymous callers if all client listeners do", async () => {

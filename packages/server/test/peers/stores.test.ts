@@ -136,6 +136,7 @@ describe("a certificate with the subject of its CA", async () => {
     { ...forged, cert: forged.cert + forger.cert },
     await bareCertificate(ca, { notAfter: past }),
     await bareCertificate(ca, { usage: "codeSigning" }),
+    await bareCertificate(ca, { hash: "SHA-1" }),
   ];
 
   test("identifies a client only if it is valid", async () => {

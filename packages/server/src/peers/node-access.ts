@@ -1,0 +1,37 @@
+import { internalListenerName } from "../config/internal-listener.ts";
+import { requiresAuthentication } from "../config/listener-security.ts";
+import type { ServerConfig } from "../config/server-config.ts";
+
+/**
+ * Who may act as a node on a listener between nodes:
+ *
+ * - "nodes": only callers that prove that they are nodes.
+ * - "clusterAction": also the callers that Kafka accepts, which are all without an authorizer.
+ * - "anyone": every connection, whatever the ACLs say.
+ */
+export type NodeAccess = "nodes" | "clusterAction" | "anyone";
+
+/**
+ * Decides who may act as a node (docs/adr/0085). A configured listener follows its protocol and the
+ * mode. Kafka has no INTER.BROKER listener, so it must not be a way around secure client listeners.
+ *
+ * @param isStrict Whether the settings or this node's certificate ask for the strict rules.
+ */
+export function nodeAccessOf(
+  config: ServerConfig,
+  listener: string,
+  { isStrict }: { readonly isStrict: boolean },
+): NodeAccess {
+  const isSecure = (name: string) => config.security.protocolOf(name) !== "PLAINTEXT";
+  const authenticates = (name: string) => requiresAuthentication(config, name);
+  const isInternal = listener === internalListenerName;
+  const clientListeners = config.brokerListeners.map(({ name }) => name);
+  if (isSecure(listener)) {
+    const bypassesLogins =
+      isInternal && !authenticates(listener) && clientListeners.every(authenticates);
+    return isStrict || bypassesLogins ? "nodes" : "clusterAction";
+  }
+  // Nodes are anonymous here, and existing clusters do not give User:ANONYMOUS ClusterAction.
+  const bypassesAcls = isInternal && config.acls !== undefined && clientListeners.some(isSecure);
+  return bypassesAcls ? "clusterAction" : "anyone";
+}
