@@ -21,6 +21,12 @@ const decimal = (precision: number, scale: number) => ({
 });
 
 describe("parsing", () => {
+  test("refuses defaults that need each other without trying every path", () => {
+    const inner = { ...withField({ name: "b", type: ["R", "S"], default: {} }), name: "S" };
+    const schema = withField({ name: "a", type: ["R", inner], default: {} });
+    expect(() => parse(schema)).toThrow("the default is not a value");
+  });
+
   test("the canonical text loses only its white space", () => {
     const schema = '{ "type": "long", "x": 9223372036854775807 }';
     expect(avroFormat.parse({ schemaType: "AVRO", schema, dependencies: [] }).canonical).toBe(

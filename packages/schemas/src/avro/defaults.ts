@@ -6,9 +6,31 @@ import type { AvroType } from "./types.ts";
  * Returns whether Avro's Java parser accepts a default. It checks only the JSON types, so unlike
  * `hasValidDefault` it accepts an unknown enum symbol, or a fixed value of another size.
  */
-export function hasJsonTypeOf(type: AvroType, value: Json | undefined, depth = 0): boolean {
-  if (value === undefined || depth > nestingDepthMax) return false;
-  const fits = (inner: AvroType, item: Json | undefined) => hasJsonTypeOf(inner, item, depth + 1);
+export function hasJsonTypeOf(type: AvroType, value: Json): boolean {
+  // Without these results, unions of records would take exponential time.
+  const results = new Map<AvroType, Map<Json, boolean>>();
+  let depth = 0;
+  const fits: Fits = (inner, item) => {
+    if (item === undefined || depth >= nestingDepthMax) return false;
+    const byValue = results.get(inner) ?? new Map<Json, boolean>();
+    const known = byValue.get(item);
+    if (known !== undefined) return known;
+    // A default that needs itself would be infinite.
+    results.set(inner, byValue.set(item, false));
+    depth++;
+    const result = matches(inner, item, fits);
+    depth--;
+    byValue.set(item, result);
+    return result;
+  };
+  const isFloat = type.kind === "float" || type.kind === "double";
+  if (isFloat && typeof value === "string") return /^(NaN|-?Infinity)$/.test(value);
+  return matches(type, value, fits);
+}
+
+type Fits = (type: AvroType, value: Json | undefined) => boolean;
+
+function matches(type: AvroType, value: Json, fits: Fits): boolean {
   switch (type.kind) {
     case "null":
       return value === null;
@@ -20,8 +42,7 @@ export function hasJsonTypeOf(type: AvroType, value: Json | undefined, depth = 0
       return isInteger(value, 64);
     case "float":
     case "double":
-      if (typeof value !== "string") return value instanceof JsonNumber;
-      return depth === 0 && /^(NaN|-?Infinity)$/.test(value);
+      return value instanceof JsonNumber;
     case "array":
       return isArray(value) && value.every((item) => fits(type.items, item));
     case "map":

@@ -179,8 +179,8 @@ function checkField(field: Field, scope: Scope): void {
     throw invalid(scope, '"order" must be ascending, descending or ignore');
   }
   if (field.default === undefined) return;
-  const isUsable = scope.document.strictness !== "strict" || hasValidDefault(field);
-  if (isUsable && hasJsonTypeOf(field.type, field.default)) return;
+  const isStrict = scope.document.strictness === "strict";
+  if (hasJsonTypeOf(field.type, field.default) && (!isStrict || hasValidDefault(field))) return;
   throw invalid(scope, `the default is not a value of the type ${quoted(signatureOf(field.type))}`);
 }
 
