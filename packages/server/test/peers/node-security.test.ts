@@ -135,7 +135,7 @@ describe("a client on a listener between nodes", () => {
   });
 });
 
-// The columns say whether a client passes: by default, with an authorizer, if strict, and with both.
+// Each row says whether a client passes: by default, with an authorizer, if strict, and with both.
 describe.each([
   ["PLAINTEXT", [true, true, true, true]],
   ["SSL", [true, false, false, false]],
@@ -148,9 +148,9 @@ describe.each([
   const strict = { "sordini.node.authentication": "strict" };
   const module = "org.apache.kafka.common.security.plain.PlainLoginModule";
   const common = {
-    listeners: "CLIENT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093,SECOND://127.0.0.1:9094",
-    "controller.listener.names": "CONTROLLER,SECOND",
-    "listener.security.protocol.map": `CLIENT:${protocol},CONTROLLER:${protocol},SECOND:${protocol}`,
+    listeners: "CLIENT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093,OTHER://127.0.0.1:9094",
+    "controller.listener.names": "CONTROLLER,OTHER",
+    "listener.security.protocol.map": `CLIENT:${protocol},CONTROLLER:${protocol},OTHER:${protocol}`,
     "sasl.jaas.config": `${module} required username="node" password="secret";`,
   };
   const sasl = protocol.startsWith("SASL") ? { login: { principal: "User:alice" } } : null;
@@ -159,7 +159,7 @@ describe.each([
 
   test.each<[string, Settings]>([
     ["CONTROLLER", {}],
-    ["SECOND", {}],
+    ["OTHER", {}],
     ["INTER.BROKER", {}],
     ["CLIENT", { "inter.broker.listener.name": "CLIENT" }],
   ])("on the listener %s", async (listener, settings) => {
@@ -180,7 +180,7 @@ test("a node without a trust store connects with the one in Java's options", asy
   const path = join(directory, "java.pem");
   const trustedWith = async (settings: Settings) => {
     const { security } = (await open(unnamed, settings)).channelTo({ role: "broker", nodeId: 2 });
-    return typeof security?.tls === "function" ? (security.tls() as TlsOptions).ca : null;
+    return typeof security?.tls === "function" ? security.tls().ca : null;
   };
   vi.stubEnv("KAFKA_OPTS", `-Djavax.net.ssl.trustStore=${path}`);
   onTestFinished(() => void vi.unstubAllEnvs());
