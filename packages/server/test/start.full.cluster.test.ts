@@ -12,14 +12,12 @@ import {
 import { connect, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { Client } from "@sordini/client";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { afterEach, beforeEach, expect, test } from "vitest";
 
 // These tests run a server with a corrupt, linked or full disk, and with malformed input.
 
-const main = fileURLToPath(import.meta.resolve("@sordini/server/main"));
 let cluster: Cluster;
 
 beforeEach(async () => {
@@ -58,14 +56,10 @@ test("a controller reports a corrupt metadata log and does not become the leader
   await node().stop();
   corruptRaftLog(join(nodeDirectory(), "data", "__cluster_metadata-0", "log"));
   // The only controller cannot vote, so no leader is elected and the server never becomes ready.
-  const config = join(nodeDirectory(), "server.properties");
-  const ended = spawnSync(process.execPath, [main, "--config", config], {
-    encoding: "utf8",
-    timeout: 4_000,
-    killSignal: "SIGKILL",
-  });
-  expect(ended.stdout).toBe("");
-  expect(ended.stderr).toContain("cannot vote");
+  const starting = Promise.allSettled([node().start()]);
+  await expect.poll(() => readFileSync(node().logFile, "utf8")).toContain("cannot vote");
+  await node().kill();
+  expect(await starting).toMatchObject([{ status: "rejected" }]);
 });
 
 test("follows a link to a log on another disk, and ignores broken links", async () => {
