@@ -129,6 +129,8 @@ describe("untrusted input", () => {
     expect(decodeRequest(apis.apiVersions, tagged)).toEqual({
       clientSoftwareName: "a",
       clientSoftwareVersion: "b",
+      clusterId: null,
+      nodeId: -1,
     });
     expect(tagged.body.remaining).toBe(0);
   });
