@@ -143,7 +143,10 @@ describe.concurrent("prepareApp", () => {
 
   test("accepts an addition only after the old instances have stopped", async () => {
     const [before, after] = [counting("grow"), counting("grow", ["counts", "more"])];
-    const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+    // Vitest clears the calls of all mocks whenever a concurrent test starts.
+    const warnings: unknown[] = [];
+    const warn = (...args: unknown[]) => void warnings.push(args);
+    const logger = { debug: vi.fn(), info: vi.fn(), warn };
     const { secret } = await prepare(before);
     {
       await using _ = await join("grow");
@@ -151,7 +154,7 @@ describe.concurrent("prepareApp", () => {
       await expect(prepare(after)).rejects.toMatchObject(failure("APP_RUNNING", '"more" is new'));
     }
     expect(await prepare(after, { logger })).toMatchObject({ secret });
-    expect(logger.warn.mock.calls).toEqual([
+    expect(warnings).toEqual([
       [{ app: "grow", additions: ['Store "more" is new.'] }, expect.any(String)],
     ]);
     await expect(prepare(before)).rejects.toMatchObject(
