@@ -43,7 +43,7 @@ const dialectWords: readonly BannedWord[] = [
 const storedWords: Readonly<Record<string, string>> = {
   "packages/server/src/recovery/moves.ts": "folders",
   "packages/storage/src/log/removed-logs.ts": "mended",
-  "packages/storage/test/log-repair-property.test.ts": "mended",
+  "packages/storage/test/log-repair-property.full.test.ts": "mended",
 };
 
 const exemptPaths = /\/generated\/|^package-lock\.json$|^LICENSE$|^scripts\/tidy[/-]dialect\b/;
