@@ -43,9 +43,9 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   platform: { purity: "edge", imports: [] },
   compression: { purity: "edge", imports: ["base", "records"] },
-  security: { purity: "edge", imports: ["base"] },
+  security: { purity: "edge", imports: ["base", "platform"] },
   schemas: { purity: "edge", imports: ["base", "platform"] },
-  rpc: { purity: "edge", imports: ["base", "security"] },
+  rpc: { purity: "edge", imports: ["base", "platform", "security"] },
   "grpc-listener": {
     purity: "edge",
     imports: [
@@ -301,6 +301,7 @@ export const platformWords: readonly BannedWord[] = [
     pattern: /\b(process|os)\.platform\b|"(win32|darwin)"|(?<=["`])\/(proc|sys|dev|bin)\b/,
     instead: "use @sordini/platform",
   },
+  { pattern: /"(bun|deno)" in\b|\bversions\.(bun|deno)\b/, instead: "use @sordini/platform" },
 ];
 
 /** These words are banned in the code of every file, including tests. */

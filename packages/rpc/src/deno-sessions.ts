@@ -4,9 +4,10 @@
 
 import type { Http2Session } from "node:http2";
 import type { Socket } from "node:net";
+import { runtimeSupports } from "@sordini/platform";
 import { symbolOf } from "./receive-internals.ts";
 
-export const needsDeferredDestroy = "deno" in process.versions;
+export const needsDeferredDestroy = !runtimeSupports.immediateSessionDestroy;
 
 /** On Deno, makes `session.destroy()` wait until nghttp2 has returned. */
 export function deferDestroy(session: Http2Session): void {

@@ -1,10 +1,8 @@
 import { setFlagsFromString } from "node:v8";
-import { supports } from "@sordini/platform";
+import { runtimeSupports, supports } from "@sordini/platform";
 
-/** Bun and Deno report a Node version too, but they have other engines and flags. */
-const isNode = !("bun" in process.versions || "deno" in process.versions);
 /** Node 22 does not have the regression described below, and rejects the flag that avoids it. */
-const needsTuning = isNode && Number.parseInt(process.versions.node) >= 24;
+const needsTuning = runtimeSupports.nodeFlags && Number.parseInt(process.versions.node) >= 24;
 
 const collectorFlags = [
   "--external-memory-accounted-in-global-limit",

@@ -3,7 +3,7 @@ import { createWriteStream } from "node:fs";
 import { createRequire } from "node:module";
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
-import { supports } from "@sordini/platform";
+import { runtimeSupports, supports } from "@sordini/platform";
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import type { ListenerProxy } from "./proxy.ts";
 
@@ -161,8 +161,7 @@ export class NodeProcess {
   stop(): Promise<number | null> {
     this.#isStopping = true;
     this.#handles("ref");
-    // Deno reports no exit code for a process to which it has sent a signal.
-    if (supports.signals && !("deno" in process.versions)) this.#child?.kill("SIGTERM");
+    if (supports.signals && runtimeSupports.exitCodeAfterSignal) this.#child?.kill("SIGTERM");
     else this.#child?.stdin?.write("stop\n");
     return this.#exited;
   }

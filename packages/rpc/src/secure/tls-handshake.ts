@@ -8,6 +8,7 @@ import {
   type PeerCertificate,
   type TLSSocket,
 } from "node:tls";
+import { runtimeSupports } from "@sordini/platform";
 import type { Pem, TlsOptions } from "@sordini/security";
 import { certificatesOf, isMistakenForSelfSigned } from "@sordini/security/trust";
 import { secureStepMsMax } from "../limits.ts";
@@ -59,9 +60,6 @@ interface Prepared {
   readonly verify: ((socket: TLSSocket) => Error | undefined) | null;
 }
 
-/** Only Node is known to verify a chain although it is told not to reject it. */
-const reportsVerification = !("bun" in process.versions || "deno" in process.versions);
-
 function prepare({ host, tls, checkCertificate }: HandshakeOptions): Prepared {
   try {
     const given: TlsOptions = typeof tls === "function" ? tls() : tls === true ? {} : tls;
@@ -70,7 +68,7 @@ function prepare({ host, tls, checkCertificate }: HandshakeOptions): Prepared {
       (verifyHostname ? checkHostName(servername, certificate) : undefined) ??
       runCheck(checkCertificate, certificate);
     const verify: Prepared["verify"] =
-      ca !== undefined && reportsVerification
+      ca !== undefined && runtimeSupports.verificationWithoutRejection
         ? (socket) => checkChain(socket, [ca].flat()) ?? checkIdentity(socket.getPeerCertificate())
         : null;
     const connectionOptions: ConnectionOptions = {

@@ -1,4 +1,5 @@
 import { getCiphers } from "node:tls";
+import { runtimeSupports } from "@sordini/platform";
 import { listOf, type SecuritySettings } from "../settings.ts";
 import { TlsConfigError } from "./settings.ts";
 
@@ -12,8 +13,8 @@ export interface ProtocolOptions {
   readonly ciphers: string;
 }
 
-/** Enables a server's DHE cipher suites. Bun has none, and refuses the option. */
-export const dhparam = "bun" in process.versions ? undefined : "auto";
+/** Enables a server's DHE cipher suites. */
+export const dhparam = runtimeSupports.dheCiphers ? "auto" : undefined;
 
 /** Every setting that `protocolOptionsOf` reads. */
 export const protocolSettingKeys: readonly string[] = [

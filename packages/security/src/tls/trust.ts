@@ -1,5 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import type { Millis } from "@sordini/base";
+import { runtimeSupports } from "@sordini/platform";
 
 /** Bounds the signatures that one chain can make this module verify. */
 const chainLengthMax = 8;
@@ -34,8 +35,7 @@ const usageIds = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as
 
 /** Returns whether a certificate is for that side. One without extended key usages is for both. */
 export function allowsUsage(certificate: X509Certificate, usage: keyof typeof usageIds): boolean {
-  // Deno lists the names of the basic key usages instead, which say nothing about the side.
-  if ("deno" in process.versions) return true;
+  if (!runtimeSupports.extendedKeyUsage) return true;
   return certificate.keyUsage?.includes(usageIds[usage]) ?? true;
 }
 
