@@ -41,7 +41,7 @@ import { readBootstrap } from "./config/bootstrap-file.ts";
 import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
-import { LevelStoreLocation } from "./level-store.ts";
+import { StoreDirectory } from "./store/store-directory.ts";
 import { NodeFiles } from "./files-node.ts";
 import { controllerUsers } from "./peers/controller-users.ts";
 import type { OpenNodeSecurity } from "./peers/node-security.ts";
@@ -249,7 +249,7 @@ async function openStore(options: ControllerNodeOptions): Promise<OpenedRaftStor
   const { directory, rng, clusterId } = options;
   checkNoUnfinishedRecovery(directory);
   const opened = await openStoreOrThrow({
-    location: new LevelStoreLocation(`${directory}/log`),
+    location: new StoreDirectory(`${directory}/log`),
     files: new DirectoryRaftFiles(new NodeFiles(), directory),
     crc32c: systemCrc32c,
     rng,

@@ -11,7 +11,7 @@ import { ConnectionQuota } from "../src/connections/connection-quota.ts";
 import { Acceptor } from "../src/connections/acceptor.ts";
 import { NodeFiles } from "../src/files-node.ts";
 import { checkServerHealth } from "../src/health.ts";
-import { LevelStoreLocation } from "../src/level-store.ts";
+import { StoreDirectory } from "../src/store/store-directory.ts";
 import { systemCrc32c } from "../src/ports/crc.ts";
 import { admittingAll } from "./connections/admissions.ts";
 
@@ -99,7 +99,7 @@ test("reads a controller's generated cluster id from its metadata log", async ()
   const [own, other] = ["X".repeat(22), "Y".repeat(22)];
   const metadata = join(directory, "data", "__cluster_metadata-0");
   const opened = await openRaftStore({
-    location: new LevelStoreLocation(join(metadata, "log")),
+    location: new StoreDirectory(join(metadata, "log")),
     files: new DirectoryRaftFiles(new NodeFiles(), metadata),
     crc32c: systemCrc32c,
     rng: new Prng(1),

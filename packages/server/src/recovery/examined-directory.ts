@@ -19,7 +19,7 @@ import {
 } from "@sordini/storage";
 import { brokerOfDirectory } from "../config/additional-brokers.ts";
 import { NodeFiles, withFileErrors } from "../files-node.ts";
-import { LevelStoreLocation } from "../level-store.ts";
+import { StoreDirectory } from "../store/store-directory.ts";
 import { systemCrc32c } from "../ports/crc.ts";
 import { ServerError } from "../server-error.ts";
 import { type FoundBroker, type FoundLog, findLogs } from "./found-logs.ts";
@@ -221,7 +221,7 @@ async function readCopy(metadata: string, store: string | null): Promise<Salvage
   try {
     const copy = join(temporary, "log");
     await withFileErrors(copy, () => cp(join(metadata, store), copy, { recursive: true }));
-    return await salvageState({ ...rest, location: new LevelStoreLocation(copy) });
+    return await salvageState({ ...rest, location: new StoreDirectory(copy, { salvage: true }) });
   } finally {
     await files.remove(temporary);
   }

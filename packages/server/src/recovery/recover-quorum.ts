@@ -11,7 +11,7 @@ import {
 import { checkTopicName, NewerRecordError, recoveryEpochGap, topicByName } from "@sordini/metadata";
 import { FileError, KeyValueStoreError } from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
-import { LevelStoreLocation } from "../level-store.ts";
+import { StoreDirectory } from "../store/store-directory.ts";
 import { systemCrc32c } from "../ports/crc.ts";
 import { systemRng } from "../ports/random.ts";
 import { ServerError } from "../server-error.ts";
@@ -150,7 +150,7 @@ async function writeAndMove(plan: RecoveryPlan, log: LogSink): Promise<string[]>
   const brokerEpoch = Math.max(...directories.map((directory) => directory.brokerEpoch));
   const topics = plan.rebuildsTopics ? await rebuildTopics(plan, log) : [];
   for (const directory of directories) await removeUncommitted(directory.metadata);
-  const location = new LevelStoreLocation(join(staging, "log"));
+  const location = new StoreDirectory(join(staging, "log"));
   const raftFiles = new DirectoryRaftFiles(files, staging);
   await writeRecovered(
     { location, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },

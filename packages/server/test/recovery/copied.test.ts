@@ -5,7 +5,7 @@ import { emptyImage } from "@sordini/metadata";
 import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/controller";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { NodeFiles } from "../../src/files-node.ts";
-import { LevelStoreLocation } from "../../src/level-store.ts";
+import { StoreDirectory } from "../../src/store/store-directory.ts";
 import { systemCrc32c } from "../../src/ports/crc.ts";
 import { systemRng } from "../../src/ports/random.ts";
 import { examineDirectories } from "../../src/recovery/examined-directory.ts";
@@ -97,7 +97,7 @@ test("the backup of an earlier recovery is examined too", async () => {
   fs.mkdirSync(kept, { recursive: true });
   await writeRecovered(
     {
-      location: new LevelStoreLocation(join(kept, "log")),
+      location: new StoreDirectory(join(kept, "log")),
       files: new DirectoryRaftFiles(new NodeFiles(), kept),
       crc32c: systemCrc32c,
       rng: systemRng(),

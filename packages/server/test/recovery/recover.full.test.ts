@@ -9,7 +9,7 @@ import { BatchBuilder, stampBatch } from "@sordini/records";
 import { type LogDirectory, type PartitionLog, repairDirectoryName } from "@sordini/storage";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { NodeFiles } from "../../src/files-node.ts";
-import { LevelStoreLocation } from "../../src/level-store.ts";
+import { StoreDirectory } from "../../src/store/store-directory.ts";
 import { openLogsOffline } from "../../src/offline-logs.ts";
 import { systemCrc32c } from "../../src/ports/crc.ts";
 import { systemRng } from "../../src/ports/random.ts";
@@ -42,7 +42,7 @@ async function metadataDirectory(name: string, index: number, term = 3): Promise
   fs.mkdirSync(directory);
   await writeRecovered(
     {
-      location: new LevelStoreLocation(join(directory, "log")),
+      location: new StoreDirectory(join(directory, "log")),
       files: new DirectoryRaftFiles(new NodeFiles(), directory),
       crc32c: systemCrc32c,
       rng: systemRng(),

@@ -1,8 +1,8 @@
 import type { FileErrorCode } from "./files.ts";
 
-// The port to an ordered key-value store, which holds the Raft log. Production uses LevelDB. Tests
-// and the simulator use a model that reproduces LevelDB's failure modes. Every write is synced,
-// because a vote or an acknowledgement always depends on it (I1, I8, B5).
+// The port to an ordered key-value store, which holds the Raft log. Production uses LevelDB, or a
+// portable fallback. Tests and the simulator use a model that reproduces LevelDB's failure modes.
+// Every write is synced, because a vote or an acknowledgement always depends on it (I1, I8, B5).
 
 export interface KeyValue {
   readonly key: Uint8Array;

@@ -25,7 +25,7 @@ import {
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
 import { Level } from "level";
 import { afterEach, beforeEach, describe, expect, inject, test, vi } from "vitest";
-import { LevelStoreLocation } from "../src/level-store.ts";
+import { StoreDirectory, type StoreDirectoryOptions } from "../src/store/store-directory.ts";
 
 let root: string;
 beforeEach(async () => {
@@ -33,9 +33,14 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true }));
 
-describe("LevelStoreLocation passes the contract tests", () => {
+const formats: [string, StoreDirectoryOptions][] = [
+  ["LevelDB", {}],
+  ["the portable store", { load: async () => ({ problem: "no addons" }) }],
+];
+
+describe.each(formats)("%s passes the contract tests", (_, options) => {
   for (const { name, run } of keyValueStoreContractTests) {
-    test(name, () => run(new LevelStoreLocation(join(root, "raft"))));
+    test(name, () => run(new StoreDirectory(join(root, "raft"), options)));
   }
 
   test("behaves like a sorted map under random operations and kills", async () => {
@@ -43,7 +48,7 @@ describe("LevelStoreLocation passes the contract tests", () => {
     await check(
       asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
         histories += 1;
-        const candidate = new LevelCandidate(join(root, `history-${histories}`));
+        const candidate = new DirectoryCandidate(join(root, `history-${histories}`), options);
         await runRandomKeyValueOperations(candidate, { seed, steps });
       }),
       { numRuns: 12 },
@@ -53,7 +58,7 @@ describe("LevelStoreLocation passes the contract tests", () => {
 
 test("a store that disappears while opening is not reported as corrupt or recreated", async () => {
   const volume = join(root, "volume");
-  const location = new LevelStoreLocation(join(volume, "raft"));
+  const location = new StoreDirectory(join(volume, "raft"));
   await (await location.open({ createIfMissing: true }))?.close();
   const opening = vi.spyOn(Level.prototype, "open");
   opening.mockImplementation(async function (this: Level) {
@@ -66,20 +71,22 @@ test("a store that disappears while opening is not reported as corrupt or recrea
 });
 
 /**
- * Simulates a kill by copying the store's files, which contain everything that LevelDB has passed
+ * Simulates a kill by copying the store's files, which contain everything that it has passed
  * to the operating system. The original store is then closed because this process continues.
  */
-class LevelCandidate implements KeyValueCandidate {
+class DirectoryCandidate implements KeyValueCandidate {
   readonly #path: string;
+  readonly #options: StoreDirectoryOptions;
   #kills = 0;
   #store: KeyValueStore | null = null;
 
-  constructor(path: string) {
+  constructor(path: string, options: StoreDirectoryOptions) {
+    this.#options = options;
     this.#path = path;
   }
 
   get location(): KeyValueStoreLocation {
-    const location = new LevelStoreLocation(`${this.#path}-${this.#kills}`);
+    const location = new StoreDirectory(`${this.#path}-${this.#kills}`, this.#options);
     return {
       open: async (options) => (this.#store = await location.open(options)),
       quarantine: () => location.quarantine(),
@@ -101,7 +108,7 @@ async function copyConsistently(from: string, to: string): Promise<void> {
   for (;;) {
     const names = await readdir(from);
     try {
-      await cp(from, to, { recursive: true });
+      await cp(from, to, { recursive: true, filter: (path) => !path.endsWith(".lock") });
       if (String(await readdir(from)) === String(names)) return;
     } catch (error) {
       if (!(error instanceof Error && "code" in error && error.code === "ENOENT")) throw error;
@@ -110,9 +117,9 @@ async function copyConsistently(from: string, to: string): Promise<void> {
   }
 }
 
-// These tests corrupt the files of a Raft store on a real LevelDB. The store must either recover
+// These tests corrupt the files of a Raft store on a real disk. The store must either recover
 // without loss, or give up its vote and report a reason. It must never silently lose entries (I13).
-describe("a corrupt Raft store on LevelDB", () => {
+describe.each(formats)("a corrupt Raft store on %s", (_format, options) => {
   const entryCount = 8;
 
   test("the loss of any one file is repaired or detected", async () => {
@@ -136,7 +143,7 @@ describe("a corrupt Raft store on LevelDB", () => {
 
   test("a truncated write-ahead log is repaired or detected", async () => {
     const original = await prepare();
-    const log = (await filesOf(original)).find((name) => name.endsWith(".log")) as string;
+    const log = (await filesOf(original)).find((name) => /\.(log|store)$/.test(name)) as string;
     const { size } = await stat(join(original, log));
     const positions = Array.from({ length: size }, (_, i) => i);
     const lastWrite = size - 320;
@@ -207,7 +214,7 @@ describe("a corrupt Raft store on LevelDB", () => {
 
   async function openStore(directory: string): Promise<OpenedRaftStore> {
     const opened = await openRaftStore({
-      location: new LevelStoreLocation(join(directory, "level")),
+      location: new StoreDirectory(join(directory, "log"), options),
       files: new NodeRaftFiles(directory),
       crc32c,
       rng: new Prng(1),

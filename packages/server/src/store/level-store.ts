@@ -1,4 +1,3 @@
-import { basename, dirname } from "node:path";
 import {
   type KeyRange,
   type KeyValue,
@@ -6,10 +5,9 @@ import {
   type KeyValueStore,
   KeyValueStoreError,
   type KeyValueStoreErrorCode,
-  type KeyValueStoreLocation,
 } from "@sordini/storage";
-import { Level } from "level";
-import { NodeFiles } from "./files-node.ts";
+import type { Level } from "level";
+import { NodeFiles } from "../files-node.ts";
 
 type Database = Level<Uint8Array, Uint8Array>;
 
@@ -18,81 +16,76 @@ const files = new NodeFiles();
 /** The number of key-value pairs that an iterator reads from LevelDB in one call. */
 const iteratePairsMax = 1_000;
 
-/**
- * A LevelDB directory. LevelDB hides some kinds of corruption (docs/non-obvious.md), so callers
- * must verify what they read. File system errors are thrown as FileError.
- */
-export class LevelStoreLocation implements KeyValueStoreLocation {
-  readonly #path: string;
-
-  constructor(path: string) {
-    this.#path = path;
-  }
-
-  async open({ createIfMissing }: { createIfMissing: boolean }): Promise<KeyValueStore | null> {
-    // Without the CURRENT file, LevelDB would create a new store over the existing data.
-    if (!(await this.#has("CURRENT"))) {
-      if (await this.#has("data")) {
-        const message = `The CURRENT file of the store in ${this.#path} is missing`;
-        throw new KeyValueStoreError("CORRUPTED", message);
-      }
-      if (!createIfMissing) return null;
-      await files.makeDirectory(this.#path);
-    }
-    const database: Database = new Level(this.#path, {
-      keyEncoding: "view",
-      valueEncoding: "view",
-      createIfMissing,
-    });
-    try {
-      await database.open();
-    } catch (error) {
-      const { code, message } = await this.#typed(error);
-      throw new KeyValueStoreError(code, `Cannot open the store in ${this.#path}: ${message}`);
-    }
-    return new LevelStore(database, (error) => this.#typed(error));
-  }
-
-  /**
-   * Converts a LevelDB error. A missing file means corruption only if the rest of the store still
-   * exists. If the whole store is gone, its volume was unmounted or the directory was moved.
-   */
-  async #typed(error: unknown): Promise<KeyValueStoreError> {
-    const typed = typedError(error);
-    const isAccurate = typed.code !== "CORRUPTED" || (await this.#has("CURRENT"));
-    return isAccurate ? typed : new KeyValueStoreError("ENOENT", typed.message);
-  }
-
-  /** Renames the directory from `log` to a name such as `log.damaged-20260131T235959Z`. */
-  async quarantine(): Promise<string | null> {
-    if (!(await this.#has("CURRENT")) && !(await this.#has("data"))) return null;
-    const directory = dirname(this.#path);
-    const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "");
-    const taken = new Set((await files.list(directory)).map(({ name }) => name));
-    const preferred = `${basename(this.#path)}.damaged-${time}`;
-    const name = firstUnusedName(preferred, taken);
-    await files.rename({ from: this.#path, to: `${directory}/${name}` });
-    await files.syncDirectory(directory);
-    return `${directory}/${name}`;
-  }
-
-  /**
-   * Returns whether the store has a CURRENT file, or any data file. A store whose creation was
-   * interrupted has no data files, only LOCK, LOG and an empty manifest.
-   */
-  async #has(what: "CURRENT" | "data"): Promise<boolean> {
-    const entries = await files.list(this.#path);
-    return entries.some(({ name }) =>
-      what === "CURRENT" ? name === what : /^\d+\.(log|ldb|sst)$/.test(name),
-    );
-  }
+interface LevelModule {
+  readonly Level: typeof Level;
 }
 
-function firstUnusedName(preferred: string, taken: ReadonlySet<string>): string {
-  for (let number = 1; ; number++) {
-    const name = number === 1 ? preferred : `${preferred}-${number}`;
-    if (!taken.has(name)) return name;
+type LoadResult = LevelModule | { readonly problem: string };
+
+/** The result is kept because a bundle does not evaluate a module again after it has thrown. */
+let loaded: Promise<LoadResult> | undefined;
+
+/** Loads LevelDB's native module, or resolves to the reason why it cannot be loaded. */
+export function loadLevel(): Promise<LoadResult> {
+  loaded ??= import("level").catch((error: unknown) => ({
+    problem: String(error).replaceAll(/\s+/g, " "),
+  }));
+  return loaded;
+}
+
+/**
+ * Returns whether a file proves that a LevelDB store exists. A store whose creation was interrupted
+ * has no such file, only LOCK, LOG and an empty manifest.
+ */
+export function isLevelFile(name: string): boolean {
+  return /^(CURRENT|\d+\.(log|ldb|sst))$/.test(name);
+}
+
+/**
+ * Opens or creates a LevelDB store. LevelDB hides some kinds of corruption (docs/non-obvious.md),
+ * so callers must verify what they read. Rejects with KeyValueStoreError or FileError.
+ */
+export async function openLevelStore(
+  level: LevelModule,
+  { directory, isNew }: { readonly directory: string; readonly isNew: boolean },
+): Promise<KeyValueStore> {
+  if (isNew) {
+    await files.makeDirectory(directory);
+  } else if (await hasLostCurrentFile(directory)) {
+    const message = `The CURRENT file of the store in ${directory} is missing`;
+    throw new KeyValueStoreError("CORRUPTED", message);
   }
+  const database: Database = new level.Level(directory, {
+    keyEncoding: "view",
+    valueEncoding: "view",
+    createIfMissing: isNew,
+  });
+  try {
+    await database.open();
+  } catch (error) {
+    const { code, message } = await typedErrorIn(directory, error);
+    throw new KeyValueStoreError(code, `Cannot open the store in ${directory}: ${message}`);
+  }
+  return new LevelStore(database, (error) => typedErrorIn(directory, error));
+}
+
+async function hasLostCurrentFile(directory: string): Promise<boolean> {
+  const names = await namesIn(directory);
+  return names.some(isLevelFile) && !names.includes("CURRENT");
+}
+
+/**
+ * Converts a LevelDB error. A missing file means corruption only if the rest of the store still
+ * exists. If the whole store is gone, its volume was unmounted or the directory was moved.
+ */
+async function typedErrorIn(directory: string, error: unknown): Promise<KeyValueStoreError> {
+  const typed = typedError(error);
+  const isAccurate = typed.code !== "CORRUPTED" || (await namesIn(directory)).includes("CURRENT");
+  return isAccurate ? typed : new KeyValueStoreError("ENOENT", typed.message);
+}
+
+async function namesIn(directory: string): Promise<string[]> {
+  return (await files.list(directory)).map(({ name }) => name);
 }
 
 class LevelStore implements KeyValueStore {
