@@ -54,6 +54,8 @@ export interface Survey {
   readonly campaigns: Map<NodeId, { readonly term: Term; readonly last: LogId }>;
   /** When the wait began. It is null until this node has heard from another voter. */
   startedAt: Millis | null;
+  /** True once this node has skipped the terms that it may have forgotten. */
+  hasSkipped: boolean;
 }
 
 /** The peers that granted their vote, by node id. */

@@ -47,7 +47,7 @@ export function createRaft(start: RaftStart): RaftState {
   assert(recovered.hardState.term >= log.last.term, "I2: the log is ahead of the stored term");
   const surveys = recovered.hardState.term > 0 && options.restartWaitMs > 0;
   return {
-    survey: surveys ? { campaigns: new Map(), startedAt: null } : null,
+    survey: surveys ? { campaigns: new Map(), startedAt: null, hasSkipped: false } : null,
     self: start.self,
     canVote: start.canVote,
     bootstrapVoters: start.bootstrapVoters,

@@ -95,6 +95,7 @@ const unknownState: StoreState = {
   hardState: { term: Number.MAX_SAFE_INTEGER, vote: null },
   base: { ...nothing, crc: 0 },
   last: { ...nothing, crc: 0 },
+  commit: 0,
   unverifiedUpTo: null,
   voteLost: false,
   formatting: false,

@@ -13,6 +13,7 @@ export class DiskQueue {
   #units: Persist[] = [];
   readonly #quarantines: { readonly atRisk: EntriesAtRisk; readonly waiting: (() => void)[] }[] =
     [];
+  #commit: Index = 0;
   #persisted = 0;
   #gated: { readonly after: number; readonly send: () => void }[] = [];
   #compactTo: Index = 0;
@@ -26,7 +27,9 @@ export class DiskQueue {
     this.#events = events;
   }
 
-  persist(unit: Persist): void {
+  /** Queues a write. The commit index is stored with it, and so needs no sync of its own. */
+  persist(unit: Persist, commit: Index): void {
+    this.#commit = commit;
     this.#units.push(unit);
     this.#start();
   }
@@ -105,7 +108,7 @@ export class DiskQueue {
       } else if (last !== undefined) {
         const units = this.#units;
         this.#units = [];
-        await this.#store.persist(units);
+        await this.#store.persist(units, this.#commit);
         if (!this.#stopped) this.#onPersisted(last.sequence);
       } else if (this.#compactTo > 0) {
         const index = this.#compactTo;

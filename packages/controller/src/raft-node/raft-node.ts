@@ -165,7 +165,7 @@ export class RaftNode {
       now: this.#alarm.now(),
     });
     const parts = { core: this.#core, entries: this.entries, disk: this.#disk, log: options.log };
-    this.#quarantine = new EntryQuarantine(parts);
+    this.#quarantine = new EntryQuarantine(parts, opened.store.commit);
   }
 
   /** Restores the state machine from the snapshot and starts the node. */
@@ -219,6 +219,8 @@ export class RaftNode {
     if (this.#stopped) return;
     const { to, message } = decodeMessage(bytes);
     this.#handle({ kind: "message", from, to, message });
+    const report = this.#quarantine.reportFor(message);
+    if (report !== null) this.#transmit(from, report);
     // A new leader's commit index is current only once an entry of its term has been committed.
     if (message.kind === "append" && message.term === this.#appliedTerm) {
       this.#isCaughtUp ||= this.#applied >= message.commit;
@@ -298,7 +300,7 @@ export class RaftNode {
     this.#quarantine.beforeOutput(output);
     if (output.persist !== null) {
       this.entries.apply(output.persist);
-      this.#disk.persist(output.persist);
+      this.#disk.persist(output.persist, this.#quarantine.commitToStore);
     }
     for (const send of output.sends) this.#dispatch(send);
     if (output.proposed !== null) this.#pending.onProposed(proposals, output.proposed);

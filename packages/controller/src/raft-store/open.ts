@@ -208,6 +208,7 @@ function newState({ clusterId, rng }: Opening, wasUsed: boolean): StoreState {
     hardState: { term: 0, vote: null },
     base: start,
     last: start,
+    commit: 0,
     unverifiedUpTo: wasUsed ? { index: 1, term: 0 } : null,
     voteLost: false,
     formatting: true,

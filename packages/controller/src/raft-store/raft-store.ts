@@ -64,20 +64,26 @@ export class RaftStore {
     return this.#state.voteLost;
   }
 
-  /** Executes the core's writes in order, as one atomic batch. */
-  async persist(units: readonly Persist[]): Promise<void> {
+  /** The commit index that was stored with the latest write. */
+  get commit(): Index {
+    return this.#state.commit;
+  }
+
+  /** Executes the core's writes in order, as one atomic batch that includes the commit index. */
+  async persist(units: readonly Persist[], commit: Index = 0): Promise<void> {
     const changes: Changes = new Map();
     let { hardState } = this.#state;
     for (const unit of units) {
       hardState = unit.hardState ?? hardState;
       this.#apply(unit, changes);
     }
-    await this.#write({ ...this.#state, hardState }, changes);
+    await this.#write({ ...this.#state, hardState, commit }, changes);
   }
 
-  /** See `quarantineEntries`. */
-  quarantine(atRisk: EntriesAtRisk): Promise<void> {
-    return quarantineEntries(this.#files, atRisk);
+  /** See `quarantineEntries`. A loss resets the commit index, so that a restart ends its report. */
+  async quarantine(atRisk: EntriesAtRisk): Promise<void> {
+    await quarantineEntries(this.#files, atRisk);
+    if (atRisk.status === "committed") await this.#write({ ...this.#state, commit: 0 }, new Map());
   }
 
   /** Drops the entries up to `index`. A verified snapshot must exist at that index (I9, B20). */
@@ -178,7 +184,8 @@ export class RaftStore {
 
   async #write(state: StoreState, changes: ReadonlyMap<Index, Uint8Array | null>): Promise<void> {
     const { base, last } = this.#chain;
-    const next = { ...state, base, last, generation: this.#state.generation + 1 };
+    const commit = Math.min(state.commit, last.index);
+    const next = { ...state, base, last, commit, generation: this.#state.generation + 1 };
     const value = encodeState(next, this.#crc32c);
     const operations = [...changes].map(toOperation);
     await this.#keyValues.batch([...operations, { kind: "put", key: stateKey, value }]);

@@ -34,6 +34,8 @@ export interface StoreState {
   readonly base: ChainLink;
   /** The last synced entry; the base when there is none. */
   readonly last: ChainLink;
+  /** A lower bound of the commit index. It only classifies quarantined entries (I80). */
+  readonly commit: Index;
   /**
    * Set after corruption to the position up to which entries may have been lost. The node does not
    * vote until it has applied up to this index, or an entry of a later term (I13).
@@ -67,6 +69,7 @@ export function encodeState(state: StoreState, crc32c: Crc32c): Uint8Array {
   writeLink(writer, state.base);
   writeLink(writer, state.last);
   if (unverifiedUpTo !== null) writer.int64(unverifiedUpTo.index).int64(unverifiedUpTo.term);
+  writer.int64(state.commit);
   const bytes = writer.written;
   assert(bytes.length <= slotBytesMax, `a slot of ${bytes.length} bytes can be torn`);
   const view = viewOf(bytes);
@@ -103,6 +106,8 @@ export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
   const last = readLink(reader);
   const unverifiedUpTo =
     flags & flag.unverified ? { index: reader.int64(), term: reader.int64() } : null;
+  // Earlier versions neither write nor read this field.
+  const commit = reader.position < length ? reader.int64() : 0;
   return {
     generation,
     clusterId,
@@ -110,6 +115,7 @@ export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
     hardState: { term, vote },
     base,
     last,
+    commit,
     unverifiedUpTo,
     voteLost: (flags & flag.voteLost) !== 0,
     formatting: (flags & flag.formatting) !== 0,

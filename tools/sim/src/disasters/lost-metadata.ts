@@ -1,5 +1,6 @@
-import { assert, utf8Encode } from "@sordini/base";
+import { assert, utf8Decode, utf8Encode } from "@sordini/base";
 import { encodeRecords } from "@sordini/metadata";
+import type { Entry } from "@sordini/raft";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { metadataDirectory, type SimNode } from "../cluster/sim-node.ts";
 import { copyMetadata } from "../faults/metadata-rollback.ts";
@@ -10,6 +11,8 @@ export interface MetadataLoss {
   readonly restarts: boolean;
   /** If true, the new leader compacts its log before they return. */
   readonly compacts: boolean;
+  /** If true, the election of the leader that commits the topic is forgotten too. */
+  readonly forgetsTerm: boolean;
 }
 
 /**
@@ -31,6 +34,11 @@ export async function loseMetadata(
   const [restored, lagging] = others as [SimNode, SimNode];
   const restore = copyMetadata(cluster, restored);
   cluster.kill(lagging);
+  if (loss.forgetsTerm) {
+    const { term } = cluster;
+    intact.controller?.raft.resign();
+    await run.until("a new term", () => cluster.term > term && cluster.active !== undefined);
+  }
   await run.createTopic();
   await run.until("a record", () => run.acknowledged.size > 0);
   run.stopWriting();
@@ -56,10 +64,12 @@ export async function loseMetadata(
     for (let count = 0; count < 50; count++) raft?.propose(encodeRecords([]), () => undefined);
     await run.advance(100);
   }
+  leader()?.controller?.raft.propose(encodeRecords([]), () => undefined);
   await run.advance(500);
   cluster.network.unblockAll();
   for (const id of away) cluster.node(id).start();
   await run.advance(8_000);
+  for (const node of others) checkLogsMatch(intact, node);
   await inspect?.();
 
   // Only what survives a power failure counts.
@@ -70,6 +80,24 @@ export async function loseMetadata(
   await run.advance(3_000);
   for (const id of isr) checkLogKept(cluster.node(id), topicId);
   return intact;
+}
+
+function checkLogsMatch(node: SimNode, other: SimNode): void {
+  const entriesOf = ({ controller }: SimNode) => {
+    const log = controller?.raft.entries;
+    return log?.range({ from: log.base + 1, to: log.last }) ?? [];
+  };
+  const contentOf = ({ body }: Entry) =>
+    body.kind === "records" ? utf8Decode(body.payload) : body.kind;
+  const byIndex = new Map(entriesOf(other).map((entry) => [entry.index, entry]));
+  for (const entry of entriesOf(node)) {
+    const copy = byIndex.get(entry.index);
+    if (copy?.term !== entry.term || contentOf(copy) === contentOf(entry)) continue;
+    throw new InvariantViolation(
+      "I3",
+      `entry ${entry.index} of term ${entry.term} has two contents`,
+    );
+  }
 }
 
 function checkMetadataKept({ nodeId, disk: { files, store } }: SimNode, topicId: string): void {

@@ -27,6 +27,7 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     await loseMetadata(run, {
       restarts: chance.isHit(0.5),
       compacts: canCompact && chance.isHit(0.5),
+      forgetsTerm: chance.isHit(0.5),
     });
     return;
   }

@@ -1,4 +1,5 @@
 import type { Millis } from "@sordini/base";
+import { defaultRaftOptions } from "@sordini/raft";
 import { Chance } from "../chance.ts";
 import { drawShape, type Shape, withManyPartitions } from "../cluster/shape.ts";
 import type { Action } from "../faults/fault.ts";
@@ -48,7 +49,9 @@ export function drawDisasterScenario(seed: number): Scenario {
     deleters: losesMetadata ? 0 : chance.pick([0, 1]),
     moveIntervalMs: 0,
   });
-  return { seed, shape, faultsMs: 0, actions: [], hasDisasters: true };
+  // Without the wait, which a server always has, a rolled-back voter skips no terms either.
+  const raft = { ...shape.raft, restartWaitMs: defaultRaftOptions.restartWaitMs };
+  return { seed, shape: { ...shape, raft }, faultsMs: 0, actions: [], hasDisasters: true };
 }
 
 /** Returns a scenario within the fault model. */

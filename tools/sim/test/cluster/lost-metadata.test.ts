@@ -1,5 +1,6 @@
 import { utf8Decode } from "@sordini/base";
 import { defaultControllerConfig } from "@sordini/controller";
+import { defaultRaftOptions } from "@sordini/raft";
 import { expect, test } from "vitest";
 import { DisasterRun } from "../../src/disasters/disaster-run.ts";
 import { checkLogKept, loseMetadata } from "../../src/disasters/lost-metadata.ts";
@@ -8,22 +9,33 @@ import { permanentTopic as topic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "./small-cluster.ts";
 
 test.each([
-  { restarts: true, compacts: false, status: "unconfirmed" },
-  { restarts: true, compacts: true, status: "unconfirmed" },
-  { restarts: false, compacts: false, status: "committed" },
-  { restarts: false, compacts: true, status: "unconfirmed" },
+  { restarts: true, compacts: false, forgetsTerm: true, status: "committed" },
+  { restarts: true, compacts: true, forgetsTerm: false, status: "unconfirmed" },
+  { restarts: false, compacts: false, forgetsTerm: true, status: "committed" },
+  { restarts: false, compacts: true, forgetsTerm: true, status: "unconfirmed" },
 ])("a forgotten topic is kept (restarts: $restarts, compacts: $compacts)", async (loss) => {
   const { cluster } = new SmallCluster({
     deleters: 0,
+    raft: defaultRaftOptions,
     retention: { retentionMs: -1, retentionBytes: -1 },
     controller: { ...defaultControllerConfig, snapshotIntervalEntries: 100 },
   });
   const run = new DisasterRun(cluster);
-  const intact = await loseMetadata(run, loss, async () => {
+  const isReported = async () => {
     const health = cluster.node(1).broker?.checkHealth(async () => true);
     const findings = (await run.complete("the findings", Promise.resolve(health))) ?? [];
-    const isReported = findings.some(({ code }) => code === "voters-diverged");
-    expect(isReported).toBe(loss.status === "committed");
+    return findings.some(({ code }) => code === "voters-diverged");
+  };
+  const logEnds = () =>
+    new Set(
+      cluster.controllerIds.map((id) =>
+        JSON.stringify(cluster.node(id).controller?.raft.core.log.last),
+      ),
+    );
+  const intact = await loseMetadata(run, loss, async () => {
+    expect(await isReported()).toBe(loss.status === "committed");
+    const hasConverged = logEnds().size === 1;
+    expect(hasConverged).toBe(loss.restarts || loss.compacts);
   });
   const { files } = intact.disk;
   const copies = files.paths().filter((path) => path.includes("quarantine-"));
@@ -32,6 +44,11 @@ test.each([
   expect(lines.map((line): unknown => JSON.parse(line))).toContainEqual(
     expect.objectContaining({ records: expect.any(Array) }),
   );
+  // One restart of the controller and the brokers ends the finding.
+  for (const node of cluster.machines.values()) node.start();
+  await run.advance(3_000);
+  expect(logEnds().size).toBe(1);
+  expect(await isReported()).toBe(false);
 });
 
 test("a forgotten move back to a former replica does not delete the only copy", async () => {

@@ -7,9 +7,9 @@ export default {
   edits: [
     {
       file: "packages/controller/src/raft-node/disk-queue.ts",
-      fragment: "await this.#store.persist(units);",
+      fragment: "await this.#store.persist(units, this.#commit);",
       replacement:
-        "const writing = this.#store.persist(units);\n        " +
+        "const writing = this.#store.persist(units, this.#commit);\n        " +
         "if (!this.#stopped) this.#events.onPersisted(last.sequence);\n        " +
         "await writing;",
     },

@@ -1,0 +1,24 @@
+import { crc32c, viewOf } from "@sordini/base";
+import { expect, test } from "vitest";
+import { decodeState, encodeState, type StoreState } from "../../src/raft-store/store-state.ts";
+
+test("a state that an earlier version wrote without a commit index is readable", () => {
+  const state: StoreState = {
+    generation: 1,
+    clusterId: "cluster",
+    directoryId: "directory",
+    hardState: { term: 2, vote: null },
+    base: { index: 0, term: 0, crc: 0 },
+    last: { index: 9, term: 2, crc: 1 },
+    commit: 7,
+    unverifiedUpTo: null,
+    voteLost: false,
+    formatting: false,
+  };
+  const bytes = encodeState(state, crc32c);
+  expect(decodeState(bytes, crc32c)).toEqual(state);
+  const old = bytes.slice(0, -8);
+  viewOf(old).setInt16(4, old.length);
+  viewOf(old).setUint32(0, crc32c(old.subarray(4)));
+  expect(decodeState(old, crc32c)).toEqual({ ...state, commit: 0 });
+});
