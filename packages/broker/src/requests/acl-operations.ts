@@ -18,6 +18,7 @@ import {
 import type { Caller } from "../admission/caller.ts";
 import { adminOperations } from "./admin-operations.ts";
 import { aclsNotLoaded } from "./authorizer.ts";
+import type { NodeCore } from "./core.ts";
 import { type Operation, operation } from "./operation.ts";
 import { onCluster } from "./rules.ts";
 
@@ -27,7 +28,7 @@ export const createAcls = ifAclsEnabled(adminOperations.createAcls);
 export const deleteAcls = ifAclsEnabled(adminOperations.deleteAcls);
 
 /** Lists the ACLs that a filter selects, sorted by resource and then by principal. */
-export const describeAcls = operation<AclFilter, readonly Acl[]>({
+export const describeAcls = operation<AclFilter, readonly Acl[], NodeCore>({
   authorize: onCluster("describe"),
   cost: (_, { view }) => view.image.acls.size,
   handle(filter, { core: { view, aclSettings } }) {
@@ -83,9 +84,9 @@ const securityDisabled = failure(
   "No Authorizer is configured on the broker. Set authorizer.class.name to enable ACLs.",
 );
 
-function ifAclsEnabled<Request, Response>(
-  row: Operation<Request, Response>,
-): Operation<Request, Response> {
+function ifAclsEnabled<Request, Response, Core extends NodeCore>(
+  row: Operation<Request, Response, Core>,
+): Operation<Request, Response, Core> {
   return {
     ...row,
     handle: (request, scope) =>

@@ -2,10 +2,12 @@ import {
   type AdminCommand,
   adminCommands,
   auditedCluster,
+  type CommandReply,
   type QuorumChange,
   type QuorumVoters,
   type ReplyTo,
 } from "@sordini/metadata";
+import type { NodeCore } from "./core.ts";
 import { type Operation, operation } from "./operation.ts";
 import { mutationRules } from "./quota-rules.ts";
 import { onCluster } from "./rules.ts";
@@ -14,10 +16,10 @@ import { onCluster } from "./rules.ts";
 // broker's own metadata shows its effect (`MetadataSync.submit`).
 
 type AdminOperations = {
-  readonly [C in AdminCommand as C["kind"]]: Operation<C, ReplyTo<C>>;
+  readonly [C in AdminCommand as C["kind"]]: Operation<C, ReplyTo<C>, NodeCore>;
 };
 
-const forwarding: Omit<Operation<AdminCommand, ReplyTo<AdminCommand>>, "authorize"> = {
+const forwarding: Omit<Operation<AdminCommand, CommandReply, NodeCore>, "authorize"> = {
   audit(command, reply) {
     if ("validateOnly" in command && command.validateOnly) return [];
     // The compiler cannot tell that the definition for `command.kind` accepts this command.
@@ -44,7 +46,7 @@ export const adminOperations = Object.fromEntries(
 ) as unknown as AdminOperations;
 
 /** Adds a voter to the controller quorum, or removes one (KIP-853). */
-export const changeQuorum = operation<QuorumChange, QuorumVoters>({
+export const changeQuorum = operation<QuorumChange, QuorumVoters, NodeCore>({
   authorize: onCluster("alter"),
   audit: ({ kind, peer }) => [
     {

@@ -20,7 +20,6 @@ import {
   type QuorumDescription,
   type QuorumVoters,
 } from "@sordini/metadata";
-import type { Call } from "../admission/caller.ts";
 import { ClusterView } from "../controller/cluster-view.ts";
 import { ClientQuotas } from "../quotas/client-quotas.ts";
 import { AclAuthorizer, type AclSettings } from "./acl-authorizer.ts";
@@ -31,9 +30,18 @@ import {
   type OperationName,
   operations,
 } from "./broker-api.ts";
-import type { BrokerCore } from "./core.ts";
+import type { NodeCore } from "./core.ts";
 import type { Operation } from "./operation.ts";
 import { RequestPipeline } from "./pipeline.ts";
+
+/** The names of the rows that use no component that only a broker has. */
+type NodeOperationName = {
+  [Name in OperationName]: NodeCore extends Parameters<
+    (typeof operations)[Name]["handle"]
+  >[1]["core"]
+    ? Name
+    : never;
+}[OperationName];
 
 /** The rows of the operation table that need only the metadata and the active controller. */
 export const controllerOperations = [
@@ -49,7 +57,7 @@ export const controllerOperations = [
   "deleteAcls",
   "listReassignments",
   "alterReassignments",
-] as const satisfies readonly OperationName[];
+] as const satisfies readonly NodeOperationName[];
 
 /** A controller as the admin clients of its listeners see it (KIP-919). */
 export interface ControllerApi
@@ -100,7 +108,7 @@ export function createControllerApi(
   const pipeline = new RequestPipeline(coreOf(controller, view, options), { authorizer, audit });
   const methods = controllerOperations.map((name) => [
     name,
-    pipeline.methodOf(name, operations[name] as Operation<unknown, object>),
+    pipeline.methodOf(name, operations[name] as Operation<unknown, object, NodeCore>),
   ]);
   return {
     ...(Object.fromEntries(methods) as Pick<BrokerApi, (typeof controllerOperations)[number]>),
@@ -133,15 +141,15 @@ function viewOf(controller: LocalController, options: ControllerApiOptions): Clu
   });
 }
 
-/** Returns only the components that the pipeline and `controllerOperations` use. */
+/** Returns the components that the pipeline and `controllerOperations` use. */
 function coreOf(
   controller: LocalController,
   view: ClusterView,
   { aclSettings, checkCommand, clock, timers }: ControllerApiOptions,
-): BrokerCore {
+): NodeCore {
   // Quotas divide a broker's capacity, so none applies here.
   const withoutQuotas = { image: emptyImage, setting: view.setting.bind(view) };
-  const core = {
+  return {
     clock,
     timers,
     view,
@@ -149,14 +157,13 @@ function coreOf(
     quotas: new ClientQuotas({ view: withoutQuotas, clock, timers }),
     client: {
       describeQuorum: () => controller.describeQuorum(),
-      changeQuorum: (change: QuorumChange, call: Call) =>
+      changeQuorum: async (change, call) =>
         checkCommand(change) ?? controller.changeVoters(change, call.timeoutMs),
     },
     sync: {
-      submit: (command: AdminCommand, { caller }: Call) =>
+      submit: async (command, { caller }) =>
         checkCommand(command) ?? controller.submit(command, { principal: caller.principal }),
       catchUp: () => Promise.resolve(),
     },
-  } satisfies Partial<Record<keyof BrokerCore, unknown>>;
-  return core as unknown as BrokerCore;
+  };
 }

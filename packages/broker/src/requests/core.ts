@@ -1,5 +1,7 @@
-import type { Budget, Timers } from "@sordini/base";
+import type { Budget, Clock, Failure, Timers } from "@sordini/base";
 import type { ConfigReport } from "@sordini/base/health";
+import type { AdminCommand, CommandReply } from "@sordini/metadata";
+import type { Call } from "../admission/caller.ts";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { DirectoryDescription } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -27,18 +29,28 @@ import type { AclSettings } from "./acl-authorizer.ts";
 import type { Authorizer } from "./authorizer.ts";
 import type { TopicCreator } from "./topic-creator.ts";
 
-/** The components of a broker that the handlers of the operation table use. */
-export interface BrokerCore {
-  readonly clock: ClusterClock;
+/** The components that both a broker and a controller provide to the request pipeline. */
+export interface NodeCore {
+  readonly clock: Clock;
   readonly timers: Timers;
   readonly view: ClusterView;
   /** Undefined unless ACLs are enabled. */
   readonly aclSettings: AclSettings | undefined;
+  readonly quotas: ClientQuotas;
+  readonly client: Pick<ControllerClient, "describeQuorum" | "changeQuorum">;
+  readonly sync: {
+    submit(command: AdminCommand, call: Call): Promise<CommandReply | Failure>;
+    catchUp(): Promise<void>;
+  };
+}
+
+/** The components of a broker that the handlers of the operation table use. */
+export interface BrokerCore extends NodeCore {
+  readonly clock: ClusterClock;
   /** For handlers whose permissions depend on stored data. Undefined if everything is allowed. */
   readonly authorizer: Authorizer | undefined;
   readonly partitions: PartitionTable;
   readonly waits: LeaderWaits;
-  readonly quotas: ClientQuotas;
   readonly produceBudget: Budget;
   readonly produce: ProduceTarget;
   readonly producerIds: ProducerIds;

@@ -11,6 +11,7 @@ import {
 } from "@sordini/metadata";
 import type { BrokerDescription, DirectoryDescription, MetadataView, TopicState } from "../api.ts";
 import { entriesPerStepMax, internalTimeoutMs } from "../limits.ts";
+import type { NodeCore } from "./core.ts";
 import { mapInSlices, operation } from "./operation.ts";
 import { autoCreatedPartitions } from "./quota-rules.ts";
 import { anyone, eachItem, onCluster } from "./rules.ts";
@@ -31,7 +32,7 @@ export interface ClusterDescription {
 }
 
 /** Describes the cluster and its brokers. */
-export const describeCluster = operation<null, ClusterDescription>({
+export const describeCluster = operation<null, ClusterDescription, NodeCore>({
   authorize: anyone,
   handle(_, { core: { view } }) {
     return {
@@ -123,7 +124,8 @@ const entriesPerResource = 60;
 /** Describes the effective configs of each resource (`MetadataView.configsOf`). */
 export const describeConfigs = operation<
   readonly ConfigResource[],
-  readonly (ConfigReader | Failure)[]
+  readonly (ConfigReader | Failure)[],
+  NodeCore
 >({
   authorize: eachItem((resource, permissions) =>
     permissions.check("describeConfigs", resourceOfConfig(resource)),
@@ -158,7 +160,7 @@ export const describeLogDirs = operation<null, readonly DirectoryDescription[]>(
 });
 
 /** Describes the controller quorum as the active controller sees it. */
-export const describeQuorum = operation<null, QuorumDescription>({
+export const describeQuorum = operation<null, QuorumDescription, NodeCore>({
   authorize: onCluster("describe"),
   handle: (_, { core, context }) =>
     core.client.describeQuorum(Math.min(context.timeoutMs, internalTimeoutMs)),

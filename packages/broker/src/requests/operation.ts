@@ -26,37 +26,37 @@ export interface RequestContext extends Call {
   readonly predatesQuotaErrors?: boolean;
 }
 
-/** One row of the operation table (docs/adr/0034). */
-export interface Operation<Request, Response> {
+/** One row of the operation table (docs/adr/0034). `Core` has the components that it uses. */
+export interface Operation<Request, Response, Core = BrokerCore> {
   /** The permissions that the request needs. */
   readonly authorize: Rule<Request, Response>;
   /** The quota that the request counts against, in addition to `request_percentage`. */
-  readonly quota?: QuotaRule<Request, Response> | undefined;
+  readonly quota?: QuotaRule<Request, Response, Core> | undefined;
   /**
    * The size of the request or of its response, in entries such as partitions. A large request
    * waits for admission and runs in time slices. Omit it if the work is small, or if the component
    * behind the handler has its own budget. "command" admits the request as an admin command.
    * "query" is for a read that is expensive for other nodes. Only a few of them run at a time.
    */
-  readonly cost?: ((request: Request, core: BrokerCore) => number) | "command" | "query";
+  readonly cost?: ((request: Request, core: Core) => number) | "command" | "query";
   /** The entries for the audit log, if an administrator can change something with the request. */
-  readonly audit?: AuditDescription<Request, Response> | undefined;
+  readonly audit?: AuditDescription<Request, Response, Core> | undefined;
   /** Needed only if the partitions of a request are counted, or if it waits on purpose. */
   readonly measure?: MeasureRule<Request, Response> | undefined;
   readonly handle: (
     request: Request,
-    scope: HandlerScope,
+    scope: HandlerScope<Core>,
   ) => Response | Failure | Promise<Response | Failure>;
 }
 
 /** Charges a request to a quota, and decides which part of it may run (docs/adr/0047). */
-export interface QuotaRule<Request, Response> {
+export interface QuotaRule<Request, Response, Core = BrokerCore> {
   readonly key: ClientQuotaKey;
   /** It is called only if the caller has this quota. */
   readonly apply: (
     request: Request,
     account: QuotaAccount,
-    scope: HandlerScope,
+    scope: HandlerScope<Core>,
   ) => Decision<Request, Response>;
 }
 
@@ -64,10 +64,10 @@ export interface QuotaRule<Request, Response> {
  * Describes each item that a request changes. `response` is null before the request has run, and if
  * it has failed as a whole. A request that has no changes at that point is not recorded.
  */
-export type AuditDescription<Request, Response> = (
+export type AuditDescription<Request, Response, Core = BrokerCore> = (
   request: Request,
   response: Response | null,
-  core: BrokerCore,
+  core: Core,
 ) => readonly AuditedChange[];
 
 /** Connects a request to its measurement. It is called only if the broker has an observer. */
@@ -92,8 +92,8 @@ export interface PartitionOutcome {
 }
 
 /** The arguments that a handler receives in addition to its request. */
-export interface HandlerScope {
-  readonly core: BrokerCore;
+export interface HandlerScope<Core = BrokerCore> {
+  readonly core: Core;
   readonly context: RequestContext;
   readonly pause: Pause;
   /** Lets the next large request start. A handler calls it before it waits for I/O. */
@@ -101,9 +101,9 @@ export interface HandlerScope {
 }
 
 /** Declares a row of the table. The function exists only to fix the row's types. */
-export function operation<Request, Response extends object>(
-  row: Operation<Request, Response>,
-): Operation<Request, Response> {
+export function operation<Request, Response extends object, Core = BrokerCore>(
+  row: Operation<Request, Response, Core>,
+): Operation<Request, Response, Core> {
   return row;
 }
 

@@ -23,7 +23,7 @@ import { queriesRunningMax, queryCost } from "../limits.ts";
 import { RequestTimer } from "../quotas/request-timer.ts";
 import { aclsNotLoaded, type Authorizer, Permissions } from "./authorizer.ts";
 import { recordChanges, reportingCancellation } from "./audit.ts";
-import type { BrokerCore } from "./core.ts";
+import type { BrokerCore, NodeCore } from "./core.ts";
 import type {
   HandlerScope,
   Measurement,
@@ -74,7 +74,7 @@ export type Encoder<Response, Encoded> = (
 ) => Encoded | Promise<Encoded>;
 
 /** One request on its way through the steps. */
-interface Invocation extends HandlerScope {
+interface Invocation extends HandlerScope<NodeCore> {
   readonly request: unknown;
   readonly encode: Encoder<object, object> | undefined;
   /** Called whenever a large request is given a time slice. */
@@ -84,7 +84,7 @@ interface Invocation extends HandlerScope {
 }
 
 type Invoke = (invocation: Invocation) => Promise<object>;
-type Row = Operation<unknown, object>;
+type Row = Operation<unknown, object, NodeCore>;
 
 /**
  * The steps that every request passes, whichever listener it came from (docs/adr/0034).
@@ -93,13 +93,13 @@ type Row = Operation<unknown, object>;
  * No step waits unless the operation has a cost. A produce request therefore reaches its handler
  * before the method returns, which keeps the requests of a connection in order (I49).
  */
-export class RequestPipeline {
-  readonly #core: BrokerCore;
+export class RequestPipeline<Core extends NodeCore = BrokerCore> {
+  readonly #core: Core;
   readonly #options: PipelineOptions;
   readonly #largeRequests: LargeRequestLimits;
   readonly #commands: CommandLimits;
 
-  constructor(core: BrokerCore, options: PipelineOptions) {
+  constructor(core: Core, options: PipelineOptions) {
     this.#core = core;
     this.#options = options;
     this.#largeRequests = createLargeRequestLimits(core);
@@ -110,7 +110,7 @@ export class RequestPipeline {
   /** Returns the function that runs a request through all steps and the operation's handler. */
   methodOf<Request, Response extends object>(
     name: string,
-    operation: Operation<Request, Response>,
+    operation: Operation<Request, Response, Core>,
   ): Method<Request, Response> {
     const row = operation as unknown as Row;
     // The outermost step comes first.

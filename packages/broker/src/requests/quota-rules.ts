@@ -11,6 +11,7 @@ import {
 import type { CursorResult, FetchPartition, FetchRound, ProduceRequest } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { QuotaAccount } from "../quotas/client-quotas.ts";
+import type { NodeCore } from "./core.ts";
 import type { QuotaRule } from "./operation.ts";
 
 // These are the values for the `quota` column of the operation table (docs/adr/0047).
@@ -89,7 +90,7 @@ export const mutationRules: Readonly<Record<string, object>> = {
  */
 function mutatedPartitions<Command>(
   count: (command: Command, view: ClusterView) => readonly (readonly [string, number])[],
-): QuotaRule<Command, TopicResults> {
+): QuotaRule<Command, TopicResults, NodeCore> {
   return {
     key: "controller_mutation_rate",
     apply(command, account, { core, context }) {

@@ -10,7 +10,7 @@ import {
   topicResource,
 } from "@sordini/metadata";
 import type { DirectoryDescription, TopicState } from "../api.ts";
-import type { BrokerCore } from "./core.ts";
+import type { BrokerCore, NodeCore } from "./core.ts";
 import { mapInSlices, operation } from "./operation.ts";
 import { onCluster } from "./rules.ts";
 
@@ -26,7 +26,7 @@ export interface ListedReassignment extends PartitionState, Reassignment {
  * partition (KIP-455). The broker first catches up with the controller, so that a move that was
  * started through another broker is not mistaken for a completed one.
  */
-export const listReassignments = operation<null, readonly ListedReassignment[]>({
+export const listReassignments = operation<null, readonly ListedReassignment[], NodeCore>({
   authorize: (request, permissions) =>
     onCluster("describe")(request, permissions) ?? {
       request,
