@@ -1,4 +1,4 @@
-import { crc32c, isFailure, type NodeId } from "@sordini/base";
+import { anonymousPrincipal, crc32c, isFailure, type NodeId } from "@sordini/base";
 import { transactionsLevel } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
 import { expect, test } from "vitest";
@@ -117,6 +117,59 @@ test.each(budgets)("one principal cannot use up %s, even after a failover", asyn
   expect(await add("a")).toBe(false);
   expect(usage()).toEqual(before);
   expect(await add("b")).toBe(true);
+});
+
+async function startCommitting() {
+  const { cluster } = await start();
+  let at = 1;
+  const find = async (via: NodeId) => {
+    at = (await cluster.settled(
+      cluster.broker(via).groups.coordinatorOf("g", callOf("a")),
+    )) as NodeId;
+    await cluster.time.advance(200);
+  };
+  await find(1);
+  return {
+    usedBy: (principal: string) =>
+      cluster.broker(at).statistics.budgets.groupOffsetBytes?.usedByPrincipal.get(principal) ?? 0,
+    commit: async (principal: string, { group = "g", length = 4_000 } = {}) => {
+      const metadata = "x".repeat(length);
+      const offsets = [{ topic: "t", partition: 0, offset: 1, leaderEpoch: -1, metadata }];
+      const request = { ...commitOf(group, { memberId: "", generation: -1 }), offsets };
+      const { reply } = cluster.broker(at).groups.submit(request, callOf(principal));
+      return !isFailure(await cluster.settled(reply));
+    },
+    failOver: async () => {
+      cluster.killAndFence(at);
+      await cluster.time.advance(500);
+      await find((at % 3) + 1);
+    },
+  };
+}
+
+test.each([
+  ["a", 0.75 * (1 << 20)],
+  [anonymousPrincipal, 1 << 20],
+])("no commit takes %s beyond its share", async (principal, limit) => {
+  const { commit, usedBy } = await startCommitting();
+  for (let i = 0; i < 40; i++) await commit(principal, { group: `${i}`.padEnd(10_000, "x") });
+  expect(usedBy(principal)).toBeGreaterThan(0.9 * limit);
+  expect(usedBy(principal)).toBeLessThanOrEqual(limit);
+});
+
+test.each(["a", anonymousPrincipal])("b is not charged for what %s adds to a group", async (a) => {
+  const { commit, usedBy, failOver } = await startCommitting();
+  await commit("b", { length: 0 });
+  const own = usedBy("b");
+  await commit(a, { length: 4_000 });
+  await commit("b", { length: 4_010 });
+  expect([usedBy(a), usedBy("b")]).toEqual([8_000, own + 20]);
+  await commit(a, { length: 0 });
+  expect([usedBy(a), usedBy("b")]).toEqual([0, own]);
+  await commit(a, { length: 4_000 });
+  await commit("b", { length: 4_010 });
+  await failOver();
+  expect([usedBy(a), usedBy("b")]).toEqual([own + 8_020, 0]);
 });
 
 test("one principal cannot use up the producer state, even after a failover", async () => {

@@ -69,9 +69,9 @@ export const groupSettings = {
   "sordini.group.offsets.max.bytes": clusterWide("536870912", {
     type: integer("long", { min: 1024 * 1024 }),
     doc:
-      "The memory for committed offsets that authenticated principals share on each broker. A " +
+      "The memory for committed offsets that all principals share on each broker. A " +
       "principal that has used its share can update its offsets, but not add offsets or " +
-      "groups. As in Kafka, anonymous clients have no limit.",
+      "groups. Anonymous clients count as one principal.",
   }),
   "offset.metadata.max.bytes": clusterWide("4096", {
     type: clamped(integer("int"), { min: 0 }),

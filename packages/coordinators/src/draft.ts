@@ -69,7 +69,7 @@ export interface PlanContext {
   readonly visibility?: TopicVisibility | undefined;
   /** The principal's share of the broker's memory for `memberBytesOf`. */
   readonly memberShare: Share;
-  /** Its share of the memory for `offsetBytesOf`, or undefined if it has no limit. */
+  /** The principal may use this share of the memory for `offsetBytesOf`. Default: no limit. */
   readonly offsetShare?: Share | undefined;
 }
 

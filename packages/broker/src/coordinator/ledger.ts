@@ -14,22 +14,23 @@ export interface Accounting<T extends CoordinatorTypes> {
   entriesOfMarker?(image: ImageOf<T>, marker: Marker): readonly string[];
 }
 
+/** What one principal is charged for one entry, in each budget. */
 interface Charge {
-  readonly owner: string;
-  readonly amounts: readonly number[];
+  readonly principal: string;
+  readonly amounts: number[];
 }
 
 const ownerHeader = "sordini.owner";
-const noCharge: Charge = { owner: anonymousPrincipal, amounts: [] };
 
 /**
- * Charges each entry of one shard to its owner, which is the principal that last made it grow
- * (docs/adr/0084). Records name the owner in a header, so the next coordinator charges the same
- * principal. Amounts are always measured from the state, so they cannot drift.
+ * Charges each principal for what it has added to the entries of one shard (docs/adr/0084). Records
+ * name the entry's owner in a header, and the next coordinator charges the entry to that principal.
+ * The total of an entry is always measured from the state, so it cannot drift.
  */
 export class Ledger<T extends CoordinatorTypes> {
   readonly #accounting: Accounting<T>;
-  readonly #charges = new Map<string, Charge>();
+  /** In each list, the principal that last made the entry grow comes first. */
+  readonly #charges = new Map<string, readonly Charge[]>();
   /** The entries that may have changed since they were measured. */
   readonly #stale = new Set<string>();
   #isClosed = false;
@@ -38,8 +39,13 @@ export class Ledger<T extends CoordinatorTypes> {
     this.#accounting = accounting;
   }
 
+  /** Returns the principal that is charged the most for the entry. */
   ownerOf(entry: string): string {
-    return (this.#charges.get(entry) ?? noCharge).owner;
+    let largest: Charge | undefined;
+    for (const charge of this.#charges.get(entry) ?? []) {
+      if (largest === undefined || totalOf(charge) > totalOf(largest)) largest = charge;
+    }
+    return largest?.principal ?? anonymousPrincipal;
   }
 
   /** Returns the header that names the record's owner. Anonymous records have none. */
@@ -54,9 +60,10 @@ export class Ledger<T extends CoordinatorTypes> {
     const entry = this.#accounting.entryOf(record);
     if (entry === null) return;
     this.#stale.add(entry);
-    if ((this.#charges.get(entry) ?? noCharge).amounts.length > 0) return;
+    if (this.#charges.get(entry)?.some((charge) => totalOf(charge) > 0)) return;
     const owner = view.readHeaders().find(({ key }) => key === ownerHeader)?.value;
-    if (owner) this.#charges.set(entry, { ...noCharge, owner: utf8Decode(owner) });
+    if (owner) this.#charges.set(entry, [this.#emptyCharge(utf8Decode(owner))]);
+    else if (view.value !== null) this.#charges.delete(entry);
   }
 
   /** Marks the entries that a batch changes in `image`, for the next `settle`. */
@@ -69,34 +76,62 @@ export class Ledger<T extends CoordinatorTypes> {
     for (const entry of entries ?? []) if (entry !== null) this.#stale.add(entry);
   }
 
-  /** Measures the stale entries. A given `principal` becomes the owner of those that grew. */
+  /** Measures the stale entries. `principal` has caused their changes, if it is given. */
   settle(state: T["state"], principal?: string): void {
     for (const entry of this.#stale) this.measure(state, entry, principal);
   }
 
-  /** Measures one entry. If it has grown, a given `principal` becomes its owner. */
+  /**
+   * Measures one entry, and charges or refunds the difference to `principal`. The default is the
+   * principal that last made the entry grow. The rest of a refund goes to the other principals.
+   */
   measure(state: T["state"], entry: string, principal?: string): void {
     this.#stale.delete(entry);
     if (this.#isClosed) return;
-    const before = this.#charges.get(entry) ?? noCharge;
-    const amounts = this.#accounting.usageOf(state, entry);
-    if (amounts.every((amount, i) => amount === before.amounts[i])) return;
-    const hasGrown = amounts.some((amount, i) => amount > (before.amounts[i] ?? 0));
-    const owner = hasGrown ? (principal ?? before.owner) : before.owner;
-    this.#release(before);
-    this.#accounting.budgets.forEach((budget, i) => budget.acquire(owner, amounts[i] ?? 0));
-    if (amounts.some((amount) => amount > 0)) this.#charges.set(entry, { owner, amounts });
+    const before = this.#charges.get(entry) ?? [];
+    const changes = this.#accounting
+      .usageOf(state, entry)
+      .map((amount, i) => before.reduce((rest, { amounts }) => rest - (amounts[i] ?? 0), amount));
+    const actor = principal ?? before[0]?.principal ?? anonymousPrincipal;
+    const own = before.find((each) => each.principal === actor) ?? this.#emptyCharge(actor);
+    const ownFirst = [own, ...before.filter((each) => each !== own)];
+    changes.forEach((change, i) => this.#distribute(change, ownFirst, i));
+    const ordered = changes.some((change) => change > 0) ? ownFirst : before;
+    const after = ordered.filter((charge) => totalOf(charge) > 0);
+    // The copy has no spare capacity, which would cost over 100 bytes for each entry.
+    if (after.length > 0) this.#charges.set(entry, after.slice());
     else this.#charges.delete(entry);
   }
 
   /** Releases all charges when the shard stops. */
   close(): void {
     this.#isClosed = true;
-    for (const charge of this.#charges.values()) this.#release(charge);
+    for (const { principal, amounts } of [...this.#charges.values()].flat()) {
+      this.#accounting.budgets.forEach((budget, i) => budget.release(principal, amounts[i] ?? 0));
+    }
     this.#charges.clear();
   }
 
-  #release({ owner, amounts }: Charge): void {
-    this.#accounting.budgets.forEach((budget, i) => budget.release(owner, amounts[i] ?? 0));
+  #emptyCharge(principal: string): Charge {
+    return { principal, amounts: this.#accounting.budgets.map(() => 0) };
   }
+
+  /** Adds a positive change to the first charge, or takes a negative one from each in order. */
+  #distribute(change: number, charges: readonly Charge[], budgetIndex: number): void {
+    const budget = this.#accounting.budgets[budgetIndex] as Budget;
+    let rest = change;
+    for (const { principal, amounts } of charges) {
+      if (rest === 0) return;
+      const charged = amounts[budgetIndex] ?? 0;
+      const amount = Math.max(rest, -charged);
+      amounts[budgetIndex] = charged + amount;
+      rest -= amount;
+      if (amount > 0) budget.acquire(principal, amount);
+      else budget.release(principal, -amount);
+    }
+  }
+}
+
+function totalOf({ amounts }: Charge): number {
+  return amounts.reduce((sum, amount) => sum + amount, 0);
 }

@@ -341,8 +341,8 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const principal = call?.principal ?? ledger.ownerOf(key);
     const plan = machine.plan(before, command, this.#context(principal));
     ledger.markStale(image, plan.batch);
-    ledger.measure(plan.state, key, principal);
-    ledger.settle(plan.state, principal);
+    ledger.measure(plan.state, key, call?.principal);
+    ledger.settle(plan.state, call?.principal);
     operation.plan = plan;
     this.#state = plan.state;
     if (plan.reply === null && call !== null) this.#deferred.add(key, { call, command });

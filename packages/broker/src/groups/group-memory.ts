@@ -1,10 +1,4 @@
-import {
-  anonymousPrincipal,
-  type Budget,
-  type Clock,
-  type LogSink,
-  RateLimitedLogger,
-} from "@sordini/base";
+import { type Budget, type Clock, type LogSink, RateLimitedLogger } from "@sordini/base";
 import {
   type CoordinatorRecord,
   type CoordinatorState,
@@ -56,7 +50,6 @@ export class GroupMemory implements Accounting<GroupTypes> {
       const fields = { principal, bytes: memberShare.used, bytesMax: memberShare.limit };
       this.#warnings.report("members", { logMessage, fields });
     }
-    const offsetShare = principal === anonymousPrincipal ? undefined : offsets.shareOf(principal);
-    return { memberShare, offsetShare };
+    return { memberShare, offsetShare: offsets.shareOf(principal) };
   }
 }

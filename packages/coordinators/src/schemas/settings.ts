@@ -36,7 +36,10 @@ export function configOf(
   return { level, ...options };
 }
 
-/** Returns the metadata of a subject's next version. Without its own, it has the latest one's. */
+/**
+ * Returns the metadata of a subject's next version. If the request has no metadata, the new version
+ * inherits the metadata of the latest version.
+ */
 export function nextMetadata(
   image: RegistryImage,
   subject: string,

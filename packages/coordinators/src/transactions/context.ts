@@ -18,7 +18,7 @@ export interface TransactionContext {
   takeProducerId(): number | null;
   /** The principal's share of `sordini.transactions.max.open` on this broker. */
   readonly openShare: Share;
-  /** Its share of `sordini.transactional.ids.max.bytes`. */
+  /** The principal may use this share of `sordini.transactional.ids.max.bytes` on this broker. */
   readonly bytesShare: Share;
 }
 
