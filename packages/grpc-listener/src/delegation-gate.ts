@@ -15,7 +15,7 @@ import type { NodeCall, PeerCheck } from "./node-claims.ts";
 export type TokenCheck = (token: string, call: NodeCall) => string | null;
 
 export interface DelegationChecks {
-  /** Null on a PLAINTEXT listener. */
+  /** Null on a PLAINTEXT listener without enforced ACLs. */
   readonly checkPeer: PeerCheck | null;
   /** Null unless this is the inter-broker listener. */
   readonly checkToken: TokenCheck | null;

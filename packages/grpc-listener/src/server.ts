@@ -36,7 +36,7 @@ import {
 } from "./connections/internals.ts";
 import { compressionUnsupported, type Rejection, StreamGuard } from "./connections/stream-guard.ts";
 import { checkDelegation, type DelegationDecision, type TokenCheck } from "./delegation-gate.ts";
-import { checkCall } from "./gate.ts";
+import { type CallingConnection, checkCall } from "./gate.ts";
 import { InputGuard, silentLog } from "./input-guard.ts";
 import {
   headerBytesMax,
@@ -64,6 +64,8 @@ export interface GrpcServerOptions {
   readonly isForPeers?: boolean;
   /** Decides who may call the services for other nodes. Default: every connection may. */
   readonly checkPeer?: PeerCheck | undefined;
+  /** Recognizes a call of this node to itself, whose identity then has `isOwnNode`. */
+  readonly isOwnCall?: ((userAgent: string) => boolean) | undefined;
 }
 
 /** A call that has passed the gate. */
@@ -81,6 +83,7 @@ export class GrpcServer {
   readonly #budgets: Budgets;
   readonly #isForPeers: boolean;
   readonly #checkPeer: PeerCheck | null;
+  readonly #isOwnCall: ((userAgent: string) => boolean) | undefined;
   #checkToken: TokenCheck | null = null;
   /** The methods by their exact path. A call to any other path never reaches grpc-js. */
   readonly #methods = new Map<string, RegisteredMethod>();
@@ -98,6 +101,7 @@ export class GrpcServer {
     this.#budgets = budgets;
     this.#isForPeers = isForPeers;
     this.#checkPeer = options.checkPeer ?? null;
+    this.#isOwnCall = options.isOwnCall;
     this.#server = new Server({
       "grpc.max_receive_message_length": messageBytesMax,
       "grpc.max_send_message_length": -1,
@@ -242,7 +246,10 @@ export class GrpcServer {
     if (admission.isForNodesOnly && !isPeerCall && !isDelegated && method?.audience !== "anyone") {
       return stream.session?.destroy();
     }
-    const { delegation, rejection = null } = this.#decide({ method, headers }, connection);
+    const isOwnNode = (isPeerCall || isDelegated) && this.#isOwnCall?.(headers["user-agent"] ?? "");
+    const identity = isOwnNode ? { ...connection.identity, isOwnNode } : connection.identity;
+    const caller = { identity, address: connection.address };
+    const { delegation, rejection = null } = this.#decide({ method, headers }, caller);
     const client =
       delegation === undefined ? connection : connection.shareOf(shareKeyOf(delegation));
     const bypassesScheduler = isPeerCall && !isDelegated && rejection === null;
@@ -256,7 +263,6 @@ export class GrpcServer {
       admission,
       scheduleInput,
     });
-    const { identity } = connection;
     const principal = delegation?.principal ?? principalOf(identity);
     if (rejection === null) {
       for (const each of new Set([connection, client])) {
@@ -292,7 +298,7 @@ export class GrpcServer {
 
   #decide(
     call: { readonly method: RegisteredMethod | undefined; readonly headers: IncomingHttpHeaders },
-    connection: Connection,
+    connection: CallingConnection,
   ): DelegationDecision {
     const checks = { checkPeer: this.#checkPeer, checkToken: this.#checkToken };
     const rejection =

@@ -17,6 +17,8 @@ export interface ConnectionIdentity {
   readonly certificate: ClientCertificate | null;
   /** Null if the listener does not use SASL. */
   readonly sasl: SaslSession | null;
+  /** True for a call that has proved that this node made it to itself. */
+  readonly isOwnNode?: boolean;
 }
 
 export interface ClientCertificate {

@@ -11,7 +11,7 @@ export interface NodeClaim {
   readonly nodeId: NodeId | null;
 }
 
-/** Says who counts as a node on one secure listener. */
+/** Says who counts as a node on one listener. */
 export interface NodePolicy {
   /** The principals that pass although their certificate names no node. */
   readonly principals: ReadonlySet<string>;
@@ -19,6 +19,8 @@ export interface NodePolicy {
   readonly acceptsPlaintext: boolean;
   /** Kafka's rule, for a principal at `host:port`. It is absent if only the strict rules apply. */
   readonly hasClusterAction?: ((caller: NodeCaller) => boolean) | undefined;
+  /** Recognizes a call of this node to itself. Only a PLAINTEXT listener needs this. */
+  readonly isOwnCall?: ((userAgent: string) => boolean) | undefined;
 }
 
 export interface NodeCaller {
@@ -30,7 +32,7 @@ export interface NodeCaller {
  * Checks that the caller may act as the claimed node. The first rule that applies decides:
  *
  * 1. A certificate that names a node must name the claimed id and role.
- * 2. A login with the nodes' own secret passes.
+ * 2. A login with the nodes' own secret passes, and so does a node's call to itself.
  * 3. A principal of the policy passes.
  * 4. Unless the policy is strict, a caller that Kafka would accept passes, even an anonymous one.
  *
@@ -47,7 +49,7 @@ export function checkCallingNode(
     return "The caller has not logged in. Give all nodes the same protocol for this listener.";
   }
   if (certificate?.node) return checkCertifiedNode(certificate.node, claim);
-  if (sasl?.login?.isNode) return null;
+  if (sasl?.login?.isNode || identity.isOwnNode) return null;
   // This avoids `principalOf`, because super.users often lists User:ANONYMOUS.
   const principal = sasl?.login?.principal ?? certificate?.principal;
   if (principal !== undefined && policy.principals.has(principal)) return null;

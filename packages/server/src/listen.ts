@@ -64,6 +64,7 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     log,
     budgets,
     checkPeer: policy === null ? undefined : createPeerCheck(name, policy, listenerContext),
+    isOwnCall: policy?.isOwnCall,
     ...(servesClients ? { idleMsMax } : { isForPeers: true }),
   });
   const servesKafka = servesClients || options.controller !== undefined;
@@ -71,10 +72,12 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
   const register: ClientServers["register"] = (connection) =>
     listenerContext.connections.add({ ...connection, listener: name });
   const serve = serveBothProtocols({ grpc: server, kafka, register }, listenerContext);
+  // The admin clients of a PLAINTEXT controller listener have no way to authenticate.
+  const admitsAll = servesClients || (servesKafka && policy?.isOwnCall !== undefined);
   const accepting = {
     ...poolsOf(audience, listenerContext),
     listener: name,
-    serve: withSecurity(withAdmission(serve, servesClients ? null : policy), name, listenerContext),
+    serve: withSecurity(withAdmission(serve, admitsAll ? null : policy), name, listenerContext),
   };
   try {
     const acceptor = await Acceptor.open({ host, port: listener.port }, accepting);

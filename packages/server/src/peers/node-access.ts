@@ -7,7 +7,7 @@ import type { ServerConfig } from "../config/server-config.ts";
  *
  * - "nodes": only callers that prove that they are nodes.
  * - "clusterAction": also the callers that Kafka accepts, which are all without an authorizer.
- * - "anyone": every connection, whatever the ACLs say.
+ * - "anyone": every connection, because the listener is PLAINTEXT and no ACLs are enforced.
  */
 export type NodeAccess = "nodes" | "clusterAction" | "anyone";
 
@@ -31,7 +31,8 @@ export function nodeAccessOf(
       isInternal && !authenticates(listener) && clientListeners.every(authenticates);
     return isStrict || bypassesLogins ? "nodes" : "clusterAction";
   }
-  // Nodes are anonymous here, and existing clusters do not give User:ANONYMOUS ClusterAction.
-  const bypassesAcls = isInternal && config.acls !== undefined && clientListeners.some(isSecure);
-  return bypassesAcls ? "clusterAction" : "anyone";
+  if (config.acls === undefined) return "anyone";
+  // Audit-only mode must not separate the nodes of a running cluster, which are anonymous here.
+  const bypassesSecurity = isInternal && clientListeners.some(isSecure);
+  return config.acls.isAuditOnly && !bypassesSecurity ? "anyone" : "clusterAction";
 }

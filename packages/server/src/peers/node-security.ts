@@ -24,6 +24,7 @@ import { dialingSettingsOf, withJavaTrustStore } from "./dialing-settings.ts";
 import { nodeAccessOf } from "./node-access.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
 import { nodeLoginOf } from "./node-login.ts";
+import { createOwnCalls } from "./own-calls.ts";
 
 /** A listener between nodes, which this node serves, connects to, or both. */
 interface PeerListener {
@@ -66,6 +67,7 @@ export async function openNodeSecurity(
   const dialing = new Map<NodeRole, Credentials>();
   const policies = new Map<string, Omit<NodePolicy, "acceptsPlaintext">>();
   const metadata = new Map<NodeRole, NodeMetadata>();
+  const ownCalls = createOwnCalls();
   let hasStrictListener = false;
   for (const peerListener of peerListenersOf(config)) {
     const { listener, role, dialingRoles } = peerListener;
@@ -75,11 +77,13 @@ export async function openNodeSecurity(
     const isStrict = identifiesNodes(config) || certificates?.ownIdentity().isCertified === true;
     const access = nodeAccessOf(config, listener, { isStrict });
     if (access === "anyone") continue;
+    const isPlaintext = config.security.protocolOf(listener) === "PLAINTEXT";
     policies.set(listener, {
       principals: nodePrincipalsOf(config, listener, certificates),
       hasClusterAction: access === "nodes" ? undefined : kafkaRule,
+      isOwnCall: isPlaintext ? ownCalls.isOwnCall : undefined,
     });
-    if (config.security.protocolOf(listener) === "PLAINTEXT") continue;
+    if (isPlaintext) continue;
     const isDialed = dialingRoles.length > 0;
     const login = isDialed ? await nodeLoginOf(config, peerListener, warnings) : undefined;
     hasStrictListener ||= isStrict;
@@ -88,7 +92,7 @@ export async function openNodeSecurity(
     const isTooEarly = certificates !== undefined && migration === "accept-both";
     if (isDialed && !isTooEarly) dialing.set(role, { certificates, login });
   }
-  const grpcOptions = { "grpc.primary_user_agent": `sordini-node-${config.nodeId}` };
+  const userAgent = { "grpc.primary_user_agent": `sordini-node-${config.nodeId}` };
   return {
     hasStrictListener,
     useMetadata: (role, view) => void metadata.set(role, view),
@@ -96,6 +100,8 @@ export async function openNodeSecurity(
     channelTo(expected) {
       const { certificates, login } = dialing.get(expected.role) ?? {};
       const security = { tls: certificates?.tlsOptions, sasl: login };
+      const needsSecret = config.acls !== undefined && expected.nodeId === config.nodeId;
+      const grpcOptions = needsSecret ? { ...userAgent, ...ownCalls.grpcOptions } : userAgent;
       return { security, checkCertificate: certificates?.checkFor(expected), grpcOptions };
     },
     policyOf(listener) {

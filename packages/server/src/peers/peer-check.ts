@@ -19,7 +19,7 @@ type ReportRefusal = (
   refusal: { readonly rule: string; readonly reason: string },
 ) => void;
 
-/** Returns the check of one secure listener. It logs and audits each call that it refuses. */
+/** Returns the check of one listener. It logs and audits each call that it refuses. */
 export function createPeerCheck(
   listener: string,
   policy: NodePolicy,

@@ -1,4 +1,4 @@
-import type { LogSink } from "@sordini/base";
+import { anonymousPrincipal, type LogSink } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import { isLoopback } from "../config/machine.ts";
 import type { ServerConfig } from "../config/server-config.ts";
@@ -28,8 +28,10 @@ function exposedPeerListenersOf(config: ServerConfig): Listener[] {
   const { brokerListeners, controllerListeners, internalListener, replicationListener } = config;
   const isPlaintext = ({ name }: Listener): boolean =>
     config.security.protocolOf(name) === "PLAINTEXT";
-  const hasAuthorizer = config.acls !== undefined;
-  if (!hasAuthorizer && brokerListeners.every(isPlaintext)) return [];
+  const { acls } = config;
+  if (acls === undefined && brokerListeners.every(isPlaintext)) return [];
+  const needsAcl = acls !== undefined && !acls.isAuditOnly && !acls.allowsEveryoneIfNoAclFound;
+  if (needsAcl && !acls.superUsers.has(anonymousPrincipal)) return [];
   const peerListeners = [
     ...controllerListeners,
     ...brokerListeners.filter(({ name }) => name === replicationListener),

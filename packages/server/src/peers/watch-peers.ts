@@ -13,7 +13,7 @@ interface WatchingNode {
   readonly log: LogSink;
 }
 
-/** Returns the check that the other nodes of a role accept this one, or null for PLAINTEXT. */
+/** Returns the check that the other nodes of a role accept this one, or null if all may call. */
 export function watchPeers(
   role: NodeRole,
   { config, clusterId, nodes, log }: WatchingNode,
@@ -21,7 +21,7 @@ export function watchPeers(
 ): PeerAcceptance | null {
   const { nodeId, replicationListener, security } = config;
   const listener = role === "broker" ? replicationListener : security.controllerListenerName;
-  if (listener === null || security.protocolOf(listener) === "PLAINTEXT") return null;
+  if (listener === null || nodes.policyOf(listener) === null) return null;
   return new PeerAcceptance({
     peers: () => peers().filter((peer) => peer.nodeId !== nodeId),
     probe: (peer) => probeTrust(peer, { clusterId, nodeId, role, channelTo: nodes.channelTo }),

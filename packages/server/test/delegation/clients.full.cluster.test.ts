@@ -44,6 +44,7 @@ describe("two brokers with their own inter-broker listener", () => {
   beforeAll(async () => {
     cluster = await InProcessCluster.start(2, (nodeId) => ({
       ...withAcls,
+      "super.users": "User:admin;User:ANONYMOUS",
       // Only a node with an HTTP listener counts its traffic.
       ...(nodeId === 1 ? { "sordini.http.listeners": "http://127.0.0.1:0" } : {}),
     }));
@@ -185,6 +186,25 @@ describe("one broker whose PLAINTEXT inter-broker listener also serves clients",
     cluster = await InProcessCluster.start(1, () => settings);
   });
   afterAll(() => cluster[Symbol.asyncDispose]());
+
+  test("only the node itself acts as a node until User:ANONYMOUS has ClusterAction", async () => {
+    const statuses = () =>
+      Promise.all([
+        statusOf("PLAINTEXT", rpc.delegated(method), { user, token: tokenOf(1) }),
+        statusOf("PLAINTEXT", rpc.eventPeerService.readEvents, {}),
+      ]);
+    expect(await statuses()).toEqual([permissionDenied, permissionDenied]);
+    const admin = (await cluster.clientFor("admin")).admin();
+    await admin.createAcls([
+      {
+        principal: "User:ANONYMOUS",
+        resourceType: "cluster",
+        resourceName: "kafka-cluster",
+        operation: "clusterAction",
+      },
+    ]);
+    expect(await statuses()).not.toContain(permissionDenied);
+  });
 
   test.each([
     ["no token", { user }],

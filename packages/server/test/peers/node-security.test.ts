@@ -137,7 +137,7 @@ describe("a client on a listener between nodes", () => {
 
 // Each row says whether a client passes: by default, with an authorizer, if strict, and with both.
 describe.each([
-  ["PLAINTEXT", [true, true, true, true]],
+  ["PLAINTEXT", [true, false, true, false]],
   ["SSL", [true, false, false, false]],
   ["SASL_PLAINTEXT", [true, false, false, false]],
   ["SASL_SSL", [true, false, false, false]],
@@ -174,6 +174,20 @@ describe.each([
     }
     expect(passes).toEqual(expected);
   });
+});
+
+test("a node sends its secret only to itself, and accepts no other", async () => {
+  const settings = {
+    ...protocols("PLAINTEXT"),
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  };
+  const [nodes, impostor] = [await open(unnamed, settings), await open(unnamed, settings)];
+  const passes = (from: typeof nodes, nodeId: number | null) => {
+    const { grpcOptions = {} } = from.channelTo({ role: "controller", nodeId });
+    return nodes.policyOf("CONTROLLER")?.isOwnCall?.(Object.values(grpcOptions).join(" "));
+  };
+  expect([1, 2, null].map((nodeId) => passes(nodes, nodeId))).toEqual([true, false, false]);
+  expect(passes(impostor, 1)).toBe(false);
 });
 
 test("a node without a trust store connects with the one in Java's options", async () => {
@@ -308,5 +322,9 @@ test("a reachable PLAINTEXT peer listener gets a warning next to TLS or ACLs", (
   expect(warned(exposed)).toEqual([]);
   expect(warned(protocols("SSL", "PLAINTEXT"))).toEqual([]);
   expect(warned(exposed, protocols("SSL", "PLAINTEXT"))).toEqual(["CONTROLLER"]);
-  expect(warned(exposed, acls)).toEqual(["CONTROLLER", "PLAINTEXT"]);
+  expect(warned(exposed, acls)).toEqual([]);
+  expect(warned(exposed, acls, { "super.users": "User:ANONYMOUS" })).toEqual([
+    "CONTROLLER",
+    "PLAINTEXT",
+  ]);
 });
