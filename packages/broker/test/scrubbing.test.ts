@@ -22,6 +22,10 @@ function countsOn(cluster: TestCluster, id: NodeId) {
   return cluster.broker(id).statistics.scrubCounts;
 }
 
+function finalize({ controller }: TestCluster): void {
+  controller.run({ kind: "finalizeMetadataVersion", level: faultToleranceLevel });
+}
+
 async function start(replicas: readonly NodeId[]) {
   const cluster = await TestCluster.start([1, 2, 3]);
   const ref = await cluster.topic("flights", { replicas });
@@ -165,6 +169,7 @@ test.each([
   [[1, 2], "abcde"],
 ])("a salvaged log is used only as a last resort, with replicas %j", async (replicas, expected) => {
   const { cluster, ref, mover, corrupt } = await start(replicas);
+  finalize(cluster);
   await cluster.shutdown(1, 100);
   corrupt(1, 2);
   await cluster.change(1, ref, (_, directory) => directory.repair(ref));
@@ -238,25 +243,70 @@ test("a salvaged log does not offer its holes as a repair", async () => {
   expect(sizeBytes).toBe(batchBytes);
 });
 
-test("a move keeps the records that a salvage has dropped from the leader (I80)", async () => {
+/** Returns a cluster whose replicas are both down. The record "c" is corrupt on broker 1. */
+async function startCorrupt() {
   const { cluster, ref, mover, corrupt } = await start([1, 2]);
-  const level = faultToleranceLevel;
-  cluster.controller.run({ kind: "finalizeMetadataVersion", level });
   for (const id of [2, 1]) await cluster.shutdown(id, 100);
   corrupt(1, 2);
-  await cluster.change(1, ref, (_, directory) => directory.repair(ref));
-  await cluster.time.advance(10);
-  await cluster.startBroker(1);
-  await cluster.time.advance(500);
+  const salvage = async () => {
+    await cluster.change(1, ref, (_, directory) => directory.repair(ref));
+    await cluster.time.advance(10);
+    await cluster.startBroker(1);
+    await cluster.time.advance(500);
+  };
   // The scripted controller does not compare logs, so the test commits that election.
-  const leaderEpoch = cluster.state(ref).leaderEpoch + 1;
-  const partitionEpoch = cluster.state(ref).partitionEpoch + 1;
-  const elected = { leader: 1, isr: [1], leaderEpoch, partitionEpoch, recoveryEpoch: leaderEpoch };
-  cluster.controller.commit([{ kind: "partitionChanged", v: 1, ...ref, ...elected }]);
+  const elect = async () => {
+    const leaderEpoch = cluster.state(ref).leaderEpoch + 1;
+    const partitionEpoch = cluster.state(ref).partitionEpoch + 1;
+    const epochs = { leaderEpoch, partitionEpoch, recoveryEpoch: leaderEpoch };
+    const elected = { ...ref, ...epochs, leader: 1, isr: [1] };
+    cluster.controller.commit([{ kind: "partitionChanged", v: 1, ...elected }]);
+    await cluster.time.advance(500);
+  };
+  const pathsOn = (id: NodeId) => cluster.disks.get(id)!.paths().join();
+  return { cluster, ref, mover, salvage, elect, pathsOn };
+}
+
+test("a move keeps the records that a salvage has dropped from the leader (I80)", async () => {
+  const { cluster, ref, mover, salvage, elect, pathsOn } = await startCorrupt();
+  finalize(cluster);
+  await salvage();
+  await elect();
   await mover.move(ref, [1, 3]);
   await cluster.startBroker(2);
   await cluster.time.advance(10_000);
-  expect(cluster.disks.get(2)!.paths().join()).toMatch(/quarantine\/[^/]+\.2-4\./);
+  expect(pathsOn(2)).toMatch(/quarantine\/[^/]+\.2-4\./);
+});
+
+test("a removed follower of a salvaged leader keeps the dropped records (I80)", async () => {
+  const { cluster, ref, mover, salvage, elect, pathsOn } = await startCorrupt();
+  finalize(cluster);
+  await salvage();
+  await elect();
+  await cluster.startBroker(2);
+  await cluster.time.until(() => cluster.state(ref).isr.length === 2);
+  await cluster.at(1).produce(ref, ["f"]);
+  await mover.move(ref, [1, 3]);
+  await cluster.time.advance(10_000);
+  expect(pathsOn(2)).toMatch(/quarantine\/[^/]+\.2-5\./);
+  // Broker 3 has copied the hole, so it has nothing to keep.
+  await mover.move(ref, [1]);
+  await cluster.time.advance(10_000);
+  expect(pathsOn(3)).not.toMatch(/\.log/);
+});
+
+test("a salvaged log does not lead until the upgrade is finalized (I80)", async () => {
+  const { cluster, ref, salvage, elect } = await startCorrupt();
+  await salvage();
+  expect(await cluster.at(1).fetch(ref)).toMatchObject({
+    error: "KAFKA_STORAGE_ERROR",
+    message: expect.stringContaining("sordini cluster finalize"),
+  });
+  finalize(cluster);
+  await cluster.shutdown(1, 100);
+  await salvage();
+  await elect();
+  expect((await cluster.at(1).read(ref)).join("")).toBe("abde");
 });
 
 test("a move keeps a removed log that is corrupt (I80)", async () => {

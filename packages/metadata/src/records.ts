@@ -162,7 +162,10 @@ export interface PartitionState {
   readonly elr?: readonly NodeId[] | undefined;
   /** The replicas that were eligible until they may have lost unsynced or corrupt records. */
   readonly lastKnownElr?: readonly NodeId[] | undefined;
-  /** The leader epoch of the latest election that compared logs (docs/adr/0074). */
+  /**
+   * The leader epoch of the latest election that compared logs (docs/adr/0074), or of the latest
+   * restart of the only replica that a move has left (docs/adr/0080).
+   */
   readonly recoveryEpoch?: Epoch | undefined;
   /**
    * The log start offset that a leader must reach, if an elected replica had missed a deletion

@@ -200,15 +200,12 @@ export class LogRemover {
     const { recoveryEpoch = 0 } = assignmentOf(state);
     const found = logs.find(id);
     if (found === undefined || logs.corruptionOf(id) !== undefined) return true;
-    // A log that has followed a leader since that election was compared when it attached.
-    const wasCompared = Math.max(found.epochs.lastEpoch, 0) >= recoveryEpoch;
-    const evidence = wasCompared
-      ? { at: found.logEnd, provenEnd: found.logEnd }
-      : await otherReplicas.compare(leader, found);
-    if (evidence === null || this.#isStopped) return false;
-    const fields = { partition: this.#nameOf(id), leader, ...evidence };
+    const fields = { partition: this.#nameOf(id), leader };
     try {
-      return await prepareDiscard({ ...fields, log: found, recoveryEpoch }, this.#options);
+      const evidence = await otherReplicas.compare(leader, found, recoveryEpoch);
+      if (evidence === null || this.#isStopped) return false;
+      const planned = { ...fields, ...evidence, log: found, recoveryEpoch };
+      return await prepareDiscard(planned, this.#options);
     } catch (error) {
       const reason = asStorageError(error).message;
       log.error("Cannot quarantine records that the leader lacks; retrying", { ...fields, reason });

@@ -78,20 +78,29 @@ export class OtherReplicas {
 
   /**
    * Compares `log` with the leader's, or resolves to null if the leader does not respond. Equal
-   * epochs do not reveal the empty batches that a salvage leaves, so the shared offsets are read.
+   * epochs do not reveal the empty batches that a salvage leaves, so the shared offsets from before
+   * `recoveryEpoch` are read. Rejects if `log` cannot be read.
    */
-  async compare(leader: NodeId, log: PartitionLog): Promise<LeaderEvidence | null> {
-    const at = await this.#firstMissingOffset(leader, log);
+  async compare(
+    leader: NodeId,
+    log: PartitionLog,
+    recoveryEpoch: Epoch,
+  ): Promise<LeaderEvidence | null> {
+    // A log that has followed a leader since that election was truncated when it attached.
+    const followedFrom = log.epochs.entries.find(({ epoch }) => epoch >= recoveryEpoch)?.start;
+    const at =
+      followedFrom === undefined ? await this.#firstMissingOffset(leader, log) : log.logEnd;
     if (at === null) return null;
     let provenEnd = log.logStart;
-    while (provenEnd < at) {
-      const range = { from: provenEnd, to: at, epoch: log.epochs.epochOf(at - 1) };
+    const to = followedFrom ?? at;
+    while (provenEnd < to) {
+      const range = { from: provenEnd, to, epoch: log.epochs.epochOf(to - 1) };
       const copy = await this.readRange(leader, { ...log.id, ...range, cleanedEndMin: 0 });
       if (copy === null) return null;
       provenEnd = Math.max(provenEnd, copy.logStart);
-      for (const { header } of iterateBatches(copy.batches)) {
-        if (header.recordCount === 0) return { at, provenEnd };
-        provenEnd = header.nextOffset;
+      if (copy.batches.length > 0) {
+        const own = await log.integrity.readRange(range);
+        provenEnd = coveredEnd({ own, copy }, provenEnd);
       }
       if (provenEnd <= range.from) break;
     }
@@ -120,6 +129,25 @@ export class OtherReplicas {
     const endpoint = view.endpointOf(nodeId, listener);
     return endpoint && peers.repairPeer({ ...endpoint, nodeId, role: "broker" }, timeoutMs);
   }
+}
+
+/**
+ * Returns the offset up to which the leader's `copy` has records wherever the `own` log has any.
+ * Both start with the batch that holds `from`. An empty batch that both have is no loss.
+ */
+function coveredEnd({ own, copy }: { own: RangeCopy; copy: RangeCopy }, from: Offset): Offset {
+  const headersOf = ({ batches }: RangeCopy) =>
+    Array.from(iterateBatches(batches), ({ header }) => header);
+  const covered = [
+    ...headersOf(copy).filter(({ recordCount }) => recordCount > 0),
+    ...headersOf(own).filter(({ recordCount }) => recordCount === 0),
+  ];
+  let end = from;
+  for (const { baseOffset, nextOffset } of covered.sort((a, b) => a.baseOffset - b.baseOffset)) {
+    if (baseOffset > end) break;
+    end = Math.max(end, nextOffset);
+  }
+  return end;
 }
 
 /** Returns the pause before the next call, which grows with the time already spent waiting. */

@@ -1,6 +1,7 @@
 import type { NodeId } from "@sordini/base";
-import { completeReplicas, type PartitionState } from "@sordini/metadata";
+import { comparesLogs, completeReplicas, type Image, type PartitionState } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
+import { assignmentOf } from "../replicas/change-role.ts";
 import type { Partition } from "../replicas/partition.ts";
 
 // `sordini log repair` leaves holes that no comparison of epochs and offsets reveals. Such a log
@@ -16,14 +17,26 @@ export function hasBetterCopy(
   return completeReplicas(state).some((id) => id !== nodeId);
 }
 
-/** Keeps a salvaged log if this broker leads, and marks it as corrupt if another broker does. */
+/**
+ * Keeps a salvaged log if this broker leads, and marks it as corrupt if another broker does. It
+ * refuses to lead if the metadata version cannot record a `recoveryEpoch`, without which the other
+ * replicas would delete their copies of the dropped records (I80).
+ */
 export function resolveSalvagedLog(
   partition: Partition,
   state: PartitionState,
-  nodeId: NodeId,
+  { nodeId, image }: { readonly nodeId: NodeId; readonly image: Image },
 ): void {
   const { log } = partition;
   if (log?.online !== true || !log.integrity.isSalvaged || state.leader < 0) return;
-  if (state.leader === nodeId) partition.exclusively(() => log.integrity.acceptLosses());
-  else log.integrity.markCorrupt("`sordini log repair` dropped records that the leader may have");
+  const { recoveryEpoch = 0 } = assignmentOf(state);
+  if (state.leader !== nodeId) {
+    log.integrity.markCorrupt("`sordini log repair` dropped records that the leader may have");
+  } else if (comparesLogs(image) || recoveryEpoch > Math.max(log.epochs.lastEpoch, 0)) {
+    partition.exclusively(() => log.integrity.acceptLosses());
+  } else {
+    log.integrity.markCorrupt(
+      "a salvaged log cannot lead during an upgrade, so run `sordini cluster finalize` first",
+    );
+  }
 }

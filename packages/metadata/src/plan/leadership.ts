@@ -67,7 +67,12 @@ export function* endProcess(
     if (end === "lostDirectory") {
       return { state, next: { ...state, isr, lastKnownElr: others }, incomplete };
     }
-    // A single replica has no other log to be compared with.
+    // A single replica needs no election by logs. It may return with fewer records, so a removed
+    // replica that still has its log must compare it before deleting it (I80).
+    const isMarked = state.recoveryEpoch === state.leaderEpoch;
+    if (replicas.length === 1 && state.removals !== undefined && !isMarked) {
+      return { state, next: { ...state, recoveryEpoch: state.leaderEpoch } };
+    }
     if (!isComplete || replicas.length === 1) return null;
     const durability = replicaSetting(image, { topicId, brokerId }, "sordini.durability");
     if (end === "crash" && durability !== "fsync") {

@@ -163,6 +163,25 @@ test.each([
   }
 });
 
+test("a removed replica keeps the records that the only remaining one has lost since", async () => {
+  const partition = await Partition.start();
+  await partition.write(5);
+  const backup = partition.node(3).disk.files.image();
+  await partition.write(5);
+  await partition.fail(1);
+  await partition.submit({
+    kind: "alterReassignments",
+    partitions: [{ topic, partition: 0, replicas: [3] }],
+    allowReplicationFactorChange: true,
+    validateOnly: false,
+  });
+  await partition.fail(3);
+  restoreLogs(partition.node(3), backup);
+  partition.restart(3, 1);
+  await partition.awaitRemoval(1);
+  expect(partition.quarantinedOffsets(1)).toEqual([5, 10]);
+});
+
 test("page-cache replicas are not eligible after a crash, so all of them must return", async () => {
   const partition = await Partition.start({ durability: "page-cache" });
   await partition.write(10);

@@ -8,8 +8,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/log-remover.ts",
-      fragment: "Math.max(found.epochs.lastEpoch, 0) >= recoveryEpoch",
-      replacement: "true",
+      fragment: "await otherReplicas.compare(leader, found, recoveryEpoch)",
+      replacement: "{ at: found.logEnd, provenEnd: found.logEnd }",
     },
   ],
 } satisfies Mutant;
