@@ -9,6 +9,15 @@ import {
 import { describe, expect, test } from "vitest";
 import { registered, ReplicationWorld, topicId } from "./replication-world.ts";
 
+const recovered = {
+  kind: "brokerDegraded",
+  v: 1,
+  brokerId: 3,
+  brokerEpoch: 3,
+  reason: null,
+} as const;
+const degraded = { ...recovered, reason: "its disk is slow" };
+
 describe("a correct run passes", () => {
   test("with an ISR shrink, a leader change and a truncation", () => {
     const world = new ReplicationWorld();
@@ -38,6 +47,14 @@ describe("a correct run passes", () => {
       { isr: [1, 2] },
       { kind: "brokerChanged", v: 1, brokerId: 3, brokerEpoch: 3, fenced: true },
     );
+    world.assignAll();
+    expect(world.broker(1).leader.isr).toEqual([1, 2]);
+  });
+
+  test("when a degraded broker leaves the ISR and recovers between two observations", () => {
+    const world = new ReplicationWorld();
+    world.commit(degraded);
+    world.impose({ isr: [1, 2] }, recovered);
     world.assignAll();
     expect(world.broker(1).leader.isr).toEqual([1, 2]);
   });
@@ -291,6 +308,12 @@ describe("the ISR", () => {
     leader.uncertainMembers = [];
     world.check(world.broker(1));
     world.impose({ isr: [1, 2, 3] });
+  });
+
+  reports("I19", "the controllers remove a broker that has already recovered", (world) => {
+    world.commit(degraded);
+    world.commit(recovered);
+    world.impose({ isr: [1, 2] });
   });
 
   reports("I19", "the controllers remove a live broker without a proposal", (world) => {

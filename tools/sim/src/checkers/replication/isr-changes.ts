@@ -61,7 +61,12 @@ export function checkCounted({ name, state, replicas }: PartitionModel): void {
  */
 export function checkIsrChange(
   { name, proposals }: PartitionModel,
-  { was, now, image }: { was: PartitionState; now: PartitionState; image: Image },
+  {
+    was,
+    now,
+    before,
+    image,
+  }: { was: PartitionState; now: PartitionState; before: Image; image: Image },
 ): void {
   const isOneStep = now.partitionEpoch === was.partitionEpoch + 1;
   if (!isOneStep || now.leaderEpoch !== was.leaderEpoch) return;
@@ -75,7 +80,9 @@ export function checkIsrChange(
   const matching = proposals.filter((proposal) => proposes(proposal, { was, now }));
   if (matching.length === 0) {
     const isRemoval = left.length > 0 && joined.length === 0;
-    const isHealthy = (id: number) => isLive(image.brokers.get(id)) && !isDegraded(image, id);
+    // One event can apply several entries, so a broker may have recovered since its removal.
+    const isHealthy = (id: number) =>
+      isLive(image.brokers.get(id)) && !isDegraded(before, id) && !isDegraded(image, id);
     if (isRemoval && !left.some(isHealthy)) return;
     const text = `${name}: the ISR went from ${was.isr.join(", ")} to ${now.isr.join(", ")}`;
     throw new InvariantViolation(

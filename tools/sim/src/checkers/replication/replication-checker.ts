@@ -135,7 +135,7 @@ export class ReplicationChecker implements StateChecker {
       }
       checkFenced(model, now, image);
       if (now === was) continue;
-      checkIsrChange(model, { was, now, image });
+      checkIsrChange(model, { was, now, before, image });
       model.change(now);
       checkCounted(model);
       checkCandidates(model);
