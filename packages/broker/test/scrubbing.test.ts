@@ -114,6 +114,37 @@ test("a removed replica keeps its log until it has repaired the remaining one (I
   expect(countsOn(cluster, 1).repairedRanges).toBe(1);
 });
 
+test("a returning replica scrubs the log that it has kept since its removal (I77)", async () => {
+  const { cluster, ref, mover, corrupt } = await start([1, 2]);
+  mover.logOn(2, ref)!.sealBelow(values.length);
+  await cluster.at(1).produce(ref, ["f"]);
+  // Broker 2 keeps its log for as long as broker 1 is not intact.
+  for (const id of [1, 2]) corrupt(id, 2);
+  await mover.move(ref, [1]);
+  await cluster.time.advance(100);
+  mover.start(ref, [1, 2]);
+  corrupt(2, 4);
+  await cluster.time.advance(2 * roundMs);
+  expect(mover.logOn(2, ref)).toBeUndefined();
+  expect(countsOn(cluster, 2).repairedRanges).toBe(1);
+});
+
+test("a returning replica rewrites a lost index while there is no leader (I77)", async () => {
+  const { cluster, ref, mover } = await start([1, 2]);
+  mover.logOn(2, ref)!.sealBelow(values.length);
+  await cluster.at(1).produce(ref, ["f"]);
+  await cluster.shutdown(2, 100);
+  await mover.move(ref, [1]);
+  cluster.killAndFence(1);
+  const index = mover.filesOn(2, ref).find((path) => path.endsWith("0.index"))!;
+  cluster.disks.get(2)!.unlink(index);
+  await cluster.startBroker(2);
+  mover.start(ref, [1, 2]);
+  await cluster.time.advance(2 * roundMs);
+  expect(mover.logOn(2, ref)).toBeUndefined();
+  expect(mover.filesOn(2, ref)).toContain(index);
+});
+
 test("a less compacted replica cleans its log, so that no aborted record returns", async () => {
   const topic = await TransactionalTopic.start([1, 2], { "cleanup.policy": "compact" });
   const { cluster, ref } = topic;

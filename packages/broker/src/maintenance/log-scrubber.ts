@@ -132,7 +132,8 @@ export class LogScrubber implements RepairPeer {
 
   async #verify(partition: Partition, throttler: Throttler): Promise<void> {
     const { clock, timers, scrubCounts } = this.#options;
-    const { log } = partition;
+    // A returning replica does not open the log that it has kept, but may yet have to lead with it.
+    const log = partition.log ?? this.#options.logs()?.find(partition.ref);
     if (this.#isStopped || log?.online !== true) return;
     const startedMs = clock.monotonicMs();
     const pace = async (bytes: number) => {
