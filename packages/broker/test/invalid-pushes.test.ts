@@ -29,7 +29,11 @@ const push = (topicId: string): fc.Arbitrary<ReplicaPush> =>
       highWatermark: offset,
       logStart: offset,
       baseOffset: offset,
-      tombstoneBounds: fc.record({ removalEnd: fc.nat(12), cleaningTarget: fc.nat(12) }),
+      tombstoneBounds: fc.record({
+        removalEnd: fc.nat(12),
+        cleaningTarget: fc.nat(12),
+        cleanedByAll: fc.nat(12),
+      }),
       diverging: fc.option(fc.record({ epoch, end: offset.map((end) => Math.max(end, 0)) }), {
         freq: 4,
       }),

@@ -45,7 +45,7 @@ const attach = {
       logEnd: 0,
       durableEnd: 0,
       lastEpoch: -1,
-      cleaning: { cleanedEnd: 0, heldTombstoneEnd: 0 },
+      cleaning: { cleanedEnd: 0, heldTombstoneEnd: 0, storedCleanedByAll: 0 },
     },
   ],
   detach: [],

@@ -164,6 +164,58 @@ test("a replica that is rolled back removes a deleted value again at once", asyn
   expect(await contents(3)).toEqual(["gone=null", "other=1"]);
 });
 
+test.each(["a failover", "a power failure", "a shutdown"])(
+  "a rolled-back replica that leads after %s serves no value whose tombstone is gone",
+  async (event) => {
+    const configs = { "min.insync.replicas": "2" };
+    const { cluster, ref, write, contents, rejoin } = await start([1, 2, 3], configs);
+    const setBackoff = (ms: number) => {
+      const resource = { type: "cluster", name: "" } as const;
+      const changes = [{ resource, key: "log.cleaner.backoff.ms", value: `${ms}` }];
+      cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+    };
+    await write("gone", "old");
+    await write("gone", null);
+    await write("other", "1");
+    const backup = (cluster.disks.get(1) as MemoryFiles).image();
+    await cluster.time.advance(removalMs);
+    expect(await contents(2)).toEqual(["other=1"]);
+    setBackoff(600_000);
+    cluster.killAndFence(3);
+    if (event === "a shutdown") await cluster.shutdown(2);
+    if (event === "a power failure") {
+      cluster.losePower(2);
+      cluster.controller.fence(2);
+    }
+    cluster.killAndFence(1);
+    cluster.disks.set(1, new MemoryFiles(backup));
+    await rejoin(1);
+    if (event === "a failover") cluster.killAndFence(2);
+    else await rejoin(2);
+    await cluster.time.advance(backoffMs);
+
+    const leader = cluster.at(1);
+    expect(await contents(1)).toContain("gone=old");
+    expect(await leader.fetch(ref)).toMatchObject({ error: "OFFSET_NOT_AVAILABLE" });
+    expect(await leader.fetch(ref, { offset: 2 })).toMatchObject({ nextOffset: 3 });
+    const waiting = leader.poll(ref, { maxWaitMs: 20_000 });
+    setBackoff(backoffMs);
+    await cluster.time.advance(3 * backoffMs);
+    expect(waiting.response?.[0]).toHaveProperty("recordSets");
+    expect(await contents(1)).not.toContain("gone=old");
+  },
+);
+
+test("a power failure does not make a log seem to be rolled back", async () => {
+  const { cluster, logOf, write } = await start([1], { "delete.retention.ms": "60000" });
+  for (const value of ["1", "2", "3"]) await write("key", value);
+  await cluster.time.until(() => logOf(1).cleanedByAll.offset === 2);
+  cluster.losePower(1);
+  cluster.controller.fence(1);
+  await cluster.startBroker(1);
+  expect([logOf(1).cleanedEnd, logOf(1).cleanedByAll.offset]).toEqual([2, 2]);
+});
+
 test("an idle log drops its tombstones after a restart, and is not cleaned again", async () => {
   const { cluster, logOf, write, contents, rejoin } = await start([1]);
   await write("gone", null);

@@ -2,7 +2,7 @@ import { assert, type Millis, type Offset } from "@sordini/base";
 import { advanceHighWatermark } from "./high-watermark.ts";
 import { leaderOutput, updateMembership, sorted } from "./isr.ts";
 import { markCaughtUp, newProgress } from "./follower-progress.ts";
-import { noTombstoneBounds } from "./tombstone-bounds.ts";
+import { noTombstoneBounds, withCleanedByAll } from "./tombstone-bounds.ts";
 import type {
   Leader,
   LeaderOutput,
@@ -49,7 +49,7 @@ export function newLeader(
     logEnd: log.logEnd,
     durableEnd: log.durableEnd,
     highWatermark,
-    tombstoneBounds: noTombstoneBounds,
+    tombstoneBounds: withCleanedByAll(noTombstoneBounds, context.cleanedByAll ?? 0),
   };
   updateMembership(leader);
   return leader;

@@ -5,7 +5,7 @@ import { advanceHighWatermark } from "./high-watermark.ts";
 import { updateIsAwaited, leaderOutput, mayJoin, proposeIsr } from "./isr.ts";
 import { resetPosition, markCaughtUp, measureLag } from "./follower-progress.ts";
 import { checkSameEpoch } from "./client-checks.ts";
-import { noCleaningProgress, noTombstoneBounds } from "./tombstone-bounds.ts";
+import { noCleaningProgress, noTombstoneBounds, withCleanedByAll } from "./tombstone-bounds.ts";
 import type {
   AttachResponse,
   AttachResult,
@@ -114,6 +114,9 @@ function recordPosition(
 ): LeaderOutput {
   follower.logStart = logStart;
   follower.cleaning = cleaning;
+  // A leader that was rolled back must learn of it before its high watermark exposes any record.
+  const cleanedByAll = Math.min(cleaning.storedCleanedByAll, position.logEnd);
+  leader.tombstoneBounds = withCleanedByAll(leader.tombstoneBounds, cleanedByAll);
   follower.logEnd = position.logEnd;
   follower.durableEnd = position.durableEnd;
   measureLag(follower, { offset: leader.logEnd, now });

@@ -6,10 +6,24 @@ import type { CleaningProgress, FollowerProgress, Leader, TombstoneBounds } from
 //
 // The bounds belong to one leader epoch. An unclean election can reuse offsets, so a new leader
 // starts at 0 and counts only the reports of followers whose logs are prefixes of its own.
+// Only `cleanedByAll` is inherited. If it is too high, that costs a pass but removes no tombstone.
 
-export const noTombstoneBounds: TombstoneBounds = { removalEnd: 0, cleaningTarget: 0 };
+export const noTombstoneBounds: TombstoneBounds = {
+  cleanedByAll: 0,
+  removalEnd: 0,
+  cleaningTarget: 0,
+};
 
-export const noCleaningProgress: CleaningProgress = { cleanedEnd: 0, heldTombstoneEnd: 0 };
+export const noCleaningProgress: CleaningProgress = {
+  cleanedEnd: 0,
+  heldTombstoneEnd: 0,
+  storedCleanedByAll: 0,
+};
+
+/** Raises `cleanedByAll`. Returns the same object if it is already that high. */
+export function withCleanedByAll(bounds: TombstoneBounds, cleanedByAll: Offset): TombstoneBounds {
+  return cleanedByAll > bounds.cleanedByAll ? { ...bounds, cleanedByAll } : bounds;
+}
 
 /**
  * Recomputes the bounds from the leader's `own` progress and the latest reports of all assigned
@@ -21,13 +35,15 @@ export const noCleaningProgress: CleaningProgress = { cleanedEnd: 0, heldTombsto
 export function advanceTombstoneBounds(leader: Leader, own: CleaningProgress): boolean {
   const all = [own, ...leader.followers.map(({ cleaning }) => cleaning)];
   const cleanedByAll = Math.min(...all.map(({ cleanedEnd }) => cleanedEnd));
+  const storedByAll = Math.min(...all.map(({ storedCleanedByAll }) => storedCleanedByAll));
   const heldByAny = Math.max(...all.map(({ heldTombstoneEnd }) => heldTombstoneEnd));
   const before = leader.tombstoneBounds;
-  const removalEnd = Math.max(before.removalEnd, cleanedByAll);
+  const removalEnd = Math.max(before.removalEnd, Math.min(cleanedByAll, storedByAll));
   const cleaningTarget = Math.max(before.cleaningTarget, Math.min(heldByAny, leader.highWatermark));
-  if (removalEnd === before.removalEnd && cleaningTarget === before.cleaningTarget) return false;
-  leader.tombstoneBounds = { removalEnd, cleaningTarget };
-  return true;
+  const isSame = removalEnd === before.removalEnd && cleaningTarget === before.cleaningTarget;
+  const bounds = isSame ? before : { ...before, removalEnd, cleaningTarget };
+  leader.tombstoneBounds = withCleanedByAll(bounds, cleanedByAll);
+  return leader.tombstoneBounds !== before;
 }
 
 /** A replica that has not yet cleaned past the tombstones that another replica is retaining. */

@@ -125,11 +125,15 @@ export interface CleaningProgress {
   readonly cleanedEnd: Offset;
   /** The end of the last batch with a tombstone that is retained for other replicas, or 0. */
   readonly heldTombstoneEnd: Offset;
+  /** The `cleanedByAll` offset that the replica will still know after a power failure. */
+  readonly storedCleanedByAll: Offset;
 }
 
-/** The leader's tombstone offsets for all replicas. Neither decreases within a leader epoch. */
+/** The leader's tombstone offsets for all replicas. None decreases within a leader epoch. */
 export interface TombstoneBounds {
-  /** Every assigned replica has cleaned up to this offset, so tombstones below it may expire. */
+  /** Every replica has once cleaned up to this offset, in this leader epoch or an earlier one. */
+  readonly cleanedByAll: Offset;
+  /** Every replica has also stored that offset up to here, so tombstones below it may expire. */
   readonly removalEnd: Offset;
   /** Some replica retains tombstones up to this offset, so every replica should clean that far. */
   readonly cleaningTarget: Offset;
@@ -289,6 +293,8 @@ export interface LeaderOutput {
 
 /** The inputs of `applyAssignment` other than the assignment. */
 export interface RoleContext {
+  /** The `cleanedByAll` offset that the replica knows from its disk and its earlier roles. */
+  readonly cleanedByAll?: Offset;
   readonly nodeId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
   readonly log: LogView;

@@ -15,7 +15,7 @@ function attachingFollower() {
 }
 
 const push: Push = {
-  tombstoneBounds: { removalEnd: 0, cleaningTarget: 0 },
+  tombstoneBounds: { removalEnd: 0, cleaningTarget: 0, cleanedByAll: 0 },
   leaderEpoch: 2,
   attachId: 1,
   baseOffset: 10,

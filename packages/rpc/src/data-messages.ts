@@ -75,6 +75,7 @@ export interface ReplicaPushMessage {
   readonly probeId: number;
   readonly tombstoneRemovalEndOffset: number;
   readonly cleaningTargetOffset: number;
+  readonly cleanedByAllOffset: number;
   readonly recordSets: readonly Uint8Array[];
 }
 
@@ -174,6 +175,7 @@ export function decodeReplicateResponse(bytes: Uint8Array): ReplicateResponseMes
       probeId: push.probeId,
       tombstoneRemovalEndOffset: push.tombstoneRemovalEndOffset,
       cleaningTargetOffset: push.cleaningTargetOffset,
+      cleanedByAllOffset: push.cleanedByAllOffset,
       recordSets: recordSetsOf(push.batches),
     })),
   };

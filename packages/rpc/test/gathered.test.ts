@@ -53,6 +53,7 @@ test("a gathered push keeps its small fields", () => {
     logStartOffset: 1,
     tombstoneRemovalEndOffset: 3,
     cleaningTargetOffset: 4,
+    cleanedByAllOffset: 5,
     diverging: { epoch: 4, endOffset: 17 },
     baseOffset: 2 ** 33,
     probeId: 2 ** 34,

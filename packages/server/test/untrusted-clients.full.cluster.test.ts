@@ -158,7 +158,7 @@ test("a forged broker epoch acknowledges nothing", async () => {
     );
     const topicId = description?.topicId ?? "";
     const leaderEpoch = partition?.leaderEpoch ?? 0;
-    const cleaning = { cleanedEnd: 0, heldTombstoneEnd: 0 };
+    const cleaning = { cleanedEnd: 0, heldTombstoneEnd: 0, storedCleanedByAll: 0 };
     const attach = { topicId, partition: 0, leaderEpoch, attachId: 1, lastEpoch: -1, cleaning };
     const positions = [{ ...attach, logStart: 0, logEnd: 0, durableEnd: 0 }];
     stream.send({ positions, detach: [], creditBytes: 1 << 20 });

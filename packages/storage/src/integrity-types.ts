@@ -73,3 +73,11 @@ export interface RangeSource {
   /** Reports that its copy is unusable until it has compacted its log below `end`. */
   needsCleaning(end: Offset): void;
 }
+
+/** The durable record of how far every replica has once compacted a log (docs/adr/0029). */
+export interface CleanedByAll {
+  /** It is at most the log end, so a truncation can lower it. */
+  readonly offset: Offset;
+  /** Stores a higher offset within the log. Rejects with a storage error or LogClosedError. */
+  raise(offset: Offset): Promise<void>;
+}

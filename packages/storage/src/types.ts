@@ -10,7 +10,7 @@ import type {
   TopicId,
 } from "@sordini/base";
 import type { BatchHeader, HashSecret } from "@sordini/records";
-import type { LogIntegrity } from "./integrity-types.ts";
+import type { LogIntegrity, CleanedByAll } from "./integrity-types.ts";
 
 // The broker's interface to storage: one LogDirectory per data directory, and one PartitionLog per
 // replica. An append is synchronous and only queues the batches. The directory writes and syncs the
@@ -194,6 +194,7 @@ export interface PartitionLog {
    * data batch is transactional.
    */
   readonly cleanedEnd: Offset;
+  readonly cleanedByAll: CleanedByAll;
   /** The tombstones that the latest pass kept; null if no pass has ended since the log opened. */
   readonly tombstones: TombstoneSummary | null;
   /** Rolls the active segment if it has records below `offset`, so that they can be cleaned. */

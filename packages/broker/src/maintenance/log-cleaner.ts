@@ -120,6 +120,7 @@ export class LogCleaner {
     for (const [index, partition] of [...partitions].entries()) {
       const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
       if (shouldYield) await yieldToEventLoop(timers);
+      if (hasUnstoredOffset(partition)) await this.#storeCleanedByAll(partition);
       const forTombstones = this.#tombstones.poll(partition);
       if (except.has(partition)) continue;
       const requested = partBelow(partition, this.#requiredEnd(partition));
@@ -131,13 +132,23 @@ export class LogCleaner {
   }
 
   /**
-   * Returns the offset below which a log must be compacted now. A log that is behind the removal
-   * end may have been rolled back, and then has values whose tombstones are expiring elsewhere.
+   * Returns the offset below which a log must be compacted now. A log that is behind
+   * `cleanedByAll` may have been rolled back, and its consumers then wait for this pass.
    */
   #requiredEnd(partition: Partition): Offset {
-    const { tombstoneRemovalEnd, cleaningProgress } = partition;
-    const isBehind = cleaningProgress.cleanedEnd < tombstoneRemovalEnd;
-    return Math.max(isBehind ? tombstoneRemovalEnd : 0, this.#requested.get(partition) ?? 0);
+    const { cleanedByAll, cleaningProgress } = partition;
+    const isBehind = cleaningProgress.cleanedEnd < cleanedByAll;
+    return Math.max(isBehind ? cleanedByAll : 0, this.#requested.get(partition) ?? 0);
+  }
+
+  async #storeCleanedByAll({ name, log, cleanedByAll }: Partition): Promise<void> {
+    try {
+      await log?.cleanedByAll.raise(cleanedByAll);
+    } catch (error) {
+      if (error instanceof LogClosedError) return;
+      const fields = { partition: name, error: String(asStorageError(error)) };
+      this.#options.log.error("Failed to clean a log", fields);
+    }
   }
 
   /** Runs one pass over a log. Resolves to false if it made no progress. */
@@ -168,6 +179,7 @@ export class LogCleaner {
       });
       if (report === null) return false;
       this.#tombstones.onCleaned(log);
+      partition.role.onCleaned?.();
       this.#logReport(partition, report, clock.monotonicMs() - startedMs);
       return report.end > part.from;
     } catch (error) {
@@ -194,6 +206,10 @@ export class LogCleaner {
         `in ${Math.round(tookMs)} ms`,
     });
   }
+}
+
+function hasUnstoredOffset({ log, isBusy, cleanedByAll }: Partition): boolean {
+  return log?.online === true && !isBusy && log.cleanedByAll.offset < cleanedByAll;
 }
 
 function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | null {

@@ -312,6 +312,7 @@ export class PartitionManager {
     const start = Math.min(state.recoveryLogStart ?? 0, log.logEnd);
     if (isLeader && !partition.prepareToLead(start)) return;
     const change = applyAssignment(partition.replica, assignmentOf(state), {
+      cleanedByAll: partition.retainCleanedByAll(),
       nodeId: this.#options.nodeId,
       brokerEpoch: this.#options.brokerEpoch(),
       log,

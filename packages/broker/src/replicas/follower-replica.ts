@@ -154,6 +154,10 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#notifyObservers();
   }
 
+  onCleaned(): void {
+    this.#notifyObservers();
+  }
+
   // Positions and credit for the leader.
 
   /** Starts a new attach and returns its request. Returns null if the log is busy or offline. */
@@ -174,9 +178,13 @@ export class FollowerReplica implements Role, ReadableReplica {
 
   /** Sends the leader a new position if the log has been cleaned further since the last one. */
   reportCleaning(): void {
-    const { cleanedEnd, heldTombstoneEnd } = this.#partition.cleaningProgress;
+    const { cleanedEnd, heldTombstoneEnd, storedCleanedByAll } = this.#partition.cleaningProgress;
     const reported = this.#cleaningReported;
-    if (cleanedEnd === reported.cleanedEnd && heldTombstoneEnd === reported.heldTombstoneEnd) {
+    if (
+      cleanedEnd === reported.cleanedEnd &&
+      heldTombstoneEnd === reported.heldTombstoneEnd &&
+      storedCleanedByAll === reported.storedCleanedByAll
+    ) {
       return;
     }
     if (this.isReplicating) this.#host.report(this);
@@ -369,6 +377,7 @@ export class FollowerReplica implements Role, ReadableReplica {
       });
       if (!isPrepared) return truncated(follower, log);
       if (action.kind === "restart") this.#partition.mayBeRolledBack = false;
+      this.#partition.retainCleanedByAll();
       if (log.online) fill?.(); // A truncation also completes on a log that is being closed.
       truncated(follower, log);
     });

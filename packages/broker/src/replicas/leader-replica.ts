@@ -161,6 +161,10 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     for (const observer of this.#observers) observer.onAppendsStopped?.();
   }
 
+  onCleaned(): void {
+    for (const observer of this.#observers) observer.onCommitted();
+  }
+
   observe(observer: ReplicaObserver): void {
     this.#observers.add(observer);
   }

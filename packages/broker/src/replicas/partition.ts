@@ -41,6 +41,8 @@ export interface Role {
   onProgress(): void;
   /** Called when the producer state has been loaded. A leader has it from the start. */
   onProducersLoaded?(): void;
+  /** Called after a pass of the cleaner, for which a fetch may be waiting. */
+  onCleaned?(): void;
   /** Ends the role. Requests that are waiting on it fail with `error`. */
   end(error: PartitionFailure): void;
 }
@@ -81,6 +83,10 @@ export class Partition implements ReplicaView {
   assignedEpoch = -1;
   /** True if the log has records from before this process, and has not been in the ISR since. */
   mayBeRolledBack = false;
+  /** The records below this offset are from before this process. */
+  #recoveredEnd: Offset = 0;
+  /** The `cleanedByAll` offset of earlier leader epochs, which may not be stored yet. */
+  #inheritedCleanedByAll: Offset = 0;
   /** True while a follower loads its producer state, or waits to retry a failed load. */
   #isFollowerLoadPending = false;
   #workCount = 0;
@@ -111,13 +117,41 @@ export class Partition implements ReplicaView {
     return this.replica.role === "offline" ? 0 : this.replica.tombstoneBounds.removalEnd;
   }
 
+  /** Every replica has once cleaned below this offset, so tombstones there may be expiring. */
+  get cleanedByAll(): Offset {
+    const { replica, log } = this;
+    const current = replica.role === "offline" ? 0 : replica.tombstoneBounds.cleanedByAll;
+    return Math.max(current, this.#inheritedCleanedByAll, log?.cleanedByAll.offset ?? 0);
+  }
+
+  /** Returns `cleanedByAll` within the log. Call it before a role change and after a truncation. */
+  retainCleanedByAll(): Offset {
+    const logEnd = this.log?.logEnd ?? 0;
+    this.#recoveredEnd = Math.min(this.#recoveredEnd, logEnd);
+    this.#inheritedCleanedByAll = Math.min(this.cleanedByAll, logEnd);
+    return this.#inheritedCleanedByAll;
+  }
+
+  /**
+   * Returns true if a read at `offset` must wait for the cleaner, because a rollback of the disk
+   * may have restored values whose tombstones the other replicas no longer have (docs/adr/0029).
+   */
+  needsCleaningAt(offset: Offset): boolean {
+    const { log } = this;
+    if (offset >= this.#recoveredEnd || log === null || log.config.compaction === null)
+      return false;
+    if (Math.max(offset, log.cleanedEnd, log.logStart) >= this.cleanedByAll) return false;
+    // `min.compaction.lag.ms` can forbid the pass for days, and consumers must not wait that long.
+    return log.config.compaction.minLagMs === 0 || log.dirtyPart(log.logEnd) !== null;
+  }
+
   /** How far the log is compacted. Records below the log start offset count as compacted. */
   get cleaningProgress(): CleaningProgress {
     const { log } = this;
     if (log === null || log.config.compaction === null) return noCleaningProgress;
     const cleanedEnd = Math.max(log.cleanedEnd, log.logStart);
     const heldTombstoneEnd = Math.min(log.tombstones?.held?.lastEnd ?? 0, cleanedEnd);
-    return { cleanedEnd, heldTombstoneEnd };
+    return { cleanedEnd, heldTombstoneEnd, storedCleanedByAll: log.cleanedByAll.offset };
   }
 
   /** Installs the log after it has been opened or created. */
@@ -126,6 +160,8 @@ export class Partition implements ReplicaView {
     this.log = log;
     this.logError = null;
     this.mayBeRolledBack = log.logEnd > log.logStart;
+    this.#recoveredEnd = log.logEnd;
+    this.#inheritedCleanedByAll = 0;
     this.role = new IdleRole(newReplica(log.logStart));
     this.producers = new ProducerStateManager(log, this, this.#host.producerState);
     if (log.integrity.hasSuspects) this.#host.onSuspect(log);

@@ -64,6 +64,7 @@ function toMessage(position: ReplicaPosition) {
     probeId: position.probeId ?? 0,
     cleanedEndOffset: cleaning.cleanedEnd,
     heldTombstoneEndOffset: cleaning.heldTombstoneEnd,
+    storedCleanedByAllOffset: cleaning.storedCleanedByAll,
   };
 }
 
@@ -83,6 +84,7 @@ function toPush(push: ReplicaPushMessage): ReplicaPush {
     tombstoneBounds: {
       removalEnd: quantity(push.tombstoneRemovalEndOffset, "tombstone_removal_end_offset"),
       cleaningTarget: quantity(push.cleaningTargetOffset, "cleaning_target_offset"),
+      cleanedByAll: quantity(push.cleanedByAllOffset, "cleaned_by_all_offset"),
     },
     diverging: diverging && {
       epoch: offsetOrNone(diverging.epoch, "diverging.epoch"),

@@ -113,6 +113,7 @@ function toPosition(position: ReplicateRequest["positions"][number]): ReplicaPos
   const cleaning = {
     cleanedEnd: quantity(position.cleanedEndOffset, "cleaned_end_offset"),
     heldTombstoneEnd: quantity(position.heldTombstoneEndOffset, "held_tombstone_end_offset"),
+    storedCleanedByAll: quantity(position.storedCleanedByAllOffset, "stored_cleaned_by_all_offset"),
   };
   return {
     topicId,
@@ -141,6 +142,7 @@ function toMessage(push: ReplicaPush): ReplicaPushMessage {
     logStartOffset: logStart,
     tombstoneRemovalEndOffset: push.tombstoneBounds.removalEnd,
     cleaningTargetOffset: push.tombstoneBounds.cleaningTarget,
+    cleanedByAllOffset: push.tombstoneBounds.cleanedByAll,
     diverging: diverging === null ? null : { epoch: diverging.epoch, endOffset: diverging.end },
     baseOffset: push.baseOffset,
     producers: producers && { ...producers, endOffset: producers.end },

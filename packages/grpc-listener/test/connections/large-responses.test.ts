@@ -26,6 +26,7 @@ function pushOf(recordSets: readonly Uint8Array[]): ReplicaPushMessage {
     logStartOffset: 0,
     tombstoneRemovalEndOffset: 0,
     cleaningTargetOffset: 0,
+    cleanedByAllOffset: 0,
     diverging: null,
     baseOffset: 0,
     probeId: 0,

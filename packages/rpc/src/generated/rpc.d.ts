@@ -17428,6 +17428,9 @@ export namespace sordini {
                 /** ReplicaPosition heldTombstoneEndOffset. */
                 heldTombstoneEndOffset: number;
 
+                /** ReplicaPosition storedCleanedByAllOffset. */
+                storedCleanedByAllOffset: number;
+
                 /** ReplicaPosition probeId. */
                 probeId: number;
 
@@ -17492,6 +17495,9 @@ export namespace sordini {
 
                     /** ReplicaPosition heldTombstoneEndOffset */
                     heldTombstoneEndOffset?: (number|null);
+
+                    /** ReplicaPosition storedCleanedByAllOffset */
+                    storedCleanedByAllOffset?: (number|null);
 
                     /** ReplicaPosition probeId */
                     probeId?: (number|null);
@@ -17695,6 +17701,9 @@ export namespace sordini {
                 /** ReplicaPush cleaningTargetOffset. */
                 cleaningTargetOffset: number;
 
+                /** ReplicaPush cleanedByAllOffset. */
+                cleanedByAllOffset: number;
+
                 /** ReplicaPush probeId. */
                 probeId: number;
 
@@ -17768,6 +17777,9 @@ export namespace sordini {
 
                     /** ReplicaPush cleaningTargetOffset */
                     cleaningTargetOffset?: (number|null);
+
+                    /** ReplicaPush cleanedByAllOffset */
+                    cleanedByAllOffset?: (number|null);
 
                     /** ReplicaPush probeId */
                     probeId?: (number|null);

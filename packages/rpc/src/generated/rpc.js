@@ -25308,6 +25308,7 @@ export const sordini = $root.sordini = (() => {
                 ReplicaPosition.prototype.logStartOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPosition.prototype.cleanedEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPosition.prototype.heldTombstoneEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReplicaPosition.prototype.storedCleanedByAllOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPosition.prototype.probeId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 ReplicaPosition.create = function(properties) {
@@ -25341,6 +25342,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(72).int64(message.cleanedEndOffset);
                     if (message.heldTombstoneEndOffset != null && $Object.hasOwnProperty.call(message, "heldTombstoneEndOffset") && (typeof message.heldTombstoneEndOffset === "object" ? message.heldTombstoneEndOffset.low || message.heldTombstoneEndOffset.high : message.heldTombstoneEndOffset !== 0))
                         writer.uint32(80).int64(message.heldTombstoneEndOffset);
+                    if (message.storedCleanedByAllOffset != null && $Object.hasOwnProperty.call(message, "storedCleanedByAllOffset") && (typeof message.storedCleanedByAllOffset === "object" ? message.storedCleanedByAllOffset.low || message.storedCleanedByAllOffset.high : message.storedCleanedByAllOffset !== 0))
+                        writer.uint32(88).int64(message.storedCleanedByAllOffset);
                     if (message.probeId != null && $Object.hasOwnProperty.call(message, "probeId") && (typeof message.probeId === "object" ? message.probeId.low || message.probeId.high : message.probeId !== 0))
                         writer.uint32(112).int64(message.probeId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -25464,6 +25467,15 @@ export const sordini = $root.sordini = (() => {
                                     message.heldTombstoneEndOffset = value;
                                 else
                                     delete message.heldTombstoneEndOffset;
+                                continue;
+                            }
+                        case 11: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.storedCleanedByAllOffset = value;
+                                else
+                                    delete message.storedCleanedByAllOffset;
                                 continue;
                             }
                         case 14: {
@@ -25701,6 +25713,7 @@ export const sordini = $root.sordini = (() => {
                 ReplicaPush.prototype.producers = null;
                 ReplicaPush.prototype.tombstoneRemovalEndOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPush.prototype.cleaningTargetOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                ReplicaPush.prototype.cleanedByAllOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPush.prototype.probeId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ReplicaPush.prototype.batches = $util.newBuffer([]);
 
@@ -25739,6 +25752,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(88).int64(message.tombstoneRemovalEndOffset);
                     if (message.cleaningTargetOffset != null && $Object.hasOwnProperty.call(message, "cleaningTargetOffset") && (typeof message.cleaningTargetOffset === "object" ? message.cleaningTargetOffset.low || message.cleaningTargetOffset.high : message.cleaningTargetOffset !== 0))
                         writer.uint32(96).int64(message.cleaningTargetOffset);
+                    if (message.cleanedByAllOffset != null && $Object.hasOwnProperty.call(message, "cleanedByAllOffset") && (typeof message.cleanedByAllOffset === "object" ? message.cleanedByAllOffset.low || message.cleanedByAllOffset.high : message.cleanedByAllOffset !== 0))
+                        writer.uint32(104).int64(message.cleanedByAllOffset);
                     if (message.probeId != null && $Object.hasOwnProperty.call(message, "probeId") && (typeof message.probeId === "object" ? message.probeId.low || message.probeId.high : message.probeId !== 0))
                         writer.uint32(112).int64(message.probeId);
                     if (message.batches != null && $Object.hasOwnProperty.call(message, "batches") && message.batches.length)
@@ -25876,6 +25891,15 @@ export const sordini = $root.sordini = (() => {
                                     message.cleaningTargetOffset = value;
                                 else
                                     delete message.cleaningTargetOffset;
+                                continue;
+                            }
+                        case 13: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.cleanedByAllOffset = value;
+                                else
+                                    delete message.cleanedByAllOffset;
                                 continue;
                             }
                         case 14: {

@@ -8,6 +8,7 @@ import { emptyLogState, encodeLogState, type LogState } from "../journal/log-sta
 import { defaultLimits, concurrentLogJobsMax, type StorageLimits } from "../limits.ts";
 import {
   logDirectoryName,
+  parseCleanedByAll,
   parseLogDirectoryName,
   salvagedFileName,
   segmentPath,
@@ -334,8 +335,10 @@ async function checkSizes(context: RecoveryContext, state: LogState): Promise<Lo
   if (state.corruption !== null || state.segments.length === 0) return state;
   const path = `${context.directory}/${logDirectoryName(state.id)}`;
   const sizes = new Map<string, number>();
+  let cleanedByAll = 0;
   for (const { name, sizeBytes } of await context.files.list(path)) {
     sizes.set(`${path}/${name}`, sizeBytes);
+    cleanedByAll = Math.max(cleanedByAll, parseCleanedByAll(name));
   }
   const segments = [];
   for (const segment of state.segments) {
@@ -352,5 +355,5 @@ async function checkSizes(context: RecoveryContext, state: LogState): Promise<Lo
     if (actual === undefined) await context.cache.create(file);
     segments.push({ ...segment, isShort });
   }
-  return { ...state, segments, isSalvaged: sizes.has(`${path}/${salvagedFileName}`) };
+  return { ...state, segments, cleanedByAll, isSalvaged: sizes.has(`${path}/${salvagedFileName}`) };
 }

@@ -56,6 +56,8 @@ export interface LogState {
   readonly cleanedEnd: Offset;
   /** See `LogIntegrity.isSalvaged`. A file in the log's directory stores it. */
   readonly isSalvaged?: boolean;
+  /** See `CleanedByAll`. A file in the log's directory stores it. */
+  readonly cleanedByAll?: Offset;
 }
 
 /**

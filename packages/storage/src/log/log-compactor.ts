@@ -2,7 +2,7 @@ import type { Offset } from "@sordini/base";
 import { type CleanedLog, CleaningPass } from "../cleaning/cleaning-pass.ts";
 import { dirtyPartOf } from "../cleaning/dirty-part.ts";
 import type { WrittenSegment } from "../cleaning/segment-writer.ts";
-import type { SegmentState } from "../journal/log-state.ts";
+import type { LogState, SegmentState } from "../journal/log-state.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
   CleaningOptions,
@@ -84,6 +84,23 @@ export class LogCompactor implements CleanedLog<Segment> {
     await Promise.allSettled([this.#running.done]);
   }
 
+  /** Makes the cleaned end durable before the next checkpoint. It must run within a change. */
+  async journalCleanedEnd(): Promise<void> {
+    const { id, segments, cleanedEnd, durableEnd } = this.#contents;
+    const count = segments.all.findIndex(({ baseOffset }) => baseOffset >= cleanedEnd);
+    const next = segments.all[count];
+    if (count === 0 || next === undefined || next.baseOffset > durableEnd) return;
+    await segments.sync();
+    const cleaned = segments.all.slice(0, count).map((segment) => segment.writtenState);
+    const state = this.#stateBelow(next.baseOffset, cleaned);
+    await this.#shared.commits.commit({ kind: "cleaned", id, state });
+  }
+
+  #stateBelow(endOffset: Offset, segments: readonly SegmentState[]): LogState {
+    const epochs = this.#contents.epochs.truncateTo(endOffset);
+    return { ...this.#contents.writtenState(), endOffset, epochs, segments };
+  }
+
   async #run(pass: CleaningPass<Segment>, part: DirtyPart): Promise<CleaningReport | null> {
     const report = await pass.run(part);
     if (report === null) return null;
@@ -149,8 +166,7 @@ export class LogCompactor implements CleanedLog<Segment> {
     await segments.sync();
     const before = segments.all.slice(0, start).map((segment) => segment.writtenState);
     const endOffset = next.baseOffset;
-    const epochs = contents.epochs.truncateTo(endOffset);
-    const state = { ...contents.writtenState(), endOffset, epochs, segments: [...before, cleaned] };
+    const state = this.#stateBelow(endOffset, [...before, cleaned]);
     await this.#shared.commits.commit({ kind: "cleaned", id, state }, () => {
       segments.replace(sources, cleaned);
       // Otherwise the next pass would read the removed records from memory and write them again.

@@ -51,6 +51,7 @@ export class LogContents implements TailedLog {
   writtenEnd: Offset;
   durableEnd: Offset;
   cleanedEnd: Offset;
+  cleanedByAll: Offset;
   committedEnd: Offset = 0;
   epochs: EpochHistory;
   isJournaled = true;
@@ -69,6 +70,7 @@ export class LogContents implements TailedLog {
     this.writtenEnd = state.endOffset;
     this.durableEnd = state.endOffset;
     this.cleanedEnd = state.cleanedEnd;
+    this.cleanedByAll = Math.min(state.cleanedByAll ?? 0, state.endOffset);
     this.epochs = state.epochs;
     this.segments = new LogSegments(shared, this, { path, state, synced });
   }
@@ -119,6 +121,7 @@ export class LogContents implements TailedLog {
   setEnd(offset: Offset, epochs: EpochHistory): void {
     this.#shared.tail.drop(this.tail);
     this.cleanedEnd = Math.min(this.cleanedEnd, offset);
+    this.cleanedByAll = Math.min(this.cleanedByAll, offset);
     this.committedEnd = Math.min(this.committedEnd, offset);
     this.logEnd = offset;
     this.writtenEnd = offset;

@@ -51,3 +51,13 @@ export function parseSegmentName(name: string): SegmentFileName | undefined {
 
 /** An empty file with this name marks a log from which `sordini log repair` dropped records. */
 export const salvagedFileName = "salvaged";
+
+/** Returns the name of the empty file that stores `CleanedByAll.offset`. */
+export function cleanedByAllFileName(offset: Offset): string {
+  return `cleaned-by-all-${offset}`;
+}
+
+/** Returns the offset in a `cleanedByAllFileName`, or 0 for any other name. */
+export function parseCleanedByAll(name: string): Offset {
+  return Number(/^cleaned-by-all-(\d+)$/.exec(name)?.[1] ?? 0);
+}

@@ -27,6 +27,7 @@ import type {
   TombstoneSummary,
 } from "../types.ts";
 import { AbortedStore } from "./aborted-store.ts";
+import { CleanedByAllFile } from "./cleaned-by-all.ts";
 import { LogCompactor } from "./log-compactor.ts";
 import { LogContents, type LogContentsOptions } from "./log-contents.ts";
 import { SegmentedLogIntegrity } from "./log-integrity.ts";
@@ -61,6 +62,7 @@ export class SegmentedLog implements PartitionLog {
   readonly contents: LogContents;
   readonly integrity: LogIntegrity;
   readonly aborted: AbortedStore;
+  readonly cleanedByAll: CleanedByAllFile;
   readonly #shared: SharedByLogs;
   readonly #lifecycle: LogLifecycle;
   readonly #views: LogViews;
@@ -92,6 +94,7 @@ export class SegmentedLog implements PartitionLog {
     this.id = contents.id;
     this.contents = contents;
     this.aborted = aborted;
+    this.cleanedByAll = new CleanedByAllFile(shared, parts);
     this.#shared = shared;
     this.#lifecycle = lifecycle;
     this.#views = views;

@@ -131,7 +131,8 @@ function replaceBelow(draft: Draft, cleaned: LogState): void {
   const [endOffset, epochs] =
     state.endOffset > end ? [state.endOffset, state.epochs] : [end, cleaned.epochs];
   const segments = [...cleaned.segments, ...state.segments.filter(isAfterCleaned)];
-  draft.state = { ...state, endOffset, epochs, segments };
+  const cleanedEnd = Math.max(state.cleanedEnd, cleaned.cleanedEnd);
+  draft.state = { ...state, endOffset, epochs, segments, cleanedEnd };
   draft.appends = draft.appends.filter(({ entry }) => entry.segmentBase >= end);
   draft.epochs = draft.epochs.filter(({ start }) => start >= end);
 }

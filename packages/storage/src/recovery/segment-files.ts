@@ -2,7 +2,13 @@ import { chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
 import { LogCorruptError } from "../errors.ts";
 import type { LogState } from "../journal/log-state.ts";
 import { ioBytesMin } from "../limits.ts";
-import { parseSegmentName, salvagedFileName, segmentFileKinds, segmentPath } from "../log/names.ts";
+import {
+  parseCleanedByAll,
+  parseSegmentName,
+  salvagedFileName,
+  segmentFileKinds,
+  segmentPath,
+} from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { File, Files } from "../ports/files.ts";
 
@@ -39,6 +45,7 @@ export class SegmentFiles {
   #hasRemovedData = false;
   /** See `LogIntegrity.isSalvaged`. */
   isSalvaged = false;
+  cleanedByAll: Offset = 0;
 
   private constructor(context: { readonly files: Files; readonly cache: FileCache }, path: string) {
     this.#context = context;
@@ -62,6 +69,7 @@ export class SegmentFiles {
     const entries = await context.files.list(path);
     for (const { name, sizeBytes } of entries) {
       segments.isSalvaged ||= name === salvagedFileName;
+      segments.cleanedByAll = Math.max(segments.cleanedByAll, parseCleanedByAll(name));
       const parsed = parseSegmentName(name);
       if (parsed === undefined) continue;
       const { baseOffset, generation, kind } = parsed;

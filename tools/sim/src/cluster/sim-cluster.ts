@@ -94,8 +94,6 @@ export class SimCluster implements ClusterView, Listeners {
   brokerIds: readonly NodeId[];
   /** The newest metadata that any controller has applied. */
   image: Image = emptyImage;
-  /** The nodes whose disks have returned to an earlier state. */
-  readonly rolledBackNodes = new Set<NodeId>();
   /** How far clocks may be off without being outvoted. One wrong clock does not count (I81). */
   clockSkewMs = 0;
   #imageAt = 0;
@@ -297,7 +295,6 @@ export class SimCluster implements ClusterView, Listeners {
 
   /** Notifies the checkers that a fault has modified the node's log files or replaced its disk. */
   onDiskCorrupted({ nodeId }: SimNode, how: DiskCorruption): void {
-    if (how.isSilent === true) this.rolledBackNodes.add(nodeId);
     this.#notifyCheckers((checker) => checker.onDiskCorrupted?.(nodeId, how));
   }
 

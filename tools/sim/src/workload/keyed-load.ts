@@ -1,11 +1,4 @@
-import {
-  crc32c,
-  isFailure,
-  type Millis,
-  type NodeId,
-  type Offset,
-  recordBatchBytesMax,
-} from "@sordini/base";
+import { crc32c, isFailure, type Millis, type Offset, recordBatchBytesMax } from "@sordini/base";
 import {
   fetchOnce,
   type FetchedPartition,
@@ -191,24 +184,18 @@ export class KeyedLoad {
     const { process } = this.#reader;
     const startedMs = process.wallMs();
     const records: KeyedRecord[] = [];
-    const servers = new Set<NodeId>();
-    const isRolledBack = (nodeId: NodeId) => this.#cluster.rolledBackNodes.has(nodeId);
     for (let offset = 0; ; ) {
       const fetchedAtMs = process.wallMs();
       const fetched = await this.#fetch(offset);
       if (fetched === null) return null;
-      servers.add(fetched.leader);
       for (const recordSet of fetched.recordSets) {
         for (const record of recordsOf(recordSet, fetchedAtMs)) {
           if (record.offset >= offset) records.push(this.#checked(record));
-          // A rollback undoes compaction, so that replica serves old values again (docs/adr/0029).
-          if (record.value !== null && isRolledBack(fetched.leader)) continue;
           this.#failRetention(this.#retention.checkFetched(record));
         }
       }
       offset = fetched.nextOffset;
       if (offset < fetched.highWatermark) continue;
-      if (servers.size > 1 && [...servers].some(isRolledBack)) return records;
       const read = { records, end: offset, tookMs: process.wallMs() - startedMs };
       this.#failRetention(this.#retention.checkRead(read, this.#acknowledged.values()));
       return records;
@@ -232,7 +219,7 @@ export class KeyedLoad {
     );
   }
 
-  async #fetch(offset: Offset): Promise<(FetchedPartition & { leader: NodeId }) | null> {
+  async #fetch(offset: Offset): Promise<FetchedPartition | null> {
     const { chance } = this.#reader;
     const location = this.#reader.locateMonotonic(partition);
     if (location === null) {
@@ -256,7 +243,7 @@ export class KeyedLoad {
     });
     this.pending -= 1;
     if (result.outcome === "responded" && !isFailure<FetchedPartition>(result.reply)) {
-      return { ...result.reply, leader };
+      return result.reply;
     }
     this.#reader.invalidateMetadata(keyedTopic);
     return null;

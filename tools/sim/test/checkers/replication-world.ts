@@ -23,6 +23,7 @@ export class TestLog {
   logEnd: Offset = 0;
   durableEnd: Offset = 0;
   cleanedEnd: Offset = 0;
+  readonly cleanedByAll = { offset: 0 };
   epochs = EpochHistory.empty;
   online = true;
   readonly config = { durability: "fsync", compaction: null };

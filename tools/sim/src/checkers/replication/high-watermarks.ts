@@ -12,7 +12,10 @@ export class HighWatermarks implements ReplicaRule {
   check(observation: ReplicaObservation): void {
     const { model, nodeId, now, before } = observation;
     const { highWatermark } = now;
-    if (before !== null && highWatermark < before.highWatermark) {
+    // A follower that copies a compacted log again starts like a new replica (docs/adr/0029).
+    const isCopyingAgain =
+      now.role === "follower" && now.logEnd === 0 && observation.log.config.compaction !== null;
+    if (before !== null && highWatermark < before.highWatermark && !isCopyingAgain) {
       const text = `${model.name} on ${nodeId}: the high watermark went from`;
       throw new InvariantViolation("I15", `${text} ${before.highWatermark} to ${highWatermark}`);
     }

@@ -13,6 +13,7 @@ export interface ReplicaFacts {
   readonly logEnd: Offset;
   readonly durableEnd: Offset;
   readonly cleanedEnd: Offset;
+  readonly storedCleanedByAll: Offset;
   readonly epochs: EpochHistory;
   readonly online: boolean;
   /** True while the log is being changed, in which case its offsets may be inconsistent. */
@@ -104,6 +105,7 @@ function isUnchanged(
     before.role === replica.role &&
     before.logStart === log.logStart &&
     before.cleanedEnd === log.cleanedEnd &&
+    before.storedCleanedByAll === log.cleanedByAll.offset &&
     before.epochs === log.epochs &&
     before.online === log.online &&
     before.isBusy === isBusy &&
@@ -125,6 +127,7 @@ function factsOf({ replica, isBusy }: ReplicaView, log: PartitionLog): ReplicaFa
     logEnd: log.logEnd,
     durableEnd: log.durableEnd,
     cleanedEnd: log.cleanedEnd,
+    storedCleanedByAll: log.cleanedByAll.offset,
     epochs: log.epochs,
     online: log.online,
     isBusy,
