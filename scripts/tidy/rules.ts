@@ -82,7 +82,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   client: {
     purity: "edge",
-    imports: ["base", "schemas", "records", "compression", "security", "rpc"],
+    imports: ["base", "schemas", "records", "compression", "security", "rpc", "wire"],
   },
   registry: { purity: "edge", imports: ["base", "client", "schemas"] },
   console: { purity: "edge", imports: ["base", "records", "compression", "client", "schemas"] },
@@ -184,6 +184,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["transactions"],
     ["admin", "producer", "consumer", "registry"],
     ["cluster", "preparation"],
+    ["connection"],
     ["runtime"],
     ["types"],
   ],
@@ -243,7 +244,7 @@ export const confinements: readonly Confinement[] = [
   },
   {
     module: /^node:(net|tls)$/,
-    only: [...processOwners, "security", "rpc", "streams"],
+    only: [...processOwners, "security", "rpc", "client", "streams"],
     reason: "only the edge of the system opens sockets",
   },
   {

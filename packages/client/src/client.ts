@@ -16,6 +16,8 @@ export class Client extends ClusterClient {
   constructor(options: ClientOptions) {
     checkClientOptions(options);
     const { clientId = clientIdDefault, connectTimeoutMs = connectTimeoutMsDefault } = options;
-    super(options, systemRuntime({ clientId, connectTimeoutMs, security: securityOf(options) }));
+    const security = securityOf(options);
+    const runtime = systemRuntime({ clientId, connectTimeoutMs, security });
+    super({ ...options, sasl: security.sasl }, runtime);
   }
 }

@@ -8,6 +8,7 @@ import type { LeadersContext } from "./cluster/leader-calls.ts";
 import { SordiniError } from "./errors.ts";
 import { groupSettings } from "./group/settings.ts";
 import {
+  clientIdDefault,
   requestTimeoutMsMax,
   connectTimeoutMsDefault,
   metadataMaxAgeMsDefault,
@@ -60,10 +61,11 @@ export class ClusterClient implements ClientApi {
    * Throws INVALID_CONFIG if an option is invalid.
    * @internal Keeps `Runtime`, and with it every protobuf message, out of the published types.
    */
-  constructor(options: Omit<ClientOptions, "clientId" | "tls" | "sasl">, given: Runtime) {
+  constructor(options: Omit<ClientOptions, "tls">, given: Runtime) {
     const { logger } = options;
     const runtime = logger === undefined ? given : { ...given, log: guardedLogger(logger) };
     const {
+      clientId = clientIdDefault,
       connectTimeoutMs = connectTimeoutMsDefault,
       requestTimeoutMs = requestTimeoutMsDefault,
       metadataMaxAgeMs = metadataMaxAgeMsDefault,
@@ -75,7 +77,11 @@ export class ClusterClient implements ClientApi {
     this.#requestTimeoutMs = Math.min(requestTimeoutMs, requestTimeoutMsMax);
     this.#onWaiting = options.onWaiting;
     this.#runtime = runtime;
-    this.#connections = new Connections(runtime, this.#requestTimeoutMs);
+    this.#connections = new Connections(runtime, {
+      clientId,
+      sasl: options.sasl,
+      requestTimeoutMs: this.#requestTimeoutMs,
+    });
     const brokers = new Brokers({
       bootstrap,
       connections: this.#connections,

@@ -172,14 +172,24 @@ export function isUnknownTopic({ code }: SordiniError): boolean {
 /** Converts an error code and message from a broker's response to a SordiniError. */
 export function errorOf(
   errorCode: number,
-  message: string,
+  message: string | null | undefined,
   details: ErrorDetails = {},
 ): SordiniError {
   const code = errorName(errorCode);
-  const detail = message === "" ? code : message;
+  const detail = message || describeCode(errorCode, details);
   // The broker only knows the topic id here, so add the name for the user.
   const lacksTopicName = code === "UNKNOWN_TOPIC_ID" && details.topic !== undefined;
   const text = lacksTopicName ? `Topic "${details.topic}" not found: ${detail}` : detail;
   if (code === "REQUEST_TIMED_OUT") return new TimeoutError(text, details);
   return new SordiniError(code, text, details);
+}
+
+/** Many of Kafka's responses have an error code but no message. */
+function describeCode(errorCode: number, { topic, partition }: ErrorDetails): string {
+  const name = errorName(errorCode);
+  const error = name === "UNKNOWN_SERVER_ERROR" ? `error ${errorCode}` : name;
+  if (topic === undefined) return `The broker returned ${error}`;
+  const subject = partition === undefined ? `topic "${topic}"` : `${topic}-${partition}`;
+  if (name === "UNKNOWN_TOPIC_OR_PARTITION") return `The broker has not found ${subject}`;
+  return `The broker returned ${error} for ${subject}`;
 }

@@ -10,6 +10,12 @@ export const closeTimeoutMsDefault = 30_000;
  * its servers treat them as expired.
  */
 export const requestTimeoutMsMax = 2_000_000_000;
+/** The connections to one broker that a client opens for concurrent requests of one kind. */
+export const pooledConnectionsMax = 8;
+/** A larger response means that the peer does not speak Kafka's protocol. */
+export const responseBytesMax = 300 << 20;
+/** TCP probes a connection that has been silent for this long. */
+export const keepAliveMs = 10_000;
 export const metadataMaxAgeMsDefault = 60_000;
 export const topicTimeoutMsDefault = 2_000;
 /** How long a small request waits for one broker before the client gives up on that broker. */

@@ -19,7 +19,11 @@ import { ClosingError } from "./connections/closing-error.ts";
 import type { EncodedResponse, Pipelining } from "./connections/connection.ts";
 import { unsupportedVersion } from "./handlers/18-api-versions.ts";
 import type { Context, Handler } from "./handlers/handler.ts";
-import { controllerHandlers, handlers as brokerHandlers } from "./handlers/handlers.ts";
+import {
+  controllerHandlers,
+  handlers as brokerHandlers,
+  sdkHandlers,
+} from "./handlers/handlers.ts";
 import { checkTopicNameLengths } from "./translate/topic-names.ts";
 
 const produceKey = 0;
@@ -51,8 +55,7 @@ export function dispatch(
   if (shared.login.expectsRawMessage) return shared.login.serveRawMessage(frame);
   const incoming = openRequest(frame);
   const { apiKey, apiVersion, clientId } = incoming.header;
-  const handlers = shared.controller === undefined ? brokerHandlers : controllerHandlers;
-  const handler = handlers.get(apiKey);
+  const handler = handlersOf(shared).get(apiKey);
   if (handler === undefined) {
     const hint = brokerHandlers.has(apiKey) ? " by a controller. Connect to a broker." : "";
     throw new MalformedError(`API key ${apiKey} is not supported${hint}`);
@@ -61,11 +64,11 @@ export function dispatch(
   const caller = shared.login.callerOf(clientId ?? "", handler);
   const [first, last] = handler.versions;
   if (apiVersion < first || apiVersion > last) return refuseVersion(incoming, handler);
-  const request = decodeRequest(handler.api, incoming);
+  const request = decodeRequest(apiOf(handler, shared), incoming);
   let onSent: (() => void) | undefined;
   const context: Context<OperationName> = {
     ...shared,
-    handlers,
+    handlers: () => handlersOf(shared),
     version: apiVersion,
     pipelining,
     timeoutMs: requestTimeoutMsDefault,
@@ -76,9 +79,19 @@ export function dispatch(
   };
   return handleWhenReady(handler, request, context).then((response) => {
     if (response === null) return null;
-    const parts = encodeOrClose(handler.api, incoming, withThrottleTime(response, context));
+    const api = apiOf(handler, shared);
+    const parts = encodeOrClose(api, incoming, withThrottleTime(response, context));
     return onSent === undefined ? { parts } : { parts, onSent };
   });
+}
+
+function handlersOf({ controller, login }: ConnectionContext): ReadonlyMap<number, Handler> {
+  if (controller !== undefined) return controllerHandlers;
+  return login.isSdk ? sdkHandlers : brokerHandlers;
+}
+
+function apiOf({ api }: Handler, { login }: ConnectionContext): Api {
+  return login.isSdk ? api.withPrivateFields() : api;
 }
 
 /**
@@ -124,7 +137,7 @@ async function awaitAcls({ broker, caller, timers, isClosed }: Context): Promise
 }
 
 /**
- * Encodes a response. It may contain a value that another client sent through gRPC or in another
+ * Encodes a response. It may contain a value that another client sent in another
  * version, and that this version cannot encode. Encoding changes no state, so such a failure closes
  * only the connection and does not end the process.
  */

@@ -1,6 +1,7 @@
 import { type ServiceError, status } from "@grpc/grpc-js";
+import type { SecurityProblem } from "@sordini/security";
 import { type CallFailure, fromServiceError } from "./failures.ts";
-import { notSentReasonOf, type SecurityProblem } from "./security-problem.ts";
+import { notSentReasonOf } from "./security-problem.ts";
 
 export type CallErrorKind =
   /** The handler returned an error, which is in `failure`. */

@@ -4,7 +4,7 @@ import type { ClientSecurity } from "@sordini/security";
 import { channelOptions } from "./channel-options.ts";
 import { needsDeferredDestroy } from "./deno-sessions.ts";
 import { SecureCredentials } from "./secure/credentials.ts";
-import type { CertificateCheck } from "./secure/tls-handshake.ts";
+import type { CertificateCheck } from "@sordini/security/tls-client";
 
 export type { CertificateCheck };
 

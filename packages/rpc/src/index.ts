@@ -28,7 +28,6 @@ export * from "./limits.ts";
 export { metricsPeerService } from "./metrics-peer-service.ts";
 export { repairPeerService } from "./repair-peer-service.ts";
 export { moveService } from "./move-service.ts";
-export type { SecurityProblem } from "./security-problem.ts";
 export { quotaService } from "./quota-service.ts";
 export { receiveWholeFrames } from "./receive-internals.ts";
 export { latestSchemaVersion, schemaRegistryService } from "./schema-registry-service.ts";

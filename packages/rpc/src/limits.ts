@@ -28,5 +28,3 @@ export const keepaliveTimeMs = 10_000;
 export const keepaliveTimeoutMs = keepaliveTimeMs / 2;
 /** How long a consume stream waits for records, unless the consumer specifies a wait. */
 export const fetchWaitMsDefault = 500;
-/** A client gives up on a TLS handshake or a login that takes longer than this. */
-export const secureStepMsMax = 10_000;

@@ -1,37 +1,5 @@
 import { Metadata, type StatusObject, status } from "@grpc/grpc-js";
-
-/** The reasons for which TLS or SASL can keep a connection from carrying calls. */
-const securityProblems = [
-  "invalidTlsOptions",
-  "untrustedCertificate",
-  "expiredCertificate",
-  "wrongHostName",
-  "rejectedByCheck",
-  "clientCertificateMissing",
-  "clientCertificateRejected",
-  "tlsRequired",
-  "tlsUnsupported",
-  "handshakeFailed",
-  "saslRequired",
-  "saslUnsupported",
-  "mechanismUnsupported",
-  "loginFailed",
-  "secretUnavailable",
-] as const;
-
-export type SecurityProblem = (typeof securityProblems)[number];
-
-/** A failure to secure a connection. Its message is a clause that never contains a secret. */
-export class ConnectError extends Error {
-  override readonly name = "ConnectError";
-  /** Null if the cause is the network, and not the settings of either side. */
-  readonly problem: SecurityProblem | null;
-
-  constructor(problem: SecurityProblem | null, message: string) {
-    super(message);
-    this.problem = problem;
-  }
-}
+import { type ConnectError, type SecurityProblem, securityProblems } from "@sordini/security";
 
 // A channel replaces the status of a call that it never sent with one that carries this trailer.
 const notSentKey = "sordini-not-sent";

@@ -1,7 +1,7 @@
 import { assert } from "@sordini/base";
 import { type Decode, structDecoder } from "./decoder.ts";
 import { type Encode, structEncoder } from "./encoder.ts";
-import type { Draft, Fields, Message } from "./schema.ts";
+import { type Draft, type Fields, type Message, withoutPrivateFields } from "./schema.ts";
 
 /** The contents of a file in messages/: an API key and the schemas of its request and response. */
 export interface ApiDefinition<Request extends Fields = Fields, Response extends Fields = Fields> {
@@ -20,6 +20,8 @@ export interface Api<Request extends Fields = Fields, Response extends Fields = 
   extends ApiDefinition<Request, Response> {
   /** Returns the codec of one of `versions`, compiling it on first use. */
   codec(version: number): Codec;
+  /** Returns the API as Sordini's brokers and SDK speak it to each other. */
+  withPrivateFields(): this;
 }
 
 /** The decoded request that a handler receives. */
@@ -35,15 +37,24 @@ export interface Codec {
   readonly encodeResponse: Encode;
 }
 
-/** Creates an API from its definition. */
+/** Creates an API from its definition. Its schemas and codecs are exactly those of Kafka. */
 export function api<Request extends Fields, Response extends Fields>(
   definition: ApiDefinition<Request, Response>,
 ): Api<Request, Response> {
-  const codecs: Codec[] = [];
-  return {
-    ...definition,
-    codec: (version) => (codecs[version] ??= codecOf(definition, version)),
+  const create = (schemas: ApiDefinition<Request, Response>): Api<Request, Response> => {
+    const codecs: Codec[] = [];
+    return {
+      ...schemas,
+      codec: (version) => (codecs[version] ??= codecOf(schemas, version)),
+      withPrivateFields: () => extended,
+    };
   };
+  const extended = create(definition);
+  return create({
+    ...definition,
+    request: withoutPrivateFields(definition.request),
+    response: withoutPrivateFields(definition.response),
+  });
 }
 
 function codecOf(definition: ApiDefinition, version: number): Codec {

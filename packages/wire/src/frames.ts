@@ -78,6 +78,7 @@ export function encodeRequest<A extends Api>(
  */
 export function decodeResponse<A extends Api>(api: A, apiVersion: number, frame: Uint8Array) {
   const reader = new MessageReader(frame);
+  reader.trust(); // The metadata of a large cluster has more entries than a request may have.
   const correlationId = reader.int32();
   if (hasTaggedHeader(api, apiVersion)) skipTaggedFields(reader);
   const response = api.codec(apiVersion).decodeResponse(reader) as Message<A["response"]>;

@@ -110,6 +110,37 @@ export const records = bytes;
 /** The UUID that stands for "none". */
 export const zeroUuid: Uuid = "AAAAAAAAAAAAAAAAAAAAAA";
 
+/**
+ * The first of the tags and API keys that only Sordini uses. Kafka counts from 0, and other vendors
+ * from 10,000 and 15,000.
+ */
+export const firstPrivateNumber = 23_000;
+
+/**
+ * Declares a tagged field that only Sordini's brokers and SDK exchange (docs/adr/0091). `index`
+ * counts the private fields of one struct from 0. With any other peer, the field is not encoded and
+ * is decoded as undefined.
+ */
+export function privateField<Read, Written>(
+  index: number,
+  { type, options }: Field<Read, Written>,
+): Field<Read | undefined, Written | undefined, true> {
+  return { type, options: { ...options, tag: firstPrivateNumber + index } };
+}
+
+/** Returns the fields that Kafka itself declares, at every depth. */
+export function withoutPrivateFields<F extends Fields>(fields: F): F {
+  const entries = Object.entries(fields)
+    .filter(([, { options }]) => (options.tag ?? 0) < firstPrivateNumber)
+    .map(([name, { type, options }]) => [name, { type: publicTypeOf(type), options }]);
+  return Object.fromEntries(entries) as F;
+}
+
+function publicTypeOf(type: FieldType): FieldType {
+  if (type.kind === "struct") return { ...type, fields: withoutPrivateFields(type.fields) };
+  return type.kind === "array" ? { ...type, entry: publicTypeOf(type.entry) } : type;
+}
+
 /** Declares a nested struct. */
 export function struct<F extends Fields, const O extends FieldOptions<never>>(
   fields: F,

@@ -1,5 +1,8 @@
 import { formatEndpoint } from "@sordini/base";
-import { clientService, type Method, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
+import type { Method, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
+import { type Api, apis } from "@sordini/wire";
+import type { Capabilities } from "../connection/capabilities.ts";
+import type { Body, Response, VersionRange } from "../connection/request.ts";
 import { AuthenticationError, SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -16,7 +19,7 @@ export interface BrokersOptions {
   readonly requestTimeoutMs: number;
 }
 
-export interface CallOptions<Response = unknown> {
+export interface CallOptions<Result = unknown> {
   /** The timeout of the call, including retries. Default: the client's requestTimeoutMs. */
   readonly timeoutMs?: number;
   /**
@@ -26,12 +29,12 @@ export interface CallOptions<Response = unknown> {
   readonly attemptMs?: number;
   readonly onFailed?: OnFailed | undefined;
   /** Returns the error that a response carries, if any, so that the call can be retried. */
-  readonly errorIn?: (response: Response) => SordiniError | null;
+  readonly errorIn?: (response: Result) => SordiniError | null;
 }
 
 /** Sends requests that any broker can handle. Stays with one broker until it fails. */
 export class Brokers {
-  /** In-flight `findCoordinator` calls, by group id. */
+  /** In-flight `findCoordinator` calls, by key type and key. */
   readonly coordinatorSearches = new Map<string, Promise<Address>>();
   readonly #options: BrokersOptions;
   #addresses: readonly Address[];
@@ -55,16 +58,14 @@ export class Brokers {
   }
 
   /**
-   * Adopts the cluster's registered brokers, and forgets those that have left. The bootstrap
+   * Adopts the cluster's live brokers, and forgets those that have left. The bootstrap
    * addresses remain as a fallback.
    */
-  setBrokers(registered: readonly (Address & { readonly fenced: boolean })[]): void {
+  setBrokers(brokers: readonly Address[]): void {
     const { bootstrap, connections } = this.#options;
-    connections.retainOnly([...registered, ...bootstrap]);
+    connections.retainOnly([...brokers, ...bootstrap]);
     const current = this.#current();
-    const live = registered
-      .filter(({ fenced }) => !fenced)
-      .map(({ host, port }) => ({ host, port }));
+    const live = brokers.map(({ host, port }) => ({ host, port }));
     const all = new Map([...live, ...bootstrap].map((a) => [formatEndpoint(a), a]));
     this.#addresses = [...all.values()];
     const at = this.#addresses.findIndex((a) => formatEndpoint(a) === formatEndpoint(current));
@@ -86,6 +87,37 @@ export class Brokers {
     if (addresses.map(formatEndpoint).includes(formatEndpoint(this.#current()))) this.rotate();
   }
 
+  /** Sends a request to any broker, with the retries of `withAnyBroker`. */
+  request<A extends Api>(
+    api: A,
+    body: Body<A>,
+    options: CallOptions<Response<A>> & VersionRange = {},
+  ): Promise<Response<A>> {
+    const { minVersion, maxVersion } = options;
+    return this.withAnyBroker(
+      (address, timeoutMs) =>
+        this.connections.request(address, { api, body, timeoutMs, minVersion, maxVersion }),
+      options,
+    );
+  }
+
+  /** Returns what the cluster supports, according to the latest connection to any broker. */
+  async capabilities(onFailed?: OnFailed): Promise<Capabilities> {
+    while (this.connections.latestCapabilities === null) await this.#connect(onFailed);
+    return this.connections.latestCapabilities;
+  }
+
+  call<M extends Method>(
+    method: M,
+    request: RequestOf<M>,
+    options: CallOptions<ReceivedResponseOf<M>> = {},
+  ): Promise<ReceivedResponseOf<M>> {
+    return this.withAnyBroker(
+      (address, ms) => this.callAt(address, { method, request, ms }),
+      options,
+    );
+  }
+
   /**
    * Tries brokers in rotation until one responds. A non-retriable error is thrown immediately.
    * After `timeoutMs`, rejects with ConnectionError if no address was reachable and otherwise with
@@ -93,11 +125,10 @@ export class Brokers {
    * Such a late attempt may take at most a second.
    * An AuthenticationError concerns one broker, so it is thrown only after all have been tried.
    */
-  async call<M extends Method>(
-    method: M,
-    request: RequestOf<M>,
-    options: CallOptions<ReceivedResponseOf<M>> = {},
-  ): Promise<ReceivedResponseOf<M>> {
+  async withAnyBroker<Result>(
+    send: (address: Address, timeoutMs: number) => Promise<Result>,
+    options: CallOptions<Result> = {},
+  ): Promise<Result> {
     const { requestTimeoutMs, runtime } = this.#options;
     const { clock, rng } = runtime;
     const { timeoutMs = requestTimeoutMs, onFailed } = options;
@@ -113,7 +144,7 @@ export class Brokers {
       const leftMs = startMs + timeoutMs - clock.monotonicMs();
       const ms = Math.min(attemptMs, leftMs > 0 ? leftMs : attemptTimeoutMsMax);
       try {
-        const response = await this.callAt(address, { method, request, ms });
+        const response = await send(address, ms);
         this.#hasConnected = true;
         const rejection = options.errorIn?.(response) ?? null;
         if (rejection === null) return response;
@@ -162,7 +193,7 @@ export class Brokers {
     try {
       return await this.#send(address, call);
     } catch (error) {
-      throw this.#options.connections.explain(error, address);
+      throw this.#options.connections.grpc.explain(error, address);
     }
   }
 
@@ -170,7 +201,7 @@ export class Brokers {
     address: Address,
     { method, request, ms }: { method: M; request: RequestOf<M>; ms: number },
   ): Promise<ReceivedResponseOf<M>> {
-    const { connections } = this.#options;
+    const connections = this.#options.connections.grpc;
     const pooled = connections.to(address, "control");
     const pending = pooled.connection.unary(method, request, { timeoutMs: Math.max(1, ms) });
     const closed = Promise.withResolvers<never>();
@@ -209,7 +240,7 @@ export class Brokers {
   }
 
   async #connect(onFailed: OnFailed | undefined): Promise<void> {
-    await this.call(clientService.getMetadata, {}, { attemptMs: attemptTimeoutMsMax, onFailed });
+    await this.request(apis.metadata, { topics: [] }, { attemptMs: attemptTimeoutMsMax, onFailed });
   }
 
   #current(): Address {

@@ -1,121 +1,175 @@
 import { formatEndpoint } from "@sordini/base";
-import { CallError, streamsPerConnectionMax } from "@sordini/rpc";
+import type { ConnectError } from "@sordini/security";
+import { type Api, apis } from "@sordini/wire";
+import { BrokerConnection, type BrokerConnectionOptions } from "../connection/broker-connection.ts";
+import type { Capabilities } from "../connection/capabilities.ts";
+import { ConnectionPool } from "../connection/connection-pool.ts";
+import type { Request, Response } from "../connection/request.ts";
 import { ConnectionError, SordiniError } from "../errors.ts";
-import type { Runtime } from "../runtime/runtime.ts";
-import type { Connection } from "../runtime/transport.ts";
 import type { Address } from "../runtime/address.ts";
-import { fromCallError } from "./call-errors.ts";
-import { SecurityFailures } from "./security-failures.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import { GrpcConnections } from "./grpc-connections.ts";
+import { describeProblem, SecurityFailures } from "./security-failures.ts";
 
-/**
- * Control requests use their own connection so that they never queue behind record data. Group
- * sessions do too, because a member loses its partitions when its connection drops.
- */
-export type ConnectionKind = "control" | "data" | "session";
-
-/** A connection and its number of open streams. Each in-flight unary call counts as a stream. */
-export interface PooledConnection {
-  readonly connection: Connection;
-  readonly securityFailures: SecurityFailures;
-  streamCount: number;
+export interface ConnectionsOptions extends Pick<BrokerConnectionOptions, "clientId" | "sasl"> {
+  readonly requestTimeoutMs: number;
 }
 
-/**
- * A pool with one lazily opened connection per broker and kind. It opens further connections when
- * the existing ones reach the stream limit.
- */
+/** The callbacks must not throw, so wrap them in a `Guard`. */
+export type ConnectionEvents = Pick<BrokerConnectionOptions, "onReady" | "onResponse" | "onClosed">;
+
+/** What the client knows about one address. */
+interface Peer {
+  readonly target: string;
+  readonly open: Set<BrokerConnection>;
+  /** Metadata requests have their own pool, so that a failover never waits for admin requests. */
+  readonly metadataPool: ConnectionPool;
+  readonly pool: ConnectionPool;
+  readonly securityFailures: SecurityFailures;
+  hasResponded: boolean;
+  /** Whether a connection has failed to open since the last response. */
+  isUnreachable: boolean;
+  /** Whether a connection ended before its first response, as one without a login does. */
+  suspectsLogin: boolean;
+}
+
+/** Owns all connections of a client, and explains why they fail. */
 export class Connections {
+  readonly grpc: GrpcConnections;
+  /** Null until a connection has become ready. */
+  latestCapabilities: Capabilities | null = null;
   readonly #runtime: Runtime;
-  readonly #requestTimeoutMs: number;
-  /** The connections by address, and then by kind. */
-  readonly #pools = new Map<string, Map<ConnectionKind, PooledConnection[]>>();
-  /** Addresses that have responded, with the most recent one last. */
-  readonly #reached = new Set<string>();
-  /** Addresses that have been unreachable since their last response. */
-  readonly #unreachable = new Set<string>();
+  readonly #options: ConnectionsOptions;
+  readonly #peers = new Map<string, Peer>();
+  /** The address that has responded most recently. */
+  #reachable: string | null = null;
   #isClosed = false;
 
-  constructor(runtime: Runtime, requestTimeoutMs: number) {
+  constructor(runtime: Runtime, options: ConnectionsOptions) {
     this.#runtime = runtime;
-    this.#requestTimeoutMs = requestTimeoutMs;
+    this.#options = options;
+    this.grpc = new GrpcConnections(runtime, options.requestTimeoutMs);
   }
 
-  /** Returns a connection that can take another stream. Throws CLIENT_CLOSED after `close`. */
-  to(address: Address, kind: ConnectionKind): PooledConnection {
-    if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
-    const target = formatEndpoint(address);
-    const pools = this.#pools.get(target) ?? new Map<ConnectionKind, PooledConnection[]>();
-    const pool = pools.get(kind) ?? [];
-    const known = pool.find(({ streamCount }) => streamCount < streamsPerConnectionMax / 2);
-    if (known !== undefined) return known;
-    const { transport, clock } = this.#runtime;
-    const securityFailures = new SecurityFailures({
-      clock,
-      target,
-      // Until a broker has responded, wrong settings are far more likely than a transient failure.
-      toleranceMs: () => (this.#reached.size === 0 ? 0 : this.#requestTimeoutMs),
-    });
-    const pooled = { connection: transport.connect(address), securityFailures, streamCount: 0 };
-    this.#pools.set(target, pools.set(kind, [...pool, pooled]));
-    return pooled;
+  /** Sends one request on a pooled connection, once. Rejects like `BrokerConnection.request`. */
+  request<A extends Api>(address: Address, request: Request<A>): Promise<Response<A>> {
+    const { metadataPool, pool } = this.#peerAt(address);
+    return (request.api.key === apis.metadata.key ? metadataPool : pool).request(request);
   }
 
   /**
-   * Closes the connections to all other addresses, which would otherwise keep reconnecting to a
-   * broker that has left the cluster. An address that is still in use is left for a later call.
+   * Opens a connection that the caller owns and must close, for requests that are pipelined, that
+   * wait in the broker, or that belong to a session. Throws CLIENT_CLOSED after `close`.
    */
+  open(address: Address, events: ConnectionEvents = {}): BrokerConnection {
+    if (this.#isClosed) throw clientClosed();
+    const peer = this.#peerAt(address);
+    let awaitsFirstResponse = false;
+    const connection: BrokerConnection = new BrokerConnection({
+      ...this.#options,
+      runtime: this.#runtime,
+      address,
+      suspectsLogin: peer.suspectsLogin,
+      explain: (reason) => this.#explain(peer, reason),
+      onReady: (capabilities) => {
+        awaitsFirstResponse = true;
+        this.latestCapabilities = capabilities;
+        events.onReady?.(capabilities);
+      },
+      onResponse: (throttleTimeMs) => {
+        if (awaitsFirstResponse) this.#onReached(peer);
+        awaitsFirstResponse = false;
+        events.onResponse?.(throttleTimeMs);
+      },
+      onClosed: (error) => {
+        peer.suspectsLogin ||= awaitsFirstResponse && error instanceof ConnectionError;
+        peer.open.delete(connection);
+        events.onClosed?.(error);
+      },
+    });
+    peer.open.add(connection);
+    return connection;
+  }
+
+  /** Closes the idle connections to all other addresses, and forgets those that are not in use. */
   retainOnly(addresses: readonly Address[]): void {
+    this.grpc.retainOnly(addresses);
     const retained = new Set(addresses.map(formatEndpoint));
-    for (const [target, pools] of this.#pools) {
+    for (const [target, { metadataPool, pool, open }] of this.#peers) {
       if (retained.has(target)) continue;
-      const pooled = [...pools.values()].flat();
-      if (pooled.some(({ streamCount }) => streamCount > 0)) continue;
-      for (const { connection } of pooled) connection.close();
-      this.#pools.delete(target);
-      this.#unreachable.delete(target);
+      metadataPool.closeIdle();
+      pool.closeIdle();
+      if (open.size === 0) this.#peers.delete(target);
     }
   }
 
-  /** Records that a broker responded at this address. */
-  reached(address: Address): void {
-    const text = formatEndpoint(address);
-    const isFirst = !this.#reached.delete(text);
-    const isBack = this.#unreachable.delete(text);
-    this.#reached.add(text);
-    if (isFirst || isBack) this.#runtime.log?.info({ address: text }, "Connected to a broker");
-  }
-
-  /** Records that a call or stream failed. An unreachable address is logged once per outage. */
-  failed(address: Address, error: unknown): void {
-    if (this.#isClosed || !(error instanceof CallError) || error.kind !== "unreachable") return;
-    const text = formatEndpoint(address);
-    if (this.#unreachable.has(text)) return;
-    this.#unreachable.add(text);
-    this.#runtime.log?.warn({ address: text, reason: error.message }, "A broker is unreachable");
-  }
-
-  /**
-   * Converts the error of a call to an advertised address. If other addresses have responded but
-   * this one never has, adds a hint: the broker is down, or `advertised.listeners` is wrong.
-   */
-  explain(error: unknown, address: Address): SordiniError {
-    const target = formatEndpoint(address);
-    const explained = fromCallError(error, target);
-    const reachable = [...this.#reached].at(-1);
-    const isUnreachable =
-      error instanceof CallError && error.kind === "unreachable" && error.securityProblem === null;
-    if (!isUnreachable || reachable === undefined || this.#reached.has(target)) return explained;
-    const reason =
-      `the cluster is reachable at ${reachable}, so this broker is either down or advertises ` +
-      "an address that this client cannot reach (see advertised.listeners)";
-    return new ConnectionError(`${explained.message}; ${reason}`, { cause: error });
-  }
-
+  /** Rejects every pending and later request with CLIENT_CLOSED. */
   close(): void {
     this.#isClosed = true;
-    for (const pools of this.#pools.values()) {
-      for (const { connection } of [...pools.values()].flat()) connection.close();
+    this.grpc.close();
+    for (const { open } of this.#peers.values()) {
+      for (const connection of open) connection.close(clientClosed());
     }
-    this.#pools.clear();
   }
+
+  #peerAt(address: Address): Peer {
+    const target = formatEndpoint(address);
+    const known = this.#peers.get(target);
+    if (known !== undefined) return known;
+    const runtime = this.#runtime;
+    const poolOptions = { runtime, target, open: () => this.open(address) };
+    // Until a broker has responded, wrong settings are far more likely than a transient failure.
+    const toleranceMs = () => (this.#reachable === null ? 0 : this.#options.requestTimeoutMs);
+    const peer: Peer = {
+      target,
+      open: new Set(),
+      metadataPool: new ConnectionPool(poolOptions),
+      pool: new ConnectionPool(poolOptions),
+      securityFailures: new SecurityFailures({ clock: runtime.clock, target, toleranceMs }),
+      hasResponded: false,
+      isUnreachable: false,
+      suspectsLogin: false,
+    };
+    this.#peers.set(target, peer);
+    return peer;
+  }
+
+  #onReached(peer: Peer): void {
+    if (!peer.hasResponded || peer.isUnreachable) {
+      this.#runtime.log?.info({ address: peer.target }, "Connected to a broker");
+    }
+    this.#reachable = peer.target;
+    peer.hasResponded = true;
+    peer.isUnreachable = false;
+    peer.suspectsLogin = false;
+    peer.securityFailures.clear();
+  }
+
+  /** Names the likely fix, and logs an unreachable address once per outage. */
+  #explain(peer: Peer, cause: ConnectError): SordiniError {
+    const { target } = peer;
+    if (!peer.isUnreachable) {
+      this.#runtime.log?.warn(
+        { address: target, reason: cause.message },
+        "A broker is unreachable",
+      );
+    }
+    peer.isUnreachable = true;
+    if (cause.problem !== null) {
+      const final = peer.securityFailures.record(cause);
+      if (final instanceof SordiniError) return final;
+      return new ConnectionError(describeProblem(cause.problem, cause, target), { cause });
+    }
+    const message = `${target}: ${cause.message}`;
+    if (this.#reachable === null || this.#reachable === target || peer.hasResponded)
+      return new ConnectionError(message, { cause });
+    const hint =
+      `the cluster is reachable at ${this.#reachable}, so this broker is either down or ` +
+      "advertises an address that this client cannot reach (see advertised.listeners)";
+    return new ConnectionError(`${message}; ${hint}`, { cause });
+  }
+}
+
+function clientClosed(): SordiniError {
+  return new SordiniError("CLIENT_CLOSED", "The client is closed");
 }

@@ -1,10 +1,5 @@
-import {
-  groupService,
-  type Method,
-  type ReceivedResponseOf,
-  type RequestOf,
-  transactionService,
-} from "@sordini/rpc";
+import type { Method, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
 import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, coordinatorCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
@@ -21,94 +16,93 @@ const lookupTimes = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutM
 /** The error fields of a coordinator's response. */
 export interface Outcome {
   readonly errorCode: number;
-  readonly errorMessage: string;
+  readonly errorMessage?: string | null | undefined;
 }
 
 export type CoordinatorMethod = Method & {
   readonly responseDeserialize: (bytes: Buffer) => Outcome;
 };
 
+/** The group or the transactional id whose coordinator a request is for. */
+export type CoordinatorKey = { readonly groupId: string } | { readonly transactionalId: string };
+
 /**
- * Returns the address of the group's coordinator. Rejects with a retriable error if no broker
- * responds or the group has no coordinator. Concurrent lookups share one request, because hundreds
- * of members in one client could otherwise overload a slow broker.
+ * Returns the address of a coordinator. Rejects with a retriable error if no broker responds or
+ * there is no coordinator. Concurrent lookups share one request, because hundreds of members in one
+ * client could otherwise overload a slow broker.
  */
 export async function findCoordinator(
   { brokers, signal }: CoordinatorContext,
-  groupId: string,
+  of: CoordinatorKey,
 ): Promise<Address> {
+  const lookup =
+    "groupId" in of ? { keyType: 0, key: of.groupId } : { keyType: 1, key: of.transactionalId };
+  const id = `${lookup.keyType} ${lookup.key}`;
   const searches = brokers.coordinatorSearches;
   const search =
-    searches.get(groupId) ??
-    searchCoordinator(brokers, groupId).finally(() => searches.delete(groupId));
-  searches.set(groupId, search);
+    searches.get(id) ?? searchCoordinator(brokers, lookup).finally(() => searches.delete(id));
+  searches.set(id, search);
   return abortable(search, signal);
 }
 
-async function searchCoordinator(brokers: Brokers, groupId: string): Promise<Address> {
-  const pending = brokers.call(groupService.findCoordinator, { groupId }, lookupTimes);
-  const { host, port } = throwIfError(await pending);
+async function searchCoordinator(
+  brokers: Brokers,
+  lookup: { readonly keyType: number; readonly key: string },
+): Promise<Address> {
+  // Since version 4, the request and the response have lists.
+  const body = { ...lookup, coordinatorKeys: [lookup.key] };
+  const response = await brokers.request(apis.findCoordinator, body, lookupTimes);
+  const { host, port } = throwIfError(response.coordinators[0] ?? response);
   return { host, port };
 }
 
-/**
- * Sends a request to the group's coordinator, and retries if the coordinator moves. Rejects with a
- * non-retriable error immediately, and with the last retriable error after requestTimeoutMs.
- */
-export function callCoordinator<M extends CoordinatorMethod>(
+export async function callCoordinator<M extends CoordinatorMethod>(
   context: RetryingContext,
   method: M,
   request: RequestOf<M> & { readonly groupId: string },
 ): Promise<ReceivedResponseOf<M>> {
-  const locate = () => findCoordinator(context, request.groupId);
-  return callWithRetries<M>(context, locate, { method, request });
+  return (await exchangeWithCoordinator(context, method, request)).response;
 }
 
-/** Like `callCoordinator`, and also returns the address of the coordinator that responded. */
-export async function exchangeWithCoordinator<M extends CoordinatorMethod>(
+export function exchangeWithCoordinator<M extends CoordinatorMethod>(
   context: RetryingContext,
   method: M,
   request: RequestOf<M> & { readonly groupId: string },
 ): Promise<{ readonly coordinator: Address; readonly response: ReceivedResponseOf<M> }> {
-  let coordinator!: Address;
-  const locate = async () => {
-    coordinator = await findCoordinator(context, request.groupId);
-    return coordinator;
-  };
-  const response = await callWithRetries<M>(context, locate, { method, request });
-  return { coordinator, response };
+  return withCoordinator(context, { groupId: request.groupId }, async (coordinator, ms) => {
+    const response = await context.brokers.callAtLeader<M>(coordinator, { method, request, ms });
+    return { coordinator, response: throwIfError(response as ReceivedResponseOf<M> & Outcome) };
+  });
 }
 
-/** Like `callCoordinator`, for the coordinator of a transactional id. */
 export function callTransactionCoordinator<M extends CoordinatorMethod>(
   context: RetryingContext,
   method: M,
   request: RequestOf<M> & { readonly transactionalId: string },
 ): Promise<ReceivedResponseOf<M>> {
   const { transactionalId } = request;
-  const locate = async (): Promise<Address> => {
-    const { findCoordinator: find } = transactionService;
-    const { host, port } = throwIfError(
-      await context.brokers.call(find, { transactionalId }, lookupTimes),
-    );
-    return { host, port };
-  };
-  return callWithRetries<M>(context, locate, { method, request });
+  return withCoordinator(context, { transactionalId }, async (address, ms) => {
+    const response = await context.brokers.callAtLeader<M>(address, { method, request, ms });
+    return throwIfError(response as ReceivedResponseOf<M> & Outcome);
+  });
 }
 
-async function callWithRetries<M extends CoordinatorMethod>(
+/**
+ * Calls `send` with the coordinator's address, and again whenever it throws a retriable error, such
+ * as NOT_COORDINATOR. Rejects with any other error immediately, and with the last retriable error
+ * after requestTimeoutMs.
+ */
+export async function withCoordinator<Result>(
   context: RetryingContext,
-  locate: () => Promise<Address>,
-  { method, request }: { readonly method: M; readonly request: RequestOf<M> },
-): Promise<ReceivedResponseOf<M>> {
+  key: CoordinatorKey,
+  send: (address: Address, timeoutMs: number) => Promise<Result>,
+): Promise<Result> {
   const { runtime, brokers, signal, wait } = context;
   const deadlineMs = runtime.clock.monotonicMs() + brokers.requestTimeoutMs;
-  const ms = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
+  const timeoutMs = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
   for (let attempt = 1; ; attempt++) {
     try {
-      const address = await locate();
-      const pending = brokers.callAtLeader<M>(address, { method, request, ms });
-      return throwIfError((await abortable(pending, signal)) as ReceivedResponseOf<M> & Outcome);
+      return await abortable(send(await findCoordinator(context, key), timeoutMs), signal);
     } catch (error) {
       if (!isRetriableError(error) || runtime.clock.monotonicMs() >= deadlineMs) throw error;
       wait?.failed(error);

@@ -1,5 +1,4 @@
 import { formatEndpoint } from "@sordini/base";
-import type { CurrentLeaderMessage } from "@sordini/rpc";
 import { errorOf, SordiniError } from "../errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -9,7 +8,7 @@ import type { Wait } from "../wait-reporter.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Brokers } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
-import type { Metadata, TopicInfo } from "./metadata.ts";
+import type { LeaderHint, Metadata, TopicInfo } from "./metadata.ts";
 
 export interface LeadersContext {
   readonly runtime: Runtime;
@@ -37,13 +36,16 @@ export interface RoutedQuery<Query> {
 /** The error fields of one partition in a leader's response. */
 export interface LeaderResult {
   readonly errorCode: number;
-  readonly errorMessage: string;
-  readonly currentLeader: CurrentLeaderMessage | null;
+  readonly errorMessage?: string | null | undefined;
+  readonly currentLeader?: LeaderHint | null;
 }
 
 export interface LeaderCall<Query, Result extends LeaderResult, Value> {
   /** Sends one request to one leader. Results are in the order of `routed`. */
-  send(address: Address, routed: readonly RoutedQuery<Query>[]): Promise<readonly Result[]>;
+  send(
+    address: Address,
+    routed: readonly RoutedQuery<Query>[],
+  ): Promise<readonly (Result | undefined)[]>;
   toResult(routedQuery: RoutedQuery<Query>, result: Result): Value;
   /** Handles an error that is not retriable or outlasted requestTimeoutMs. May throw. */
   onError(query: Query, error: SordiniError): Value;
@@ -166,7 +168,7 @@ async function callLeader<Query extends TopicPartition, Result extends LeaderRes
     readonly leaderCall: LeaderCall<Query, Result, A>;
   },
 ): Promise<Outcome<Query, A>[]> {
-  let results: readonly Result[];
+  let results: readonly (Result | undefined)[];
   try {
     results = await leaderCall.send(address, routed);
   } catch (error) {
@@ -179,7 +181,7 @@ async function callLeader<Query extends TopicPartition, Result extends LeaderRes
     const { topic, partition } = query;
     const result = results[index];
     if (result === undefined) return { query, value: missingResult(query) };
-    const { errorCode, errorMessage, currentLeader } = result;
+    const { errorCode, errorMessage, currentLeader = null } = result;
     if (currentLeader !== null) {
       metadata.learnLeader({ name: topic, topicId }, partition, currentLeader);
     }

@@ -1,5 +1,6 @@
 import type { Millis } from "@sordini/base";
-import { clientService, type CurrentLeaderMessage, type ReceivedResponseOf } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
+import type { Response } from "../connection/request.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, lagMsMax, namesPerRequestMax } from "../limits.ts";
 import { checkWellFormed } from "../options.ts";
@@ -11,6 +12,7 @@ import type { Address } from "../runtime/address.ts";
 import type { OnFailed } from "./attempts.ts";
 import type { Brokers } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
+import { topicIdOf } from "./topic-ids.ts";
 import { type LookUpOptions, TopicSearch } from "./topic-search.ts";
 
 export interface TopicInfo {
@@ -32,6 +34,12 @@ export interface Leader {
   readonly nodeId: number;
   readonly epoch: number;
   readonly address: Address;
+}
+
+/** The current leader that an error response names (KIP-951). */
+export interface LeaderHint extends Address {
+  readonly leaderId: number;
+  readonly leaderEpoch: number;
 }
 
 /** The metadata log offset that a response reflected, and when the response arrived. */
@@ -180,10 +188,10 @@ export class Metadata {
 
   /** Uses a request of its own, because a refresh also names topics that must not be created. */
   async #create(name: string): Promise<void> {
-    const request = { topics: [name], autoCreate: true };
+    const request = { topics: [{ name }], allowAutoTopicCreation: true };
     const options = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
     try {
-      this.#apply(await this.#brokers.call(clientService.getMetadata, request, options));
+      this.#apply(await this.#brokers.request(apis.metadata, request, options));
       this.#changed();
     } catch (error) {
       // The lookup tries again.
@@ -234,7 +242,7 @@ export class Metadata {
   learnLeader(
     { name, topicId }: Pick<TopicInfo, "name" | "topicId">,
     partition: number,
-    leader: CurrentLeaderMessage,
+    leader: LeaderHint,
   ): boolean {
     const topic = this.#topics.get(name);
     const known = topic?.partitions[partition];
@@ -298,8 +306,8 @@ export class Metadata {
     };
     const options = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax, onFailed };
     await inChunks(names, namesPerRequestMax, async (topics) => {
-      const request = { topics: [...topics] };
-      this.#apply(await this.#brokers.call(clientService.getMetadata, request, options));
+      const request = { topics: topics.map((name) => ({ name })), allowAutoTopicCreation: false };
+      this.#apply(await this.#brokers.request(apis.metadata, request, options));
       return [];
     });
     const sizes = names.map((name) => this.#topics.get(name)?.partitions.length ?? 0);
@@ -308,17 +316,20 @@ export class Metadata {
     this.#changed();
   }
 
-  #apply(response: ReceivedResponseOf<typeof clientService.getMetadata>): void {
+  #apply(response: Response<typeof apis.metadata>): void {
     this.#addresses = new Map(
       response.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]),
     );
     this.#brokers.setBrokers(response.brokers);
-    const { metadataOffset } = response;
-    for (const { name, topicId, partitions, errorCode, errorMessage } of response.topics) {
+    const { metadataOffset = 0 } = response;
+    for (const topic of response.topics) {
+      const { errorCode, errorMessage } = topic;
+      const name = topic.name ?? "";
+      const topicId = topicIdOf(topic);
       if (this.#isOutdated({ name, topicId }, metadataOffset)) continue;
       if (errorCode === 0) {
         this.#missing.delete(name);
-        this.#store(this.#newest({ name, topicId, partitions }));
+        this.#store(this.#newest({ name, topicId, partitions: topic.partitions.map(toInfo) }));
         this.#reportedMissing.delete(name);
         this.#asOf.set(name, { metadataOffset, atMs: this.#runtime.clock.monotonicMs() });
       } else {
@@ -351,9 +362,7 @@ export class Metadata {
       .toSorted((a, b) => a.partition - b.partition)
       .map((partition, index) => {
         const old = before[index];
-        return old !== undefined && old.leaderEpoch > partition.leaderEpoch
-          ? old
-          : copyPartition(partition);
+        return old !== undefined && old.leaderEpoch > partition.leaderEpoch ? old : partition;
       });
     return { name, topicId, partitions };
   }
@@ -377,13 +386,15 @@ export class Metadata {
   }
 }
 
-/** Copies field by field, because spreading a decoded message loses its inherited defaults. */
-function copyPartition({
-  partition,
-  leaderId,
-  leaderEpoch,
-  replicas,
-  isr,
-}: PartitionInfo): PartitionInfo {
-  return { partition, leaderId, leaderEpoch, replicas, isr };
+function toInfo(
+  received: Response<typeof apis.metadata>["topics"][number]["partitions"][number],
+): PartitionInfo {
+  const { partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes } = received;
+  return {
+    partition: partitionIndex,
+    leaderId,
+    leaderEpoch,
+    replicas: replicaNodes,
+    isr: isrNodes,
+  };
 }

@@ -1,4 +1,5 @@
-import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
+import type { Response } from "../connection/request.ts";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import { formatValue } from "../options.ts";
@@ -82,7 +83,7 @@ export async function findOffsets(
   return new Map(queries.map((query, index) => [query, results[index] as FoundOffset]));
 }
 
-type ListedOffset = ReceivedResponseOf<typeof clientService.listOffsets>["offsets"][number];
+type ListedOffset = Response<typeof apis.listOffsets>["topics"][number]["partitions"][number];
 
 function listOffsetsCall<Fallback>(
   context: LeadersContext,
@@ -91,34 +92,72 @@ function listOffsetsCall<Fallback>(
   return {
     send: (address, routed) => sendListOffsets(context, address, routed),
     toResult: ({ query: { topic, partition }, topicId }, listed) => {
-      const { offset, timestampMs, leaderEpoch } = listed;
+      const { offset, timestamp: timestampMs, leaderEpoch } = listed;
       return { topic, partition, topicId, offset, timestampMs, leaderEpoch };
     },
     onError,
   };
 }
 
-/** Sends one request for each isolation level among the queries, and keeps their order. */
+type Routed = RoutedQuery<OffsetQuery>;
+
+/**
+ * Returns the results in the order of the queries. A request has one isolation level and names each
+ * partition once, so this may take several requests.
+ */
 async function sendListOffsets(
   { brokers, readsCommitted = false }: LeadersContext,
   address: Address,
-  routed: readonly RoutedQuery<OffsetQuery>[],
-): Promise<ListedOffset[]> {
+  routed: readonly Routed[],
+): Promise<(ListedOffset | undefined)[]> {
   const levels = Map.groupBy(routed, ({ query }) => readsCommitted && !query.readsUncommitted);
-  const listed = new Map<RoutedQuery<OffsetQuery> | undefined, ListedOffset>();
-  for (const [readCommitted, ofLevel] of levels) {
-    const partitions = ofLevel.map(({ query: { partition, timestampMs }, ...at }) => ({
-      topicId: at.topicId,
-      partition,
-      leaderEpoch: at.leaderEpoch,
-      timestampMs,
-    }));
-    const { listOffsets: method } = clientService;
-    const call = { method, request: { partitions, readCommitted }, ms: 5 * attemptTimeoutMsMax };
-    const { offsets } = await brokers.callAtLeader(address, call);
-    for (const [index, offset] of offsets.entries()) listed.set(ofLevel[index], offset);
+  const listed = new Map<Routed | undefined, ListedOffset>();
+  const timeoutMs = 5 * attemptTimeoutMsMax;
+  for (const [isCommitted, ofLevel] of levels) {
+    for (const round of inRounds(ofLevel)) {
+      const topics = toTopics([...round.values()]);
+      const body = { replicaId: -1, isolationLevel: Number(isCommitted), topics, timeoutMs };
+      const needsMaxTimestamp = ofLevel.some(
+        ({ query }) => query.timestampMs === offsetKinds.maxTimestamp,
+      );
+      const request = {
+        api: apis.listOffsets,
+        body,
+        timeoutMs,
+        minVersion: needsMaxTimestamp ? 7 : 2,
+      };
+      const response = await brokers.connections.request(address, request);
+      for (const { name, partitions } of response.topics) {
+        for (const each of partitions)
+          listed.set(round.get(`${each.partitionIndex} ${name}`), each);
+      }
+    }
   }
-  return routed.flatMap((query) => listed.get(query) ?? []);
+  return routed.map((query) => listed.get(query));
+}
+
+/** Splits the queries into maps by partition and topic. */
+function inRounds(routed: readonly Routed[]): Map<string, Routed>[] {
+  const rounds: Map<string, Routed>[] = [];
+  for (const [key, same] of Map.groupBy(
+    routed,
+    ({ query }) => `${query.partition} ${query.topic}`,
+  )) {
+    for (const [index, each] of same.entries()) (rounds[index] ??= new Map()).set(key, each);
+  }
+  return rounds;
+}
+
+function toTopics(routed: readonly Routed[]) {
+  return [...Map.groupBy(routed, ({ query }) => query.topic)].map(([name, ofTopic]) => ({
+    name,
+    topicId: ofTopic[0]?.topicId,
+    partitions: ofTopic.map(({ query, leaderEpoch }) => ({
+      partitionIndex: query.partition,
+      currentLeaderEpoch: leaderEpoch,
+      timestamp: query.timestampMs,
+    })),
+  }));
 }
 
 function throwIt(_: OffsetQuery, error: SordiniError): never {

@@ -1,5 +1,6 @@
 import type { Clock, Millis } from "@sordini/base";
-import { CallError, type SecurityProblem } from "@sordini/rpc";
+import { CallError } from "@sordini/rpc";
+import { ConnectError, type SecurityProblem } from "@sordini/security";
 import { AuthenticationError } from "../errors.ts";
 
 const tls = "TLS_HANDSHAKE_FAILED";
@@ -58,7 +59,9 @@ export class SecurityFailures {
 
   /** Records a failed call. Returns AuthenticationError if it is final, and otherwise `error`. */
   record(error: unknown): unknown {
-    if (!(error instanceof CallError) || error.securityProblem === null) return error;
+    if (!(error instanceof CallError || error instanceof ConnectError)) return error;
+    const problem = error instanceof CallError ? error.securityProblem : error.problem;
+    if (problem === null) return error;
     const { clock, target } = this.#options;
     const toleranceMs = this.#options.toleranceMs();
     const now = clock.monotonicMs();
@@ -68,7 +71,6 @@ export class SecurityFailures {
     }
     this.#series.lastMs = now;
     if (now - this.#series.firstMs < toleranceMs) return error;
-    const problem = error.securityProblem;
     const message = describeProblem(problem, error, target);
     return new AuthenticationError(problems[problem][0], message, { cause: error });
   }

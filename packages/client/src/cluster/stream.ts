@@ -4,7 +4,8 @@ import type { SordiniError } from "../errors.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 import type { Address } from "../runtime/address.ts";
-import type { ConnectionKind, Connections, PooledConnection } from "./connections.ts";
+import type { Connections } from "./connections.ts";
+import type { ConnectionKind, PooledConnection } from "./grpc-connections.ts";
 
 export interface StreamEvents<M extends Method> {
   /** Called once connected. Not every transport reports this. */
@@ -33,7 +34,7 @@ interface StreamTarget extends StreamContext {
  * transport closes the stream and is reported through `onClosed`.
  */
 export function openStream<M extends Method>(
-  { connections, timers, guard, address, kind = "data" }: StreamTarget,
+  { connections: { grpc: connections }, timers, guard, address, kind = "data" }: StreamTarget,
   method: M,
   events: StreamEvents<M>,
 ): OpenStream<M> {

@@ -79,7 +79,7 @@ export class SessionStream {
     const { groupId, address, brokers } = this.#options;
     brokers.avoid([address]);
     // If the lookup fails, keep waiting for the current coordinator.
-    const found = await findCoordinator(this.#options, groupId).catch(() => address);
+    const found = await findCoordinator(this.#options, { groupId }).catch(() => address);
     if (formatEndpoint(found) === formatEndpoint(address) || !this.isOpen) return;
     this.#options.onReplaced(found);
     this.#giveUp();

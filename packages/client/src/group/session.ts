@@ -141,7 +141,7 @@ export class Session {
 
   async #connect(): Promise<void> {
     const { group: groupId, instanceId = "" } = this.#options.group;
-    const address = this.#address ?? (await findCoordinator(this.#options, groupId));
+    const address = this.#address ?? (await findCoordinator(this.#options, { groupId }));
     this.#options.signal.throwIfAborted();
     this.#address = null;
     this.#stream = new SessionStream({

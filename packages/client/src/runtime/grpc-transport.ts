@@ -8,10 +8,9 @@ import {
   openStream,
   type ReceivedResponseOf,
   type RequestOf,
-  secureStepMsMax,
   toCallError,
 } from "@sordini/rpc";
-import type { ClientSecurity } from "@sordini/security";
+import { type ClientSecurity, secureStepMsMax } from "@sordini/security";
 import type { Address } from "./address.ts";
 import { requestTimeoutMsMax } from "../limits.ts";
 import type { Connection, OpenStream, StreamHandlers, Transport } from "./transport.ts";

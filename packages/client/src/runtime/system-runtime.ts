@@ -1,5 +1,6 @@
 import { type Clock, type Rng, type Timers, withLongWaits } from "@sordini/base";
 import { GrpcTransport, type GrpcTransportOptions } from "./grpc-transport.ts";
+import { nodeSockets } from "./node-sockets.ts";
 import type { Runtime } from "./runtime.ts";
 
 const systemClock: Clock = {
@@ -26,5 +27,9 @@ export function systemRuntime(options: GrpcTransportOptions): Runtime {
     timers: systemTimers,
     rng: systemRng,
     transport: new GrpcTransport(options),
+    sockets: nodeSockets({
+      connectTimeoutMs: options.connectTimeoutMs,
+      tls: options.security?.tls,
+    }),
   };
 }

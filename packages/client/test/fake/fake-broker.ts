@@ -15,6 +15,8 @@ import {
   type Admission,
 } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
+import { apis } from "@sordini/wire";
+import { FakeListener } from "./fake-listener.ts";
 import type { FakeCluster, ProduceVerdict } from "./fake-cluster.ts";
 import { FakeConsumeStream } from "./fake-consume-stream.ts";
 
@@ -27,7 +29,7 @@ export class FakeBroker {
   readonly #nodeId: number;
   readonly #consumers = new Set<FakeConsumeStream>();
   #server = new Server({ "grpc.max_receive_message_length": -1 });
-  #port = 0;
+  readonly listener = new FakeListener();
   /** The number of produce requests received. */
   requestCount = 0;
   #unansweredBytes = 0;
@@ -35,6 +37,33 @@ export class FakeBroker {
   constructor(cluster: FakeCluster, nodeId: number) {
     this.#cluster = cluster;
     this.#nodeId = nodeId;
+    this.#serveLookups();
+  }
+
+  #serveLookups(): void {
+    const cluster = this.#cluster;
+    this.listener.serve(apis.metadata, (request, { socket }) => {
+      const response = cluster.describe(this.#nodeId, request);
+      if (response === null) socket.destroy();
+      return response;
+    });
+    this.listener.serve(apis.findCoordinator, ({ coordinatorKeys }) => {
+      const found = { nodeId: this.#nodeId, host: "127.0.0.1", port: this.port, errorCode: 0 };
+      return { coordinators: coordinatorKeys.map((key) => ({ key, ...found })) };
+    });
+    this.listener.serve(apis.listOffsets, ({ topics }) => ({
+      topics: topics.map(({ name, topicId = cluster.topics.get(name)?.topicId, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex, timestamp }) => {
+          const log = cluster.find(topicId ?? "", partitionIndex);
+          if (log === undefined || log.leaderId !== this.#nodeId) {
+            return { partitionIndex, ...this.errorFields("NOT_LEADER_OR_FOLLOWER") };
+          }
+          const found = log.offsetAt(timestamp);
+          return { partitionIndex, errorCode: 0, ...found, timestamp: found.timestampMs };
+        }),
+      })),
+    }));
   }
 
   get nodeId(): number {
@@ -42,11 +71,11 @@ export class FakeBroker {
   }
 
   get address(): string {
-    return `127.0.0.1:${this.#port}`;
+    return `127.0.0.1:${this.listener.port}`;
   }
 
   get port(): number {
-    return this.#port;
+    return this.listener.port;
   }
 
   get consumeStreams(): number {
@@ -58,30 +87,27 @@ export class FakeBroker {
     this.#server = new Server({ "grpc.max_receive_message_length": -1 });
     this.#server.addService(
       clientService,
-      implementation(clientService, this.#clientHandlers(), anonymously),
+      implementation(clientService, this.#clientHandlers() as never, anonymously),
     );
     this.#server.addService(
       adminService,
       implementation(adminService, this.#cluster.adminHandlers() as never, anonymously),
     );
-    const transactions = this.#cluster.coordinator.handlers(() => this.#port);
+    const transactions = this.#cluster.coordinator.handlers(() => this.listener.port);
     this.#server.addService(
       transactionService,
       implementation(transactionService, transactions as never, anonymously),
     );
-    this.#port = await new Promise<number>((resolve, reject) => {
-      const credentials = ServerCredentials.createInsecure();
-      this.#server.bindAsync(`127.0.0.1:${this.#port}`, credentials, (error, port) => {
-        if (error !== null) reject(error);
-        else resolve(port);
-      });
-    });
+    const injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
+    this.listener.onGrpc = (socket) => injector.injectConnection(socket);
+    await this.listener.listen();
   }
 
   /** Stops abruptly, like a killed process. */
   close(): void {
     for (const consumer of this.#consumers) consumer.close();
     this.#server.forceShutdown();
+    this.listener.close();
   }
 
   /** Pushes new batches and leader changes to consumers. */
@@ -97,7 +123,7 @@ export class FakeBroker {
     return { leaderId, leaderEpoch, host: "127.0.0.1", port: leader.port };
   }
 
-  #clientHandlers(): Handlers<typeof clientService> {
+  #clientHandlers(): Partial<Handlers<typeof clientService>> {
     const cluster = this.#cluster;
     return {
       produce: (stream) => this.#serveProduce(stream),
@@ -111,16 +137,6 @@ export class FakeBroker {
         if (producersRefused !== null) return this.errorFields(producersRefused);
         return { producer: { producerId: cluster.nextProducerId++, producerEpoch: 0 } };
       },
-      getMetadata: (request) => cluster.describe(this.#nodeId, request),
-      listOffsets: ({ partitions }) => ({
-        offsets: partitions.map(({ topicId, partition, timestampMs }) => {
-          const log = cluster.find(topicId, partition);
-          if (log === undefined || log.leaderId !== this.#nodeId) {
-            return { topicId, partition, ...this.errorFields("NOT_LEADER_OR_FOLLOWER") };
-          }
-          return { topicId, partition, ...log.offsetAt(timestampMs) };
-        }),
-      }),
       deleteRecords: async ({ partitions }) => ({
         partitions: await Promise.all(
           partitions.map((requested) => this.#deleteRecords(requested)),

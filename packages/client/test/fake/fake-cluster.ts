@@ -1,19 +1,18 @@
+import { hash } from "node:crypto";
 import { errorCode, type ErrorName } from "@sordini/base";
 import {
   type adminService,
-  type clientService,
   type Handlers,
   type ProducePartitionMessage,
-  type ReceivedRequestOf,
-  type ResponseOf,
   toServiceError,
 } from "@sordini/rpc";
+import type { apis, RequestOf, ResponseOf } from "@sordini/wire";
 import { FakeBroker } from "./fake-broker.ts";
 import { FakeCoordinator } from "./fake-coordinator.ts";
 import { FakeLog } from "./fake-log.ts";
 
-type MetadataRequest = ReceivedRequestOf<typeof clientService.getMetadata>;
-type MetadataResponse = ResponseOf<typeof clientService.getMetadata>;
+type MetadataRequest = RequestOf<typeof apis.metadata>;
+type MetadataResponse = ResponseOf<typeof apis.metadata>;
 
 /** What a broker does with one partition of a produce request. */
 export type ProduceVerdict =
@@ -51,7 +50,7 @@ export class FakeCluster {
   readonly topics = new Map<string, FakeTopic>();
   /** Called for each partition of each produce request. */
   onProduce: (seen: SeenProduce) => ProduceVerdict | Promise<ProduceVerdict> = () => "append";
-  /** Called for each metadata request. Returning an error name fails the whole call. */
+  /** Called for each metadata request. Returning an error name closes the connection. */
   onMetadata: (brokerId: number) => ErrorName | null = () => null;
   /** Called for each partition whose records are to be deleted. */
   onDeletion: (brokerId: number, log: FakeLog) => ErrorName | null | Promise<ErrorName | null> = (
@@ -101,7 +100,7 @@ export class FakeCluster {
       (_, partition) => new FakeLog(partition % this.brokers.length),
     );
     const before = this.topics.get(name) ?? this.#deleted.get(name);
-    const topicId = before === undefined ? `id-of-${name}` : `${before.topicId}-again`;
+    const topicId = fakeTopicId(before?.topicId ?? name);
     const topic = { name, topicId, partitions };
     this.#metadataOffset++;
     this.topics.set(name, topic);
@@ -151,14 +150,13 @@ export class FakeCluster {
     return this.brokers[nodeId] as FakeBroker;
   }
 
-  /** Handles GetMetadata. */
-  describe(brokerId: number, { topics, allTopics }: MetadataRequest): MetadataResponse {
+  /** Handles Metadata. Returns null if the connection should be closed. */
+  describe(brokerId: number, { topics }: MetadataRequest): MetadataResponse | null {
     this.metadataRequests++;
-    this.count(topics);
-    const error = this.onMetadata(brokerId);
-    if (error !== null) throw this.failure(error);
+    this.count(topics ?? []);
+    if (this.onMetadata(brokerId) !== null) return null;
     const lagging = this.laggingTopics.get(brokerId);
-    const names = allTopics ? [...this.topics.keys()] : topics;
+    const names = topics?.map(({ name }) => name ?? "") ?? [...this.topics.keys()];
     return {
       clusterId: "fake",
       controllerId: 0,
@@ -220,14 +218,20 @@ export class FakeCluster {
     const topic = (this.laggingTopics.get(brokerId) ?? this.topics).get(name);
     if (topic === undefined) {
       const code = errorCode("UNKNOWN_TOPIC_OR_PARTITION");
-      return { name, errorCode: code, errorMessage: `there is no topic "${name}"` };
+      return { name, errorCode: code, errorMessage: `there is no topic "${name}"`, partitions: [] };
     }
     return {
       name,
+      errorCode: 0,
       topicId: topic.topicId,
       partitions: topic.partitions.map(({ leaderId, leaderEpoch }, partition) => {
         const stale = this.staleLeaders.get(brokerId);
-        const description = { partition, replicas: [0], isr: [0] };
+        const description = {
+          errorCode: 0,
+          partitionIndex: partition,
+          replicaNodes: [0],
+          isrNodes: [0],
+        };
         if (stale !== undefined) return { ...description, leaderId: stale, leaderEpoch: 0 };
         return { ...description, leaderId, leaderEpoch };
       }),
@@ -245,4 +249,9 @@ export class FakeCluster {
   [Symbol.dispose](): void {
     this.close();
   }
+}
+
+/** Returns the id of the first topic with a name, or the id that follows an earlier one. */
+export function fakeTopicId(nameOrEarlierId: string): string {
+  return hash("md5", nameOrEarlierId, "base64url");
 }

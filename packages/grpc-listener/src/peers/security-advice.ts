@@ -1,5 +1,6 @@
 import { status } from "@grpc/grpc-js";
-import { isStatusError, type SecurityProblem, toCallError } from "@sordini/rpc";
+import { isStatusError, toCallError } from "@sordini/rpc";
+import type { SecurityProblem } from "@sordini/security";
 
 const sameProtocol =
   "Give this listener the same protocol on all nodes, or change it with sordini.tls.migration.";

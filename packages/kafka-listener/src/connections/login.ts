@@ -24,6 +24,8 @@ export class ConnectionLogin {
   /** Null if the listener does not use SASL. */
   readonly session: SaslSession | null;
   readonly close: (reason: string) => void;
+  /** Whether the client has asked for private fields and APIs. It grants no permission. */
+  isSdk = false;
   readonly #identity: ConnectionIdentity;
   readonly #checkIdentity: LoginOptions["checkIdentity"];
   #caller: Caller;

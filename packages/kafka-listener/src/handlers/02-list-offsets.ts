@@ -6,9 +6,10 @@ import type {
   PartitionFailure,
 } from "@sordini/broker";
 import { topicResource } from "@sordini/metadata";
-import { apis, type RequestOf } from "@sordini/wire";
+import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";
 import { isolationOf } from "../translate/isolation.ts";
+import { outcomeOf } from "../translate/outcome.ts";
 import { byName, PartitionErrors } from "../translate/partition-errors.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { runForPartitions, topicIdOf } from "../translate/topic-ids.ts";
@@ -89,7 +90,7 @@ function repeatedPartitions(topics: readonly Topic[]): ReadonlySet<string> {
 
 /** Converts each partition to the broker's form, or to its result if that is already known. */
 function toPartitions(
-  { name, partitions }: Topic,
+  { name, partitions, topicId: expectedId = zeroUuid }: Topic,
   {
     repeated,
     isolation,
@@ -97,7 +98,7 @@ function toPartitions(
   context: Context,
 ): (ListOffsetsPartition | ListedOffset | Failure)[] {
   const { version } = context;
-  const topicId = topicIdOf(context, { name }, "describe");
+  const topicId = expectedId === zeroUuid ? topicIdOf(context, { name }, "describe") : expectedId;
   const refuse = (invalid: Failure) =>
     denialOf(context, "describe", topicResource(name)) ?? invalid;
   return partitions.map(({ partitionIndex: partition, currentLeaderEpoch, timestamp }) => {
@@ -119,7 +120,9 @@ function toPartitions(
 }
 
 function resultFields(result: ListedOffset | PartitionFailure, errors: PartitionErrors) {
-  if (isFailure<ListedOffset>(result)) return { errorCode: errors.fields(result).errorCode };
+  if (isFailure<ListedOffset>(result)) {
+    return { ...outcomeOf(result), errorCode: errors.fields(result).errorCode };
+  }
   const { offset, timestampMs: timestamp, leaderEpoch } = result;
   return { errorCode: 0, offset, timestamp, leaderEpoch };
 }

@@ -13,7 +13,7 @@ import { ClosingError } from "../connections/closing-error.ts";
 import { metadataCatchUpMsMax } from "../limits.ts";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { adminBroker, brokersOn, liveBrokersOn } from "../translate/brokers.ts";
-import { orClose, resultAt } from "../translate/outcome.ts";
+import { orClose, outcomeOf, resultAt } from "../translate/outcome.ts";
 import { toPartition } from "../translate/partitions.ts";
 import { type Context, handler } from "./handler.ts";
 
@@ -35,6 +35,8 @@ export const metadata = handler({
   async handle(request, context) {
     const { broker, caller } = context;
     await awaitBrokers(context);
+    // The offset is read first, so that it never claims newer metadata than the response has.
+    const { metadataOffset } = broker.metadata;
     let topics = await describeTopics(request, context);
     if (request.allowAutoTopicCreation) topics = await createMissing(topics, request, context);
     const brokers = brokersOn(broker, caller.listener);
@@ -46,6 +48,7 @@ export const metadata = handler({
         ? authorizedOperationsOn(clusterResource, context)
         : operationsOmitted,
       topics,
+      metadataOffset,
     };
   },
 });
@@ -63,9 +66,9 @@ const nullNameSince = 12;
 
 async function describeTopics(request: Request, context: MetadataContext) {
   const { broker, caller, version } = context;
-  const toMissingTopic = ({ name, topicId, error }: MissingTopic) => ({
+  const toMissingTopic = ({ name, topicId, error, message }: MissingTopic) => ({
     // An entry with neither a name nor an id was passed on with the zero id.
-    errorCode: errorCode(topicId === zeroUuid ? "INVALID_REQUEST" : error),
+    ...outcomeOf({ error: topicId === zeroUuid ? "INVALID_REQUEST" : error, message }),
     name: name ?? (version < nullNameSince ? "" : null),
     topicId: topicId ?? zeroUuid,
     partitions: [],
@@ -116,6 +119,6 @@ async function createMissing(topics: Topic[], request: Request, context: Metadat
   const denials = new Map(names.map((name, index) => [name, resultAt(results, index)]));
   return (await describeTopics(request, context)).map((topic) => {
     const denial = topic.errorCode === unknown ? denials.get(topic.name ?? "") : null;
-    return denial ? { ...topic, errorCode: errorCode(denial.error) } : topic;
+    return denial ? { ...topic, ...outcomeOf(denial) } : topic;
   });
 }

@@ -1,7 +1,7 @@
 import { errorCode, type ErrorName } from "@sordini/base";
 import type { ClusterDescription } from "@sordini/broker";
 import { orClose } from "../translate/outcome.ts";
-import { apis, type RequestOf } from "@sordini/wire";
+import { apis, type RequestOf, sdkSoftwareName } from "@sordini/wire";
 import { featuresOf } from "../translate/features.ts";
 import { type Context, type Handler, handler } from "./handler.ts";
 
@@ -17,11 +17,13 @@ export const apiVersions = handler({
   isPublic: true,
   operations: ["describeCluster"],
   async handle(request, context) {
-    const { version, handlers, broker } = context;
+    const { version, broker, login } = context;
     const refused = checkRequest(request, context);
     if (refused !== null) return { errorCode: errorCode(refused), apiKeys: [] };
     const cluster = orClose(await broker.describeCluster(null, context));
-    return { errorCode: 0, apiKeys: announcedBy(handlers), ...describeFeatures(cluster, version) };
+    login.isSdk = request.clientSoftwareName === sdkSoftwareName;
+    const apiKeys = announcedBy(context.handlers());
+    return { errorCode: 0, apiKeys, ...describeFeatures(cluster, version), isSordini: true };
   },
 });
 
@@ -47,7 +49,7 @@ function checkRequest(
 /** A valid software name or version (KIP-511). Some clients fall back to v0 if it is refused. */
 const validName = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
-function announcedBy(handlers: Context["handlers"]) {
+function announcedBy(handlers: ReadonlyMap<number, Handler>) {
   return [...handlers.values()].map(({ api, versions, announced = versions }) => {
     const [minVersion, maxVersion] = announced;
     return { apiKey: api.key, minVersion, maxVersion };

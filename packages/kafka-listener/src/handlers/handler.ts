@@ -57,8 +57,8 @@ export interface Context<Name extends OperationName = never> extends RequestCont
   readonly pipelining: Pipelining;
   readonly login: ConnectionLogin;
   readonly fetchSessions: FetchSessions;
-  /** All handlers of the listener, which ApiVersions lists. */
-  readonly handlers: ReadonlyMap<number, Handler>;
+  /** Returns the handlers that serve this connection, which ApiVersions lists. */
+  readonly handlers: () => ReadonlyMap<number, Handler>;
   /** Registers a callback for when the response has been sent. It is not called if that fails. */
   readonly onceSent: (callback: () => void) => void;
 }

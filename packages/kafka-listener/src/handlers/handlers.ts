@@ -2,6 +2,7 @@ import { controllerOperations } from "@sordini/broker";
 import type { apis } from "@sordini/wire";
 import type { Handler } from "./handler.ts";
 import * as listed from "./index.ts";
+import { privateHandlers } from "./private/index.ts";
 
 /** The type makes it a compile error to list a schema without listing its handler. */
 const handlersByName: Record<keyof typeof apis, Handler> = listed;
@@ -12,6 +13,12 @@ export const handlers: ReadonlyMap<number, Handler> = new Map(
     .toSorted((a, b) => a.api.key - b.api.key)
     .map((each) => [each.api.key, each]),
 );
+
+/** The handlers for the SDK, which alone is told of the private APIs (docs/adr/0091). */
+export const sdkHandlers: ReadonlyMap<number, Handler> = new Map([
+  ...handlers,
+  ...privateHandlers.map((each) => [each.api.key, each] as const),
+]);
 
 const servedByControllers: ReadonlySet<string> = new Set(controllerOperations);
 

@@ -10,12 +10,13 @@ import {
   type StatusObject,
   status,
 } from "@grpc/grpc-js";
+import { ConnectError } from "@sordini/security";
 import { authenticationService } from "../authentication-service.ts";
 import { wasNeverConnected } from "../call-error.ts";
 import { withDeferredDestroy } from "../deno-sessions.ts";
-import { ConnectError, notSentStatus } from "../security-problem.ts";
+import { notSentStatus } from "../security-problem.ts";
 import type { ConnectionLogin, LoginOptions } from "./login.ts";
-import type { HandshakeOptions } from "./tls-handshake.ts";
+import type { HandshakeOptions } from "@sordini/security/tls-client";
 
 export interface SecureOptions {
   readonly tls: HandshakeOptions | null;
@@ -118,8 +119,8 @@ class Connector implements experimental.SecureConnector {
       this.#login = new ConnectionLogin(tcpSocket, login);
     }
     if (tls === null) return { socket: withDeferredDestroy(tcpSocket), secure: false };
-    const { startTls } = await import("./tls-handshake.ts");
-    const socket = await startTls(tcpSocket, tls, (error) => {
+    const { startTls } = await import("@sordini/security/tls-client");
+    const socket = await startTls(tcpSocket, { ...tls, protocols: ["h2"] }, (error) => {
       this.handshakeError = error;
     });
     return { socket: withDeferredDestroy(socket), secure: true };

@@ -1,13 +1,11 @@
 import type { Socket } from "node:net";
 import type { Client } from "@grpc/grpc-js";
 import { errorName } from "@sordini/base";
-import type { SaslOptions } from "@sordini/security";
+import { ConnectError, type SaslOptions, secureStepMsMax } from "@sordini/security";
 import { type LoginExchange, LoginError, startLogin } from "@sordini/security/sasl-client";
 import { authenticationService, saslUnusedMessage } from "../authentication-service.ts";
 import { toCallError } from "../call-error.ts";
 import { type ClientStream, openStream } from "../calls.ts";
-import { secureStepMsMax } from "../limits.ts";
-import { ConnectError } from "../security-problem.ts";
 import type { ReceivedResponseOf } from "../services.ts";
 
 type Authenticate = typeof authenticationService.authenticate;

@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
-import { array, int16, int32, int64, int8, string } from "../schema.ts";
+import { array, int16, int32, int64, int8, privateField, string, uuid } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const listOffsets = api({
   key: 2,
@@ -16,6 +17,8 @@ export const listOffsets = api({
         currentLeaderEpoch: int32({ since: 4, default: -1 }),
         timestamp: int64(),
       }),
+      /** Ties the lookup to one topic, since a name can be reused. */
+      topicId: privateField(1, uuid()),
     }),
     timeoutMs: int32({ since: 10 }),
   },
@@ -29,6 +32,7 @@ export const listOffsets = api({
         timestamp: int64({ default: -1 }),
         offset: int64({ default: -1 }),
         leaderEpoch: int32({ since: 4, default: -1 }),
+        errorMessage: privateErrorMessage,
       }),
     }),
   },

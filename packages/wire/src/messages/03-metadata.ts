@@ -1,6 +1,6 @@
 import { api } from "../api.ts";
-import { array, bool, int16, int32, string, uuid } from "../schema.ts";
-import { operationsOmitted } from "./shared.ts";
+import { array, bool, int16, int32, int64, privateField, string, uuid } from "../schema.ts";
+import { operationsOmitted, privateErrorMessage } from "./shared.ts";
 
 export const metadata = api({
   key: 3,
@@ -41,8 +41,11 @@ export const metadata = api({
         offlineReplicas: array(int32, { since: 5 }),
       }),
       topicAuthorizedOperations: int32({ since: 8, default: operationsOmitted }),
+      errorMessage: privateErrorMessage,
     }),
     clusterAuthorizedOperations: int32({ since: 8, until: 10, default: operationsOmitted }),
     errorCode: int16({ since: 13 }),
+    /** How far the broker has replayed the metadata log. */
+    metadataOffset: privateField(1, int64()),
   },
 });

@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, bool, int16, int32, int64, string } from "../schema.ts";
+import { array, bool, int16, int32, int64, privateField, string } from "../schema.ts";
 
 export const apiVersions = api({
   key: 18,
@@ -26,5 +26,7 @@ export const apiVersions = api({
       { since: 3, tag: 2 },
     ),
     zkMigrationReady: bool({ since: 3, tag: 3 }),
+    /** Confirms that the connection carries private fields and APIs from now on. */
+    isSordini: privateField(1, bool()),
   },
 });

@@ -1,4 +1,4 @@
-import { int32, string } from "../schema.ts";
+import { int32, privateField, string } from "../schema.ts";
 
 /** The current leader (KIP-951), which saves the client a Metadata request after an error. */
 export const leaderIdAndEpoch = {
@@ -16,3 +16,6 @@ export const nodeEndpoint = {
 
 /** The value of an authorized-operations field when the client did not request it. */
 export const operationsOmitted = -0x8000_0000;
+
+/** Explains an error code to the SDK where Kafka has no message. It is always private field 0. */
+export const privateErrorMessage = privateField(0, string({ nullable: true }));

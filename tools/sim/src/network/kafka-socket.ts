@@ -165,7 +165,7 @@ interface AcceptedSocketOptions extends KafkaEndpoint {
 }
 
 /** The broker's end. Like a real socket, it reports neither data nor the end while it is paused. */
-class AcceptedSocket implements Transport {
+export class AcceptedSocket implements Transport {
   readonly #options: AcceptedSocketOptions;
   readonly #served: ReturnType<KafkaServer["serve"]>;
   readonly #session: ServerSession | null;

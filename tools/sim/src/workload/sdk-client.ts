@@ -31,6 +31,7 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { listenerName } from "../cluster/sim-node.ts";
 import { inMemoryTransport, type Link } from "../network/in-memory-rpc.ts";
 import { InMemoryServer } from "../network/in-memory-server.ts";
+import { simulatedSockets } from "../network/sdk-sockets.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 
 /** The RPC server of each broker process. */
@@ -43,9 +44,17 @@ export function createSdk(
   options: Omit<ClientOptions, "bootstrap" | "clientId"> = {},
 ): Sdk {
   const transport = createTransport(cluster, process);
+  const sockets = simulatedSockets({
+    network: cluster.network,
+    process,
+    endpointOf: (nodeId) => cluster.node(nodeId).kafkaEndpoint(),
+  });
   const rng = cluster.world.stream(`sdk ${process.nodeId}`);
   const bootstrap = cluster.brokerIds.map((id) => `node-${id}:${id}`);
-  return new Sdk({ ...options, bootstrap }, { clock: process, timers: process, rng, transport });
+  return new Sdk(
+    { ...options, bootstrap },
+    { clock: process, timers: process, rng, transport, sockets },
+  );
 }
 
 /** Creates a gRPC transport to the brokers. `identify` runs on the broker when a call begins. */

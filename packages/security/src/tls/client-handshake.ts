@@ -9,10 +9,9 @@ import {
   type TLSSocket,
 } from "node:tls";
 import { runtimeSupports } from "@sordini/platform";
-import type { Pem, TlsOptions } from "@sordini/security";
-import { certificatesOf, isMistakenForSelfSigned } from "@sordini/security/trust";
-import { secureStepMsMax } from "../limits.ts";
-import { ConnectError } from "../security-problem.ts";
+import type { Pem, TlsOptions } from "../client-options.ts";
+import { ConnectError, secureStepMsMax } from "../connect-error.ts";
+import { certificatesOf, isMistakenForSelfSigned } from "./trust.ts";
 
 /**
  * Checks a server's certificate after its chain and host name have been verified. Returns null to
@@ -24,7 +23,9 @@ export interface HandshakeOptions {
   /** The host name or IP address that was dialed. */
   readonly host: string;
   readonly tls: true | TlsOptions | (() => TlsOptions);
-  readonly checkCertificate: CertificateCheck | undefined;
+  readonly checkCertificate?: CertificateCheck | undefined;
+  /** The application protocols to offer (ALPN). Kafka's protocol has none. */
+  readonly protocols?: string[];
 }
 
 /**
@@ -60,7 +61,7 @@ interface Prepared {
   readonly verify: ((socket: TLSSocket) => Error | undefined) | null;
 }
 
-function prepare({ host, tls, checkCertificate }: HandshakeOptions): Prepared {
+function prepare({ host, tls, checkCertificate, protocols }: HandshakeOptions): Prepared {
   try {
     const given: TlsOptions = typeof tls === "function" ? tls() : tls === true ? {} : tls;
     const { ca, cert, key, passphrase, servername = host, verifyHostname = true } = given;
@@ -83,7 +84,7 @@ function prepare({ host, tls, checkCertificate }: HandshakeOptions): Prepared {
       host: servername,
       // RFC 6066 does not allow an IP address as the server name.
       ...(isIP(servername) === 0 ? { servername } : {}),
-      ALPNProtocols: ["h2"],
+      ...(protocols && { ALPNProtocols: protocols }),
       rejectUnauthorized: verify === null,
       checkServerIdentity: (_, certificate) =>
         verify === null ? checkIdentity(certificate) : undefined,

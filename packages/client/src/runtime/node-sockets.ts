@@ -1,0 +1,63 @@
+import { connect, type Socket as NetSocket } from "node:net";
+import { type ClientSecurity, ConnectError } from "@sordini/security";
+import { keepAliveMs, requestTimeoutMsMax } from "../limits.ts";
+import type { Address } from "./address.ts";
+import type { Socket, SocketHandlers, Sockets } from "./sockets.ts";
+
+export interface NodeSocketsOptions extends Pick<ClientSecurity, "tls"> {
+  /** The time limit of the TCP handshake, for an address whose packets are dropped. */
+  readonly connectTimeoutMs: number;
+}
+
+/** Implements `Sockets` with TCP, and with TLS if `options` asks for it. */
+export function nodeSockets(options: NodeSocketsOptions): Sockets {
+  return { connect: (address, handlers) => open(address, handlers, options) };
+}
+
+function open(
+  { host, port }: Address,
+  handlers: SocketHandlers,
+  { tls = false, connectTimeoutMs }: NodeSocketsOptions,
+): Socket {
+  const tcpSocket = connect({ host, port }).unref();
+  let socket = tcpSocket;
+  const onClosed = (cause?: unknown): void => handlers.onClosed(reasonOf(cause));
+  const timer = setTimeout(
+    () => onClosed(new Error(`no connection within ${connectTimeoutMs} ms`)),
+    Math.min(connectTimeoutMs, requestTimeoutMsMax),
+  );
+  const start = (connected: NetSocket): void => {
+    socket = connected.unref().on("data", (chunk: Buffer) => handlers.onData(chunk));
+    handlers.onConnected();
+  };
+  tcpSocket.on("error", onClosed).once("connect", () => {
+    clearTimeout(timer);
+    tcpSocket.setNoDelay(true).setKeepAlive(true, keepAliveMs);
+    if (tls === false) return start(tcpSocket.once("end", onClosed).once("close", onClosed));
+    import("@sordini/security/tls-client")
+      .then(({ startTls }) => startTls(tcpSocket, { host, tls }, onClosed))
+      .then(start, onClosed);
+  });
+  return {
+    write(parts, onWritten) {
+      const onLast =
+        onWritten && ((error?: Error | null) => (error ? onClosed(error) : onWritten()));
+      socket.cork();
+      for (const [index, part] of parts.entries()) {
+        socket.write(part, index === parts.length - 1 ? onLast : undefined);
+      }
+      socket.uncork();
+    },
+    close() {
+      clearTimeout(timer);
+      socket.destroy();
+    },
+  };
+}
+
+function reasonOf(cause: unknown): ConnectError {
+  if (cause instanceof ConnectError) return cause;
+  // The error for a host with several addresses has no message of its own.
+  const { message, errors } = (cause ?? {}) as { message?: string; errors?: Error[] };
+  return new ConnectError(null, message || errors?.at(-1)?.message || "the connection was closed");
+}

@@ -1,0 +1,28 @@
+import type { ConnectError } from "@sordini/security";
+import type { Address } from "./address.ts";
+
+/**
+ * The client's view of the network: ordered bytes. It is implemented by node-sockets.ts, by the
+ * simulator, and by brokers that relay requests on behalf of a user.
+ */
+export interface Sockets {
+  /** Starts to connect. Handlers are called only after this has returned. */
+  connect(address: Address, handlers: SocketHandlers): Socket;
+}
+
+/** The handlers never throw, and they ignore every event after the socket has been closed. */
+export interface SocketHandlers {
+  /** Called when bytes may be written, which is after any TLS handshake. */
+  onConnected(): void;
+  /** The handler may keep `chunk`, so its memory must not be reused. */
+  onData(chunk: Uint8Array): void;
+  /** Reports that the socket has failed or that the peer has closed it. `close` follows. */
+  onClosed(reason: ConnectError): void;
+}
+
+/** An open socket does not keep the process alive. The timer of a pending request does. */
+export interface Socket {
+  /** Sends the parts in order. They must not change until `onWritten` has been called. */
+  write(parts: readonly Uint8Array[], onWritten?: () => void): void;
+  close(): void;
+}

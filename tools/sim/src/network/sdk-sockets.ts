@@ -1,0 +1,63 @@
+import { joinBytes, type NodeId } from "@sordini/base";
+import type { Socket, SocketHandlers, Sockets } from "@sordini/client/internal";
+import { ConnectError } from "@sordini/security";
+import type { SimProcess } from "../world/sim-process.ts";
+import { AcceptedSocket, type KafkaEndpoint } from "./kafka-socket.ts";
+import type { Network } from "./network.ts";
+
+export interface SimulatedSocketsOptions {
+  readonly network: Network;
+  readonly process: SimProcess;
+  /** Looks up a broker's listener at the moment when a connection arrives. */
+  readonly endpointOf: (nodeId: NodeId) => KafkaEndpoint | undefined;
+}
+
+const connectTimeoutMs = 3_000;
+
+/** Connects the SDK to the production Kafka listeners. The port of an address is the node id. */
+export function simulatedSockets(options: SimulatedSocketsOptions): Sockets {
+  return { connect: ({ port }, handlers) => connect(options, port, handlers) };
+}
+
+function connect(
+  { network, process, endpointOf }: SimulatedSocketsOptions,
+  nodeId: NodeId,
+  handlers: SocketHandlers,
+): Socket {
+  let accepted: AcceptedSocket | undefined;
+  const onClosed = (reason: string): void => handlers.onClosed(new ConnectError(null, reason));
+  const timer = process.after(connectTimeoutMs, () => onClosed("the connection timed out"));
+  const connection = network.connect({
+    from: process,
+    to: nodeId,
+    listenerRole: "broker",
+    what: "sdk",
+    onBroken: (side, reason) => (side === "client" ? onClosed(reason) : accepted?.onClosed()),
+  });
+  connection.deliver("server", () => {
+    const endpoint = endpointOf(nodeId);
+    if (endpoint === undefined) return connection.break("connection refused");
+    connection.deliver("client", () => {
+      timer.cancel();
+      handlers.onConnected();
+    });
+    accepted = new AcceptedSocket({
+      ...endpoint,
+      address: `sdk-${process.nodeId}:${connection.id}`,
+      openSession: undefined,
+      write: (bytes) => connection.deliver("client", () => handlers.onData(bytes)),
+      close: () => connection.close("server"),
+    });
+  });
+  return {
+    write(parts, onWritten) {
+      const packet = new Uint8Array(joinBytes(parts));
+      connection.deliver("server", () => accepted?.onPacket(packet));
+      if (onWritten !== undefined) process.soon(onWritten);
+    },
+    close() {
+      timer.cancel();
+      connection.close("client");
+    },
+  };
+}
