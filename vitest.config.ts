@@ -66,9 +66,10 @@ export default defineConfig(({ mode }) => {
   if (mode === "test") return configOf("quick");
   if (mode === "full") return configOf("full");
   if (mode === "nightly") return configOf("nightly", nightlySeed());
+  if (mode === "kafka") return kafkaConfig();
   const project = externalProjects.find(({ name }) => name === mode);
   if (project === undefined) {
-    throw new Error(`Unknown mode "${mode}". Use full, nightly, docker or monitoring.`);
+    throw new Error(`Unknown mode "${mode}". Use full, nightly, kafka, docker or monitoring.`);
   }
   // The first run pulls the base images and builds ours.
   const timeouts = { testTimeout: 900_000, hookTimeout: 900_000 };
@@ -83,7 +84,37 @@ export default defineConfig(({ mode }) => {
  * runs all files. `seed` is a whole number that is fixed except at night.
  */
 export function configOf(tier: Tier, seed = 1): ViteUserConfig {
-  const shared = {
+  const shared = settingsOf(tier, seed);
+  return defineConfig({
+    test: {
+      maxWorkers: 3,
+      sequence: { sequencer: SimulatorFirstSequencer },
+      reporters: [
+        "default",
+        "./scripts/slowest-files-reporter.ts",
+        "./scripts/passed-failed-reporter.ts",
+      ],
+      projects: projects.map((project) => ({
+        test: { ...shared, ...project, ...filesOf(tier, project) },
+      })),
+    },
+  });
+}
+
+/** Runs the cluster tests of the SDK and of Streams in one process, which shares one Kafka. */
+function kafkaConfig(): ViteUserConfig {
+  const include = [
+    "packages/{client,streams}/test/**/*.cluster.test.ts",
+    "packages/cli/test/any-kafka.*.test.ts",
+  ];
+  const reporters = ["verbose", "./scripts/passed-failed-reporter.ts"];
+  // The first run downloads Kafka, and Kafka needs a whole timeout to notice a killed process.
+  const timeouts = { hookTimeout: 900_000, expect: { poll: { timeout: 120_000 } } };
+  return { test: { ...settingsOf("nightly", 1), ...timeouts, include, maxWorkers: 1, reporters } };
+}
+
+function settingsOf(tier: Tier, seed: number) {
+  return {
     provide: { tier, seed, runsFactor: tier === "nightly" ? 10 : 1 },
     // Node runs the sources itself, as in production, and each worker loads them only once. Tests
     // must therefore leave no global state behind.
@@ -100,20 +131,6 @@ export function configOf(tier: Tier, seed = 1): ViteUserConfig {
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
   };
-  return defineConfig({
-    test: {
-      maxWorkers: 3,
-      sequence: { sequencer: SimulatorFirstSequencer },
-      reporters: [
-        "default",
-        "./scripts/slowest-files-reporter.ts",
-        "./scripts/passed-failed-reporter.ts",
-      ],
-      projects: projects.map((project) => ({
-        test: { ...shared, ...project, ...filesOf(tier, project) },
-      })),
-    },
-  });
 }
 
 /** Narrows the file patterns of a project to one tier. */

@@ -205,7 +205,14 @@ export const exampleImports: readonly string[] = ["client", "streams"];
 export const testImports: readonly string[] = ["storage-testing"];
 
 /** Tests of edge packages and examples may also start a cluster, call it and check its history. */
-export const edgeTestImports: readonly string[] = ["testing", "sim", "client", "wire", "platform"];
+export const edgeTestImports: readonly string[] = [
+  "testing",
+  "compat",
+  "sim",
+  "client",
+  "wire",
+  "platform",
+];
 
 /** A library or Node module that only some packages may import. */
 export interface Confinement {

@@ -33,6 +33,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run task chaos:kubernetes", needs: "helm version" },
   ],
   clients: [
+    { command: "npm run test:kafka" },
     { command: "npm run compat" },
     { command: "npm run task compat:exactly-once" },
     { command: "npm run task compat:schemas" },

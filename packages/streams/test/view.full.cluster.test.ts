@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client, partitionOfKey, string } from "@sordini/client";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, test } from "vitest";
 import { prepareApp } from "../src/admin/prepare.ts";
 import { resetApp } from "../src/admin/reset.ts";
@@ -10,7 +10,7 @@ import { type RestoreProgress, topology } from "../src/index.ts";
 import { encodeTimed, jsonValues, stateKey } from "../src/operators/codecs.ts";
 import { planOf } from "../src/topology/plans.ts";
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let client: Client;
 let directory: string;
 

@@ -21,7 +21,7 @@ export interface SecureClusterOptions extends SecureOptions {
   /** The directory for the certificates and the password. */
   readonly directory: string;
   /** Returns the cluster's current nodes. */
-  readonly nodes: () => readonly NodeProcess[];
+  readonly nodes: () => readonly Pick<NodeProcess, "address" | "isRunning">[];
 }
 
 /** Returns a user's settings for the given bootstrap addresses. */

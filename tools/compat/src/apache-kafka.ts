@@ -38,6 +38,8 @@ export interface ApacheKafkaOptions {
   /** A command prefix for starting a node. The command must `exec` the node. */
   readonly launcher?: readonly string[];
   readonly javaFlags?: readonly string[];
+  /** Further flags of `kafka-storage.sh format`. */
+  readonly formatFlags?: readonly string[];
   /** Returns more listeners for a node, each as `NAME://HOST:PORT`. */
   readonly extraListeners?: (nodeId: number) => readonly string[];
 }
@@ -74,6 +76,7 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
       const settings = { ...options.settings, ...options.nodeSettings?.(nodeId) };
       writeFileSync(config, propertiesOf({ nodeId, ports, directory }, { ...options, settings }));
       const format = ["kafka.tools.StorageTool", "format", "-t", clusterId, "-c", config];
+      format.push(...(options.formatFlags ?? []));
       if (nodeCount === 1) format.push("--standalone");
       const address = { host, port: ports[nodeId - 1] as number, tls: options.clientTls };
       const node = cleanup.use(

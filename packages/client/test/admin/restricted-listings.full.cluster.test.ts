@@ -1,4 +1,4 @@
-import { startCluster } from "@sordini/testing";
+import { startCluster } from "@sordini/compat/test-cluster";
 import { expect, test } from "vitest";
 import { Client } from "../../src/index.ts";
 

@@ -1,76 +1,91 @@
-import { formatEndpoint } from "@sordini/base";
-import { CallError, clientService } from "@sordini/rpc";
-import { expect, test } from "vitest";
+import { errorCode } from "@sordini/base";
+import { apis } from "@sordini/wire";
+import { expect, onTestFinished, test } from "vitest";
 import { Brokers } from "../../src/cluster/brokers.ts";
 import { Connections } from "../../src/cluster/connections.ts";
 import { SordiniError } from "../../src/errors.ts";
-import type { Address } from "../../src/runtime/address.ts";
+import type { SaslOptions } from "../../src/index.ts";
+import { pooledConnectionsMax } from "../../src/limits.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
-import type { Connection } from "../../src/runtime/transport.ts";
+import { FakeListener } from "../fake/fake-listener.ts";
 
-/** Returns the brokers h:1 and h:2, whose unary calls are handled by `respond`. */
-function twoBrokers(respond: (address: Address) => object, closed: number[] = []): Brokers {
-  const connect = (address: Address) =>
-    ({
-      unary: async () => respond(address),
-      close: () => closed.push(address.port),
-    }) as unknown as Connection;
-  const system = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
-  const runtime = { ...system, transport: { connect } };
-  return new Brokers({
-    bootstrap: [1, 2].map((port) => ({ host: "h", port })),
-    connections: new Connections(runtime, 1_000),
-    runtime,
-    requestTimeoutMs: 1_000,
+const timeoutMs = 60_000;
+const metadataRequest = { api: apis.metadata, body: { topics: [] }, timeoutMs };
+
+/** Starts a listener that reports `clusterId` in its metadata. */
+async function listen(clusterId: string) {
+  const listener = new FakeListener();
+  onTestFinished(() => listener.close());
+  listener.serve(apis.metadata, () => ({ clusterId, brokers: [], topics: [] }));
+  await listener.listen();
+  return Object.assign(listener, { host: "127.0.0.1" });
+}
+
+function brokersOf(bootstrap: readonly { host: string; port: number }[], sasl?: SaslOptions) {
+  const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: timeoutMs });
+  const connections = new Connections(runtime, {
+    clientId: "test",
+    sasl,
+    requestTimeoutMs: timeoutMs,
   });
+  onTestFinished(() => connections.close());
+  return new Brokers({ bootstrap, connections, runtime, requestTimeoutMs: timeoutMs });
 }
 
 test("a new client whose login one broker refuses uses another", async () => {
-  const brokers = twoBrokers(({ port }) => {
-    if (port === 2) return { clusterId: "reached" };
-    throw new CallError("unreachable", "the login failed", { securityProblem: "loginFailed" });
+  const listeners = [await listen("refusing"), await listen("reached")];
+  for (const [index, listener] of listeners.entries()) {
+    listener.serve(apis.saslHandshake, () => ({ errorCode: 0, mechanisms: ["PLAIN"] }));
+    listener.serve(apis.saslAuthenticate, () => ({
+      errorCode: errorCode(index === 0 ? "SASL_AUTHENTICATION_FAILED" : "NONE"),
+      errorMessage: null,
+      authBytes: new Uint8Array(),
+    }));
+  }
+  const brokers = brokersOf(listeners, { mechanism: "plain", username: "a", password: "b" });
+  expect(await brokers.request(apis.metadata, { topics: [] })).toMatchObject({
+    clusterId: "reached",
   });
-  expect(await brokers.call(clientService.getMetadata, {})).toEqual({ clusterId: "reached" });
 });
 
 // An unregistered broker serves neither producer ids nor metadata. Each failure used to rotate the
 // client, so two concurrent failures brought it back to the same broker.
 test("a rejected call tries another broker even if a concurrent call already rotated", async () => {
-  const requested: string[] = [];
-  let onRequest = (): void => undefined;
-  const brokers = twoBrokers((address) => {
-    requested.push(formatEndpoint(address));
-    onRequest();
-    return { producer: address.port === 1 ? null : { producerId: 7 } };
-  });
-  onRequest = () => {
-    if (requested.length === 1) brokers.rotate();
+  const brokers = brokersOf([1, 2].map((port) => ({ host: "h", port })));
+  const requested: number[] = [];
+  const send = async ({ port }: { port: number }): Promise<void> => {
+    if (requested.push(port) === 1) brokers.rotate();
+    if (port === 1) throw new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", "none");
   };
-  const { producer } = await brokers.call(
-    clientService.initProducer,
-    {},
-    {
-      attemptMs: 1_000,
-      errorIn: (response) =>
-        response.producer === null
-          ? new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", "none")
-          : null,
-    },
-  );
-  expect([producer?.producerId, requested]).toEqual([7, ["h:1", "h:2"]]);
+  await brokers.withAnyBroker(send, { attemptMs: 1_000 });
+  expect(requested).toEqual([1, 2]);
 });
 
 test("the connection to a broker is closed once it has left and its calls have ended", async () => {
-  const closed: number[] = [];
-  const brokers = twoBrokers(() => ({}), closed);
-  const call = { method: clientService.getMetadata, request: {}, ms: 1_000 };
-  const callAt = (port: number) => brokers.callAt({ host: "h", port }, call);
-  const fenced = { host: "h", port: 3, fenced: true };
-  await Promise.all([1, 3, 4].map(callAt));
-  const inFlight = callAt(5);
-  brokers.setBrokers([fenced]);
-  expect(closed).toEqual([4]);
+  const [bootstrap, idle, busy] = [await listen("a"), await listen("b"), await listen("c")];
+  const brokers = brokersOf([bootstrap]);
+  for (const each of [bootstrap, idle]) await brokers.connections.request(each, metadataRequest);
+  const inFlight = brokers.connections.request(busy, metadataRequest);
+  brokers.setBrokers([]);
   await inFlight;
-  brokers.setBrokers([fenced]);
-  expect(closed).toEqual([4, 5]);
+  const counts = () => [bootstrap, idle, busy].map(({ sockets }) => sockets.size);
+  await expect.poll(counts).toEqual([1, 0, 1]);
+  brokers.setBrokers([]);
+  await expect.poll(counts).toEqual([1, 0, 0]);
+});
+
+test("slow requests use a bounded number of connections, and do not delay metadata", async () => {
+  const listener = await listen("a");
+  const released = Promise.withResolvers<void>();
+  listener.serve(apis.listGroups, () =>
+    released.promise.then(() => ({ errorCode: 0, groups: [] })),
+  );
+  const { connections } = brokersOf([listener]);
+  const slow = Array.from({ length: 50 }, () =>
+    connections.request(listener, { api: apis.listGroups, body: {}, timeoutMs }),
+  );
+  await connections.request(listener, metadataRequest);
+  released.resolve();
+  await Promise.all(slow);
+  expect(listener.sockets.size).toBe(pooledConnectionsMax + 1);
 });

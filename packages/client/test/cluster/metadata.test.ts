@@ -9,9 +9,10 @@ class HeldBrokers {
   readonly requested: (readonly string[])[] = [];
   readonly #pending: (() => void)[] = [];
 
-  call(_method: unknown, { topics }: { readonly topics: readonly string[] }): Promise<unknown> {
+  request(_api: unknown, body: { topics: readonly { name: string }[] }): Promise<unknown> {
+    const topics = body.topics.map(({ name }) => name);
     this.requested.push(topics);
-    const partitions = [{ partition: 0, leaderId: 0, leaderEpoch: 0 }];
+    const partitions = [{ partitionIndex: 0, leaderId: 0, leaderEpoch: 0 }];
     const described = topics.map((name) => {
       return { name, topicId: `id-of-${name}`, partitions, errorCode: 0, errorMessage: "" };
     });
@@ -69,12 +70,12 @@ async function knownAfter(
   pending: readonly { metadataOffset: number; topicId?: string; leaderEpoch?: number }[],
 ) {
   const responses = pending.map(({ metadataOffset, topicId = "", leaderEpoch = 0 }) => {
-    const partitions = [{ partition: 0, leaderId: leaderEpoch, leaderEpoch }];
+    const partitions = [{ partitionIndex: 0, leaderId: leaderEpoch, leaderEpoch }];
     const code = topicId === "" ? errorCode("UNKNOWN_TOPIC_OR_PARTITION") : 0;
     const topic = { name: "t", topicId, partitions, errorCode: code, errorMessage: "" };
     return { brokers: [], topics: [topic], metadataOffset };
   });
-  const brokers = { call: () => Promise.resolve(responses.shift()), setBrokers: () => {} };
+  const brokers = { request: () => Promise.resolve(responses.shift()), setBrokers: () => {} };
   const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
   const metadata = new Metadata({
     brokers: brokers as unknown as Brokers,
@@ -108,13 +109,13 @@ test.each([
   { count: 10_000, afterMs: 100, isRefreshed: false },
   { count: 10_000, afterMs: 250, isRefreshed: true },
 ])("refreshes $count partitions again after $afterMs ms: $isRefreshed", async (row) => {
-  const partitions = Array.from({ length: row.count }, (_, partition) => ({ partition }));
+  const partitions = Array.from({ length: row.count }, (_, partitionIndex) => ({ partitionIndex }));
   const topics = [{ name: "t", topicId: "id", partitions, errorCode: 0 }];
   const call = vi.fn(async () => ({ brokers: [], topics, metadataOffset: 1 }));
   const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
   let nowMs = 0;
   const metadata = new Metadata({
-    brokers: { call, setBrokers: () => {}, avoid: () => {} } as unknown as Brokers,
+    brokers: { request: call, setBrokers: () => {}, avoid: () => {} } as unknown as Brokers,
     runtime: { ...runtime, clock: { monotonicMs: () => nowMs, wallMs: () => 0 } },
     maxAgeMs: 1_000,
   });

@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { createCa, issueClientCertificate } from "@sordini/security/certificates";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { AuthenticationError, type ClientOptions, type Secret } from "../../src/index.ts";
 import { clientFor, collect, eventually, failureOf } from "./support.ts";
@@ -10,7 +10,7 @@ const mallory = await issueClientCertificate(otherCa, { name: "mallory" });
 const wrongPassword = "hunter2-planted";
 const wrongLogin = { mechanism: "plain", username: "admin", password: wrongPassword } as const;
 
-let clusters: Record<"plaintext" | "sasl" | "mtls", Cluster>;
+let clusters: Record<"plaintext" | "sasl" | "mtls", TestCluster>;
 
 beforeAll(async () => {
   const settings = { "connections.max.reauth.ms": "2000" };

@@ -1,4 +1,4 @@
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Client, type NewAcl, type SordiniError } from "../../src/index.ts";
 import { clientFor, collect, eventually, failureOf } from "./support.ts";
@@ -6,7 +6,7 @@ import { clientFor, collect, eventually, failureOf } from "./support.ts";
 // A denial must end every kind of operation with a non-retriable error. The timeouts are longer
 // than a test may take, so an operation that retries fails its test.
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let superUser: Client;
 let count = 0;
 

@@ -2,7 +2,7 @@ import { create, type Message } from "@bufbuild/protobuf";
 import { type Timestamp, TimestampSchema } from "@bufbuild/protobuf/wkt";
 import { compileProto, selectMessage } from "@sordini/schemas/protobuf";
 import { writeFrame } from "@sordini/schemas/wire";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, expectTypeOf, test, vi } from "vitest";
 import { z } from "zod";
 import {
@@ -18,7 +18,7 @@ import { json } from "../../src/serdes/json-schema.ts";
 import { protobuf } from "../../src/serdes/protobuf.ts";
 import { ControlledSerde } from "./support.ts";
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let client: Client;
 
 beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { tracingChannel } from "node:diagnostics_channel";
-import { startCluster } from "@sordini/testing";
+import { startCluster } from "@sordini/compat/test-cluster";
 import { expect, onTestFinished, test } from "vitest";
 import { Client, TransactionAbortedError, type TransactionEvent } from "../../src/index.ts";
 

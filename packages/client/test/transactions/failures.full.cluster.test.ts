@@ -2,12 +2,12 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { Client } from "../../src/index.ts";
 import { createTopic, read, readSettled, sorted } from "./support.ts";
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let client: Client;
 
 beforeAll(async () => {

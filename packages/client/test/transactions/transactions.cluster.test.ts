@@ -1,6 +1,6 @@
 import { errorCode } from "@sordini/base";
 import { CallError, groupService, transactionService } from "@sordini/rpc";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import {
   Client,
@@ -18,7 +18,7 @@ import {
   until,
 } from "./support.ts";
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let client: Client;
 
 beforeAll(async () => {

@@ -1,13 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { type Admin, Client, type ClientApi, string } from "@sordini/client";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { describeApp, type PrepareOptions, prepareApp } from "../../src/admin/prepare.ts";
 import type { Plan } from "../../src/contracts/plan.ts";
 import { resetApp, type Sources, topology } from "../../src/index.ts";
 import { planOf } from "../../src/topology/plans.ts";
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let client: Client;
 let admin: Admin;
 

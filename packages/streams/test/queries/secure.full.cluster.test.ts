@@ -1,5 +1,5 @@
 import { Client, type ClientApi, json, type NewAcl, string } from "@sordini/client";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { describeApp } from "../../src/admin/prepare.ts";
 import { resetApp, topology } from "../../src/index.ts";
@@ -46,7 +46,7 @@ const resetAcls: readonly Permission[] = [
   { ...group, operation: "delete" },
 ];
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let root: Client;
 
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { Client, json, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type RestoreProgress, topology, tumbling } from "../../src/index.ts";
 import {
@@ -14,7 +14,7 @@ import {
 } from "./support.ts";
 import { wordCount } from "./word-count.ts";
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let client: Client;
 
 beforeAll(async () => {

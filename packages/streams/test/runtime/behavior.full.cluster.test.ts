@@ -11,7 +11,7 @@ import {
   type TransactionalProducerOptions,
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type StartOptions, topology, tumbling } from "../../src/index.ts";
 import { MemoryStoreProvider } from "../../src/memory/memory-provider.ts";
@@ -31,7 +31,7 @@ import {
 } from "./support.ts";
 import { wordCount } from "./word-count.ts";
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let client: Client;
 
 beforeAll(async () => {

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { Client } from "@sordini/client";
-import { type Cluster, startCluster } from "@sordini/testing";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import {
   createTopics,
@@ -14,7 +14,7 @@ import {
 } from "./support.ts";
 import { wordCount } from "./word-count.ts";
 
-let cluster: Cluster;
+let cluster: TestCluster;
 let client: Client;
 
 beforeAll(async () => {
