@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
-import { eventTypes } from "@sordini/base";
+import { eventTypes } from "@sordini/model";
 import { benchmarkDocuments } from "@sordini/bench/documents";
 import { compatibilityPage } from "@sordini/compat/compatibility-page";
 import { readResults } from "@sordini/compat/results";

@@ -30,9 +30,9 @@ This page lists everything that \`@sordini/testing\` exports. For an example, re
 
 /** The files that declare the types which a package re-exports from another package. */
 const foreignSources: Readonly<Record<string, readonly string[]>> = {
-  "@sordini/base/schemas": [
-    "../../base/src/schemas/schema.ts",
-    "../../base/src/schemas/operations.ts",
+  "@sordini/model/schemas": [
+    "../../model/src/schemas/schema.ts",
+    "../../model/src/schemas/operations.ts",
   ],
 };
 
@@ -45,7 +45,7 @@ export function sdkPage(): string {
     Consuming: ["./types/consumer.ts"],
     "Consumer groups": ["./types/group.ts"],
     "Topics and serdes": ["./types/topic.ts", "./types/serde.ts", "./serializers.ts"],
-    "Schema registry": ["./types/schema-registry.ts", "@sordini/base/schemas"],
+    "Schema registry": ["./types/schema-registry.ts", "@sordini/model/schemas"],
     Transactions: ["./types/transaction.ts"],
     Administration: ["./types/admin.ts", "./types/change-options.ts"],
     "Health and lag": ["./types/health-admin.ts"],

@@ -14,7 +14,7 @@ export interface PackageRule {
   readonly imports: readonly string[] | "anything";
 }
 
-const cores = ["base", "records", "raft", "configs", "metadata", "replication", "storage"];
+const cores = ["base", "model", "records", "raft", "configs", "metadata", "replication", "storage"];
 
 const listeners = ["grpc-listener", "kafka-listener"];
 
@@ -23,33 +23,44 @@ const listeners = ["grpc-listener", "kafka-listener"];
  */
 export const packageRules: Readonly<Record<string, PackageRule>> = {
   base: { purity: "pure", imports: [] },
-  records: { purity: "pure", imports: ["base"] },
-  wire: { purity: "pure", imports: ["base"] },
-  configs: { purity: "pure", imports: ["base"] },
-  raft: { purity: "pure", imports: ["base"] },
-  metadata: { purity: "pure", imports: ["base", "configs"] },
-  replication: { purity: "pure", imports: ["base"] },
-  coordinators: { purity: "pure", imports: ["base", "metadata", "wire"] },
-  storage: { purity: "ported", imports: ["base", "records"] },
-  "storage-testing": { purity: "ported", imports: ["base", "storage"] },
-  pipeline: { purity: "ported", imports: ["base"] },
+  model: { purity: "pure", imports: ["base"] },
+  records: { purity: "pure", imports: ["base", "model"] },
+  wire: { purity: "pure", imports: ["base", "model"] },
+  configs: { purity: "pure", imports: ["base", "model"] },
+  raft: { purity: "pure", imports: ["base", "model"] },
+  metadata: { purity: "pure", imports: ["base", "model", "configs"] },
+  replication: { purity: "pure", imports: ["base", "model"] },
+  coordinators: { purity: "pure", imports: ["base", "model", "metadata", "wire"] },
+  storage: { purity: "ported", imports: ["base", "model", "records"] },
+  "storage-testing": { purity: "ported", imports: ["base", "model", "storage"] },
+  pipeline: { purity: "ported", imports: ["base", "model"] },
   controller: {
     purity: "ported",
-    imports: ["base", "records", "raft", "metadata", "storage", "pipeline"],
+    imports: ["base", "model", "records", "raft", "metadata", "storage", "pipeline"],
   },
   broker: {
     purity: "ported",
-    imports: ["base", "records", "metadata", "replication", "storage", "pipeline", "coordinators"],
+    imports: [
+      "base",
+      "model",
+      "records",
+      "metadata",
+      "replication",
+      "storage",
+      "pipeline",
+      "coordinators",
+    ],
   },
   platform: { purity: "edge", imports: [] },
-  compression: { purity: "edge", imports: ["base", "records"] },
-  security: { purity: "edge", imports: ["base", "platform"] },
-  schemas: { purity: "edge", imports: ["base", "platform"] },
-  rpc: { purity: "edge", imports: ["base", "platform", "security"] },
+  compression: { purity: "edge", imports: ["base", "model", "records"] },
+  security: { purity: "edge", imports: ["base", "model", "platform"] },
+  schemas: { purity: "edge", imports: ["base", "model", "platform"] },
+  rpc: { purity: "edge", imports: ["base", "model", "platform", "security"] },
   "grpc-listener": {
     purity: "edge",
     imports: [
       "base",
+      "model",
       "security",
       "rpc",
       "broker",
@@ -61,7 +72,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   "kafka-listener": {
     purity: "edge",
-    imports: ["base", "records", "metadata", "wire", "coordinators", "broker", "security"],
+    imports: ["base", "model", "records", "metadata", "wire", "coordinators", "broker", "security"],
   },
   server: {
     purity: "edge",
@@ -82,16 +93,20 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   client: {
     purity: "edge",
-    imports: ["base", "schemas", "records", "compression", "security", "rpc", "wire"],
+    imports: ["base", "model", "schemas", "records", "compression", "security", "rpc", "wire"],
   },
-  registry: { purity: "edge", imports: ["base", "client", "schemas"] },
-  console: { purity: "edge", imports: ["base", "records", "compression", "client", "schemas"] },
-  streams: { purity: "edge", imports: ["base", "platform", "client"] },
+  registry: { purity: "edge", imports: ["base", "model", "client", "schemas"] },
+  console: {
+    purity: "edge",
+    imports: ["base", "model", "records", "compression", "client", "schemas"],
+  },
+  streams: { purity: "edge", imports: ["base", "model", "platform", "client"] },
   testing: { purity: "edge", imports: ["platform", "server", "client", "security"] },
   cli: {
     purity: "edge",
     imports: [
       "base",
+      "model",
       "platform",
       "schemas",
       "client",
@@ -127,6 +142,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "edge",
     imports: [
       "base",
+      "model",
       "records",
       "wire",
       "coordinators",
@@ -142,6 +158,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "edge",
     imports: [
       "base",
+      "model",
       "schemas",
       "records",
       "wire",

@@ -1,4 +1,5 @@
-import { anonymousPrincipal } from "./security.ts";
+/** The principal of a client that has not authenticated, as Kafka names it. */
+export const anonymousPrincipal = "User:ANONYMOUS";
 
 /** A principal may use this fraction of what the other principals leave. */
 export const principalShare = 0.75;

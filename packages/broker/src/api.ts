@@ -1,6 +1,5 @@
 import type { Call, Caller } from "./admission/caller.ts";
 import type {
-  AbortedTransaction,
   Endpoint,
   Epoch,
   EpochEnd,
@@ -8,11 +7,10 @@ import type {
   Millis,
   NodeId,
   Offset,
-  ProducerIdentity,
   TopicId,
-  TransactionVersion,
   Uuid,
 } from "@sordini/base";
+import type { AbortedTransaction, ProducerIdentity, TransactionVersion } from "@sordini/model";
 import type {
   BrokerMode,
   ConfigResource,

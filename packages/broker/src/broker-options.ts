@@ -2,7 +2,6 @@ import type {
   Clock,
   ControllerAddress,
   Crc32c,
-  EventLog,
   LogSink,
   Millis,
   NodeId,
@@ -10,7 +9,8 @@ import type {
   Timers,
   Uuid,
 } from "@sordini/base";
-import type { ConfigReport } from "@sordini/base/health";
+import type { EventLog } from "@sordini/model";
+import type { ConfigReport } from "@sordini/model/health";
 import type { applyEntries, BrokerEndpoint } from "@sordini/metadata";
 import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/resolved-patterns.ts";

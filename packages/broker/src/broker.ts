@@ -1,14 +1,13 @@
 import {
   type BrokerEpoch,
   Budget,
-  type EventLog,
   failure,
   type Failure,
   isFailure,
   type Millis,
-  type ScramUsers,
 } from "@sordini/base";
-import type { Finding } from "@sordini/base/health";
+import type { EventLog, ScramUsers } from "@sordini/model";
+import type { Finding } from "@sordini/model/health";
 import {
   type Image,
   newestMetadataVersion,

@@ -1,13 +1,5 @@
-import type {
-  ControllerAddress,
-  Endpoint,
-  EventPage,
-  EventQuery,
-  Failure,
-  Millis,
-  NodeId,
-  Offset,
-} from "@sordini/base";
+import type { ControllerAddress, Endpoint, Failure, Millis, NodeId, Offset } from "@sordini/base";
+import type { EventPage, EventQuery } from "@sordini/model";
 import type {
   CommandReply,
   CommittedEntry,

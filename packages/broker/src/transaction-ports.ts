@@ -1,10 +1,5 @@
-import type {
-  Failure,
-  Millis,
-  TransactionMarker,
-  TransactionRef,
-  TransactionVersion,
-} from "@sordini/base";
+import type { Failure, Millis } from "@sordini/base";
+import type { TransactionMarker, TransactionRef, TransactionVersion } from "@sordini/model";
 import type { PartitionRef } from "@sordini/metadata";
 
 // The interfaces through which the transaction coordinator and the partitions call each other.

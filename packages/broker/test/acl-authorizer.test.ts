@@ -1,4 +1,4 @@
-import type { AuditEvent } from "@sordini/base";
+import type { AuditEvent } from "@sordini/model";
 import {
   type Acl,
   clusterResource,

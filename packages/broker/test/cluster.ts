@@ -1,12 +1,5 @@
-import {
-  crc32c,
-  EventLog,
-  type Failure,
-  isFailure,
-  type NodeId,
-  Prng,
-  randomUuid,
-} from "@sordini/base";
+import { crc32c, type Failure, isFailure, type NodeId, Prng, randomUuid } from "@sordini/base";
+import { EventLog } from "@sordini/model";
 import {
   emptyImage,
   partitionOf,

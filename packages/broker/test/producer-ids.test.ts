@@ -1,4 +1,5 @@
-import { failure, isFailure, type ProducerIdentity } from "@sordini/base";
+import { failure, isFailure } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import { producerIdsPerBlock } from "@sordini/metadata";
 import { describe, expect, test, vi } from "vitest";
 import { ProducerIds } from "../src/produce/producer-ids.ts";

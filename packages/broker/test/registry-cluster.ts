@@ -1,11 +1,5 @@
-import {
-  type AuditEvent,
-  crc32c,
-  type Failure,
-  failure,
-  isFailure,
-  type NodeId,
-} from "@sordini/base";
+import { crc32c, type Failure, failure, isFailure, type NodeId } from "@sordini/base";
+import type { AuditEvent } from "@sordini/model";
 import {
   type RegistryOperationName,
   type RegistryRequest,
@@ -15,7 +9,7 @@ import {
   type SchemaChecker,
   type SchemaReference,
   schemasTopic,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import { type PartitionRef, topicByName } from "@sordini/metadata";
 import { BatchBuilder, type Compression, type RecordContent } from "@sordini/records";
 import type { Call } from "../src/admission/caller.ts";

@@ -1,5 +1,5 @@
 import { isFailure } from "@sordini/base";
-import { schemaBytesMax, schemasTopic } from "@sordini/base/schemas";
+import { schemaBytesMax, schemasTopic } from "@sordini/model/schemas";
 import type { PartitionRef } from "@sordini/metadata";
 import { describe, expect, test, vi } from "vitest";
 import { callerAt } from "./client.ts";

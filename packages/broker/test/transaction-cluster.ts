@@ -1,12 +1,5 @@
-import {
-  type Failure,
-  isFailure,
-  isRetriable,
-  type NodeId,
-  type TransactionalIdentity,
-  type TransactionResult,
-  type TransactionVersion,
-} from "@sordini/base";
+import { type Failure, isFailure, isRetriable, type NodeId } from "@sordini/base";
+import type { TransactionalIdentity, TransactionResult, TransactionVersion } from "@sordini/model";
 import { type PartitionRef, transactionsLevel } from "@sordini/metadata";
 import { iterateBatches, readMarker } from "@sordini/records";
 import type { PartitionFailure, ProduceSuccess } from "../src/api.ts";

@@ -1,4 +1,5 @@
-import { assert, type Failure, failure, isFailure, type TransactionRef } from "@sordini/base";
+import { assert, type Failure, failure, isFailure } from "@sordini/base";
+import type { TransactionRef } from "@sordini/model";
 import {
   type ConfigResource,
   type PartitionRef,

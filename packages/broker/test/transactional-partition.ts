@@ -1,11 +1,5 @@
-import {
-  crc32c,
-  type Failure,
-  isFailure,
-  type NodeId,
-  type Offset,
-  type TransactionVersion,
-} from "@sordini/base";
+import { crc32c, type Failure, isFailure, type NodeId, type Offset } from "@sordini/base";
+import type { TransactionVersion } from "@sordini/model";
 import type { PartitionRef } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
 import { onTestFinished, vi } from "vitest";

@@ -1,4 +1,5 @@
-import { crc32c, type NodeId, type TransactionResult } from "@sordini/base";
+import { crc32c, type NodeId } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import { faultToleranceLevel, type PartitionRef } from "@sordini/metadata";
 import {
   BatchBuilder,

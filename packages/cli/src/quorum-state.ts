@@ -1,4 +1,4 @@
-import { findMissingVoter, findReplacedVoters } from "@sordini/base/health";
+import { findMissingVoter, findReplacedVoters } from "@sordini/model/health";
 import type { ClusterDescription, QuorumDescription } from "@sordini/client";
 import type { Context } from "./context.ts";
 

@@ -14,7 +14,7 @@ export type {
   SubjectOptionChanges,
   SubjectOptions,
   SubjectVersion,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 export * from "./client.ts";
 export {
   AuthenticationError,

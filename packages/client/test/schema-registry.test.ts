@@ -1,5 +1,5 @@
 import { type ErrorName, errorCode } from "@sordini/base";
-import { schemaBytesMax } from "@sordini/base/schemas";
+import { schemaBytesMax } from "@sordini/model/schemas";
 import { CallError, type Method, type RequestOf, schemaRegistryService } from "@sordini/rpc";
 import { afterEach, describe, expect, test } from "vitest";
 import { ClusterClient } from "../src/cluster-client.ts";

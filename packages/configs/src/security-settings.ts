@@ -1,4 +1,4 @@
-import { saslMechanisms, securityProtocols } from "@sordini/base";
+import { saslMechanisms, securityProtocols } from "@sordini/model";
 import { isBuiltInClass } from "./built-in-classes.ts";
 import {
   anyText,

@@ -1,6 +1,5 @@
 import {
   type Clock,
-  type EventSink,
   type Failure,
   failure,
   isFailure,
@@ -10,6 +9,7 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import {
   type Command,
   type CommandOrigin,

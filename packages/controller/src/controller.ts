@@ -1,11 +1,9 @@
 import {
   bounded,
   type Clock,
-  type ClusterEvent,
   type ControllerAddress,
   type DirectoryId,
   type Endpoint,
-  type EventLog,
   failure,
   isFailure,
   isSameEndpoint,
@@ -16,6 +14,7 @@ import {
   type Rng,
   type Timers,
 } from "@sordini/base";
+import type { ClusterEvent, EventLog } from "@sordini/model";
 import {
   type Command,
   type CommandOrigin,

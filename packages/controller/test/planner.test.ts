@@ -1,4 +1,5 @@
-import { type ClusterEvent, Prng } from "@sordini/base";
+import { Prng } from "@sordini/base";
+import type { ClusterEvent } from "@sordini/model";
 import {
   type Command,
   decodeRecords,

@@ -2,12 +2,12 @@ import {
   assert,
   type ControllerAddress,
   crc32c,
-  EventLog,
   isFailure,
   type LogSink,
   type NodeId,
   Prng,
 } from "@sordini/base";
+import { EventLog } from "@sordini/model";
 import type { InitialCredential } from "@sordini/metadata";
 import type { Message, Peer, RaftOptions } from "@sordini/raft";
 import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";

@@ -1,4 +1,5 @@
-import type { Epoch, Failure, Millis, Offset, TopicId, TransactionRef } from "@sordini/base";
+import type { Epoch, Failure, Millis, Offset, TopicId } from "@sordini/base";
+import type { TransactionRef } from "@sordini/model";
 import type { TopicPartitions } from "./assignment.ts";
 
 // The commands of the group coordinator and their replies. Each command concerns one group.

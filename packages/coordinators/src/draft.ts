@@ -1,12 +1,5 @@
-import {
-  assert,
-  type ClusterEvent,
-  type Failure,
-  type Millis,
-  type Rng,
-  type Share,
-  type TransactionRef,
-} from "@sordini/base";
+import { assert, type Failure, type Millis, type Rng, type Share } from "@sordini/base";
+import type { ClusterEvent, TransactionRef } from "@sordini/model";
 import type { Image as ClusterImage } from "@sordini/metadata";
 import type { CallId, GroupReply } from "./commands.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";

@@ -1,4 +1,4 @@
-import type { TransactionResult } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import { PersistentMap, type TopicPartition } from "@sordini/metadata";
 import type { CommittedOffset } from "./committed-offset.ts";
 import { addBytes, type BytesByGroup, footprintOf } from "./footprint.ts";

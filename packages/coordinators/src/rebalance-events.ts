@@ -1,4 +1,5 @@
-import { type ClusterEvent, counted, type Millis, quoted } from "@sordini/base";
+import { counted, type Millis, quoted } from "@sordini/base";
+import type { ClusterEvent } from "@sordini/model";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import { type CoordinatorState, stateOf } from "./state.ts";
 

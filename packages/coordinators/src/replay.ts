@@ -1,4 +1,5 @@
-import { assert, type TransactionMarker } from "@sordini/base";
+import { assert } from "@sordini/base";
+import type { TransactionMarker } from "@sordini/model";
 import { PersistentMap } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
 import type { CommittedOffset } from "./committed-offset.ts";

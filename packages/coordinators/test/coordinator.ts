@@ -1,4 +1,5 @@
-import { assert, failure, Prng, type TransactionResult } from "@sordini/base";
+import { assert, failure, Prng } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import { type TopicImage, topicByName } from "@sordini/metadata";
 import {
   type CallId,

@@ -1,4 +1,4 @@
-import type { TransactionResult } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeRecord, type Image, offsetsOf } from "../src/index.ts";

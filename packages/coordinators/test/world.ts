@@ -1,4 +1,5 @@
-import { assert, isFailure, type TransactionRef, utf8Decode, utf8Encode } from "@sordini/base";
+import { assert, isFailure, utf8Decode, utf8Encode } from "@sordini/base";
+import type { TransactionRef } from "@sordini/model";
 import {
   consumerAssignment,
   consumerSubscription,

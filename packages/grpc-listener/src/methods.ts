@@ -1,4 +1,4 @@
-import { schemaBytesMax } from "@sordini/base/schemas";
+import { schemaBytesMax } from "@sordini/model/schemas";
 import {
   aclService,
   adminService,

@@ -4,10 +4,10 @@ import {
   isUuid,
   MalformedError,
   quoted,
-  scramMechanisms,
   utf8Decode,
   utf8Encode,
 } from "@sordini/base";
+import { scramMechanisms } from "@sordini/model";
 import { aclOperations, aclPatternTypes, aclPermissions, aclResourceTypes } from "./acls/acl.ts";
 import { brokerModes, type MetadataRecord, type RecordKind } from "./records.ts";
 

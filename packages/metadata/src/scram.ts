@@ -1,11 +1,5 @@
-import {
-  assert,
-  type Failure,
-  failure,
-  quoted,
-  type ScramMechanism,
-  scramMechanisms,
-} from "@sordini/base";
+import { assert, type Failure, failure, quoted } from "@sordini/base";
+import { type ScramMechanism, scramMechanisms } from "@sordini/model";
 import { PersistentMap } from "./persistent-map.ts";
 
 // This module defines the records of SCRAM credentials, their part of the image, and their replay

@@ -4,9 +4,9 @@ import {
   type Crc32c,
   MalformedError,
   type Millis,
-  type TransactionMarker,
   viewOf,
 } from "@sordini/base";
+import type { TransactionMarker } from "@sordini/model";
 import { BatchBuilder, sealBatch } from "./build.ts";
 import { attributesAtByte, controlBit, type LocatedBatch } from "./header.ts";
 import { iterateRecords, recordBytesOf, type RecordView } from "./records.ts";

@@ -1,4 +1,5 @@
-import { crc32c, MalformedError, type TransactionMarker, viewOf } from "@sordini/base";
+import { crc32c, MalformedError, viewOf } from "@sordini/base";
+import type { TransactionMarker } from "@sordini/model";
 import { expect, test } from "vitest";
 import {
   attributesAtByte,

@@ -3,7 +3,7 @@ import {
   type RegistryMode,
   registryModes,
   schemaTypes,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import type { NewSchema, SchemaRegistry } from "@sordini/client";
 import * as v from "valibot";
 import { RestError, unsupported } from "./errors.ts";

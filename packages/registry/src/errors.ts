@@ -1,5 +1,5 @@
 import { type ErrorName, isAuthorizationError } from "@sordini/base";
-import { registryErrorCode } from "@sordini/base/schemas";
+import { registryErrorCode } from "@sordini/model/schemas";
 import { AuthenticationError, SordiniError } from "@sordini/client";
 
 /** Confluent's codes for the errors that do not come from the registry's own rules. */

@@ -1,6 +1,6 @@
 // The entry point of the thread that converts schemas for `format`. Parsing a large one would block
 // the broker's event loop.
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import type { ResolvedSchema } from "@sordini/model/schemas";
 import { serveCalls } from "@sordini/schemas";
 import { avroFormat } from "@sordini/schemas/avro";
 import { serializeProto } from "@sordini/schemas/protobuf";

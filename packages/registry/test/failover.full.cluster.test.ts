@@ -1,4 +1,4 @@
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import { Client } from "@sordini/client";
 import { type NodeProcess, startCluster } from "@sordini/testing";
 import { expect, test, vi } from "vitest";

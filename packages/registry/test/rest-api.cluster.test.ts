@@ -1,4 +1,4 @@
-import { schemaBytesMax } from "@sordini/base/schemas";
+import { schemaBytesMax } from "@sordini/model/schemas";
 import { Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";

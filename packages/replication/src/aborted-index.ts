@@ -1,4 +1,5 @@
-import type { AbortedTransaction, Offset } from "@sordini/base";
+import type { Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 
 /** The offsets from `from` up to, but not including, `to`. */
 export interface OffsetSpan {

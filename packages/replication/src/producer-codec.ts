@@ -6,9 +6,8 @@ import {
   MalformedError,
   type Millis,
   type Offset,
-  producerBatchesMax,
-  sequenceAfter,
 } from "@sordini/base";
+import { producerBatchesMax, sequenceAfter } from "@sordini/model";
 import { abortedColumns } from "./aborted-index.ts";
 import type { ProducerEntry, RecentBatch } from "./producer-entry.ts";
 import type { ProducerSnapshot } from "./producer-state.ts";

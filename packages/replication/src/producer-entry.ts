@@ -1,4 +1,5 @@
-import { type Millis, type Offset, producerBatchesMax, sequenceAfter } from "@sordini/base";
+import type { Millis, Offset } from "@sordini/base";
+import { producerBatchesMax, sequenceAfter } from "@sordini/model";
 
 /** One of a producer's five most recent batches, with the fields that identify a retry of it. */
 export interface RecentBatch {

@@ -1,13 +1,5 @@
-import {
-  assert,
-  failure,
-  type Failure,
-  type Millis,
-  type Offset,
-  producerBatchesMax,
-  sequenceAfter,
-  type TransactionMarker,
-} from "@sordini/base";
+import { assert, failure, type Failure, type Millis, type Offset } from "@sordini/base";
+import { producerBatchesMax, sequenceAfter, type TransactionMarker } from "@sordini/model";
 import {
   type PackedEntry,
   packEntry,

@@ -1,10 +1,5 @@
-import {
-  type Failure,
-  failure,
-  type Offset,
-  type TransactionMarker,
-  type TransactionVersion,
-} from "@sordini/base";
+import { type Failure, failure, type Offset } from "@sordini/base";
+import type { TransactionMarker, TransactionVersion } from "@sordini/model";
 
 /** What a partition knows about the transactions of one producer id. */
 export interface ProducerTransactionState {

@@ -1,4 +1,5 @@
-import { Fifo, type Offset, type TransactionResult } from "@sordini/base";
+import { Fifo, type Offset } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import { AbortedIndex } from "./aborted-index.ts";
 
 /** An immutable copy of the transactions in a committed prefix of a log. */

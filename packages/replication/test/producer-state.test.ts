@@ -1,4 +1,5 @@
-import { isFailure, joinBytes, sequenceAfter } from "@sordini/base";
+import { isFailure, joinBytes } from "@sordini/base";
+import { sequenceAfter } from "@sordini/model";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {

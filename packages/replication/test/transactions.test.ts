@@ -1,4 +1,5 @@
-import { type AbortedTransaction, joinBytes, type Offset } from "@sordini/base";
+import { joinBytes, type Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {

@@ -1,4 +1,5 @@
-import { entriesPerRequestMax, scramMechanisms } from "@sordini/base";
+import { entriesPerRequestMax } from "@sordini/base";
+import { scramMechanisms } from "@sordini/model";
 import { sordini } from "./messages.ts";
 import { codec, path, request, response, unary } from "./method-parts.ts";
 

@@ -1,5 +1,5 @@
 // The entry point of WorkerSchemaChecker's thread.
-import type { ParseOptions, ResolvedSchema, SchemaPair } from "@sordini/base/schemas";
+import type { ParseOptions, ResolvedSchema, SchemaPair } from "@sordini/model/schemas";
 import { loadFormat } from "./load-format.ts";
 import { serveCalls, withoutDeadline } from "./worker/serve-calls.ts";
 

@@ -7,7 +7,7 @@ import {
   type SchemaChecker,
   schemaBytesMax,
   type SchemaPair,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import type { CheckerFunctions } from "./checker-worker.ts";
 import { BoundedWorker, type CallResult, type WorkerLimits } from "./worker/bounded-worker.ts";
 

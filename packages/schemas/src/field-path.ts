@@ -1,5 +1,5 @@
 import { bounded, quoted } from "@sordini/base";
-import type { Incompatibility } from "@sordini/base/schemas";
+import type { Incompatibility } from "@sordini/model/schemas";
 
 /** Joins the parts of a path such as `lines[].price`. The top level has the empty path. */
 export function joinPath(parent: string, child: string): string {

@@ -4,7 +4,7 @@ import type {
   ParseOptions,
   ResolvedSchema,
   SchemaPair,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 
 /**
  * What Sordini can do with one type of schema. The methods are synchronous and throw SchemaError.

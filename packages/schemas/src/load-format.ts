@@ -1,4 +1,4 @@
-import type { SchemaType } from "@sordini/base/schemas";
+import type { SchemaType } from "@sordini/model/schemas";
 import { SchemaError, type SchemaFormat } from "./format.ts";
 
 const loaders: Record<SchemaType, () => Promise<SchemaFormat>> = {

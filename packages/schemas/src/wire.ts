@@ -1,6 +1,6 @@
 // Confluent's wire format, which says in each key or value which schema it was written with. This
 // module imports no library, so the SDK can use it at no cost.
-import type { ResolvedSchema, Schema } from "@sordini/base/schemas";
+import type { ResolvedSchema, Schema } from "@sordini/model/schemas";
 import { SchemaError } from "./format.ts";
 
 const idMagic = 0;

@@ -1,4 +1,4 @@
-import type { ResolvedSchema, SchemaType } from "@sordini/base/schemas";
+import type { ResolvedSchema, SchemaType } from "@sordini/model/schemas";
 
 /** Builds a schema from a JSON value, and its dependencies from their names and JSON values. */
 export function resolved(

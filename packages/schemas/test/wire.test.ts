@@ -1,4 +1,4 @@
-import type { Schema } from "@sordini/base/schemas";
+import type { Schema } from "@sordini/model/schemas";
 import { expect, test } from "vitest";
 import { readFrame, readRecordFrame, resolveSchema, writeFrame } from "../src/wire.ts";
 

@@ -1,10 +1,5 @@
-import {
-  anonymousPrincipal,
-  type Failure,
-  type Millis,
-  type NodeId,
-  type SaslMechanism,
-} from "@sordini/base";
+import { anonymousPrincipal, type Failure, type Millis, type NodeId } from "@sordini/base";
+import type { SaslMechanism } from "@sordini/model";
 
 /**
  * Says who is at the other end of one connection. The acceptor creates it and passes it, with the

@@ -1,13 +1,6 @@
 import { resolve } from "node:path";
-import {
-  assert,
-  type Clock,
-  type EventLog,
-  type Failure,
-  randomUuid,
-  type Rng,
-  type Uuid,
-} from "@sordini/base";
+import { assert, type Clock, type Failure, randomUuid, type Rng, type Uuid } from "@sordini/base";
+import type { EventLog } from "@sordini/model";
 import { Broker, type Endpoint } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
 import { rackSelector } from "@sordini/configs";

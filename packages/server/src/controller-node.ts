@@ -1,11 +1,5 @@
-import {
-  type EventLog,
-  type Failure,
-  isFailure,
-  type LogSink,
-  type Rng,
-  type Uuid,
-} from "@sordini/base";
+import { type Failure, isFailure, type LogSink, type Rng, type Uuid } from "@sordini/base";
+import type { EventLog } from "@sordini/model";
 import { createControllerApi, type Endpoint } from "@sordini/broker";
 import {
   ContradictionError,

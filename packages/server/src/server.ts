@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
-import { assert, EventLog, type Uuid } from "@sordini/base";
+import { assert, type Uuid } from "@sordini/base";
+import { EventLog } from "@sordini/model";
 import type { Endpoint } from "@sordini/broker";
 import {
   adviceFor,

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { devNull, tmpdir } from "node:os";
 import { join } from "node:path";
-import { type AuditEvent, disabledAudit } from "@sordini/base";
+import { type AuditEvent, disabledAudit } from "@sordini/model";
 import { supports } from "@sordini/platform";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { AuditLog, foldLimits, foldWindowMs } from "../src/audit/audit-log.ts";

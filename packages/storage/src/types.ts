@@ -1,5 +1,4 @@
 import type {
-  AbortedTransaction,
   BrokerEpoch,
   ControllerAddress,
   Epoch,
@@ -9,6 +8,7 @@ import type {
   Offset,
   TopicId,
 } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import type { BatchHeader, HashSecret } from "@sordini/records";
 import type { LogIntegrity, CleanedByAll } from "./integrity-types.ts";
 

@@ -1,4 +1,5 @@
-import { type AbortedTransaction, crc32c, type Offset } from "@sordini/base";
+import { crc32c, type Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import {
   buildMarkerBatch,
   iterateBatches,

@@ -1,7 +1,7 @@
 // The operations that the checks perform with a client. Each client has an adapter that translates
 // them into calls of its own API. Adapters in other languages read them as JSON lines on stdin.
 
-import type { SaslMechanism, TransactionResult } from "@sordini/base";
+import type { SaslMechanism, TransactionResult } from "@sordini/model";
 
 /** A record whose key, value and headers are text. A null key or value is Kafka's null. */
 export interface SentRecord {

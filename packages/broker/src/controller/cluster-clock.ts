@@ -1,5 +1,5 @@
 import type { Clock, LogSink, Millis, NodeId } from "@sordini/base";
-import type { WrongClock } from "@sordini/base/health";
+import type { WrongClock } from "@sordini/model/health";
 import { clockErrorMsMax, type ClusterTime } from "@sordini/metadata";
 import type { LogDirectory } from "@sordini/storage";
 

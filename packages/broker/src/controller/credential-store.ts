@@ -1,9 +1,5 @@
-import {
-  hexDecode,
-  type ScramCredential,
-  type ScramMechanism,
-  type ScramUsers,
-} from "@sordini/base";
+import { hexDecode } from "@sordini/base";
+import type { ScramCredential, ScramMechanism, ScramUsers } from "@sordini/model";
 import { emptyScramImage, type Image, removedCredentials } from "@sordini/metadata";
 
 type RemovalListener = (user: string, mechanism: ScramMechanism) => void;

@@ -1,15 +1,5 @@
-import {
-  type EventCursor,
-  type EventLog,
-  type EventPage,
-  type EventQuery,
-  type Failure,
-  failure,
-  isFailure,
-  type Millis,
-  type NodeId,
-  type RecordedEvent,
-} from "@sordini/base";
+import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
+import type { EventCursor, EventLog, EventPage, EventQuery, RecordedEvent } from "@sordini/model";
 import { brokersOf } from "@sordini/metadata";
 import type { NodeAddress, Peers } from "../ports.ts";
 import type { ActiveController } from "./active-controller.ts";

@@ -1,11 +1,5 @@
-import {
-  assert,
-  type Clock,
-  type Crc32c,
-  MalformedError,
-  type Offset,
-  type TransactionMarker,
-} from "@sordini/base";
+import { assert, type Clock, type Crc32c, MalformedError, type Offset } from "@sordini/base";
+import type { TransactionMarker } from "@sordini/model";
 import {
   BatchBuilder,
   buildMarkerBatch,

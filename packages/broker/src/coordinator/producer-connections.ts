@@ -1,4 +1,5 @@
-import { BoundedMap, type Clock, type Millis, type ProducerIdentity } from "@sordini/base";
+import { BoundedMap, type Clock, type Millis } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import type { Caller } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { pendingEntriesMax } from "../limits.ts";

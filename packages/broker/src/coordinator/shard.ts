@@ -5,9 +5,9 @@ import {
   type LogSink,
   retryBackoffMs,
   type Timers,
-  type TransactionMarker,
   unreachable,
 } from "@sordini/base";
+import type { TransactionMarker } from "@sordini/model";
 import { CommandPipeline, type Decision, type Outcome } from "@sordini/pipeline";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";

@@ -1,4 +1,5 @@
-import type { ClusterEvent, Failure, Millis, Offset } from "@sordini/base";
+import type { Failure, Millis, Offset } from "@sordini/base";
+import type { ClusterEvent } from "@sordini/model";
 import type { BatchToWrite, LogBatch, RecordCodec } from "./batch-codec.ts";
 
 /** The types of one kind of coordinator, bundled so that the runtime needs one type parameter. */

@@ -1,4 +1,4 @@
-import type { AbortedTransaction } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import { iterateBatches } from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition } from "../api.ts";

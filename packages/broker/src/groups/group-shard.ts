@@ -1,11 +1,5 @@
-import {
-  type EventSink,
-  type Failure,
-  isFailure,
-  type Offset,
-  type Rng,
-  type Timers,
-} from "@sordini/base";
+import { type Failure, isFailure, type Offset, type Rng, type Timers } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import {
   consumerGroupOf,
   type ConsumerHeartbeat,

@@ -1,5 +1,4 @@
 import {
-  type EventSink,
   failure,
   type Failure,
   FairScheduler,
@@ -11,6 +10,7 @@ import {
   type Rng,
   timeSliceMs,
 } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import {
   checkNames,
   checkOffsetFetch,

@@ -1,4 +1,5 @@
-import { BoundedMap, type Failure, failure, quoted, type TransactionRef } from "@sordini/base";
+import { BoundedMap, type Failure, failure, quoted } from "@sordini/base";
+import type { TransactionRef } from "@sordini/model";
 import type { ProducerTransactionState } from "@sordini/replication";
 import type { Caller } from "../admission/caller.ts";
 import type { ProducerConnections } from "../coordinator/producer-connections.ts";

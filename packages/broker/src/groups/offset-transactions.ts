@@ -1,4 +1,5 @@
-import { type Failure, failure, type Millis, quoted, type TransactionRef } from "@sordini/base";
+import { type Failure, failure, type Millis, quoted } from "@sordini/base";
+import type { TransactionRef } from "@sordini/model";
 import { type CommitOffsets, type GroupReply, isPending } from "@sordini/coordinators";
 import type { TopicPartition } from "@sordini/metadata";
 import { checkMarker, type ProducerTransactionState } from "@sordini/replication";

@@ -1,4 +1,5 @@
-import type { Clock, EventSink, Millis } from "@sordini/base";
+import type { Clock, Millis } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import { type GroupCommand, rebalancedEvent } from "@sordini/coordinators";
 import type { CoordinatorPlan } from "../coordinator/state-machine.ts";
 import type { GroupTypes } from "./group-state-machine.ts";

@@ -1,5 +1,4 @@
 import {
-  type EventSink,
   type LogSink,
   type Millis,
   type Offset,
@@ -8,6 +7,7 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import {
   type CleaningReport,
   type DirtyPart,

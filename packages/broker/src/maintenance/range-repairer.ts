@@ -1,12 +1,12 @@
 import {
   Budget,
   type Clock,
-  type EventSink,
   type Millis,
   type NodeId,
   type Offset,
   type Timers,
 } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import { completeReplicas, partitionOf, type PartitionState } from "@sordini/metadata";
 import {
   type CorruptRange,

@@ -1,4 +1,5 @@
-import type { EventSink, LogSink, Millis, Timer, Timers } from "@sordini/base";
+import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import {
   asStorageError,
   LogClosedError,

@@ -1,4 +1,5 @@
-import { type Clock, type Failure, failure, type Millis, sequenceAfter } from "@sordini/base";
+import { type Clock, type Failure, failure, type Millis } from "@sordini/base";
+import { sequenceAfter } from "@sordini/model";
 import type { BatchHeader } from "@sordini/records";
 import { pendingEntriesMax, refusedProducerMsMax } from "../limits.ts";
 import type { ProducerBudget } from "../replicas/producer-budget.ts";

@@ -1,11 +1,5 @@
-import {
-  type Failure,
-  failure,
-  isFailure,
-  type Millis,
-  producerEpochMax,
-  type ProducerIdentity,
-} from "@sordini/base";
+import { type Failure, failure, isFailure, type Millis } from "@sordini/base";
+import { producerEpochMax, type ProducerIdentity } from "@sordini/model";
 import { type AllocateProducerIdsReply, producerIdsPerBlock } from "@sordini/metadata";
 import { controllerShortTimeoutMs, producerIdsTimeoutMsMax } from "../limits.ts";
 

@@ -1,4 +1,5 @@
-import { type AbortedTransaction, assert, type Offset } from "@sordini/base";
+import { assert, type Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import { type BatchHeader, iterateBatches } from "@sordini/records";
 import { AbortedIndex, type OffsetSpan, type TransactionIndex } from "@sordini/replication";
 import type { AbortedLookup, ReadResult, StoredAborts } from "@sordini/storage";

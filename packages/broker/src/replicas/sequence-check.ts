@@ -1,4 +1,5 @@
-import { type Failure, failure, isFailure, type Offset, sequenceAfter } from "@sordini/base";
+import { type Failure, failure, isFailure, type Offset } from "@sordini/base";
+import { sequenceAfter } from "@sordini/model";
 import type { BatchHeader, LocatedBatch } from "@sordini/records";
 import type { ProducerTable, ProducerCheckResult } from "@sordini/replication";
 import { producerBatchOf } from "./producer-replay.ts";

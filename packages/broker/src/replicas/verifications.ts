@@ -1,4 +1,5 @@
-import type { Failure, TransactionRef } from "@sordini/base";
+import type { Failure } from "@sordini/base";
+import type { TransactionRef } from "@sordini/model";
 import type { MarkerRequest } from "../transaction-ports.ts";
 
 /** A request to the coordinator to verify a transaction. Its waiting batches share it. */

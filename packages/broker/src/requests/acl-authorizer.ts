@@ -1,4 +1,5 @@
-import { type AuditEvent, type AuditSink, bounded, withoutPort } from "@sordini/base";
+import { bounded, withoutPort } from "@sordini/base";
+import type { AuditEvent, AuditSink } from "@sordini/model";
 import {
   type AclDecision,
   type AclIndex,

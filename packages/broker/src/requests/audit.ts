@@ -1,11 +1,5 @@
-import {
-  type AuditEvent,
-  type AuditSink,
-  type Failure,
-  failure,
-  isAuthorizationError,
-  isFailure,
-} from "@sordini/base";
+import { type Failure, failure, isAuthorizationError, isFailure } from "@sordini/base";
+import type { AuditEvent, AuditSink } from "@sordini/model";
 import type { AuditedChange } from "@sordini/metadata";
 import type { Caller } from "../admission/caller.ts";
 

@@ -1,5 +1,4 @@
 import {
-  type AuditSink,
   type Clock,
   type ControllerAddress,
   type Failure,
@@ -10,6 +9,7 @@ import {
   type Timers,
   type Uuid,
 } from "@sordini/base";
+import type { AuditSink } from "@sordini/model";
 import {
   type AdminCommand,
   type CommandOrigin,

@@ -1,5 +1,5 @@
 import type { Budget, Clock, Failure, Timers } from "@sordini/base";
-import type { ConfigReport } from "@sordini/base/health";
+import type { ConfigReport } from "@sordini/model/health";
 import type { AdminCommand, CommandReply } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterClock } from "../controller/cluster-clock.ts";

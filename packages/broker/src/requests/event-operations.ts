@@ -1,15 +1,11 @@
+import { type Failure, failure, isFailure, quoted, quotedLengthMax } from "@sordini/base";
 import {
   type EventSubject,
   type EventType,
   eventTypes,
-  type Failure,
-  failure,
-  isFailure,
-  quoted,
-  quotedLengthMax,
   type RecordedEvent,
   restrictEvent,
-} from "@sordini/base";
+} from "@sordini/model";
 import { clusterResource, groupResource, topicResource } from "@sordini/metadata";
 import type { CollectedEvents, CollectRequest } from "../controller/event-collector.ts";
 import type { Permissions } from "./authorizer.ts";

@@ -7,7 +7,7 @@ import {
   examplesMax,
   type PartitionGroup,
   type Sample,
-} from "@sordini/base/health";
+} from "@sordini/model/health";
 import {
   brokerModeOf,
   brokersOf,
@@ -31,7 +31,7 @@ import type { BrokerCore } from "./core.ts";
 import { type HandlerScope, mapInSlices, operation } from "./operation.ts";
 import type { Rule } from "./rules.ts";
 
-// The operations that provide the facts for the rules in "@sordini/base/health" (docs/adr/0053).
+// The operations that provide the facts for the rules in "@sordini/model/health" (docs/adr/0053).
 
 interface InspectionRequest {
   /** Set by authorization. The partitions of other topics are counted, but not named. */

@@ -5,7 +5,7 @@ import {
   type ControllerFacts,
   type Finding,
   type MetadataSource,
-} from "@sordini/base/health";
+} from "@sordini/model/health";
 import { brokersOf, isLive, type QuorumReplica } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
 import { entriesPerStepMax, healthReportersMax, internalTimeoutMs } from "../limits.ts";

@@ -1,4 +1,5 @@
-import { type EpochEnd, isFailure, type ProducerIdentity } from "@sordini/base";
+import { type EpochEnd, isFailure } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import { clusterResource, type PartitionRef } from "@sordini/metadata";
 import type {
   ActiveProducer,

@@ -1,11 +1,5 @@
-import {
-  type AuditSink,
-  disabledAudit,
-  type ErrorName,
-  type Failure,
-  isFailure,
-  type Millis,
-} from "@sordini/base";
+import { type ErrorName, type Failure, isFailure, type Millis } from "@sordini/base";
+import { type AuditSink, disabledAudit } from "@sordini/model";
 import type { Decision } from "@sordini/metadata";
 import { type Caller, callerIdOf } from "../admission/caller.ts";
 import {

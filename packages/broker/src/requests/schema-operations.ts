@@ -6,7 +6,7 @@ import type {
   RegistryRequest,
   RegistryResponse,
   Scope,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import {
   type AclOperation,
   type AuditedChange,

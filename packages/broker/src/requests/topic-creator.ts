@@ -1,5 +1,6 @@
-import { type AuditSink, disabledAudit, isFailure } from "@sordini/base";
-import { schemasTopic } from "@sordini/base/schemas";
+import { isFailure } from "@sordini/base";
+import { type AuditSink, disabledAudit } from "@sordini/model";
+import { schemasTopic } from "@sordini/model/schemas";
 import { adminCommands, checkTopicName, type CreateTopics } from "@sordini/metadata";
 import type { MetadataView, TopicState } from "../api.ts";
 import type { Caller } from "../admission/caller.ts";

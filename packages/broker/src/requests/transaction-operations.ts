@@ -4,11 +4,9 @@ import {
   failure,
   isFailure,
   type Millis,
-  type ProducerIdentity,
   quoted,
-  type TransactionalIdentity,
-  type TransactionMarker,
 } from "@sordini/base";
+import type { ProducerIdentity, TransactionalIdentity, TransactionMarker } from "@sordini/model";
 import type { TransactionDescription } from "@sordini/coordinators/transactions";
 import {
   clusterResource,

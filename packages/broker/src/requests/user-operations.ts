@@ -1,10 +1,5 @@
-import {
-  anonymousPrincipal,
-  type Failure,
-  failure,
-  quoted,
-  type ScramMechanism,
-} from "@sordini/base";
+import { anonymousPrincipal, type Failure, failure, quoted } from "@sordini/base";
+import type { ScramMechanism } from "@sordini/model";
 import { credentialsOf, type ScramImage, unknownUser, userNamesOf } from "@sordini/metadata";
 import { mapInSlices, operation } from "./operation.ts";
 import { anyone, onCluster } from "./rules.ts";

@@ -3,7 +3,7 @@ import type {
   RegistryLeaderOperation,
   RegistryRequest,
   RegistryResponse,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { CoordinatorPorts } from "../coordinator/runtime.ts";

@@ -1,7 +1,7 @@
 // "@sordini/broker/schemas" is a separate entry, so that a broker loads it only on first use.
 
 import { type Failure, isFailure } from "@sordini/base";
-import type { RegistryRequest, SchemaVersion } from "@sordini/base/schemas";
+import type { RegistryRequest, SchemaVersion } from "@sordini/model/schemas";
 import {
   describeRegistry,
   getCompatibility,

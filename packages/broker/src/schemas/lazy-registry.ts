@@ -1,5 +1,5 @@
 import { type Budget, type Failure, failure, type NodeId } from "@sordini/base";
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import { topicByName } from "@sordini/metadata";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {

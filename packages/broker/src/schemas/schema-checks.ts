@@ -9,7 +9,7 @@ import type {
   SchemaReference,
   SchemaRequest,
   Strictness,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import {
   type Comparison,
   configOf,

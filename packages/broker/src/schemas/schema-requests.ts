@@ -6,7 +6,7 @@ import type {
   RegistryRequest,
   SchemaRequest,
   SchemaVersion,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import {
   basisChanged,
   basisOf,

@@ -8,7 +8,7 @@ import {
   type Millis,
   type Timers,
 } from "@sordini/base";
-import type { Schema, SchemaChecker } from "@sordini/base/schemas";
+import type { Schema, SchemaChecker } from "@sordini/model/schemas";
 import { jsonBytesOf } from "@sordini/coordinators/schemas";
 import type { Call } from "../admission/caller.ts";
 import { clientShare, schemaCheckBytesMax, schemaCheckOverheadBytes } from "../limits.ts";

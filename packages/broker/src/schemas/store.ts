@@ -7,7 +7,7 @@ import {
   type Millis,
   type Offset,
 } from "@sordini/base";
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import {
   emptyImage,
   type RegistryCommand,

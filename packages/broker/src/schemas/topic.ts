@@ -1,4 +1,4 @@
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import { topicByName } from "@sordini/metadata";
 import type { MetadataView } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";

@@ -1,12 +1,10 @@
+import type { Failure, Millis, NodeId } from "@sordini/base";
 import type {
-  Failure,
-  Millis,
-  NodeId,
   ProducerIdentity,
   TransactionalIdentity,
   TransactionRef,
   TransactionResult,
-} from "@sordini/base";
+} from "@sordini/model";
 import type { TransactionDescription } from "@sordini/coordinators/transactions";
 import type { TopicPartition } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";

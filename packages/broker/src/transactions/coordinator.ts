@@ -3,10 +3,9 @@ import {
   isFailure,
   type Millis,
   type NodeId,
-  type ProducerIdentity,
   RateLimitedLogger,
-  type TransactionalIdentity,
 } from "@sordini/base";
+import type { ProducerIdentity, TransactionalIdentity } from "@sordini/model";
 import {
   checkOwner,
   checkTransactionalId,

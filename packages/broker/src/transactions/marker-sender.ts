@@ -7,9 +7,8 @@ import {
   RateLimitedLogger,
   type Rng,
   type Timers,
-  type TransactionMarker,
-  type TransactionVersion,
 } from "@sordini/base";
+import type { TransactionMarker, TransactionVersion } from "@sordini/model";
 import { topicByName, type TopicPartition } from "@sordini/metadata";
 import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { operationsByType, roles } from "@sordini/base/acls";
+import { operationsByType, roles } from "@sordini/model/acls";
 import type { AclOperation } from "@sordini/client";
 import { type Resource, type ResourceOptions, resourcesOf } from "./options.ts";
 

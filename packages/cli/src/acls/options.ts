@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { type Command, InvalidArgumentError } from "commander";
-import { operationsByType, type ResourceType, toPrincipal } from "@sordini/base/acls";
+import { operationsByType, type ResourceType, toPrincipal } from "@sordini/model/acls";
 import type { AclOperation } from "@sordini/client";
 import { collected, oneOf } from "../arguments.ts";
 

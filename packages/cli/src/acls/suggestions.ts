@@ -1,4 +1,4 @@
-import { operationsByType } from "@sordini/base/acls";
+import { operationsByType } from "@sordini/model/acls";
 import type { AclOperation } from "@sordini/client";
 import { oneLine } from "../errors.ts";
 import { shellWord } from "../output/shell-word.ts";

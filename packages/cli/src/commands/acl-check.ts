@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { operationsByType } from "@sordini/base/acls";
+import { operationsByType } from "@sordini/model/acls";
 import type { AclCheck, AclDecision } from "@sordini/client";
 import { type Access, type AccessOptions, accessesOf, withRoles } from "../acls/accesses.ts";
 import { principalName, withResources } from "../acls/options.ts";

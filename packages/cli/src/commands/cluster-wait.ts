@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from "commander";
-import { isDown } from "@sordini/base/health";
+import { isDown } from "@sordini/model/health";
 import type { Admin, PartitionDescription, SordiniError, TopicDescription } from "@sordini/client";
 import { wholeNumber } from "../arguments.ts";
 import { adminCommand, withClient } from "../command.ts";

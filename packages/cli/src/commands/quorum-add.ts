@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
-import { isDown } from "@sordini/base/health";
+import { isDown } from "@sordini/model/health";
 import type { Admin, QuorumDescription } from "@sordini/client";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";

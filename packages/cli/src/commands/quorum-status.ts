@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { isDown } from "@sordini/base/health";
+import { isDown } from "@sordini/model/health";
 import type { QuorumDescription, QuorumReplica } from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { CompatibilityResult } from "@sordini/base/schemas";
+import type { CompatibilityResult } from "@sordini/model/schemas";
 import { adminCommand } from "../command.ts";
 import type { Context } from "../context.ts";
 import { Exit, exitCodes, oneLine } from "../errors.ts";

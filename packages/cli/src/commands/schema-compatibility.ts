@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { compatibilityLevels } from "@sordini/base/schemas";
+import { compatibilityLevels } from "@sordini/model/schemas";
 import { adminCommand } from "../command.ts";
 import type { Context } from "../context.ts";
 import { withSettingAction } from "../schemas/setting.ts";

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { formatSchemaForDiff, type SchemaVersion } from "@sordini/base/schemas";
+import { formatSchemaForDiff, type SchemaVersion } from "@sordini/model/schemas";
 import { adminCommand } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";

@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import { formatSchema, type RegisteredSchema } from "@sordini/base/schemas";
+import { formatSchema, type RegisteredSchema } from "@sordini/model/schemas";
 import type { SchemaRegistry } from "@sordini/client";
 import { adminCommand } from "../command.ts";
 import type { Context } from "../context.ts";

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { registryModes } from "@sordini/base/schemas";
+import { registryModes } from "@sordini/model/schemas";
 import { adminCommand } from "../command.ts";
 import type { Context } from "../context.ts";
 import { withSettingAction } from "../schemas/setting.ts";

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { isInternalTopic } from "@sordini/base/internal-topics";
+import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { TopicSummary } from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";

@@ -1,5 +1,5 @@
 import type { Argument, Command, Option } from "commander";
-import { isInternalTopic } from "@sordini/base/internal-topics";
+import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { Admin } from "@sordini/client";
 import { suggestionsOf, topicsOrPartitions } from "../arguments.ts";
 import { findCommand, kindOf, pathOf } from "../command-tree.ts";

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { extname } from "node:path";
 import { text as readText } from "node:stream/consumers";
 import { type Command, InvalidArgumentError } from "commander";
-import { type SchemaReference, type SchemaType, schemaTypes } from "@sordini/base/schemas";
+import { type SchemaReference, type SchemaType, schemaTypes } from "@sordini/model/schemas";
 import type { NewSchema } from "@sordini/client";
 import { collected, oneOf, wholeNumber } from "../arguments.ts";
 import type { Context } from "../context.ts";

@@ -1,4 +1,4 @@
-import type { SchemaVersion } from "@sordini/base/schemas";
+import type { SchemaVersion } from "@sordini/model/schemas";
 import type { Terminal } from "../context.ts";
 import { printable } from "../output/printable.ts";
 import type { Column } from "../output/table.ts";

@@ -1,5 +1,5 @@
 import type { SchemaRegistry } from "@sordini/client";
-import type { Schema } from "@sordini/base/schemas";
+import type { Schema } from "@sordini/model/schemas";
 import type { SchemaCodec } from "@sordini/schemas/format";
 import { resolveSchema } from "@sordini/schemas/wire";
 

@@ -1,4 +1,4 @@
-import { assessHealth, assessStop, type ClusterFacts } from "@sordini/base/health";
+import { assessHealth, assessStop, type ClusterFacts } from "@sordini/model/health";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
 import { checkNodeId, checkOptionNames, checkTypes } from "../options.ts";

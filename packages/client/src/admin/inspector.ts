@@ -5,7 +5,7 @@ import type {
   DirectoryFacts,
   PartitionGroup,
   Sample,
-} from "@sordini/base/health";
+} from "@sordini/model/health";
 import { clientService, inspectionService, type ReceivedResponseOf } from "@sordini/rpc";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";

@@ -1,4 +1,5 @@
-import { assert, transactionStates } from "@sordini/base";
+import { assert } from "@sordini/base";
+import { transactionStates } from "@sordini/model";
 import { type ReceivedResponseOf, transactionService } from "@sordini/rpc";
 import { callTransactionCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";

@@ -3,7 +3,7 @@ import {
   scramIterationsMin,
   type ScramMechanism,
   scramMechanisms,
-} from "@sordini/base";
+} from "@sordini/model";
 import { userService } from "@sordini/rpc";
 import { namesPerRequestMax } from "../limits.ts";
 import { checkArray, checkNames, checkOptionNames, checkTypes, invalid } from "../options.ts";

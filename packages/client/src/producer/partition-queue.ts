@@ -1,10 +1,5 @@
-import {
-  type Clock,
-  isAuthorizationError,
-  type Millis,
-  producerBatchesMax,
-  recordBatchBytesMax,
-} from "@sordini/base";
+import { type Clock, isAuthorizationError, type Millis, recordBatchBytesMax } from "@sordini/base";
+import { producerBatchesMax } from "@sordini/model";
 import {
   BatchBuilder,
   type CompressionCodec,

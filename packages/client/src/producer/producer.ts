@@ -1,11 +1,6 @@
 import { AsyncResource } from "node:async_hooks";
-import {
-  assert,
-  type Clock,
-  itemsPerTickMax,
-  type Millis,
-  type ProducerIdentity,
-} from "@sordini/base";
+import { assert, type Clock, itemsPerTickMax, type Millis } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";

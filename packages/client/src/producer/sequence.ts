@@ -1,4 +1,5 @@
-import { assert, producerEpochMax, type ProducerIdentity, sequenceAfter } from "@sordini/base";
+import { assert } from "@sordini/base";
+import { producerEpochMax, type ProducerIdentity, sequenceAfter } from "@sordini/model";
 import { noProducer, type ProducerStamp } from "@sordini/records";
 import type { ProducerIdManager } from "./producer-id-manager.ts";
 

@@ -1,4 +1,5 @@
-import { deadLetterPrefix, utf8Decode } from "@sordini/base";
+import { utf8Decode } from "@sordini/base";
+import { deadLetterPrefix } from "@sordini/model";
 import type { ConsumedRecord } from "../types/consumer.ts";
 
 /** Where a dead letter was consumed before it failed. */

@@ -4,7 +4,7 @@ import {
   type RegistryRequest,
   type RegistryResponse,
   schemasTopic,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import { schemaRegistryService } from "@sordini/rpc";
 import type { Brokers } from "../cluster/brokers.ts";
 import { isRetriableError } from "../cluster/coordinators.ts";

@@ -9,7 +9,7 @@ import {
   type SchemaReference,
   schemaTypes,
   type SubjectOptionChanges,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import { latestSchemaVersion, type RequestOf, type schemaRegistryService } from "@sordini/rpc";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkOptionNames, checkTypes, formatValue, invalid } from "../options.ts";

@@ -2,7 +2,7 @@ import type {
   RegistryOperationName,
   RegistryRequest,
   RegistryResponse,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import { type ErrorCode, SordiniError } from "../errors.ts";
 import { checkTypes } from "../options.ts";
 import type { RegistryCallOptions, SchemaRegistry } from "../types/schema-registry.ts";

@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { deadLetterHeaders, deadLetterPrefix } from "@sordini/base";
+import { deadLetterHeaders, deadLetterPrefix } from "@sordini/model";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { SordiniError } from "../errors.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";

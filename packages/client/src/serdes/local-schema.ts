@@ -1,4 +1,4 @@
-import type { ResolvedSchema, SchemaType } from "@sordini/base/schemas";
+import type { ResolvedSchema, SchemaType } from "@sordini/model/schemas";
 import { SchemaError } from "@sordini/schemas/format";
 import { formatValue, invalid } from "../options.ts";
 import type { ReferencedSchema } from "./options.ts";

@@ -9,7 +9,7 @@ import {
   type MessageShape,
   toBinary,
 } from "@bufbuild/protobuf";
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import type { ResolvedSchema } from "@sordini/model/schemas";
 import { SchemaError } from "@sordini/schemas/format";
 import {
   compileProto,

@@ -1,6 +1,6 @@
 // The part of the Avro, Protobuf and JSON Schema serdes that talks to the registry, and that reads
 // and writes Confluent's wire format.
-import type { ResolvedSchema, Schema, SchemaVersion } from "@sordini/base/schemas";
+import type { ResolvedSchema, Schema, SchemaVersion } from "@sordini/model/schemas";
 import { SchemaError } from "@sordini/schemas/format";
 import { readRecordFrame, resolveSchema, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { SerializationError, SordiniError } from "../errors.ts";

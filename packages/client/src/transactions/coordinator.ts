@@ -1,4 +1,5 @@
-import { formatEndpoint, type Millis, type ProducerIdentity } from "@sordini/base";
+import { formatEndpoint, type Millis } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import { type ReceivedResponseOf, type RequestOf, transactionService } from "@sordini/rpc";
 import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";

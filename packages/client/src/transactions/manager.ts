@@ -1,10 +1,5 @@
-import {
-  assert,
-  type ProducerIdentity,
-  type Timer,
-  type TransactionResult,
-  unreachable,
-} from "@sordini/base";
+import { assert, type Timer, unreachable } from "@sordini/base";
+import type { ProducerIdentity, TransactionResult } from "@sordini/model";
 import { transactionService } from "@sordini/rpc";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";

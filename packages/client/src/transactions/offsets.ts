@@ -1,4 +1,5 @@
-import { groupTextLengthMax, type Millis, type ProducerIdentity } from "@sordini/base";
+import { groupTextLengthMax, type Millis } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import { transactionService } from "@sordini/rpc";
 import { callCoordinator } from "../cluster/coordinators.ts";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";

@@ -1,4 +1,5 @@
-import { assert, type ProducerIdentity } from "@sordini/base";
+import { assert } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import { SordiniError } from "../errors.ts";
 import { checkOptionNames, checkTypes, closeTimeoutMs } from "../options.ts";
 import { type ProducerContext, RecordProducer } from "../producer/producer.ts";

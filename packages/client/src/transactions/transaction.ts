@@ -1,4 +1,5 @@
-import type { Millis, ProducerIdentity } from "@sordini/base";
+import type { Millis } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import {
   ProducerFencedError,

@@ -12,7 +12,7 @@ import type {
   SchemaVersion,
   SubjectOptionChanges,
   SubjectVersion,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 
 /**
  * The cluster's schema registry. It uses the client's connections and credentials, and holds the

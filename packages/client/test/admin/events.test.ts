@@ -1,4 +1,4 @@
-import { type EventQuery, RecentEvents } from "@sordini/base";
+import { type EventQuery, RecentEvents } from "@sordini/model";
 import { expect, test } from "vitest";
 import type { AdminCalls } from "../../src/admin/calls.ts";
 import { listEvents } from "../../src/admin/events.ts";

@@ -1,4 +1,4 @@
-import { producerEpochMax } from "@sordini/base";
+import { producerEpochMax } from "@sordini/model";
 import { expect, test } from "vitest";
 import { Sequence } from "../../src/producer/sequence.ts";
 

@@ -1,4 +1,4 @@
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import type { ResolvedSchema } from "@sordini/model/schemas";
 import { loadFormat } from "@sordini/schemas";
 import { writeFrame } from "@sordini/schemas/wire";
 import { describe, expect, test } from "vitest";

@@ -1,11 +1,5 @@
-import {
-  assert,
-  type EventSink,
-  isFailure,
-  type NodeId,
-  type Timers,
-  unreachable,
-} from "@sordini/base";
+import { assert, isFailure, type NodeId, type Timers, unreachable } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import {
   type Command,
   type CommandOrigin,

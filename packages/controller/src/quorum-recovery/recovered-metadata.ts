@@ -1,5 +1,5 @@
 import { MalformedError, type NodeId, type TopicId } from "@sordini/base";
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import {
   coordinatorTopicConfigs,
   decodeRecords,

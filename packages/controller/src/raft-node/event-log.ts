@@ -1,11 +1,11 @@
 import {
   type Clock,
-  type EventSink,
   type LogSink,
   type NodeId,
   rejectionLogIntervalMs,
   unreachable,
 } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import type { RaftEvent, RoleName } from "@sordini/raft";
 
 const roleMessages: Readonly<Record<RoleName, string>> = {

@@ -2,7 +2,6 @@ import {
   assert,
   type Clock,
   type DirectoryId,
-  type EventSink,
   type LogSink,
   MalformedError,
   type Millis,
@@ -11,6 +10,7 @@ import {
   type Steps,
   type Timers,
 } from "@sordini/base";
+import type { EventSink } from "@sordini/model";
 import {
   createRaft,
   type EndpointUpdate,

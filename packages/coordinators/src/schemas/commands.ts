@@ -1,5 +1,5 @@
 import { type Failure, type Offset, type Share } from "@sordini/base";
-import type { RegistryRequest, RegistryResponse } from "@sordini/base/schemas";
+import type { RegistryRequest, RegistryResponse } from "@sordini/model/schemas";
 import type { RegistryImage } from "./image.ts";
 import { keyOf, type RegistryRecord } from "./records.ts";
 

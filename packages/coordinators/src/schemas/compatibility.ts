@@ -1,5 +1,5 @@
 import { type Failure, isFailure } from "@sordini/base";
-import type { CompatibilityLevel, Schema, SchemaRequest } from "@sordini/base/schemas";
+import type { CompatibilityLevel, Schema, SchemaRequest } from "@sordini/model/schemas";
 import { type RegistryImage, type StoredVersion, versionsOf } from "./image.ts";
 import { dependenciesOf } from "./references.ts";
 import { configOf, withNextVersion } from "./settings.ts";

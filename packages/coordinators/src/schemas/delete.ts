@@ -1,5 +1,5 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
-import type { RegistryRequest } from "@sordini/base/schemas";
+import type { RegistryRequest } from "@sordini/model/schemas";
 import { type Change, tombstonesOf } from "./commands.ts";
 import { contentOf } from "./fingerprint.ts";
 import { referrersOf, type RegistryImage, type StoredVersion } from "./image.ts";

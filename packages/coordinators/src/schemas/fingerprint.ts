@@ -1,5 +1,5 @@
 import { hyphenatedUuid, utf8Encode, viewOf } from "@sordini/base";
-import type { Schema, SchemaReference } from "@sordini/base/schemas";
+import type { Schema, SchemaReference } from "@sordini/model/schemas";
 import { isSameMetadata } from "./metadata.ts";
 
 /**

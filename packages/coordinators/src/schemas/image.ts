@@ -1,5 +1,5 @@
 import type { Offset } from "@sordini/base";
-import type { RegistryMode, SchemaVersion, SubjectVersion } from "@sordini/base/schemas";
+import type { RegistryMode, SchemaVersion, SubjectVersion } from "@sordini/model/schemas";
 import { PersistentMap } from "@sordini/metadata";
 import { entryOverheadBytes } from "./limits.ts";
 import { jsonBytesOf } from "./metadata.ts";

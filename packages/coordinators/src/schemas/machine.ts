@@ -1,5 +1,5 @@
 import { assert, type Failure, isFailure, type Share, unreachable } from "@sordini/base";
-import { type RegistryDescription, schemasTopic } from "@sordini/base/schemas";
+import { type RegistryDescription, schemasTopic } from "@sordini/model/schemas";
 import type { Change, RegistryCommand, RegistryContext, ReplyTo } from "./commands.ts";
 import { deleteSubject, deleteVersion } from "./delete.ts";
 import { emptyImage, imageBytes, type RegistryImage } from "./image.ts";

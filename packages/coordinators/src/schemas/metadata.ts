@@ -1,7 +1,7 @@
 // Metadata and options come from clients and from other registries' records, so the readers here
 // accept any JSON value. They drop what is malformed or empty and sort the rest, so that equal
 // values have equal JSON texts.
-import type { SchemaMetadata, SubjectOptions } from "@sordini/base/schemas";
+import type { SchemaMetadata, SubjectOptions } from "@sordini/model/schemas";
 
 /** Confluent's registry keeps this property equal to the number of the version that has it. */
 export const versionProperty = "confluent:version";

@@ -11,7 +11,7 @@ import type {
   SubjectRequest,
   SubjectVersion,
   VersionRequest,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import { contentOf, isSameSchema } from "./fingerprint.ts";
 import {
   findVersion,

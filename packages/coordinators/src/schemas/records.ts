@@ -9,7 +9,7 @@ import {
   schemaTypes,
   type SubjectOptions,
   type SubjectVersion,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import { asObject, mergeMetadata, readOptions } from "./metadata.ts";
 import { isInContext, isPositiveInt32 } from "./validate.ts";
 

@@ -1,5 +1,5 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
-import type { ResolvedSchema, Schema, SchemaReference } from "@sordini/base/schemas";
+import type { ResolvedSchema, Schema, SchemaReference } from "@sordini/model/schemas";
 import { findVersion, type RegistryImage, type StoredVersion } from "./image.ts";
 import { dependenciesMax, referenceDepthMax } from "./limits.ts";
 

@@ -1,5 +1,5 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
-import type { RegisteredSchema, Schema, SchemaVersion } from "@sordini/base/schemas";
+import type { RegisteredSchema, Schema, SchemaVersion } from "@sordini/model/schemas";
 import { basisChanged, type Change, type RegisterCommand } from "./commands.ts";
 import { basisOf } from "./compatibility.ts";
 import { fingerprintOf, isSameSchema } from "./fingerprint.ts";

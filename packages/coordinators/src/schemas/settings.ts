@@ -14,7 +14,7 @@ import {
   schemasTopic,
   type SetModeRequest,
   type SettingRequest,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import { type Change, type RegistryContext, tombstonesOf } from "./commands.ts";
 import { type RegistryImage, scopeKey, versionsOf } from "./image.ts";
 import { mergeMetadata, readOptions, versionProperty } from "./metadata.ts";

@@ -1,5 +1,10 @@
 import { type Failure, failure, quoted, utf8Encode } from "@sordini/base";
-import { metadataLengthMax, type Schema, schemaBytesMax, schemaTypes } from "@sordini/base/schemas";
+import {
+  metadataLengthMax,
+  type Schema,
+  schemaBytesMax,
+  schemaTypes,
+} from "@sordini/model/schemas";
 import { dependenciesMax, int32Max, nameLengthMax } from "./limits.ts";
 import { jsonLengthOf } from "./metadata.ts";
 

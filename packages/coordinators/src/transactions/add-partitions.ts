@@ -1,4 +1,5 @@
-import { type Failure, failure, quoted, type TransactionVersion } from "@sordini/base";
+import { type Failure, failure, quoted } from "@sordini/base";
+import type { TransactionVersion } from "@sordini/model";
 import type { TopicPartition } from "@sordini/metadata";
 import type { AddPartitions, ReplyTo, VerifyPartition } from "./commands.ts";
 import type { Draft } from "./draft.ts";

@@ -1,11 +1,10 @@
+import type { Failure, Millis } from "@sordini/base";
 import type {
-  Failure,
-  Millis,
   ProducerIdentity,
   TransactionalIdentity,
   TransactionRef,
   TransactionResult,
-} from "@sordini/base";
+} from "@sordini/model";
 import type { TopicPartition } from "@sordini/metadata";
 
 /** A command of the transaction coordinator. Each concerns one transactional id. */

@@ -1,4 +1,5 @@
-import { type Failure, isFailure, type TransactionResult } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import type { CompleteTransaction, DoneReply } from "./commands.ts";
 import type { Draft } from "./draft.ts";
 import { isPrepared, resultOf, type TransactionMetadata } from "./image.ts";

@@ -1,12 +1,11 @@
+import type { Failure, Millis } from "@sordini/base";
 import type {
-  Failure,
-  Millis,
   ProducerIdentity,
   TransactionalIdentity,
   TransactionResult,
   TransactionState,
   TransactionVersion,
-} from "@sordini/base";
+} from "@sordini/model";
 import type { TopicPartition } from "@sordini/metadata";
 import { isPrepared, resultOf, type TransactionImage, type TransactionMetadata } from "./image.ts";
 import { listPartitions } from "./partition-set.ts";

@@ -1,9 +1,5 @@
-import type {
-  Millis,
-  TransactionResult,
-  TransactionState,
-  TransactionVersion,
-} from "@sordini/base";
+import type { Millis } from "@sordini/base";
+import type { TransactionResult, TransactionState, TransactionVersion } from "@sordini/model";
 import { PersistentMap } from "@sordini/metadata";
 import { countPartitions, type PartitionSet } from "./partition-set.ts";
 

@@ -1,4 +1,5 @@
-import { type Failure, failure, isFailure, type ProducerIdentity } from "@sordini/base";
+import { type Failure, failure, isFailure } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import type { InitProducer, ReplyTo } from "./commands.ts";
 import { decideWithNewEpoch } from "./decide.ts";
 import type { Draft } from "./draft.ts";

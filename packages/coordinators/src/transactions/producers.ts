@@ -1,12 +1,9 @@
+import { type Failure, failure, quoted, transactionalIdLengthMax } from "@sordini/base";
 import {
-  type Failure,
-  failure,
   producerEpochMax,
   type ProducerIdentity,
-  quoted,
   type TransactionalIdentity,
-  transactionalIdLengthMax,
-} from "@sordini/base";
+} from "@sordini/model";
 import type { TransactionContext } from "./context.ts";
 import { isPrepared, type TransactionImage, type TransactionMetadata } from "./image.ts";
 

@@ -1,4 +1,5 @@
-import { MalformedError, type TransactionState } from "@sordini/base";
+import { MalformedError } from "@sordini/base";
+import type { TransactionState } from "@sordini/model";
 import { array, bool, data, int8, int16, int32, int64, string } from "@sordini/wire/data";
 import type { TransactionMetadata } from "./image.ts";
 import { noPartitions } from "./partition-set.ts";

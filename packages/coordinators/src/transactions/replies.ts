@@ -1,4 +1,5 @@
-import { type Failure, failure, type ProducerIdentity, quoted } from "@sordini/base";
+import { type Failure, failure, quoted } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import type { DoneReply, ProducerReply } from "./commands.ts";
 import type { TransactionContext } from "./context.ts";
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isFailure } from "@sordini/base";
-import type { CompatibilityLevel, RegistryMode } from "@sordini/base/schemas";
+import type { CompatibilityLevel, RegistryMode } from "@sordini/model/schemas";
 import { describe, expect, test } from "vitest";
 import {
   getSchema,

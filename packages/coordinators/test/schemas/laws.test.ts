@@ -1,5 +1,5 @@
 import { isFailure } from "@sordini/base";
-import { compatibilityLevels, type Schema, type SchemaVersion } from "@sordini/base/schemas";
+import { compatibilityLevels, type Schema, type SchemaVersion } from "@sordini/model/schemas";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {

@@ -1,5 +1,5 @@
 import { utf8Decode, utf8Encode } from "@sordini/base";
-import type { RegisterRequest, Schema, SchemaReference } from "@sordini/base/schemas";
+import type { RegisterRequest, Schema, SchemaReference } from "@sordini/model/schemas";
 import {
   basisOf,
   emptyImage,

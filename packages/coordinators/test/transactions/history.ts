@@ -1,5 +1,6 @@
 import { deepStrictEqual, ok, strictEqual } from "node:assert";
-import { isFailure, producerEpochMax, type TransactionResult } from "@sordini/base";
+import { isFailure } from "@sordini/base";
+import { producerEpochMax, type TransactionResult } from "@sordini/model";
 import {
   isPrepared,
   type ReplyTo,

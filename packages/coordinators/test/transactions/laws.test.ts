@@ -1,11 +1,6 @@
 import { deepStrictEqual } from "node:assert";
-import {
-  isFailure,
-  Prng,
-  type ProducerIdentity,
-  randomBelow,
-  type TransactionVersion,
-} from "@sordini/base";
+import { isFailure, Prng, randomBelow } from "@sordini/base";
+import type { ProducerIdentity, TransactionVersion } from "@sordini/model";
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
 import {

@@ -1,4 +1,5 @@
-import { isFailure, type ProducerIdentity } from "@sordini/base";
+import { isFailure } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import type { TopicPartition } from "@sordini/metadata";
 import {
   pendingMarkersOf,

@@ -1,4 +1,4 @@
-import type { EventLog } from "@sordini/base";
+import type { EventLog } from "@sordini/model";
 import { type BrokerApi, eventEntriesPerResponseMax } from "@sordini/broker";
 import type { eventPeerService, eventService, Handlers } from "@sordini/rpc";
 import { toEventMessage, toSubject } from "../translate/events.ts";

@@ -1,4 +1,4 @@
-import type { PartitionGroup, Sample } from "@sordini/base/health";
+import type { PartitionGroup, Sample } from "@sordini/model/health";
 import {
   type BrokerApi,
   chunksOf,

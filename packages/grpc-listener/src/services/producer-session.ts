@@ -1,4 +1,5 @@
-import { type Failure, failure, isFailure, type ProducerIdentity } from "@sordini/base";
+import { type Failure, failure, isFailure } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import type { BrokerApi, ProducerSession, RequestContext } from "@sordini/broker";
 import type { ReceivedRequestOf, ServerStream, transactionService } from "@sordini/rpc";
 import { toProducer } from "../translate/producer.ts";

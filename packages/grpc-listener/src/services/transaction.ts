@@ -1,4 +1,5 @@
-import { type Failure, isFailure, type ProducerIdentity } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import { type BrokerApi, internalTimeoutMs, type TransactionDescription } from "@sordini/broker";
 import type { Handlers, Origin, transactionService } from "@sordini/rpc";
 import { requireProducer } from "../translate/producer.ts";

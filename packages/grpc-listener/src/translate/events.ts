@@ -1,4 +1,4 @@
-import { type EventPage, isEventType, type RecordedEvent } from "@sordini/base";
+import { type EventPage, isEventType, type RecordedEvent } from "@sordini/model";
 import type { eventPeerService, ReceivedResponseOf, sordini } from "@sordini/rpc";
 
 type PageMessage = ReceivedResponseOf<typeof eventPeerService.readEvents>;

@@ -1,4 +1,5 @@
-import { errorCode, errorName, failure, MalformedError, producerEpochMax } from "@sordini/base";
+import { errorCode, errorName, failure, MalformedError } from "@sordini/base";
+import { producerEpochMax } from "@sordini/model";
 import type { PeerCall, PeerRequest, PeerResult } from "@sordini/broker";
 import type {
   ReceivedRequestOf,

@@ -1,4 +1,5 @@
-import { type Failure, failure, producerEpochMax, type ProducerIdentity } from "@sordini/base";
+import { type Failure, failure } from "@sordini/base";
+import { producerEpochMax, type ProducerIdentity } from "@sordini/model";
 import { orThrow } from "./refuse.ts";
 
 /** Validates a request's `producer` field, whose types are wider than those of a batch header. */

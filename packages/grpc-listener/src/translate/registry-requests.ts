@@ -6,7 +6,7 @@ import {
   type RegistryLeaderOperation,
   type RegistryRequest,
   type SchemaType,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 import {
   latestSchemaVersion,
   type ReceivedRequestOf,

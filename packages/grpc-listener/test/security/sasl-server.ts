@@ -1,7 +1,8 @@
 import { once } from "node:events";
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from "node:http2";
 import type { Socket } from "node:net";
-import type { AuditEvent, Timers } from "@sordini/base";
+import type { Timers } from "@sordini/base";
+import type { AuditEvent } from "@sordini/model";
 import { authenticationService, bytesOf, type RequestOf } from "@sordini/rpc";
 import { SaslListener } from "@sordini/security/sasl";
 import { onTestFinished } from "vitest";

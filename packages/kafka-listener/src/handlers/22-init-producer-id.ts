@@ -1,4 +1,5 @@
-import { type Failure, failure, isFailure, type ProducerIdentity } from "@sordini/base";
+import { type Failure, failure, isFailure } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import { transactionalIdResource } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";

@@ -1,4 +1,5 @@
-import { isFailure, type ProducerIdentity } from "@sordini/base";
+import { isFailure } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { transactionErrorCode } from "../translate/transaction-errors.ts";
 import { handler } from "./handler.ts";

@@ -1,4 +1,5 @@
-import { errorCode, isFailure, transactionStates } from "@sordini/base";
+import { errorCode, isFailure } from "@sordini/base";
+import { transactionStates } from "@sordini/model";
 import type { TransactionDescription } from "@sordini/broker";
 import { apis } from "@sordini/wire";
 import { handler } from "./handler.ts";

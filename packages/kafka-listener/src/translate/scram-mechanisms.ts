@@ -1,4 +1,4 @@
-import { type ScramMechanism, scramMechanisms } from "@sordini/base";
+import { type ScramMechanism, scramMechanisms } from "@sordini/model";
 
 /** The numbers by which keys 50 and 51 name the mechanisms (KIP-554). */
 export const scramMechanismCodes: Readonly<Record<ScramMechanism, number>> = {

@@ -1,4 +1,5 @@
-import { type Failure, failure, quoted, scramMechanisms } from "@sordini/base";
+import { type Failure, failure, quoted } from "@sordini/base";
+import { scramMechanisms } from "@sordini/model";
 import { type AuditedChange } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";

@@ -1,4 +1,5 @@
-import { type ClusterEvent, type EventType, quoted } from "@sordini/base";
+import { quoted } from "@sordini/base";
+import type { ClusterEvent, EventType } from "@sordini/model";
 import type { FencingReason } from "../broker-commands.ts";
 import type { BrokerDelta } from "../delta.ts";
 import { byPrincipal, type CommittedChange } from "./committed-change.ts";

@@ -1,4 +1,5 @@
-import { type ClusterEvent, counted, quoted } from "@sordini/base";
+import { counted, quoted } from "@sordini/base";
+import type { ClusterEvent } from "@sordini/model";
 import { deltaOfRecords } from "../apply.ts";
 import type { ConfigDelta, TopicDelta } from "../delta.ts";
 import { configResourceKey } from "../image.ts";

@@ -1,4 +1,5 @@
-import type { ClusterEvent, EventType, NodeId } from "@sordini/base";
+import type { NodeId } from "@sordini/base";
+import type { ClusterEvent, EventType } from "@sordini/model";
 import { isSameReplicaList, originalReplicas, targetReplicas } from "../reassignments.ts";
 import { byPrincipal, type CommittedChange, type PartitionTransition } from "./committed-change.ts";
 

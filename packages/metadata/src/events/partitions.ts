@@ -1,4 +1,5 @@
-import type { ClusterEvent, EventType, NodeId } from "@sordini/base";
+import type { NodeId } from "@sordini/base";
+import type { ClusterEvent, EventType } from "@sordini/model";
 import { completeReplicas } from "../eligibility.ts";
 import { isLive } from "../image.ts";
 import type { CommittedChange, PartitionTransition } from "./committed-change.ts";

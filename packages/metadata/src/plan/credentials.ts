@@ -1,14 +1,11 @@
+import { type Failure, failure, hexEncode, isHex } from "@sordini/base";
 import {
-  type Failure,
-  failure,
-  hexEncode,
-  isHex,
   type ScramCredential,
   scramIterationsMax,
   scramIterationsMin,
   type ScramMechanism,
   scramMechanisms,
-} from "@sordini/base";
+} from "@sordini/model";
 import { saltBytesMax, userNameLengthMax } from "../limits.ts";
 import type { EncodedCredential } from "../scram.ts";
 import type { Draft } from "./draft.ts";

@@ -1,4 +1,4 @@
-import { schemaTypes } from "@sordini/base/schemas";
+import { schemaTypes } from "@sordini/model/schemas";
 import type { RegisteredSchema, SchemaRegistry, SubjectVersion } from "@sordini/client";
 import { unsupported } from "../errors.ts";
 import type { RestRequest } from "../request.ts";

@@ -1,6 +1,6 @@
 // The "Schema Resolution" section of the Avro specification.
 import { bounded, quoted } from "@sordini/base";
-import type { Incompatibility, Strictness } from "@sordini/base/schemas";
+import type { Incompatibility, Strictness } from "@sordini/model/schemas";
 import { incompatibility, joinPath } from "../field-path.ts";
 import { incompatibilitiesMax } from "../format.ts";
 import { hasValidDefault } from "./encode.ts";

@@ -1,6 +1,6 @@
 // Parses schemas as in the "Schema Declaration" section of the Avro specification.
 import { quoted } from "@sordini/base";
-import type { ResolvedSchema, Strictness } from "@sordini/base/schemas";
+import type { ResolvedSchema, Strictness } from "@sordini/model/schemas";
 import {
   isArray,
   isObject,

@@ -1,6 +1,6 @@
 import { unescape } from "node:querystring";
 import { quoted } from "@sordini/base";
-import type { ResolvedSchema, Strictness } from "@sordini/base/schemas";
+import type { ResolvedSchema, Strictness } from "@sordini/model/schemas";
 import { parseFirstJson, stringifyJson } from "../exact-json.ts";
 import { SchemaError } from "../format.ts";
 import { checkSyntax, type Draft, draftOf } from "./drafts.ts";

@@ -1,5 +1,5 @@
 import { bounded } from "@sordini/base";
-import type { ResolvedSchema, Strictness } from "@sordini/base/schemas";
+import type { ResolvedSchema, Strictness } from "@sordini/model/schemas";
 import type { ValidateFunction } from "ajv";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { nestingDepthMax, SchemaError } from "../format.ts";

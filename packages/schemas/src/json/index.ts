@@ -1,7 +1,7 @@
 // JSON Schema in drafts 4, 6, 7, 2019-09 and 2020-12 (docs/adr/0058).
 import { isUtf8 } from "node:buffer";
 import { bounded } from "@sordini/base";
-import type { ResolvedSchema, SchemaPair, Strictness } from "@sordini/base/schemas";
+import type { ResolvedSchema, SchemaPair, Strictness } from "@sordini/model/schemas";
 import type { ErrorObject } from "ajv";
 import { parseFirstJson, parseJson, sortKeys, stringifyJson } from "../exact-json.ts";
 import { describePath, incompatibility, joinPath } from "../field-path.ts";

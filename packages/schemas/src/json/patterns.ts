@@ -1,5 +1,5 @@
 import { quoted } from "@sordini/base";
-import type { Strictness } from "@sordini/base/schemas";
+import type { Strictness } from "@sordini/model/schemas";
 import { RE2JS } from "re2js";
 import { SchemaError } from "../format.ts";
 

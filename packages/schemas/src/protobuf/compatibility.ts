@@ -11,7 +11,7 @@ import {
 } from "@bufbuild/protobuf";
 import { nestedTypes } from "@bufbuild/protobuf/reflect";
 import { FeatureSet_FieldPresence as Presence } from "@bufbuild/protobuf/wkt";
-import type { Incompatibility } from "@sordini/base/schemas";
+import type { Incompatibility } from "@sordini/model/schemas";
 import { scalarName } from "./literals.ts";
 
 interface Pair<T> {

@@ -10,7 +10,7 @@ import {
   FileDescriptorProtoSchema,
   FileDescriptorSetSchema,
 } from "@bufbuild/protobuf/wkt";
-import type { ResolvedSchema, Strictness } from "@sordini/base/schemas";
+import type { ResolvedSchema, Strictness } from "@sordini/model/schemas";
 import { nestingDepthMax, SchemaError } from "../format.ts";
 import { builtInPaths, findBuiltIn, placeholderDirectory } from "./built-in.ts";
 import { link, unknownTypesOf } from "./link.ts";

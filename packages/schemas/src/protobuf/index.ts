@@ -5,7 +5,7 @@
 //   base64 ─▶ decode ────┘        (compile.ts runs these steps)      └─▶ codec.ts
 import { toBinary } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import type { ResolvedSchema } from "@sordini/model/schemas";
 import { incompatibilitiesMax, SchemaError, type SchemaFormat } from "../format.ts";
 import { createCodec } from "./codec.ts";
 import { compareFiles } from "./compatibility.ts";

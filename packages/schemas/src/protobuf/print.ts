@@ -17,7 +17,7 @@ import {
   SymbolVisibility,
   FieldDescriptorProto_Type as Type,
 } from "@bufbuild/protobuf/wkt";
-import { schemaBytesMax } from "@sordini/base/schemas";
+import { schemaBytesMax } from "@sordini/model/schemas";
 import { SchemaError } from "../format.ts";
 import { placeholderDirectory } from "./built-in.ts";
 import {

@@ -1,4 +1,4 @@
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import type { ResolvedSchema } from "@sordini/model/schemas";
 
 /** Returns a schema whose references are the entries of `imports`. */
 export function schemaOf(schema: string, imports: Record<string, string> = {}): ResolvedSchema {

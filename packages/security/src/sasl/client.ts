@@ -1,12 +1,12 @@
 // The client's side of the SASL mechanisms. The SDK bundles this entry, so it loads no library.
 
+import { quoted } from "@sordini/base";
 import {
-  quoted,
   type SaslMechanism,
   scramIterationsMax,
   scramIterationsMin,
   type ScramMechanism,
-} from "@sordini/base";
+} from "@sordini/model";
 import type { SaslOptions, Secret } from "../client-options.ts";
 import {
   clientKeyOf,

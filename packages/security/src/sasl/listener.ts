@@ -1,4 +1,5 @@
-import type { AuditSink, Clock, LogSink, ScramMechanism, ScramUsers, Timers } from "@sordini/base";
+import type { Clock, LogSink, Timers } from "@sordini/base";
+import type { AuditSink, ScramMechanism, ScramUsers } from "@sordini/model";
 import type { Step } from "./mechanism.ts";
 import { PlainMechanism } from "./plain.ts";
 import { scramMechanism } from "./scram.ts";

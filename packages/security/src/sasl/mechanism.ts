@@ -1,4 +1,5 @@
-import type { Millis, ScramCredential, ScramMechanism } from "@sordini/base";
+import type { Millis } from "@sordini/base";
+import type { ScramCredential, ScramMechanism } from "@sordini/model";
 
 /**
  * Processes one message of the client at `address` (`host:port`). A mechanism provides only its

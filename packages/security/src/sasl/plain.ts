@@ -1,10 +1,5 @@
-import {
-  FairScheduler,
-  type ScramMechanism,
-  type ScramUsers,
-  type Timers,
-  withoutPort,
-} from "@sordini/base";
+import { FairScheduler, type Timers, withoutPort } from "@sordini/base";
+import type { ScramMechanism, ScramUsers } from "@sordini/model";
 import { passwordChecksMax, reservedPasswordChecks } from "./limits.ts";
 import {
   foreignAuthorizationId,

@@ -2,7 +2,7 @@
 
 import { createHash, createHmac, pbkdf2, randomBytes, timingSafeEqual } from "node:crypto";
 import { promisify } from "node:util";
-import type { ScramCredential, ScramMechanism } from "@sordini/base";
+import type { ScramCredential, ScramMechanism } from "@sordini/model";
 
 export interface SaltingOptions {
   readonly mechanism: ScramMechanism;

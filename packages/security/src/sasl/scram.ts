@@ -1,6 +1,7 @@
 // The server's side of SCRAM (RFC 5802 and RFC 7677), without channel binding.
 
-import type { ScramCredential, ScramMechanism, ScramUsers, Timers } from "@sordini/base";
+import type { Timers } from "@sordini/base";
+import type { ScramCredential, ScramMechanism, ScramUsers } from "@sordini/model";
 import {
   foreignAuthorizationId,
   invalidCredentials,

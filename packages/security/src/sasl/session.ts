@@ -1,18 +1,15 @@
 import {
   anonymousPrincipal,
-  type AuditSink,
   bounded,
   type Clock,
   type Failure,
   failure,
   type Millis,
   quoted,
-  type SaslMechanism,
-  type ScramMechanism,
-  type ScramUsers,
   type Timer,
   type Timers,
 } from "@sordini/base";
+import type { AuditSink, SaslMechanism, ScramMechanism, ScramUsers } from "@sordini/model";
 import type { SaslChallenge, SaslLogin, SaslSession } from "../identity.ts";
 import { closingGraceMs, reauthenticationMsMax, reauthenticationIntervalMsMin } from "./limits.ts";
 import {

@@ -1,10 +1,6 @@
 import { readFileSync } from "node:fs";
-import {
-  type Millis,
-  type SaslMechanism,
-  saslMechanisms,
-  type ScramMechanism,
-} from "@sordini/base";
+import type { Millis } from "@sordini/base";
+import { type SaslMechanism, saslMechanisms, type ScramMechanism } from "@sordini/model";
 import type { SaslOptions } from "../client-options.ts";
 import { listOf, type SecuritySettings } from "../settings.ts";
 import { type JaasEntry, JaasSyntaxError, parseJaasEntries, parseJaasFile } from "./jaas.ts";

@@ -1,11 +1,11 @@
+import type { Timers } from "@sordini/base";
 import {
   type ScramCredential,
   scramIterationsMin,
   type ScramMechanism,
   scramMechanisms,
   type ScramUsers,
-  type Timers,
-} from "@sordini/base";
+} from "@sordini/model";
 import { usersPollMs, usersWaitMsMax } from "./limits.ts";
 import type { StoredPassword, Unavailable } from "./mechanism.ts";
 import { hmac, saltFrom, scramHashes } from "./scram-keys.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { saslMechanisms } from "@sordini/base";
+import { saslMechanisms } from "@sordini/model";
 import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { LoginError, startLogin } from "../../src/sasl/client.ts";

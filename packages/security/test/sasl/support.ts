@@ -1,13 +1,6 @@
 import { pbkdf2Sync, randomBytes } from "node:crypto";
-import {
-  type AuditEvent,
-  type Failure,
-  isFailure,
-  type ScramCredential,
-  type ScramMechanism,
-  type ScramUsers,
-  type Timers,
-} from "@sordini/base";
+import { type Failure, isFailure, type Timers } from "@sordini/base";
+import type { AuditEvent, ScramCredential, ScramMechanism, ScramUsers } from "@sordini/model";
 import { vi } from "vitest";
 import type { SaslChallenge, SaslOptions, SaslSession } from "../../src/index.ts";
 import {

@@ -1,12 +1,5 @@
-import {
-  type AuditEvent,
-  type AuditSink,
-  bounded,
-  type Clock,
-  type NodeId,
-  type Timer,
-  type Timers,
-} from "@sordini/base";
+import { bounded, type Clock, type NodeId, type Timer, type Timers } from "@sordini/base";
+import type { AuditEvent, AuditSink } from "@sordini/model";
 import { type AuditEntry, EventAggregator, type FoldLimits } from "./event-aggregator.ts";
 
 /** Repeats of an event are counted for this long, and then written as one line. */

@@ -1,4 +1,5 @@
-import { type AuditEvent, withoutPort } from "@sordini/base";
+import { withoutPort } from "@sordini/base";
+import type { AuditEvent } from "@sordini/model";
 
 /** An event, or several events that were folded into one line. */
 export interface AuditEntry extends Partial<AuditEvent> {

@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
-import { type AuditSink, disabledAudit, type LogSink } from "@sordini/base";
+import type { LogSink } from "@sordini/base";
+import { type AuditSink, disabledAudit } from "@sordini/model";
 import type { ServerConfig } from "../config/server-config.ts";
 import { LineOutput } from "../ports/line-output.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";

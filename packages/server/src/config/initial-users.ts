@@ -5,7 +5,7 @@ import {
   scramIterationsMin,
   type ScramMechanism,
   scramMechanisms,
-} from "@sordini/base";
+} from "@sordini/model";
 import { checkInitialCredential, type InitialCredential, newCredential } from "@sordini/metadata";
 import * as scram from "@sordini/security/sasl-client";
 import { ConfigError } from "./given-settings.ts";

@@ -1,4 +1,4 @@
-import { usesSasl, usesTls } from "@sordini/base";
+import { usesSasl, usesTls } from "@sordini/model";
 import type { ClientAuth } from "@sordini/security/tls";
 import type { ServerConfig } from "./server-config.ts";
 

@@ -1,4 +1,4 @@
-import { usesTls } from "@sordini/base";
+import { usesTls } from "@sordini/model";
 import {
   classifyUnsupported,
   parseList,

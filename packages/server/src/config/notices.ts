@@ -1,4 +1,4 @@
-import { usesSasl, usesTls } from "@sordini/base";
+import { usesSasl, usesTls } from "@sordini/model";
 import type { AclSettings } from "@sordini/broker";
 import { parseListeners, serverConfigs } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";

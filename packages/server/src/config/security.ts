@@ -1,4 +1,5 @@
-import { anonymousPrincipal, type SecurityProtocol, securityProtocols } from "@sordini/base";
+import { anonymousPrincipal } from "@sordini/base";
+import { type SecurityProtocol, securityProtocols } from "@sordini/model";
 import {
   listenerSecuritySettings,
   parsePrefixedKey,

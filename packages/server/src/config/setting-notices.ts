@@ -1,4 +1,5 @@
-import { nearestNames, usesSasl } from "@sordini/base";
+import { nearestNames } from "@sordini/base";
+import { usesSasl } from "@sordini/model";
 import {
   classifyUnsupported,
   equivalentKeys,

@@ -1,4 +1,5 @@
-import { type AuditSink, type LogSink } from "@sordini/base";
+import type { LogSink } from "@sordini/base";
+import type { AuditSink } from "@sordini/model";
 import { type Budgets, type ChannelTo, createBudgets } from "@sordini/grpc-listener";
 import { emptyImage, serverConfigValue } from "@sordini/metadata";
 import type { NodePolicy } from "@sordini/security";

@@ -1,16 +1,13 @@
 import { randomBytes } from "node:crypto";
+import { assert, type LogSink, RateLimitedLogger, type Uuid } from "@sordini/base";
 import {
-  assert,
   type AuditEvent,
   type AuditSink,
-  type LogSink,
-  RateLimitedLogger,
   type ScramMechanism,
   scramMechanisms,
   type ScramUsers,
   usesSasl,
-  type Uuid,
-} from "@sordini/base";
+} from "@sordini/model";
 import { type Listener, parseList } from "@sordini/configs";
 import type {
   EnabledMechanisms,

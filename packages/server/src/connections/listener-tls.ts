@@ -1,4 +1,5 @@
-import { type LogSink, type Millis, usesTls } from "@sordini/base";
+import type { LogSink, Millis } from "@sordini/base";
+import { usesTls } from "@sordini/model";
 import type { ScopedSettings } from "@sordini/configs";
 import type * as Tls from "@sordini/security/tls";
 import { javaSystemProperty } from "../config/environment.ts";

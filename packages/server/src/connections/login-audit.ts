@@ -1,4 +1,4 @@
-import type { AuditEvent, AuditSink } from "@sordini/base";
+import type { AuditEvent, AuditSink } from "@sordini/model";
 
 /** Counts the failed logins on their way to the audit log, which may be switched off. */
 export class LoginAudit implements AuditSink {

@@ -1,11 +1,6 @@
 import type { Duplex } from "node:stream";
-import {
-  type AuditSink,
-  FairScheduler,
-  type LogSink,
-  RateLimitedLogger,
-  withoutPort,
-} from "@sordini/base";
+import { FairScheduler, type LogSink, RateLimitedLogger, withoutPort } from "@sordini/base";
+import type { AuditSink } from "@sordini/model";
 import type { TlsFailure, TlsServer } from "@sordini/security/tls";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";

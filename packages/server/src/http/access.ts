@@ -1,4 +1,5 @@
-import type { AuditSink, LogSink } from "@sordini/base";
+import type { LogSink } from "@sordini/base";
+import type { AuditSink } from "@sordini/model";
 import { AclAuthorizer, type Caller, CredentialStore } from "@sordini/broker";
 import { type AclOperation, clusterResource } from "@sordini/metadata";
 import type { ServerSession } from "@sordini/security/sasl";

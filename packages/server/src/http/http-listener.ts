@@ -1,4 +1,5 @@
-import type { AuditSink, LogSink } from "@sordini/base";
+import type { LogSink } from "@sordini/base";
+import type { AuditSink } from "@sordini/model";
 import {
   type HttpConfig,
   type HttpEndpoint,

@@ -1,4 +1,5 @@
-import type { AuditSink, NodeId } from "@sordini/base";
+import type { NodeId } from "@sordini/base";
+import type { AuditSink } from "@sordini/model";
 import type { Caller } from "@sordini/broker";
 import type { ClientApi } from "@sordini/client";
 import type { Image } from "@sordini/metadata";

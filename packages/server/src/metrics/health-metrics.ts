@@ -1,5 +1,5 @@
 import type { Clock, Timer, Timers } from "@sordini/base";
-import { type Finding, severities } from "@sordini/base/health";
+import { type Finding, severities } from "@sordini/model/health";
 import { collectedAgeMsMax, healthPauseMs, scrapeIntervalMsMax } from "./limits.ts";
 import { family, labelsOf, type Lines } from "./text.ts";
 

@@ -1,4 +1,4 @@
-import type { ScramUsers } from "@sordini/base";
+import type { ScramUsers } from "@sordini/model";
 import { CredentialStore } from "@sordini/broker";
 import type { NodeMetadata } from "../http/served-node.ts";
 

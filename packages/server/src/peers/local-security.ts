@@ -1,4 +1,4 @@
-import { usesTls } from "@sordini/base";
+import { usesTls } from "@sordini/model";
 import type { NodeRole } from "@sordini/grpc-listener/health-check";
 import type { ClientSecurity, TlsOptions } from "@sordini/security";
 import { servesNodes } from "../config/listener-security.ts";

@@ -1,4 +1,5 @@
-import { type LogSink, usesSasl } from "@sordini/base";
+import type { LogSink } from "@sordini/base";
+import { usesSasl } from "@sordini/model";
 import type { NodeRole } from "@sordini/grpc-listener";
 import type { SaslOptions } from "@sordini/security";
 import { isStrict } from "../config/listener-security.ts";

@@ -1,4 +1,5 @@
-import { anonymousPrincipal, type LogSink, usesSasl } from "@sordini/base";
+import { anonymousPrincipal, type LogSink } from "@sordini/base";
+import { usesSasl } from "@sordini/model";
 import { AclAuthorizer } from "@sordini/broker";
 import type { NodeRole } from "@sordini/grpc-listener";
 import { clusterResource, emptyImage } from "@sordini/metadata";

@@ -1,9 +1,5 @@
-import {
-  type AuditSink,
-  type LogSink,
-  RateLimitedLogger,
-  rejectionLogIntervalMs,
-} from "@sordini/base";
+import { type LogSink, RateLimitedLogger, rejectionLogIntervalMs } from "@sordini/base";
+import type { AuditSink } from "@sordini/model";
 import type { PeerCheck } from "@sordini/grpc-listener";
 import { checkCallingNode, type NodePolicy, principalOf } from "@sordini/security";
 import { systemClock } from "../ports/time.ts";

@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { hexDecode, hexEncode, type ScramMechanism } from "@sordini/base";
+import { hexDecode, hexEncode } from "@sordini/base";
+import type { ScramMechanism } from "@sordini/model";
 import type { InitialCredential } from "@sordini/metadata";
 import { supports } from "@sordini/platform";
 import { saltPassword, scramCredentialOf } from "@sordini/security/sasl-client";

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect as connectHttp2 } from "node:http2";
 import type { Socket } from "node:net";
-import { disabledAudit } from "@sordini/base";
+import { disabledAudit } from "@sordini/model";
 import type { BrokerApi } from "@sordini/broker";
 import { Health } from "@sordini/grpc-listener";
 import { healthService } from "@sordini/rpc";

@@ -1,4 +1,4 @@
-import { disabledAudit } from "@sordini/base";
+import { disabledAudit } from "@sordini/model";
 import { expect, test } from "vitest";
 import { createListenerContext } from "../../src/connections/listener-context.ts";
 import { ListenerTls } from "../../src/connections/listener-tls.ts";

@@ -1,5 +1,5 @@
 import { Socket } from "node:net";
-import { disabledAudit } from "@sordini/base";
+import { disabledAudit } from "@sordini/model";
 import { plaintextIdentity, type SaslSession } from "@sordini/security";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { environmentProperties } from "../../src/config/environment.ts";

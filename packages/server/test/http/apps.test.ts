@@ -9,7 +9,8 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import { isFailure, Prng, type ScramMechanism } from "@sordini/base";
+import { isFailure, Prng } from "@sordini/base";
+import type { ScramMechanism } from "@sordini/model";
 import type { Caller } from "@sordini/broker";
 import type { ClientApi } from "@sordini/client";
 import {

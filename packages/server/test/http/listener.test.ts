@@ -10,7 +10,7 @@ import { Duplex } from "node:stream";
 import { text } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import type { AuditEvent } from "@sordini/base";
+import type { AuditEvent } from "@sordini/model";
 import { emptyImage } from "@sordini/metadata";
 import { type Handler, Hono } from "hono";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";

@@ -1,4 +1,4 @@
-import { disabledAudit } from "@sordini/base";
+import { disabledAudit } from "@sordini/model";
 import { emptyImage, type Image, type PartitionState } from "@sordini/metadata";
 import { expect, test, vi } from "vitest";
 import { Readiness } from "../../src/http/readiness.ts";

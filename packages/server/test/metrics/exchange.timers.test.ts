@@ -1,4 +1,4 @@
-import { severities } from "@sordini/base/health";
+import { severities } from "@sordini/model/health";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import {
   collectedAgeMsMax,

@@ -1,5 +1,5 @@
 import type { NodeId, Offset, Timers } from "@sordini/base";
-import type { Finding } from "@sordini/base/health";
+import type { Finding } from "@sordini/model/health";
 import type { BacklogQuery, GroupReport, ReplicaStatistics } from "@sordini/broker";
 import {
   emptyImage,

@@ -1,11 +1,5 @@
-import {
-  type AbortedTransaction,
-  ByteReader,
-  ByteWriter,
-  type Crc32c,
-  type Epoch,
-  type Offset,
-} from "@sordini/base";
+import { ByteReader, ByteWriter, type Crc32c, type Epoch, type Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import type { OffsetRange } from "../types.ts";
 
 // The format of a transaction index file, `<from>-<to>.txnindex`:

@@ -1,4 +1,5 @@
-import type { AbortedTransaction, Offset } from "@sordini/base";
+import type { Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import { iterateBatches, type LocatedBatch, readMarker } from "@sordini/records";
 import { abortedPerFileMax, abortedScanBytes } from "../limits.ts";
 import type { OffsetRange, ReadResult } from "../types.ts";

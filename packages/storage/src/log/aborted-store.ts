@@ -1,4 +1,5 @@
-import { type AbortedTransaction, assert, type Offset } from "@sordini/base";
+import { assert, type Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import { LogCorruptError } from "../errors.ts";
 import { abortedPerFileMax, cleaningReadBytes } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";

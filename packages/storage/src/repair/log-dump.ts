@@ -1,11 +1,5 @@
-import {
-  chunkBytesMax,
-  type Crc32c,
-  type Epoch,
-  type Millis,
-  type Offset,
-  type TransactionMarker,
-} from "@sordini/base";
+import { chunkBytesMax, type Crc32c, type Epoch, type Millis, type Offset } from "@sordini/base";
+import type { TransactionMarker } from "@sordini/model";
 import {
   batchOverheadBytes,
   type CompressionCodec,

@@ -1,4 +1,5 @@
-import { deadLetterHeaders, itemsPerTickMax } from "@sordini/base";
+import { itemsPerTickMax } from "@sordini/base";
+import { deadLetterHeaders } from "@sordini/model";
 import {
   deadLetterOf,
   type OnDelivery,

@@ -1,4 +1,4 @@
-import type { TransactionResult } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import { Client } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
 import type { Adapter } from "../adapter.ts";

@@ -1,4 +1,4 @@
-import type { TransactionResult } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { baseTimeMs, batch, type TestRecord } from "./batches.ts";
 import {

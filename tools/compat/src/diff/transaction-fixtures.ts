@@ -1,4 +1,5 @@
-import { errorName, type TransactionResult, type TransactionVersion } from "@sordini/base";
+import { errorName } from "@sordini/base";
+import type { TransactionResult, TransactionVersion } from "@sordini/model";
 import { attributesAtByte, transactionalBit } from "@sordini/records";
 import { apis } from "@sordini/wire";
 import { batch } from "./batches.ts";

@@ -1,6 +1,6 @@
 // What the checks of `npm run task compat:schemas` need from a client of the schema registry.
 
-import type { CompatibilityLevel, RegistryMode } from "@sordini/base/schemas";
+import type { CompatibilityLevel, RegistryMode } from "@sordini/model/schemas";
 import type { ClusterUser } from "@sordini/testing";
 import type { Example, Value, Version } from "./examples.ts";
 

@@ -1,4 +1,4 @@
-import type { SchemaType } from "@sordini/base/schemas";
+import type { SchemaType } from "@sordini/model/schemas";
 
 /** A value as JSON. A field named `id` is a 64-bit integer, which is written as a string here. */
 export type Value = Readonly<Record<string, unknown>>;

@@ -12,7 +12,7 @@
 // The server itself was not run, and json-sKema, which loads drafts 2019-09 and 2020-12, had the
 // version 0.29 instead of 0.30. `npm run task compat:schemas` checks each verdict again.
 import { readFileSync } from "node:fs";
-import { type ResolvedSchema, type SchemaType, schemaTypes } from "@sordini/base/schemas";
+import { type ResolvedSchema, type SchemaType, schemaTypes } from "@sordini/model/schemas";
 
 export interface VerdictRow {
   readonly text: string;

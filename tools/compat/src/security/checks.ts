@@ -1,4 +1,4 @@
-import { saslMechanisms } from "@sordini/base";
+import { saslMechanisms } from "@sordini/model";
 import type { Admin } from "@sordini/client";
 import {
   type Adapter,

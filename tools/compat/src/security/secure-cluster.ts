@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type SaslMechanism, saslMechanisms } from "@sordini/base";
+import { type SaslMechanism, saslMechanisms } from "@sordini/model";
 import { Client } from "@sordini/client";
 import { freePorts, startCluster } from "@sordini/testing";
 import type { PasswordLogin, Security } from "../adapter.ts";

@@ -7,7 +7,7 @@ import {
   randomUuid,
   type Uuid,
 } from "@sordini/base";
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import { decodeMessage } from "@sordini/controller";
 import type { Controller } from "@sordini/controller";
 import { type AclSettings, type Broker, offsetsTopic, type PipelineOptions } from "@sordini/broker";

@@ -1,7 +1,6 @@
 import {
   type ControllerAddress,
   crc32c,
-  EventLog,
   failure,
   type Failure,
   isFailure,
@@ -11,6 +10,7 @@ import {
   randomUuid,
   type Uuid,
 } from "@sordini/base";
+import { EventLog } from "@sordini/model";
 import { Broker, type BrokerOptions, logConfigOf, type PipelineOptions } from "@sordini/broker";
 import {
   type BrokerProbe,

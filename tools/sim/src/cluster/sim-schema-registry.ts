@@ -1,5 +1,5 @@
 import { failure } from "@sordini/base";
-import type { SchemaChecker } from "@sordini/base/schemas";
+import type { SchemaChecker } from "@sordini/model/schemas";
 import type { OpenSchemaRegistry } from "@sordini/broker";
 import { createSchemaRegistry } from "@sordini/broker/schemas";
 import { nodeCompression } from "@sordini/compression";

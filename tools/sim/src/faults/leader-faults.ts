@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
 import {
   partitionOf,

@@ -1,14 +1,13 @@
 import {
   assert,
   type ControllerAddress,
-  type EventPage,
-  type EventQuery,
   failure,
   type Failure,
   isFailure,
   type Millis,
   type NodeId,
 } from "@sordini/base";
+import type { EventPage, EventQuery } from "@sordini/model";
 import type {
   CallerEvents,
   CallerStream,

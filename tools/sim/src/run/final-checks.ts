@@ -1,4 +1,4 @@
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import {
   partitionOf,
   type PartitionRef,

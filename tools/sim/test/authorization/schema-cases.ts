@@ -1,4 +1,4 @@
-import type { RegistryLeaderOperation } from "@sordini/base/schemas";
+import type { RegistryLeaderOperation } from "@sordini/model/schemas";
 import { type RequestOf, schemaRegistryService } from "@sordini/rpc";
 import {
   type Case,

@@ -1,4 +1,5 @@
-import { crc32c, type TransactionResult } from "@sordini/base";
+import { crc32c } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import { BatchBuilder, buildMarkerBatch, stampBatch } from "@sordini/records";
 import { expect, test } from "vitest";
 import type { NodeView } from "../../src/checkers/cluster-view.ts";

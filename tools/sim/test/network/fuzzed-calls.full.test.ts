@@ -1,6 +1,6 @@
 import type { Broker } from "@sordini/broker";
 import { anonymousPrincipal } from "@sordini/base";
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import {
   aclHandlers,
   brokerAdminHandlers,

@@ -1,4 +1,4 @@
-import { compatibilityLevels, registryModes, schemaTypes } from "@sordini/base/schemas";
+import { compatibilityLevels, registryModes, schemaTypes } from "@sordini/model/schemas";
 import { operations } from "@sordini/broker";
 import * as fc from "fast-check";
 

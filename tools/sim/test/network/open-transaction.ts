@@ -1,10 +1,5 @@
-import {
-  anonymousPrincipal,
-  type Failure,
-  isFailure,
-  type NodeId,
-  type ProducerIdentity,
-} from "@sordini/base";
+import { anonymousPrincipal, type Failure, isFailure, type NodeId } from "@sordini/base";
+import type { ProducerIdentity } from "@sordini/model";
 import type { BrokerApi } from "@sordini/broker";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";

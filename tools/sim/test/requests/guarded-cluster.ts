@@ -1,4 +1,5 @@
-import { type AuditEvent, assert, crc32c, errorName } from "@sordini/base";
+import { assert, crc32c, errorName } from "@sordini/base";
+import type { AuditEvent } from "@sordini/model";
 import type { Action, Authorizer, Broker, Caller, CompletedRequest } from "@sordini/broker";
 import {
   aclHandlers,

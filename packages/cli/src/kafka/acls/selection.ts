@@ -1,4 +1,4 @@
-import { operationsByType, type ResourceType, roles } from "@sordini/base/acls";
+import { operationsByType, type ResourceType, roles } from "@sordini/model/acls";
 import type { Acl, AclFilter, AclOperation } from "@sordini/client";
 import { type Options, repeated, text, toggle, UsageError } from "../flags.ts";
 

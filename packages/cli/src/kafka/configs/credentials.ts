@@ -5,7 +5,7 @@ import {
   scramIterationsMin,
   type ScramMechanism,
   scramMechanisms,
-} from "@sordini/base";
+} from "@sordini/model";
 import type { Admin } from "@sordini/client";
 import { randomSalt, saltPassword } from "@sordini/security/sasl-client";
 import { apis } from "@sordini/wire";

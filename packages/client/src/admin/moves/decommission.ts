@@ -1,4 +1,4 @@
-import { isDown } from "@sordini/base/health";
+import { isDown } from "@sordini/model/health";
 import { SordiniError } from "../../errors.ts";
 import { checkTypes } from "../../options.ts";
 import type { BrokerDescription, QuorumDescription, QuorumReplica } from "../../types/admin.ts";

@@ -1,4 +1,4 @@
-import { findMissingVoter, findReplacedVoters, isDown, isLagging } from "@sordini/base/health";
+import { findMissingVoter, findReplacedVoters, isDown, isLagging } from "@sordini/model/health";
 import type {
   ConfigResource,
   LogDirDescription,

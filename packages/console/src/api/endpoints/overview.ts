@@ -1,5 +1,5 @@
 import { formatEndpoint } from "@sordini/base";
-import { isInternalTopic } from "@sordini/base/internal-topics";
+import { isInternalTopic } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import { query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";

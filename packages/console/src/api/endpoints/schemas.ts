@@ -1,4 +1,4 @@
-import { compatibilityLevels, registryModes, schemaTypes } from "@sordini/base/schemas";
+import { compatibilityLevels, registryModes, schemaTypes } from "@sordini/model/schemas";
 import { type SchemaRegistry, SordiniError } from "@sordini/client";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";

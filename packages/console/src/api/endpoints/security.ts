@@ -1,4 +1,4 @@
-import { operationsByType } from "@sordini/base/acls";
+import { operationsByType } from "@sordini/model/acls";
 import { SordiniError } from "@sordini/client";
 import * as v from "valibot";
 import { change, query } from "../endpoint.ts";

@@ -1,7 +1,7 @@
 // Confluent's registry compares how two schemas are written, not the values that they accept. To
 // it, each subschema has one kind. Keywords of several kinds form an implicit `allOf`, and a list
 // of types forms an implicit `anyOf`.
-import type { ResolvedSchema } from "@sordini/base/schemas";
+import type { ResolvedSchema } from "@sordini/model/schemas";
 import { Documents, type Source } from "../documents.ts";
 import { upgradeKeywords } from "../drafts.ts";
 import { isRecord } from "../keywords.ts";

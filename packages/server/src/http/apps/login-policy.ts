@@ -1,4 +1,4 @@
-import { saslMechanisms, usesSasl } from "@sordini/base";
+import { saslMechanisms, usesSasl } from "@sordini/model";
 import { parseList } from "@sordini/configs";
 import type { HttpAuthentication, HttpConfig } from "../../config/http.ts";
 import { requiresAuthentication } from "../../config/listener-security.ts";

@@ -1,4 +1,5 @@
-import { anonymousPrincipal, assert, type AuditSink, type LogSink } from "@sordini/base";
+import { anonymousPrincipal, assert, type LogSink } from "@sordini/base";
+import type { AuditSink } from "@sordini/model";
 import type { HttpAuthentication, HttpConfig } from "../../config/http.ts";
 import type { ServerConfig } from "../../config/server-config.ts";
 import { systemClock } from "../../ports/time.ts";

@@ -1,4 +1,4 @@
-import type { TransactionResult } from "@sordini/base";
+import type { TransactionResult } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { createTopic } from "../fixtures.ts";
 import type { Scenario, Session } from "../session.ts";

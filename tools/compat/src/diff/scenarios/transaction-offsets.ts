@@ -1,4 +1,4 @@
-import type { TransactionVersion } from "@sordini/base";
+import type { TransactionVersion } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import {
   awaitMetadata,

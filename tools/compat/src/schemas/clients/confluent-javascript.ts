@@ -1,4 +1,4 @@
-import type { SchemaReference, SchemaType } from "@sordini/base/schemas";
+import type { SchemaReference, SchemaType } from "@sordini/model/schemas";
 import type {
   Administration,
   Connection,

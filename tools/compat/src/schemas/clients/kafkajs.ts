@@ -1,4 +1,4 @@
-import type { SchemaReference, SchemaType } from "@sordini/base/schemas";
+import type { SchemaReference, SchemaType } from "@sordini/model/schemas";
 import type { Connection, SchemaAdapter, SchemaClient } from "../adapter.ts";
 import { type Example, lastVersionOf } from "../examples.ts";
 import { bigintOption, httpsAgentOf, installNpmPackage } from "./npm.ts";

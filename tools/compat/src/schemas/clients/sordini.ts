@@ -1,5 +1,5 @@
 import type { ErrorName } from "@sordini/base";
-import { registryErrorCode } from "@sordini/base/schemas";
+import { registryErrorCode } from "@sordini/model/schemas";
 import {
   AuthenticationError,
   type SchemaRegistry,

@@ -3,7 +3,7 @@ import type {
   SchemaMetadata,
   SchemaReference,
   SubjectVersion,
-} from "@sordini/base/schemas";
+} from "@sordini/model/schemas";
 
 // A naive model of the schema registry. It shares no code with the registry.
 

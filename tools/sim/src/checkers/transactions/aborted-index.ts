@@ -1,4 +1,5 @@
-import type { AbortedTransaction, Offset } from "@sordini/base";
+import type { Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
 import type { ReplicaView } from "@sordini/broker";
 import { LogClosedError } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";

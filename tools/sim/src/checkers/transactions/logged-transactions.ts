@@ -1,4 +1,4 @@
-import type { AbortedTransaction, TransactionResult } from "@sordini/base";
+import type { AbortedTransaction, TransactionResult } from "@sordini/model";
 import { iterateBatches, type LocatedBatch, readMarker } from "@sordini/records";
 
 /** A batch of records, and what became of it. A batch outside any transaction has committed. */

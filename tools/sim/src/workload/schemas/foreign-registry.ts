@@ -1,5 +1,5 @@
 import { crc32c } from "@sordini/base";
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import { nodeCompression } from "@sordini/compression";
 import { BatchBuilder } from "@sordini/records";
 import { callerNamed, type ClusterClient } from "../cluster-client.ts";

@@ -1,4 +1,4 @@
-import type { CompatibilityLevel, SubjectVersion } from "@sordini/base/schemas";
+import type { CompatibilityLevel, SubjectVersion } from "@sordini/model/schemas";
 import type { ErrorCode, SchemaRegistry } from "@sordini/client";
 import {
   type Content,

@@ -1,4 +1,4 @@
-import { compatibilityLevels } from "@sordini/base/schemas";
+import { compatibilityLevels } from "@sordini/model/schemas";
 import { type SchemaRegistry, SordiniError } from "@sordini/client";
 import { Chance } from "../../chance.ts";
 import type { RegistryHistory } from "../../checkers/schemas/registry-history.ts";

@@ -1,4 +1,4 @@
-import { schemasTopic } from "@sordini/base/schemas";
+import { schemasTopic } from "@sordini/model/schemas";
 import { brokersOf, configsOf, isLive, type PartitionState, topicByName } from "@sordini/metadata";
 import { RegistryHistory } from "../../checkers/schemas/registry-history.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import { anonymousPrincipal, type Rng, scramIterationsMin } from "@sordini/base";
+import { anonymousPrincipal, type Rng } from "@sordini/base";
+import { scramIterationsMin } from "@sordini/model";
 import { type Acl, type NewCredential, newCredential } from "@sordini/metadata";
 import { type SaslCrypto, scramCredentialOf } from "@sordini/security/sasl-client";
 

@@ -1,4 +1,5 @@
-import { anonymousPrincipal, type AuditEvent, type Millis, type Offset } from "@sordini/base";
+import { anonymousPrincipal, type Millis, type Offset } from "@sordini/base";
+import type { AuditEvent } from "@sordini/model";
 import type { Broker, CompletedRequest } from "@sordini/broker";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { checkDenied, checkServed } from "../../checkers/security/access-rules.ts";

@@ -5,10 +5,8 @@ import {
   isRetriable,
   type Millis,
   type Offset,
-  type ProducerIdentity,
-  type TransactionResult,
-  type TransactionVersion,
 } from "@sordini/base";
+import type { ProducerIdentity, TransactionResult, TransactionVersion } from "@sordini/model";
 import { nodeCompression } from "@sordini/compression";
 import { BatchBuilder } from "@sordini/records";
 import { apis, zeroUuid } from "@sordini/wire";

@@ -1,4 +1,5 @@
-import type { Millis, TransactionVersion } from "@sordini/base";
+import type { Millis } from "@sordini/base";
+import type { TransactionVersion } from "@sordini/model";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { KafkaClient } from "./kafka-client.ts";

@@ -1,4 +1,4 @@
-import type { ResolvedSchema, SchemaType } from "@sordini/base/schemas";
+import type { ResolvedSchema, SchemaType } from "@sordini/model/schemas";
 import { loadFormat, type SchemaCodec, type SchemaFormat, withoutDeadline } from "@sordini/schemas";
 
 /** A schema's id, or its guid. */

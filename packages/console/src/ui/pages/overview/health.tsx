@@ -1,4 +1,4 @@
-import type { FindingCode } from "@sordini/base/health";
+import type { FindingCode } from "@sordini/model/health";
 import type { ClusterHealth, HealthFinding } from "@sordini/client";
 import { useQuery } from "../../client/hooks.ts";
 import {

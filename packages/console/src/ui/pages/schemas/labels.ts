@@ -1,4 +1,4 @@
-import type { CompatibilityLevel, RegistryMode, SchemaType } from "@sordini/base/schemas";
+import type { CompatibilityLevel, RegistryMode, SchemaType } from "@sordini/model/schemas";
 
 export const typeLabels: Readonly<Record<SchemaType, string>> = {
   AVRO: "Avro",

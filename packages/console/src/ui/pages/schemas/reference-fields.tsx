@@ -1,4 +1,4 @@
-import type { SchemaReference } from "@sordini/base/schemas";
+import type { SchemaReference } from "@sordini/model/schemas";
 import { Plus, X } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { Button, TextField, Toolbar } from "../../components/index.ts";

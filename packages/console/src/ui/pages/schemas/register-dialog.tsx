@@ -1,4 +1,4 @@
-import { formatSchema, type Schema, type SchemaType, schemaTypes } from "@sordini/base/schemas";
+import { formatSchema, type Schema, type SchemaType, schemaTypes } from "@sordini/model/schemas";
 import { useState } from "preact/hooks";
 import type { Input, Output } from "../../client/calls.ts";
 import { type Query, useQuery } from "../../client/hooks.ts";

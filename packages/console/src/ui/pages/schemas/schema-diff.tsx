@@ -1,4 +1,4 @@
-import { formatSchemaForDiff, type SchemaVersion } from "@sordini/base/schemas";
+import { formatSchemaForDiff, type SchemaVersion } from "@sordini/model/schemas";
 import { structuredPatch } from "diff";
 import { useMemo } from "preact/hooks";
 import { CodeBlock, Notice } from "../../components/index.ts";

@@ -1,4 +1,4 @@
-import type { CompatibilityLevel, RegistryMode } from "@sordini/base/schemas";
+import type { CompatibilityLevel, RegistryMode } from "@sordini/model/schemas";
 import { Pencil } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";

@@ -1,4 +1,4 @@
-import { formatSchema, type SubjectVersion } from "@sordini/base/schemas";
+import { formatSchema, type SubjectVersion } from "@sordini/model/schemas";
 import { Plus, Trash2 } from "lucide-preact";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";

@@ -1,4 +1,4 @@
-import { operationsByType, type ResourceOperation, toPrincipal } from "@sordini/base/acls";
+import { operationsByType, type ResourceOperation, toPrincipal } from "@sordini/model/acls";
 import type { AclDecision } from "@sordini/client";
 import { useState } from "preact/hooks";
 import type { Input } from "../../client/calls.ts";

@@ -1,4 +1,4 @@
-import { type ResourceOperation, type ResourceType, roles, toPrincipal } from "@sordini/base/acls";
+import { type ResourceOperation, type ResourceType, roles, toPrincipal } from "@sordini/model/acls";
 import type { Acl } from "@sordini/client";
 import { type CliCommand, cli } from "../../text/cli.ts";
 import { clusterName, resourceFlag } from "./resources.tsx";

@@ -1,4 +1,4 @@
-import { operationsByType } from "@sordini/base/acls";
+import { operationsByType } from "@sordini/model/acls";
 import type { Acl } from "@sordini/client";
 import { Plus, Shield, ShieldOff, Trash2 } from "lucide-preact";
 import { useState } from "preact/hooks";

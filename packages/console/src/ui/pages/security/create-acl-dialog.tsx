@@ -1,4 +1,4 @@
-import { operationsByType } from "@sordini/base/acls";
+import { operationsByType } from "@sordini/model/acls";
 import { useState } from "preact/hooks";
 import {
   ChangeDialog,

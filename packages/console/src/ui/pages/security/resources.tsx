@@ -1,4 +1,4 @@
-import { operationsByType, type ResourceType } from "@sordini/base/acls";
+import { operationsByType, type ResourceType } from "@sordini/model/acls";
 import type { Acl, AclResourceType } from "@sordini/client";
 import { SelectField } from "../../components/index.ts";
 import type { CliFlags } from "../../text/cli.ts";

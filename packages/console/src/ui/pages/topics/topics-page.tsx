@@ -1,6 +1,6 @@
 import { Layers, Plus, Star } from "lucide-preact";
 import { useState } from "preact/hooks";
-import { isInternalTopic } from "@sordini/base/internal-topics";
+import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {

@@ -1,6 +1,12 @@
-import type { Clock, LogSink, Timer, Timers } from "../ports.ts";
-import { bounded } from "../quoted.ts";
-import type { Millis, NodeId } from "../types.ts";
+import {
+  type Clock,
+  type LogSink,
+  type Timer,
+  type Timers,
+  bounded,
+  type Millis,
+  type NodeId,
+} from "@sordini/base";
 import { type ClusterEvent, type EventSink, eventTypes } from "./event.ts";
 import { type EventPage, type EventQuery, RecentEvents } from "./recent-events.ts";
 import { Burst, type Summary, subjectKeyOf } from "./summary.ts";

@@ -1,5 +1,4 @@
-import { counted } from "../counted.ts";
-import type { NodeId } from "../types.ts";
+import { counted, type NodeId } from "@sordini/base";
 import type { BrokerFacts, ClusterFacts, PartitionGroup, Sample } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { listed, merged, nodes, verb } from "./wording.ts";

@@ -1,5 +1,4 @@
-import { Fifo } from "../fifo.ts";
-import type { Millis } from "../types.ts";
+import { Fifo, type Millis } from "@sordini/base";
 import type { EventType, RecordedEvent } from "./event.ts";
 
 /** A node keeps this many events of each type, so that a frequent type cannot evict a rare one. */

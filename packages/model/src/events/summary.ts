@@ -1,4 +1,4 @@
-import { bounded, quoted } from "../quoted.ts";
+import { bounded, quoted } from "@sordini/base";
 import {
   type ClusterEvent,
   type EventSubject,

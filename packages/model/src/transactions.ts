@@ -1,5 +1,5 @@
 import type { ProducerIdentity } from "./producers.ts";
-import type { Offset } from "./types.ts";
+import type { Offset } from "@sordini/base";
 
 /**
  * The protocol that a transactional producer speaks (KIP-890). In version 1 the producer adds each

@@ -1,4 +1,4 @@
-// "@sordini/base/health" holds the rules of `cluster health` and `broker can-stop`. They are pure
+// "@sordini/model/health" holds the rules of `cluster health` and `broker can-stop`. They are pure
 // functions in this package, because both the SDK and a broker may import it (docs/adr/0053).
 
 export * from "./assess-health.ts";

@@ -1,4 +1,4 @@
-import type { NodeId } from "../types.ts";
+import type { NodeId } from "@sordini/base";
 import type { BrokerFacts, MetadataSource, QuorumFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import {

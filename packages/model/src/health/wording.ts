@@ -1,4 +1,4 @@
-import type { NodeId } from "../types.ts";
+import type { NodeId } from "@sordini/base";
 import type { Sample } from "./facts.ts";
 
 /** How many items a message names before it only counts the rest. */

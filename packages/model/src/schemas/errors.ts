@@ -1,4 +1,4 @@
-import { type ErrorName, errorCode } from "../errors.ts";
+import { type ErrorName, errorCode } from "@sordini/base";
 
 /** Kafka's codes are below this number, and the codes of the schema registry are not. */
 const registryCodeMin = 400;

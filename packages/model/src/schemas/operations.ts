@@ -1,4 +1,4 @@
-import type { NodeId } from "../types.ts";
+import type { NodeId } from "@sordini/base";
 import type { SubjectOptionChanges, SubjectOptions } from "./config.ts";
 import type {
   CompatibilityLevel,

@@ -1,4 +1,4 @@
-import type { Failure } from "../errors.ts";
+import type { Failure } from "@sordini/base";
 import type { SchemaMetadata } from "./config.ts";
 
 export const schemaTypes = ["AVRO", "JSON", "PROTOBUF"] as const;

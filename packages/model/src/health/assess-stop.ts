@@ -1,5 +1,4 @@
-import { counted } from "../counted.ts";
-import type { NodeId } from "../types.ts";
+import { counted, type NodeId } from "@sordini/base";
 import type { BrokerFacts, ClusterFacts, PartitionGroup, QuorumFacts, Sample } from "./facts.ts";
 import { isDown, isLagging, majorityOf } from "./voters.ts";
 import { listed, merged, nodes, sampleOf, sentence } from "./wording.ts";

@@ -1,8 +1,5 @@
 // These are the security types that the pure packages share with the listeners and the SDK.
 
-/** The principal of a client that has not authenticated, as Kafka names it. */
-export const anonymousPrincipal = "User:ANONYMOUS";
-
 export const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
 export type SecurityProtocol = (typeof securityProtocols)[number];
 

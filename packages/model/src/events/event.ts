@@ -1,4 +1,4 @@
-import type { Millis, NodeId } from "../types.ts";
+import type { Millis, NodeId } from "@sordini/base";
 
 interface EventTypeRow {
   readonly level: "info" | "warn";

@@ -1,4 +1,4 @@
-import type { Millis, NodeId, Offset } from "../types.ts";
+import type { Millis, NodeId, Offset } from "@sordini/base";
 
 /** What could be learned about a cluster. The rules never treat a missing fact as a good one. */
 export interface ClusterFacts {
