@@ -108,7 +108,7 @@ describe("commands that the shipped sources mention", () => {
 test("source files that the contributor documentation mentions exist", () => {
   const documents = [
     "ARCHITECTURE.md",
-    "docs/non-obvious.md",
+    "docs/{code-tour,non-obvious}.md",
     "docs/adr/*.md",
     "{packages,tools}/*/README.md",
   ];
