@@ -82,8 +82,12 @@ export const bufferBytesDefault = 32 << 20;
 export const deliveryTimeoutMsDefault = 120_000;
 /** The maximum uncompressed size of a multi-record batch, and of a multi-batch request. */
 export const batchBytesMax = 32 << 20;
-/** Batches of one partition per request. Brokers allow 1,024. */
-export const batchesPerRequestMax = 256;
+/** The Produce requests in flight on a connection to Sordini, which serves them concurrently. */
+export const concurrentProduceRequestsMax = 64;
+/** Kafka serves one request at a time, so a larger window would only make batches smaller. */
+export const serialProduceRequestsMax = 5;
+/** How long a partition may delay the responses for others before it changes connections. */
+export const slowPartitionMs = 1_000;
 /** Idle batch buffers that are kept for reuse. */
 export const spareBuildersMax = 32;
 /** How often the sender checks for expired batches and silent leaders. */

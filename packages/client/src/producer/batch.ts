@@ -1,4 +1,5 @@
 import { assert } from "@sordini/base";
+import type { ProducerStamp } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
 import type { OnDelivery, RecordMetadata } from "../types/producer.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -22,15 +23,12 @@ export class Batch {
   bufferedBytes = 0;
   /** The encoded batch. Null until the batch is closed and compressed. */
   bytes: Uint8Array | null = null;
-  /** Whether the batch has its sequence number, which a retry must not change. */
-  isSealed = false;
-  /** The sequence number of the first record, once the batch is sealed. */
-  baseSequence = 0;
-  /**
-   * The batches that were sent together with this one, if the outcome of that request is unknown.
-   * The leader only detects the duplicates if the retry contains the same batches.
-   */
-  sentWith: readonly Batch[] | null = null;
+  /** The producer id, epoch and sequence number, which a retry must not change. */
+  stamp: ProducerStamp | null = null;
+  /** The stamp that has been written into `bytes`, if any. */
+  sealedWith: ProducerStamp | null = null;
+  /** Whether an earlier attempt with this stamp may have been stored. */
+  isInDoubt = false;
   /** The uncompressed batch, while the thread pool is compressing it. */
   plain: Uint8Array | null = null;
   /** One entry per record. Null marks a record that is awaited instead. */

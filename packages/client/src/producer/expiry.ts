@@ -1,4 +1,5 @@
 import { SordiniError, TimeoutError } from "../errors.ts";
+import { silentBrokerMs } from "../limits.ts";
 import type { PartitionQueue } from "./partition-queue.ts";
 
 export interface ExpiryTimes {
@@ -8,12 +9,18 @@ export interface ExpiryTimes {
 }
 
 /**
- * Fails batches that have timed out or whose topic was deleted. Skips a queue that is in flight.
+ * Fails batches that have timed out or whose topic was deleted. A batch in flight gets a little
+ * longer, because its leader responds at the deadline unless it is silent or throttles the client.
  */
 export function expireBatches(queue: PartitionQueue, times: ExpiryTimes): void {
   const { now, deliveryTimeoutMs, topicTimeoutMs } = times;
   const { unknownSinceMs, topicPartition } = queue;
-  if (queue.isInFlight) return;
+  const inFlight = queue.firstInFlight?.batch;
+  if (inFlight !== undefined) {
+    if (now - inFlight.createdMs <= deliveryTimeoutMs + silentBrokerMs) return;
+    queue.failed(queue.lastError ?? new TimeoutError("The leader has not responded"));
+    queue.requeueInFlight();
+  }
   if (unknownSinceMs !== null && now - unknownSinceMs >= topicTimeoutMs) {
     queue.failWaiting(
       () => topicGone(queue),

@@ -7,8 +7,9 @@ import {
   sealBatch,
 } from "@sordini/records";
 import { systemCrc32c } from "@sordini/compression/crc";
+import type { Leader, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
-import { batchesPerRequestMax, sequenceConfirmedMsMax } from "../limits.ts";
+import { sequenceConfirmedMsMax, slowPartitionMs } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Stuck } from "../wait-reporter.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -17,8 +18,10 @@ import { Batch, type Outcome } from "./batch.ts";
 import type { BufferSpace } from "./buffer-space.ts";
 import type { BuilderPool } from "./builder-pool.ts";
 import { encodeBatch } from "./encode-batch.ts";
+import type { ProduceFailure } from "./produce-connection.ts";
 import type { Part } from "./regroup.ts";
 import {
+  inheritSequence,
   partsOf,
   recordErrors,
   sequenceErrors,
@@ -38,22 +41,23 @@ export interface QueueContext {
   readonly onReady: () => void;
 }
 
-/** Consecutive batches of one partition that are sent in one request and share its result. */
-export interface RecordSet {
+/** One transmission of a batch to a leader. */
+export interface Attempt {
   readonly queue: PartitionQueue;
-  readonly batches: readonly Batch[];
-  readonly sizeBytes: number;
-  /** The non-retriable error that the leader returned, if any. */
-  rejection: SordiniError | null;
+  readonly batch: Batch;
+  readonly bytes: Uint8Array;
+  readonly topic: TopicInfo;
+  readonly leader: Leader;
+  readonly sentMs: Millis;
 }
 
 /**
- * The unacknowledged records of one partition: an open batch, closed batches in order, and record
- * sets in flight.
+ * The unacknowledged records of one partition: an open batch, closed batches in order, and batches
+ * in flight.
  *
- * Without idempotence only one record set may be in flight, or a later one could overtake a retry.
- * With idempotence the leader rejects gaps and detects duplicates, so after any failure all record
- * sets are requeued and resent in order. A batch with an unknown outcome never gets a new sequence
+ * Without idempotence only one batch may be in flight, or a later one could overtake a retry.
+ * With idempotence the leader rejects gaps and detects duplicates, so after any failure all
+ * batches are requeued and resent in order. A batch with an unknown outcome never gets a new sequence
  * number, because it could then be stored twice.
  */
 export class PartitionQueue {
@@ -62,7 +66,7 @@ export class PartitionQueue {
   #open: { readonly batch: Batch; readonly builder: BatchBuilder } | null = null;
   readonly #closed: Batch[] = [];
   /** In the order in which they were sent. */
-  #inFlight: RecordSet[] = [];
+  #inFlight: Attempt[] = [];
   readonly #sequence: Sequence | TransactionSequence;
   /** Whether the leader has acknowledged a batch, and so knows the current sequence. */
   #isSequenceConfirmed = false;
@@ -82,8 +86,10 @@ export class PartitionQueue {
   #stuckSinceMs: Millis | null = null;
   /** When brokers started to report that the topic does not exist. */
   unknownSinceMs: number | null = null;
-  /** Drops to 1 after a multi-batch record set is rejected, to find the offending batch. */
-  #batchesPerSetMax = batchesPerRequestMax;
+  /** Whether the leader is slow to commit batches. It changes only while none is in flight. */
+  isSlow = false;
+  /** Whether a request has named the topic without its id, and so may reach a recreated topic. */
+  wasSentByName = false;
   /** Whether the queue is on the sender's ready list. */
   isListed = false;
 
@@ -97,12 +103,12 @@ export class PartitionQueue {
     return this.#inFlight.length > 0;
   }
 
-  /** Returns false if the record set has been settled or requeued. */
-  isAwaited(recordSet: RecordSet): boolean {
-    return this.#inFlight.includes(recordSet);
+  /** Returns false if the batch has since been settled or requeued. */
+  isAwaited(attempt: Attempt): boolean {
+    return this.#inFlight.includes(attempt);
   }
 
-  get firstInFlight(): RecordSet | undefined {
+  get firstInFlight(): Attempt | undefined {
     return this.#inFlight[0];
   }
 
@@ -112,12 +118,13 @@ export class PartitionQueue {
   }
 
   /**
-   * Whether another record set may be sent. Only full batches are pipelined behind one in flight,
+   * Whether another batch may be sent. Only full batches are pipelined behind one in flight,
    * because many small batches cost more than they gain.
    */
   get canSend(): boolean {
     if (this.#inFlight.length === 0) return true;
-    return this.#isSequenceConfirmed && this.#closed.length > 0 && this.#sendableBatchCount > 0;
+    if (this.#inFlight.length >= producerBatchesMax) return false;
+    return this.#isSequenceConfirmed && this.#closed.length > 0;
   }
 
   get isEmpty(): boolean {
@@ -141,7 +148,7 @@ export class PartitionQueue {
     return sinceMs === null ? null : { target: topicPartition, sinceMs, attempts, error };
   }
 
-  /** Records that the queue is waiting for a response or for credit from its leader. */
+  /** Records that the queue is waiting for a response from its leader, or for a chance to send. */
   markWaiting(reason?: SordiniError | null): void {
     if (reason) this.lastError = reason;
     this.#stuckSinceMs ??= this.#context.clock.monotonicMs();
@@ -181,89 +188,86 @@ export class PartitionQueue {
     this.#context.builders.release(builder);
   }
 
-  /** Takes the next batches to send, up to `bytesMax` but at least one if any is ready. */
-  takeRecordSet(bytesMax: number): RecordSet | null {
+  /** Puts the next batch in flight. Returns null if it is still being compressed. */
+  takeNext(topic: TopicInfo, leader: Leader): Attempt | null {
     if (this.#closed.length === 0) this.close();
-    const batches = this.#closed.splice(0, this.#countNext(bytesMax));
-    if (batches.length === 0) return null;
-    // A leader that has expired this producer accepts any sequence number. It could refuse these
-    // batches and store the next ones, which would then be renumbered and stored again.
-    const idleMs = this.#context.clock.monotonicMs() - this.#acknowledgedAtMs;
+    const batch = this.#closed[0];
+    if (batch === undefined || batch.bytes === null) return null;
+    this.#closed.shift();
+    // A leader that has expired this producer accepts any sequence number. It could refuse this
+    // batch and store the next ones, which would then be renumbered and stored again.
+    const sentMs = this.#context.clock.monotonicMs();
+    const idleMs = sentMs - this.#acknowledgedAtMs;
     if (!this.isInFlight && idleMs > sequenceConfirmedMsMax) this.#isSequenceConfirmed = false;
-    let sizeBytes = 0;
-    for (const batch of batches) sizeBytes += this.#seal(batch);
-    const recordSet = { queue: this, batches, sizeBytes, rejection: null };
-    this.#inFlight.push(recordSet);
-    this.markWaiting();
-    return recordSet;
+    const attempt = { queue: this, batch, bytes: this.#seal(batch), topic, leader, sentMs };
+    this.#inFlight.push(attempt);
+    this.leaderEpoch = leader.epoch;
+    this.#stuckSinceMs ??= sentMs;
+    return attempt;
   }
 
-  /** Completes a stored record set. `baseOffset` is -1 if it is unknown. */
-  succeed(recordSet: RecordSet, baseOffset: number): void {
-    let offset = baseOffset;
-    this.#inFlight = this.#inFlight.filter((other) => other !== recordSet);
+  /** Completes a stored batch. `offset` is -1 if it is unknown. */
+  succeed(attempt: Attempt, offset: number): void {
+    const { batch, sentMs } = attempt;
+    const now = this.#context.clock.monotonicMs();
+    this.#inFlight = this.#inFlight.filter((other) => other !== attempt);
     this.#recovered();
     this.#isSequenceConfirmed = this.#sequence.isIdempotent;
-    this.#acknowledgedAtMs = this.#context.clock.monotonicMs();
-    if (this.isInFlight) this.#stuckSinceMs = this.#acknowledgedAtMs;
-    for (const batch of recordSet.batches) {
-      this.#settle(batch, { error: null, offset, partition: this.topicPartition.partition });
-      if (offset >= 0) offset += batch.count;
-    }
+    this.#acknowledgedAtMs = now;
+    if (this.isInFlight) this.#stuckSinceMs = now;
+    // The retry of a stored batch is quick even in a slow partition.
+    else if (!batch.isInDoubt && now - sentMs < slowPartitionMs) this.isSlow = false;
+    this.#settle(batch, { error: null, offset, partition: this.topicPartition.partition });
   }
 
   /** Moves everything in flight back to the front of the queue, in the same order. */
   requeueInFlight(): void {
     if (this.#sequence.isIdempotent) {
-      for (const { batches } of this.#inFlight) {
-        for (const batch of batches) batch.sentWith = batches;
-      }
+      for (const { batch } of this.#inFlight) batch.isInDoubt = true;
     }
     this.#isSequenceConfirmed = false;
     this.#requeue();
   }
 
   /**
-   * Returns whether a non-retriable error is final for the first record set in flight. A sequence
-   * error is not final if an earlier attempt may have been stored: this leader may be stale, and
-   * its successor may have those batches. In a transaction it is final: the abort undoes them.
+   * Returns whether an error is final. A sequence error is not final if an earlier attempt may have
+   * been stored: this leader may be stale, and its successor may have the batch. In a transaction
+   * it is final, because the abort undoes the batch.
    */
-  isFinalRejection({ batches }: RecordSet, { code }: SordiniError): boolean {
+  isFinalRejection(attempt: Attempt, { code, retriable }: SordiniError): boolean {
+    if (retriable || attempt !== this.firstInFlight) return false;
     if (this.#sequence.isTransactional) return true;
-    return !sequenceErrors.has(code) || batches[0]?.sentWith === null;
+    return !sequenceErrors.has(code) || !attempt.batch.isInDoubt;
   }
 
   /**
    * Handles a final rejection, and requeues everything in flight. A sequence error starts a new
-   * producer epoch, except in a transaction. Otherwise, several batches are retried one by one, a
-   * single batch is split if only some of its records may be at fault, and anything else fails.
+   * producer epoch, except in a transaction. Otherwise, the batch is split if only some of its
+   * records may be at fault, and fails if not.
    */
-  handleRejection({ batches }: RecordSet, error: SordiniError): void {
-    // The broker authorizes a request before it checks whether a batch is a duplicate.
-    if (isAuthorizationError(error.code) && batches[0]?.sentWith !== null) {
-      return this.#failInDoubt(error);
-    }
-    this.#requeue();
+  handleRejection({ batch }: Attempt, { error, checksDuplicatesFirst }: ProduceFailure): void {
+    // Every broker authorizes a request before it checks whether a batch is a duplicate.
+    const isConclusive = checksDuplicatesFirst && !isAuthorizationError(error.code);
+    const mayBeStored = error.code === "UNKNOWN_SERVER_ERROR" || (batch.isInDoubt && !isConclusive);
+    const isInDoubt = mayBeStored && this.#sequence.isIdempotent;
+    const parts = recordErrors.has(error.code) ? partsOf(batch) : [];
+    const reason = batch.count === 1 ? withSizeAdvice(error) : error;
+    if (isInDoubt) this.requeueInFlight();
+    else this.#requeue();
     this.#recovered();
+    if (isInDoubt && parts.length === 0) return this.#failInDoubt(reason);
     if (sequenceErrors.has(error.code) && !this.#sequence.isTransactional) {
       // The leader lacks acknowledged batches, or another producer is using this id.
       if (error.code === "INVALID_PRODUCER_EPOCH") this.#sequence.discardProducerId();
       this.#isSequenceConfirmed = false;
       return this.#renumber();
     }
-    if (batches.length > 1) {
-      this.#batchesPerSetMax = 1;
-      const isPartlyStored = error.code === "DUPLICATE_SEQUENCE_NUMBER";
-      for (const batch of batches) batch.sentWith = isPartlyStored ? [batch] : null;
-      return;
-    }
-    const batch = this.#closed.shift() as Batch;
-    const parts = recordErrors.has(error.code) ? partsOf(batch) : [];
+    this.#closed.shift();
     this.#closed.unshift(...parts.map((part) => part.batch));
     for (const part of parts) this.#encode(part.batch, part.builder);
-    this.#renumber(batch.baseSequence);
-    if (parts.length > 0) return;
-    this.#settle(batch, { error: batch.count === 1 ? withSizeAdvice(error) : error, offset: -1 });
+    if (isInDoubt) inheritSequence(batch, parts);
+    else this.#renumber(batch.stamp?.baseSequence);
+    if (parts.length === 0) this.#settle(batch, { error: reason, offset: -1 });
   }
 
   /**
@@ -275,14 +279,13 @@ export class PartitionQueue {
     const first = this.#closed[0] ?? this.#open?.batch;
     if (first === undefined || !isDue(first)) return;
     if (this.#closed.length === 0) this.close();
-    const isLost = first.sentWith !== null;
-    const isSealed = first.isSealed;
+    const { isInDoubt: isLost, stamp } = first;
     for (let next = this.#closed[0]; next !== undefined; next = this.#closed[0]) {
-      if (!isDue(next) && !(isLost && next.sentWith !== null)) break;
+      if (!isDue(next) && !(isLost && next.isInDoubt)) break;
       this.#closed.shift();
       this.#settle(next, { error: error(), offset: -1 });
     }
-    if (isSealed) this.#renumber(first.baseSequence);
+    if (stamp !== null) this.#renumber(stamp.baseSequence);
     if (this.#closed.length === 0) this.failWaiting(error, isDue);
   }
 
@@ -298,7 +301,7 @@ export class PartitionQueue {
   /** Returns all unsettled batches in order. */
   unsettled(): readonly Batch[] {
     const open = this.#open === null ? [] : [this.#open.batch];
-    return [...this.#inFlight.flatMap(({ batches }) => batches), ...this.#closed, ...open];
+    return [...this.#inFlight.map(({ batch }) => batch), ...this.#closed, ...open];
   }
 
   /** Resets the leader and sequence state after the topic was recreated. */
@@ -307,13 +310,14 @@ export class PartitionQueue {
     this.retryAtMs = 0;
     this.unknownSinceMs = null;
     this.#isSequenceConfirmed = false;
-    this.#renumber();
+    if (!this.wasSentByName) this.#renumber();
   }
 
-  /** Closes, removes and returns all batches. Nothing may be in flight. */
-  takeAll(): readonly Batch[] {
+  /** Removes and returns all batches, or those without a sequence. Nothing may be in flight. */
+  takeBatches(which: "all" | "unnumbered"): readonly Batch[] {
     this.close();
-    const batches = this.#closed.splice(0);
+    const lastKept = which === "all" ? -1 : this.#closed.findLastIndex(({ stamp }) => stamp);
+    const batches = this.#closed.splice(lastKept + 1);
     for (const { bufferedBytes } of batches) this.bufferedBytes -= bufferedBytes;
     return batches;
   }
@@ -332,12 +336,10 @@ export class PartitionQueue {
    * is definite, because the abort undoes them.
    */
   #failInDoubt(denial: SordiniError): void {
-    this.requeueInFlight();
     this.failWaiting(
       () => (this.#sequence.isTransactional ? denial : unknownOutcomeError(denial)),
-      ({ sentWith }) => sentWith !== null,
+      ({ isInDoubt }) => isInDoubt,
     );
-    this.#recovered();
   }
 
   #begin(): { readonly batch: Batch; readonly builder: BatchBuilder } {
@@ -417,48 +419,22 @@ export class PartitionQueue {
     batch.settle(outcome);
   }
 
-  /** How many more batches may be sent now. None may follow a rejected record set. */
-  get #sendableBatchCount(): number {
-    if (!this.#sequence.isIdempotent) return this.#batchesPerSetMax;
-    let count = 0;
-    for (const { batches, rejection } of this.#inFlight) {
-      if (rejection !== null) return 0;
-      count += batches.length;
-    }
-    return Math.min(this.#batchesPerSetMax, producerBatchesMax - count);
-  }
-
-  #countNext(bytesMax: number): number {
-    const resent = this.#closed[0]?.sentWith ?? null;
-    if (resent !== null) return resent.length;
-    const countMax = this.#sendableBatchCount;
-    let count = 0;
-    let sizeBytes = 0;
-    for (const { bytes } of this.#closed) {
-      if (bytes === null || count >= countMax) break;
-      if (count > 0 && sizeBytes + bytes.length > bytesMax) break;
-      sizeBytes += bytes.length;
-      count++;
-    }
-    return count;
-  }
-
-  /** Assigns the batch its sequence number on the first send, and returns its size. */
-  #seal(batch: Batch): number {
+  /** Assigns the batch its sequence number on the first send, and returns its bytes. */
+  #seal(batch: Batch): Uint8Array {
     const bytes = batch.bytes as Uint8Array;
-    if (!batch.isSealed) {
-      const stamp = this.#sequence.take(batch.count);
-      sealBatch(bytes, { stamp, crc32c: systemCrc32c });
-      batch.isSealed = true;
-      batch.baseSequence = stamp.baseSequence;
-      // Each transaction begins a sequence that the leader does not know yet.
-      if (stamp.isTransactional && stamp.baseSequence === 0) this.#isSequenceConfirmed = false;
-    }
-    return bytes.length;
+    const stamp = (batch.stamp ??= this.#sequence.take(batch.count));
+    if (stamp === batch.sealedWith) return bytes;
+    // A socket may still be sending the bytes with their previous sequence number.
+    batch.bytes = batch.sealedWith === null ? bytes : new Uint8Array(bytes);
+    sealBatch(batch.bytes, { stamp, crc32c: systemCrc32c });
+    batch.sealedWith = stamp;
+    // A new epoch begins a sequence that the leader does not know yet.
+    if (stamp.isTransactional && stamp.baseSequence === 0) this.#isSequenceConfirmed = false;
+    return batch.bytes;
   }
 
   #requeue(): void {
-    this.#closed.unshift(...this.#inFlight.flatMap(({ batches }) => batches));
+    this.#closed.unshift(...this.#inFlight.map(({ batch }) => batch));
     this.#inFlight = [];
   }
 
@@ -470,8 +446,8 @@ export class PartitionQueue {
     if (this.#sequence.isTransactional) this.#sequence.rewind(firstUnstored);
     else if (!this.#sequence.beginEpoch()) this.#isSequenceConfirmed = false;
     for (const batch of this.#closed) {
-      batch.isSealed = false;
-      batch.sentWith = null;
+      batch.stamp = null;
+      batch.isInDoubt = false;
     }
   }
 
@@ -481,6 +457,5 @@ export class PartitionQueue {
     this.lastError = null;
     this.retryAtMs = 0;
     this.unknownSinceMs = null;
-    if (this.#closed.length === 0) this.#batchesPerSetMax = batchesPerRequestMax;
   }
 }

@@ -1,8 +1,7 @@
-import { assert } from "@sordini/base";
-import { clientService } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
 import type { Brokers } from "../cluster/brokers.ts";
 import { errorOf, type SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
+import { attemptTimeoutMsMax, transactionTimeoutMsDefault } from "../limits.ts";
 import { faultOf, type Guard } from "../runtime/guard.ts";
 
 export interface ProducerIdManagerOptions {
@@ -57,17 +56,16 @@ export class ProducerIdManager {
   }
 
   async #fetchId(): Promise<number> {
-    const { producer } = await this.#options.brokers.call(
-      clientService.initProducer,
-      {},
+    const { producerId } = await this.#options.brokers.request(
+      apis.initProducerId,
+      { transactionalId: null, transactionTimeoutMs: transactionTimeoutMsDefault },
       {
         timeoutMs: attemptTimeoutMsMax,
         attemptMs: attemptTimeoutMsMax,
         errorIn: (response) =>
-          response.producer === null ? errorOf(response.errorCode, response.errorMessage) : null,
+          response.errorCode !== 0 ? errorOf(response.errorCode, response.errorMessage) : null,
       },
     );
-    assert(producer !== null, "A successful InitProducer response has a producer id");
-    return producer.producerId;
+    return producerId;
   }
 }

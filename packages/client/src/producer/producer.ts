@@ -62,6 +62,7 @@ export interface ProducerContext {
   /** Set if every record belongs to a transaction. `producer` returns the open one's identity. */
   readonly transactions?: {
     readonly transactionalId: string;
+    readonly version: 2;
     readonly producer: () => ProducerIdentity;
   };
   readonly onClosed: (producer: RecordProducer, reason: SordiniError) => void;
@@ -108,7 +109,6 @@ export class RecordProducer implements Producer {
       guard,
       waits: this.#waits,
       producerIds: this.#producerIds,
-      transactionalId: transactions?.transactionalId ?? "",
       topicOf: (name) => this.#infoOf(name),
     });
     this.#queueContext = {

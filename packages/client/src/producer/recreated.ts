@@ -8,8 +8,9 @@ import type { TopicWriter } from "./topic-writer.ts";
 
 /**
  * Moves all unacknowledged records, in order, to a topic that was recreated under the same name.
- * This includes records in flight. They cannot be duplicated, because requests identify the topic
- * by id, so an earlier attempt can only have reached the deleted topic.
+ * This includes records in flight. If requests identify the topic by id, an earlier attempt can
+ * only have reached the deleted topic. Before Produce v13 it may have reached the new one, so a
+ * batch that has been sent keeps its partition and its sequence number.
  *
  * If the partition count is unchanged, the batches stay in their queues. Otherwise each record is
  * partitioned again. Records with the same key come from one queue and so keep their order.
@@ -17,15 +18,20 @@ import type { TopicWriter } from "./topic-writer.ts";
 export function moveToRecreated(
   writer: TopicWriter,
   info: TopicInfo,
-  sender: Pick<Sender, "recall" | "drop" | "list">,
+  sender: Pick<Sender, "drop" | "list">,
 ): void {
   const before = [...writer.queues];
-  for (const queue of before) sender.recall(queue);
-  if (info.partitions.length === before.length) {
+  const count = info.partitions.length;
+  for (const queue of before) {
+    queue.requeueInFlight();
+    queue.restart();
+  }
+  if (count === before.length) {
     writer.update(info);
-    for (const queue of before) queue.restart();
   } else {
-    const batches = before.flatMap((queue) => queue.takeAll());
+    const batches = before.flatMap((queue, partition) =>
+      queue.takeBatches(partition < count ? "unnumbered" : "all"),
+    );
     for (const queue of before) sender.drop(queue);
     writer.replace(info);
     for (const batch of batches) {

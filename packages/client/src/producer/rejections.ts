@@ -1,3 +1,5 @@
+import { assert } from "@sordini/base";
+import { sequenceAfter } from "@sordini/model";
 import { SordiniError, TimeoutError } from "../errors.ts";
 import type { Batch } from "./batch.ts";
 import { type Part, splitBatch } from "./regroup.ts";
@@ -45,5 +47,19 @@ export function partsOf(batch: Batch): readonly Part[] {
     return splitBatch(batch);
   } catch {
     return [];
+  }
+}
+
+/**
+ * Gives the parts of a batch that may be stored the sequence numbers that their records had. If it
+ * is stored, the leader then refuses them instead of storing the records twice.
+ */
+export function inheritSequence({ stamp }: Batch, parts: readonly Part[]): void {
+  assert(stamp !== null, "A batch that has been sent has a sequence number");
+  let { baseSequence } = stamp;
+  for (const { batch } of parts) {
+    batch.stamp = { ...stamp, baseSequence };
+    batch.isInDoubt = true;
+    baseSequence = sequenceAfter(baseSequence, batch.count);
   }
 }

@@ -1,11 +1,12 @@
 import type { Clock, Millis, Timer } from "@sordini/base";
 import type { Connections } from "../cluster/connections.ts";
 import type { Leader, Metadata, TopicInfo } from "../cluster/metadata.ts";
-import { ConnectionError, errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
+import { ConnectionError, isUnknownTopic, SordiniError } from "../errors.ts";
 import {
   reconnectsPerBackoffStep,
   senderTickMs,
   silentBrokerMs,
+  slowPartitionMs,
   throttleLogIntervalMs,
 } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
@@ -13,8 +14,12 @@ import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
 import type { WaitReporter } from "../wait-reporter.ts";
 import { expireBatches } from "./expiry.ts";
-import type { PartitionQueue, RecordSet } from "./partition-queue.ts";
-import { type AddressedRecordSet, type ProduceResult, ProduceStream } from "./produce-stream.ts";
+import type { Attempt, PartitionQueue } from "./partition-queue.ts";
+import {
+  ProduceConnection,
+  type ProduceFailure,
+  type ProduceTransaction,
+} from "./produce-connection.ts";
 import type { ProducerIdManager } from "./producer-id-manager.ts";
 
 export interface SenderOptions {
@@ -26,8 +31,9 @@ export interface SenderOptions {
   readonly metadata: Metadata;
   /** Null if the producer is transactional or not idempotent. */
   readonly producerIds: ProducerIdManager | null;
-  /** Empty unless the batches are transactional. */
-  readonly transactionalId: string;
+  /** Set if the batches are transactional. */
+  readonly transactions?: ProduceTransaction;
+  readonly idempotent: boolean;
   readonly acks: number;
   readonly lingerMs: number;
   readonly requestBytes: number;
@@ -40,20 +46,24 @@ export interface SenderOptions {
 
 /** A produce request under construction. */
 interface Request {
-  recordSets: AddressedRecordSet[];
+  attempts: Attempt[];
   bytes: number;
 }
 
-/** The reconnect backoff for a broker whose stream broke. */
+/** The reconnect backoff for a broker whose connection broke. */
 interface Broken {
   readonly failures: number;
   readonly retryAtMs: number;
 }
 
 /**
- * Sends queued batches to the partitions' leaders. Every event (a record, a response, credit, a new
+ * Sends queued batches to the partitions' leaders. Every event (a record, a response, a new
  * leader, a timer) only marks queues as ready and schedules `#dispatch`. Records from one
  * event-loop tick therefore share a request, and a single method decides what is sent.
+ *
+ * Responses arrive in order, so a partition that waits for a follower delays all others on its
+ * connection. An idempotent producer therefore lets the leader wait only briefly, and then retries
+ * on a second connection, which only slow partitions use (docs/adr/0092).
  */
 export class Sender {
   readonly #options: SenderOptions;
@@ -62,7 +72,9 @@ export class Sender {
   readonly #listed = new Set<PartitionQueue>();
   /** Queues with unsettled batches. */
   readonly #busy = new Set<PartitionQueue>();
-  readonly #streams = new Map<number, ProduceStream>();
+  /** By node id. */
+  readonly #connections = new Map<number, ProduceConnection>();
+  readonly #slowConnections = new Map<number, ProduceConnection>();
   readonly #broken = new Map<number, Broken>();
   #isDispatchScheduled = false;
   #wake: { readonly timer: Timer; readonly atMs: Millis } | null = null;
@@ -127,19 +139,19 @@ export class Sender {
   /** Fails all unsettled batches, and ignores any late responses for them. */
   discard(error: SordiniError): void {
     for (const queue of this.#busy) {
-      this.recall(queue);
+      queue.requeueInFlight();
       queue.discard(error);
       this.#reschedule(queue);
     }
   }
 
-  /** Fails all unsettled batches and closes the streams. */
+  /** Fails all unsettled batches and closes the connections. */
   close(error: () => SordiniError): void {
     this.#isClosed = true;
     this.#wake?.timer.cancel();
     this.#ticking?.cancel();
-    for (const stream of this.#streams.values()) stream.cancel();
-    this.#streams.clear();
+    const connections = [...this.#connections.values(), ...this.#slowConnections.values()];
+    for (const connection of connections) connection.close(error());
     for (const queue of this.#busy) {
       queue.requeueInFlight();
       queue.failWaiting(error, () => true);
@@ -148,18 +160,7 @@ export class Sender {
     this.#listed.clear();
   }
 
-  /** Requeues the queue's in-flight batches and ignores any late responses for them. */
-  recall(queue: PartitionQueue): void {
-    if (!queue.isInFlight) return;
-    for (const stream of this.#streams.values()) {
-      for (const sent of [...stream.unanswered()]) {
-        if (sent.recordSet.queue === queue) stream.forget(sent);
-      }
-    }
-    queue.requeueInFlight();
-  }
-
-  /** Forgets an empty queue that will never be used again. */
+  /** Forgets a queue until it is listed again. */
   drop(queue: PartitionQueue): void {
     this.#busy.delete(queue);
     this.#unlist(queue);
@@ -167,18 +168,11 @@ export class Sender {
 
   /** Resends or retries immediately wherever new metadata shows a new leader. */
   onMetadata(): void {
-    for (const stream of this.#streams.values()) {
-      for (const sent of [...stream.unanswered()]) {
-        if (!this.#hasNewLeader(sent.recordSet.queue)) continue;
-        // The old leader may be partitioned from the cluster and never respond.
-        stream.forget(sent);
-        const { nodeId } = stream.leader;
-        this.#retry(
-          sent.recordSet,
-          new ConnectionError(`Broker ${nodeId} is no longer the leader`),
-          0,
-        );
-      }
+    for (const { firstInFlight: attempt } of this.#busy) {
+      if (attempt === undefined || !this.#hasNewLeader(attempt.queue)) continue;
+      // The old leader may be partitioned from the cluster and never respond.
+      const error = new ConnectionError(`Broker ${attempt.leader.nodeId} is no longer the leader`);
+      this.#retry(attempt, error, 0);
     }
     for (const queue of this.#listed) {
       if (!this.#hasNewLeader(queue)) continue;
@@ -198,40 +192,39 @@ export class Sender {
     this.#isDispatchScheduled = false;
     if (this.#isClosed) return;
     const now = this.#clock.monotonicMs();
-    const requests = new Map<ProduceStream, Request>();
+    const requests = new Map<ProduceConnection, Request>();
     for (const queue of this.#listed) {
       if (queue.isEmpty || !queue.canSend) this.#unlist(queue);
       else this.#consider(queue, now, requests);
     }
-    for (const [stream, { recordSets }] of requests) this.#send(stream, recordSets, now);
+    for (const [connection, { attempts }] of requests) this.#send(connection, attempts, now);
   };
 
-  #consider(queue: PartitionQueue, now: number, requests: Map<ProduceStream, Request>): void {
+  #consider(queue: PartitionQueue, now: number, requests: Map<ProduceConnection, Request>): void {
     if (now < queue.retryAtMs) return this.#wakeAt(queue.retryAtMs);
     const lingersUntil = this.#lingersUntil(queue);
     if (now < lingersUntil) return this.#wakeAt(lingersUntil);
     const leader = this.#leaderOf(queue);
     if (leader === undefined) return this.#backOff(queue, noLeader(queue), now);
     if (!queue.hasProducerId) return this.#awaitProducerId(queue, now);
-    const stream = this.#streamTo(leader, now);
-    if (stream === null || !stream.isReady) return queue.markWaiting(stream?.throttledBy);
-    const { requestBytes } = this.#options;
-    const recordSet = queue.takeRecordSet(requestBytes);
-    if (recordSet === null) return; // The next batch is still being compressed.
-    this.#unlist(queue);
-    queue.leaderEpoch = leader.epoch;
-    let request = requests.get(stream) ?? { recordSets: [], bytes: 0 };
-    if (request.bytes + recordSet.sizeBytes > requestBytes && request.bytes > 0) {
-      this.#send(stream, request.recordSets, now);
-      request = { recordSets: [], bytes: 0 };
+    const connection = this.#connectionTo(leader, queue, now);
+    if (connection?.throttle && now < connection.throttle.untilMs) {
+      queue.markWaiting(connection.throttle.error);
+      return this.#wakeAt(connection.throttle.untilMs);
     }
-    request.recordSets.push({
-      recordSet,
-      topic: this.#options.topicOf(queue.topicPartition.topic),
-      leader,
-    });
-    request.bytes += recordSet.sizeBytes;
-    requests.set(stream, request);
+    if (connection === null || !connection.isReady) return queue.markWaiting();
+    const { requestBytes, topicOf } = this.#options;
+    const attempt = queue.takeNext(topicOf(queue.topicPartition.topic), leader);
+    if (attempt === null) return;
+    this.#unlist(queue);
+    let request = requests.get(connection) ?? { attempts: [], bytes: 0 };
+    if (request.bytes + attempt.bytes.length > requestBytes && request.bytes > 0) {
+      this.#send(connection, request.attempts, now);
+      request = { attempts: [], bytes: 0 };
+    }
+    request.attempts.push(attempt);
+    request.bytes += attempt.bytes.length;
+    requests.set(connection, request);
   }
 
   #lingersUntil(queue: PartitionQueue): number {
@@ -240,43 +233,48 @@ export class Sender {
     return (queue.oldestMs ?? 0) + lingerMs;
   }
 
-  #send(stream: ProduceStream, recordSets: readonly AddressedRecordSet[], now: number): void {
-    const { requestTimeoutMs, deliveryTimeoutMs, acks } = this.#options;
-    const oldestMs = Math.min(
-      ...recordSets.map(({ recordSet }) => recordSet.batches[0]?.createdMs ?? now),
-    );
-    const leftMs = oldestMs + deliveryTimeoutMs - now;
-    stream.send(recordSets, Math.max(1, Math.min(requestTimeoutMs, leftMs)));
-    for (const { recordSet } of recordSets) {
-      if (acks === 0) recordSet.queue.succeed(recordSet, -1);
-      this.#reschedule(recordSet.queue);
+  #send(connection: ProduceConnection, attempts: readonly Attempt[], now: number): void {
+    const { requestTimeoutMs, deliveryTimeoutMs, idempotent, transactions } = this.#options;
+    let timeoutMs = requestTimeoutMs;
+    for (const { queue, batch } of attempts) {
+      timeoutMs = Math.min(timeoutMs, batch.createdMs + deliveryTimeoutMs - now);
+      if (idempotent && !queue.isSlow) timeoutMs = Math.min(timeoutMs, slowPartitionMs);
     }
+    connection.send(attempts, Math.max(1, timeoutMs), transactions);
+    for (const { queue } of attempts) this.#reschedule(queue);
   }
 
-  #streamTo(leader: Leader, now: number): ProduceStream | null {
-    const known = this.#streams.get(leader.nodeId);
+  #connectionTo(leader: Leader, queue: PartitionQueue, now: number): ProduceConnection | null {
+    const { nodeId } = leader;
+    const open = queue.isSlow ? this.#slowConnections : this.#connections;
+    const known = open.get(nodeId);
     if (known !== undefined && hasSameAddress(known.leader, leader)) return known;
-    if (known !== undefined) this.#cancel(known, `Broker ${leader.nodeId} changed its address`);
-    const retryAtMs = this.#broken.get(leader.nodeId)?.retryAtMs ?? 0;
+    known?.close(new ConnectionError(`Broker ${nodeId} changed its address`));
+    const retryAtMs = this.#broken.get(nodeId)?.retryAtMs ?? 0;
     if (now < retryAtMs) {
       this.#wakeAt(retryAtMs);
       return null;
     }
-    const { connections, acks, transactionalId, guard, runtime } = this.#options;
-    const clock = this.#clock;
-    const { timers } = runtime;
-    const events = {
-      onResult: (sent: AddressedRecordSet, result: ProduceResult) => this.#onResult(sent, result),
-      onUnexpectedError: () => this.#options.metadata.refreshSoon(),
-      onThrottled: (throttleTimeMs: number) => this.#logThrottled(leader.nodeId, throttleTimeMs),
-      onReady: () => this.#onReady(leader.nodeId),
-      onClosed: (error: SordiniError, unanswered: readonly AddressedRecordSet[]) =>
-        this.#onClosed(stream, error, unanswered),
-    };
-    const context = { clock, timers, guard, connections, transactionalId };
-    const stream: ProduceStream = new ProduceStream({ ...context, leader, acks, events });
-    this.#streams.set(leader.nodeId, stream);
-    return stream;
+    const { requestTimeoutMs, deliveryTimeoutMs } = this.#options;
+    const connection = new ProduceConnection({
+      ...this.#options,
+      clock: this.#clock,
+      leader,
+      // A live broker always responds within the request's timeout.
+      responseTimeoutMs: Math.min(requestTimeoutMs, deliveryTimeoutMs) + silentBrokerMs,
+      events: {
+        onStored: (attempt, baseOffset) => this.#onStored(attempt, baseOffset),
+        onFailed: (attempt, failure) => this.#onFailed(attempt, failure),
+        onCompleted: (throttleTimeMs) => this.#onCompleted(nodeId, throttleTimeMs),
+        onConnected: () => this.#dispatchSoon(),
+        onClosed: (error, unanswered) => {
+          open.delete(nodeId);
+          if (!this.#isClosed) this.#onClosed(nodeId, error, unanswered);
+        },
+      },
+    });
+    open.set(nodeId, connection);
+    return connection;
   }
 
   #logThrottled(nodeId: number, throttleTimeMs: number): void {
@@ -290,82 +288,61 @@ export class Sender {
     );
   }
 
-  #onReady(nodeId: number): void {
+  #onCompleted(nodeId: number, throttleTimeMs: number): void {
+    if (throttleTimeMs > 0) this.#logThrottled(nodeId, throttleTimeMs);
     this.#broken.delete(nodeId);
     if (this.#listed.size > 0) this.#dispatchSoon();
   }
 
-  /** Retries the unanswered record sets in order, because their outcome is unknown. */
-  #onClosed(
-    stream: ProduceStream,
-    error: SordiniError,
-    unanswered: readonly AddressedRecordSet[],
-  ): void {
-    const { nodeId } = stream.leader;
-    if (this.#streams.get(nodeId) === stream) this.#streams.delete(nodeId);
+  /** Retries the unanswered batches in order, because their outcome is unknown. */
+  #onClosed(nodeId: number, error: SordiniError, unanswered: readonly Attempt[]): void {
     const failures = (this.#broken.get(nodeId)?.failures ?? 0) + 1;
     // Each failure also refreshes the metadata, so this delay determines how soon the producer
     // finds a new leader.
     const delayMs = this.#retryDelayMs(Math.ceil(failures / reconnectsPerBackoffStep));
     const retryAtMs = this.#clock.monotonicMs() + delayMs;
     this.#broken.set(nodeId, { failures, retryAtMs });
-    for (const { recordSet } of unanswered) this.#retry(recordSet, error);
+    for (const attempt of unanswered) this.#retry(attempt, error);
     for (const queue of this.#listed) {
       if (this.#leaderOf(queue)?.nodeId !== nodeId) continue;
       queue.unknownSinceMs = null;
-      // The broken stream counts as a failed attempt even for a queue that sent nothing on it.
+      // This counts as a failed attempt even for a queue that sent nothing on the connection.
       if (queue.lastError !== error) queue.failed(error);
     }
     this.#options.metadata.refreshSoon();
     this.#dispatchSoon();
   }
 
-  #cancel(stream: ProduceStream, reason: string): void {
-    this.#onClosed(stream, new ConnectionError(reason), stream.cancel());
+  #onStored(attempt: Attempt, baseOffset: number): void {
+    const { queue } = attempt;
+    if (!queue.isAwaited(attempt)) return;
+    queue.succeed(attempt, baseOffset);
+    this.#reschedule(queue);
   }
 
-  #onResult(sent: AddressedRecordSet, result: ProduceResult): void {
-    const { recordSet } = sent;
-    const { queue } = recordSet;
-    const { topicPartition } = queue;
-    if (!queue.isAwaited(recordSet)) return; // It was requeued behind an earlier record set.
-    if (result.errorCode === 0) {
-      queue.succeed(recordSet, result.baseOffset);
-      return this.#handleFirstRejection(queue);
-    }
-    const error = errorOf(result.errorCode, result.errorMessage, topicPartition);
-    if (!error.retriable) {
-      recordSet.rejection = error;
-      return this.#handleFirstRejection(queue);
-    }
-    const { metadata } = this.#options;
-    const { currentLeader } = result;
-    const isNew =
-      currentLeader !== null &&
-      metadata.learnLeader(sent.topic, topicPartition.partition, currentLeader);
-    this.#retry(recordSet, error, isNew ? 0 : undefined);
-    if (!isNew) metadata.refreshSoon([sent.leader]);
-  }
-
-  /**
-   * Handles a rejection only once all earlier record sets have their responses. The rejection may
-   * be a consequence of an earlier failure, and handling it now would resend those needlessly.
-   */
-  #handleFirstRejection(queue: PartitionQueue): void {
-    const first = queue.firstInFlight;
-    const error = first?.rejection ?? null;
-    if (first === undefined || error === null) return this.#reschedule(queue);
-    if (queue.isFinalRejection(first, error)) {
-      queue.handleRejection(first, error);
+  #onFailed(attempt: Attempt, failure: ProduceFailure): void {
+    const { queue, topic, leader } = attempt;
+    const { error, currentLeader } = failure;
+    if (!queue.isAwaited(attempt)) return; // It was requeued behind an earlier batch.
+    // The leader has stored the batch, but no longer knows its offset.
+    if (error.code === "DUPLICATE_SEQUENCE_NUMBER") return this.#onStored(attempt, -1);
+    if (queue.isFinalRejection(attempt, error)) {
+      queue.handleRejection(attempt, failure);
       return this.#reschedule(queue);
     }
-    this.#retry(first, error);
-    this.#options.metadata.refreshSoon();
+    const { metadata, idempotent } = this.#options;
+    const { partition } = queue.topicPartition;
+    if (idempotent && error.code === "REQUEST_TIMED_OUT") queue.isSlow = true;
+    const isNew = currentLeader !== null && metadata.learnLeader(topic, partition, currentLeader);
+    this.#retry(attempt, error, isNew ? 0 : undefined);
+    if (!isNew) metadata.refreshSoon([leader]);
   }
 
-  #retry(recordSet: RecordSet, error: SordiniError, delayMs?: number): void {
-    const { queue } = recordSet;
-    if (!queue.isAwaited(recordSet)) return;
+  #retry(attempt: Attempt, error: SordiniError, delayMs?: number): void {
+    const { queue } = attempt;
+    if (!queue.isAwaited(attempt)) return;
+    // With acks=0, a batch is sent at most once.
+    if (this.#options.acks === 0) return this.#onStored(attempt, -1);
     queue.failed(error);
     const fields = { ...queue.topicPartition, attempt: queue.failures, err: error };
     this.#options.runtime.log?.debug(fields, "A produce request failed");
@@ -442,7 +419,6 @@ export class Sender {
       this.#expire(queue);
       this.#reschedule(queue);
     }
-    for (const stream of this.#streams.values()) this.#watch(stream, now);
     const stuck = [...this.#busy].flatMap((queue) => queue.stuck ?? []);
     this.#options.waits.report(stuck);
     // A silent leader may have been partitioned from the cluster and replaced.
@@ -455,16 +431,6 @@ export class Sender {
   #expire(queue: PartitionQueue): void {
     const { deliveryTimeoutMs, topicTimeoutMs } = this.#options;
     expireBatches(queue, { now: this.#clock.monotonicMs(), deliveryTimeoutMs, topicTimeoutMs });
-  }
-
-  #watch(stream: ProduceStream, now: number): void {
-    const silentMs = now - (stream.oldestSentMs ?? now);
-    const { requestTimeoutMs, deliveryTimeoutMs } = this.#options;
-    // A live broker always responds within the request's timeout.
-    if (silentMs > Math.min(requestTimeoutMs, deliveryTimeoutMs) + silentBrokerMs) {
-      const { nodeId } = stream.leader;
-      this.#cancel(stream, `Broker ${nodeId} has not responded for ${Math.round(silentMs)} ms`);
-    }
   }
 
   #hasNewLeader(queue: PartitionQueue): boolean {

@@ -41,9 +41,9 @@ export class TopicWriter {
     }
   }
 
-  /** Starts over with empty queues for a recreated topic. */
+  /** Applies the metadata of a recreated topic, which may have fewer partitions. */
   replace(info: TopicInfo): void {
-    this.queues.length = 0;
+    this.queues.splice(info.partitions.length);
     this.#sticky = 0;
     this.#stickyUntilBytes = 0;
     this.update(info);

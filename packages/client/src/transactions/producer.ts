@@ -52,7 +52,7 @@ export class TransactionalRecordProducer implements TransactionalProducer {
     });
     this.#records = new RecordProducer({
       ...context,
-      transactions: { transactionalId, producer: () => this.#producer() },
+      transactions: { transactionalId, version: 2, producer: () => this.#producer() },
       onClosed: (_, reason) => this.#manager.fail(reason),
     });
   }

@@ -7,20 +7,16 @@ import {
   endWithFailure,
   type Handlers,
   implementation,
-  type ProducePartitionMessage,
-  type ProduceRequestMessage,
   type ReceivedRequestOf,
-  type ServerStream,
   transactionService,
   type Admission,
 } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import { apis } from "@sordini/wire";
 import { FakeListener } from "./fake-listener.ts";
-import type { FakeCluster, ProduceVerdict } from "./fake-cluster.ts";
+import { serveProducers } from "./fake-produce.ts";
+import type { FakeCluster } from "./fake-cluster.ts";
 import { FakeConsumeStream } from "./fake-consume-stream.ts";
-
-type ProduceStream = ServerStream<typeof clientService.produce>;
 
 type DeletionRequest = ReceivedRequestOf<typeof clientService.deleteRecords>["partitions"][number];
 
@@ -32,11 +28,11 @@ export class FakeBroker {
   readonly listener = new FakeListener();
   /** The number of produce requests received. */
   requestCount = 0;
-  #unansweredBytes = 0;
 
   constructor(cluster: FakeCluster, nodeId: number) {
     this.#cluster = cluster;
     this.#nodeId = nodeId;
+    serveProducers(cluster, this);
     this.#serveLookups();
   }
 
@@ -126,16 +122,10 @@ export class FakeBroker {
   #clientHandlers(): Partial<Handlers<typeof clientService>> {
     const cluster = this.#cluster;
     return {
-      produce: (stream) => this.#serveProduce(stream),
       consume: (stream) => {
         const consumer = new FakeConsumeStream(cluster, this, stream);
         this.#consumers.add(consumer);
         stream.on("cancelled", () => this.#consumers.delete(consumer));
-      },
-      initProducer: () => {
-        const { producersRefused } = cluster;
-        if (producersRefused !== null) return this.errorFields(producersRefused);
-        return { producer: { producerId: cluster.nextProducerId++, producerEpoch: 0 } };
       },
       deleteRecords: async ({ partitions }) => ({
         partitions: await Promise.all(
@@ -157,68 +147,6 @@ export class FakeBroker {
 
   errorFields(error: ErrorName) {
     return { errorCode: errorCode(error), errorMessage: `fake ${error}` };
-  }
-
-  #serveProduce(stream: ProduceStream): void {
-    stream.on("error", () => {});
-    stream.on("end", () => stream.end());
-    stream.on("data", (request) => void this.#onProduce(stream, request));
-    stream.write({ creditBytes: this.#cluster.produceWindowBytes });
-  }
-
-  async #onProduce(stream: ProduceStream, request: ProduceRequestMessage): Promise<void> {
-    for (const { recordSets } of request.partitions)
-      this.#unansweredBytes += recordSets[0]?.length ?? 0;
-    const { unansweredBytesMax } = this.#cluster;
-    this.#cluster.unansweredBytesMax = Math.max(unansweredBytesMax, this.#unansweredBytes);
-    const requestNumber = ++this.requestCount;
-    for (const partition of request.partitions) {
-      const seen = { brokerId: this.#nodeId, partition, requestNumber };
-      const verdict = this.#isLeaderOf(partition)
-        ? await this.#cluster.onProduce(seen)
-        : this.#notLeaderError(partition);
-      this.#response(stream, request, { partition, verdict });
-    }
-  }
-
-  #notLeaderError({ topicId, partition }: ProducePartitionMessage): ProduceVerdict {
-    if (this.#cluster.find(topicId, partition) === undefined) return { error: "UNKNOWN_TOPIC_ID" };
-    return { error: "NOT_LEADER_OR_FOLLOWER", withLeader: true };
-  }
-
-  #isLeaderOf({ topicId, partition }: ProducePartitionMessage): boolean {
-    return this.#cluster.find(topicId, partition)?.leaderId === this.#nodeId;
-  }
-
-  #response(
-    stream: ProduceStream,
-    { requestId, acks }: ProduceRequestMessage,
-    {
-      partition: requested,
-      verdict,
-    }: { partition: ProducePartitionMessage; verdict: ProduceVerdict },
-  ): void {
-    const { topicId, partition, recordSets } = requested;
-    const bytes = recordSets[0] ?? new Uint8Array(0);
-    if (verdict === "ignore") return;
-    this.#unansweredBytes -= bytes.length;
-    if (verdict === "drop") return this.drop(stream);
-    const refuse = (error: ErrorName, currentLeader: CurrentLeaderMessage | null): void => {
-      const result = { ...this.errorFields(error), baseOffset: -1, currentLeader };
-      const results = [{ requestId, topicId, partition, ...result }];
-      stream.write({ creditBytes: bytes.length, results });
-    };
-    if (typeof verdict === "object") {
-      const isNamed = verdict.withLeader === true;
-      return refuse(verdict.error, isNamed ? this.currentLeader(topicId, partition) : null);
-    }
-    const baseOffset = this.#cluster.find(topicId, partition)?.produce(bytes) ?? -1;
-    if (typeof baseOffset === "string") return refuse(baseOffset, null);
-    this.#cluster.pumpAll();
-    if (verdict === "swallow") return;
-    if (verdict === "appendAndDrop") return this.drop(stream);
-    const results = acks === 0 ? [] : [{ requestId, topicId, partition, baseOffset }];
-    stream.write({ creditBytes: bytes.length, results });
   }
 
   drop(stream: Parameters<typeof endWithFailure>[0]): void {

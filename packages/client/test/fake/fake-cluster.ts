@@ -1,11 +1,6 @@
 import { hash } from "node:crypto";
 import { errorCode, type ErrorName } from "@sordini/base";
-import {
-  type adminService,
-  type Handlers,
-  type ProducePartitionMessage,
-  toServiceError,
-} from "@sordini/rpc";
+import { type adminService, type Handlers, toServiceError } from "@sordini/rpc";
 import type { apis, RequestOf, ResponseOf } from "@sordini/wire";
 import { FakeBroker } from "./fake-broker.ts";
 import { FakeCoordinator } from "./fake-coordinator.ts";
@@ -21,15 +16,17 @@ export type ProduceVerdict =
   | "swallow"
   /** Neither appends nor responds. */
   | "ignore"
-  /** Appends, then breaks the stream. */
+  /** Appends, then closes the connection. */
   | "appendAndDrop"
-  /** Breaks the stream. */
+  /** Closes the connection. */
   | "drop"
   | { readonly error: ErrorName; readonly withLeader?: boolean };
 
 export interface SeenProduce {
   readonly brokerId: number;
-  readonly partition: ProducePartitionMessage;
+  readonly partition: number;
+  readonly batch: Uint8Array;
+  readonly timeoutMs: number;
   /** How many produce requests this broker has seen, this one included. */
   readonly requestNumber: number;
 }
@@ -63,8 +60,7 @@ export class FakeCluster {
   readonly laggingTopics = new Map<number, ReadonlyMap<string, FakeTopic>>();
   /** By broker id, a wrong port for metadata to advertise. */
   readonly advertisedPorts = new Map<number, number>();
-  /** The initial credit of a produce stream. */
-  produceWindowBytes = 32 << 20;
+  produceThrottleMs = 0;
   nextProducerId = 0;
   /** The error to return for producer id requests. */
   producersRefused: ErrorName | null = null;
@@ -73,7 +69,6 @@ export class FakeCluster {
   entriesMax = 0;
   /** Every partition assignment that consume streams received, in order. */
   readonly assignments: { brokerId: number; partition: number; offset: number }[] = [];
-  unansweredBytesMax = 0;
   creditGranted = 0;
   #metadataOffset = 1;
   readonly #deleted = new Map<string, FakeTopic>();

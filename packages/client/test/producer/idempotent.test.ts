@@ -2,6 +2,7 @@ import { readBatchHeader } from "@sordini/records";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { ClientApi, Producer, ProducerOptions } from "../../src/index.ts";
 import { FakeCluster, type ProduceVerdict } from "../fake/fake-cluster.ts";
+import { serveProducers } from "../fake/fake-produce.ts";
 import { clientWithClock } from "../fake/client-with-clock.ts";
 
 let cluster: FakeCluster;
@@ -202,14 +203,11 @@ describe("pipelined requests", () => {
     const producer = client.producer(full);
     await sendEach(producer, ["first"]);
     const seen: number[] = [];
-    cluster.onProduce = async ({ partition }): Promise<ProduceVerdict> => {
-      const { baseSequence, producerEpoch } = readBatchHeader(
-        partition.recordSets[0] as Uint8Array,
-        0,
-      );
+    cluster.onProduce = async ({ batch }): Promise<ProduceVerdict> => {
+      const { baseSequence, producerEpoch } = readBatchHeader(batch, 0);
       if (producerEpoch === 0) seen.push(baseSequence);
       if (producerEpoch === 0 && baseSequence === 3) return { error: "MESSAGE_TOO_LARGE" };
-      await new Promise((resolve) => setTimeout(resolve, 20)); // The rejection arrives first.
+      await new Promise((resolve) => setTimeout(resolve, 20));
       return "append";
     };
     const sent = await Promise.allSettled(records.map((record) => producer.send("t", record)));
@@ -226,5 +224,45 @@ describe("pipelined requests", () => {
     };
     await producer.sendMany("t", records);
     expect(cluster.log("t").values()).toEqual(values);
+  });
+});
+
+describe("on Kafka 3", () => {
+  const records = [{ value: "a" }, { value: "b" }];
+
+  beforeEach(() => {
+    for (const broker of cluster.brokers) {
+      broker.listener.isSordini = false;
+      serveProducers(cluster, broker, 9);
+    }
+  });
+
+  test("the halves of a retry that is too large keep their sequence numbers", async () => {
+    const left: ProduceVerdict[] = ["drop", { error: "MESSAGE_TOO_LARGE" }];
+    cluster.onProduce = () => left.shift() ?? "append";
+    await client.producer().sendMany("t", records);
+    expect(stamps()).toEqual(["0/0:0", "0/0:1"]);
+  });
+
+  test("the rejection of a retry does not claim that the record was not stored", async () => {
+    const left: ProduceVerdict[] = ["appendAndDrop", { error: "INVALID_TIMESTAMP" }];
+    cluster.onProduce = () => left.shift() ?? "append";
+    const failure = { code: "REQUEST_TIMED_OUT", cause: { code: "INVALID_TIMESTAMP" } };
+    await expect(client.producer().send("t", { value: "a" })).rejects.toMatchObject(failure);
+  });
+
+  test("a duplicate whose offset the leader has forgotten counts as stored", async () => {
+    cluster.onProduce = () => ({ error: "DUPLICATE_SEQUENCE_NUMBER" });
+    expect(await client.producer().send("t", { value: "a" })).toMatchObject({ offset: -1 });
+  });
+
+  test.each([1, 3])("a topic recreated with %i partitions gets each record once", async (count) => {
+    const producer = client.producer();
+    await producer.ready("t");
+    cluster.createTopic("t", count);
+    const left: ProduceVerdict[] = ["append", "appendAndDrop"];
+    cluster.onProduce = () => left.shift() ?? "append";
+    for (const value of ["a", "b", "c"]) await producer.send("t", { value, partition: 0 });
+    expect(cluster.log("t").values()).toEqual(["a", "b", "c"]);
   });
 });

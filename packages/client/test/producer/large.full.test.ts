@@ -53,8 +53,8 @@ test("a record above 128 MiB is rejected without being sent", async () => {
 
 test("a rejected 30 MiB batch is split, and only the oversized record fails", async () => {
   await using w = await setUp();
-  w.cluster.onProduce = ({ partition }) =>
-    (partition.recordSets[0]?.length ?? 0) > 300_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
+  w.cluster.onProduce = ({ batch }) =>
+    batch.length > 300_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
   const producer = w.client.producer({
     batchBytes: 60 * mib,
     requestBytes: 60 * mib,

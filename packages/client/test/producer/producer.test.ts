@@ -174,7 +174,7 @@ describe("order survives failures", () => {
   test.each([
     { idempotent: true, how: "stores each batch once" },
     { idempotent: false, how: "may store one twice, but never out of order" },
-  ])("after a broken stream, idempotent: $idempotent $how", async ({ idempotent }) => {
+  ])("after a broken connection, idempotent: $idempotent $how", async ({ idempotent }) => {
     await using w = await setUp({ batchBytes: 500, requestBytes: 1_500, idempotent });
     let drops = 0;
     w.cluster.onProduce = ({ requestNumber }) => {
@@ -239,8 +239,8 @@ describe("order survives failures", () => {
 describe("delivery failures", () => {
   test("a rejected batch does not fail other batches", async () => {
     await using w = await setUp({ batchBytes: 500 });
-    w.cluster.onProduce = ({ partition }) =>
-      (partition.recordSets[0]?.length ?? 0) > 2_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
+    w.cluster.onProduce = ({ batch }) =>
+      batch.length > 2_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
     const sent = ["a", "b".repeat(2_500), "c"].map((value) => w.producer.send("t", { value }));
     const outcomes = await Promise.allSettled(sent);
     expect(outcomes.map(({ status }) => status)).toEqual(["fulfilled", "rejected", "fulfilled"]);
@@ -253,8 +253,8 @@ describe("delivery failures", () => {
 
   test("a batch above the topic's limit is halved until it fits", async () => {
     await using w = await setUp({ batchBytes: 100_000 });
-    w.cluster.onProduce = ({ partition }) =>
-      (partition.recordSets[0]?.length ?? 0) > 1_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
+    w.cluster.onProduce = ({ batch }) =>
+      batch.length > 1_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
     const values = numbers(40).map((value) => value.padStart(100, "0"));
     const results = await w.producer.sendMany(
       "t",
@@ -412,16 +412,27 @@ describe("back pressure", () => {
     await expect(waiting).rejects.toThrow("enough");
   });
 
-  test("a broker's credit is honoured", async () => {
-    await using w = await setUp({ batchBytes: 1_000, requestBytes: 1_000 });
-    w.cluster.produceWindowBytes = 1_500;
-    const values = numbers(100).map((value) => value.padStart(100, "0"));
-    await w.producer.sendMany(
-      "t",
-      values.map((value) => ({ value })),
-    );
-    expect(w.cluster.log("t").values()).toEqual(values);
-    expect(w.cluster.unansweredBytesMax).toBeLessThanOrEqual(2_500);
+  test("a throttled producer sends nothing, and a delivery timeout names the quota", async () => {
+    await using w = await setUp({ deliveryTimeoutMs: 10_000 });
+    w.cluster.produceThrottleMs = 60_000;
+    await w.producer.send("t", { value: "a" });
+    const sent = w.producer.send("t", { value: "b" });
+    w.advanceClock(10_000);
+    await expect(sent).rejects.toMatchObject({ cause: { code: "THROTTLING_QUOTA_EXCEEDED" } });
+    expect(w.cluster.broker(0).requestCount).toBe(1);
+  });
+
+  test("a partition that waits for its followers does not block the others", async () => {
+    await using w = await setUp({}, 4);
+    w.cluster.onProduce = ({ partition, timeoutMs }) => {
+      if (partition !== 0) return "append";
+      return timeoutMs <= 1_000 ? { error: "REQUEST_TIMED_OUT" } : "ignore";
+    };
+    void w.producer.send("t", { value: "stuck", partition: 0 }).catch(() => {});
+    await w.producer.send("t", { value: "a", partition: 3 });
+    await expect.poll(() => w.cluster.broker(0).requestCount).toBe(2);
+    await w.producer.send("t", { value: "b", partition: 3 });
+    expect(w.cluster.broker(0).requestCount).toBe(3);
   });
 });
 

@@ -137,25 +137,25 @@ describe("a transaction", () => {
   test("does not carry a record that is in flight into the next transaction", async () => {
     const tx = await transactionWith();
     const seen = Promise.withResolvers<void>();
+    const verdict = Promise.withResolvers<"drop">();
     cluster.onProduce = () => {
       seen.resolve();
-      return "ignore";
+      return verdict.promise;
     };
     const sent = errorOf(tx.send("t", { value: "lost" }));
     await seen.promise;
     await tx.abort();
     expect(await sent).toBeInstanceOf(TransactionAbortedError);
     cluster.onProduce = () => "append";
+    verdict.resolve("drop");
     await commit("a");
     expect(cluster.log("t").values()).toEqual(["a"]);
     expect(stamps()).toEqual(["7/1#0"]);
   });
 
   test("keeps its epoch and its sequence numbers when a batch is split", async () => {
-    cluster.onProduce = ({ partition: { recordSets } }) =>
-      readBatchHeader(recordSets[0] as Uint8Array, 0).recordCount > 2
-        ? { error: "MESSAGE_TOO_LARGE" }
-        : "append";
+    cluster.onProduce = ({ batch }) =>
+      readBatchHeader(batch, 0).recordCount > 2 ? { error: "MESSAGE_TOO_LARGE" } : "append";
     const tx = await transactionWith("a");
     await tx.sendMany(
       "t",

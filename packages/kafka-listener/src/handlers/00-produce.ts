@@ -35,7 +35,10 @@ export const produce = handler({
     topicData.map(({ name, topicId, partitionData }) => ({
       name,
       topicId,
-      partitions: partitionData.map(({ index }) => index),
+      // Given a topic id and a leader epoch, the broker waits without delaying other partitions.
+      partitions: partitionData
+        .filter(({ currentLeaderEpoch = -1 }) => name !== "" || currentLeaderEpoch === -1)
+        .map(({ index }) => index),
     })),
   async handle(request, context) {
     const entries = toEntries(request, context);
@@ -65,12 +68,12 @@ function toEntries(request: ProduceRequest, context: Context): (ProducePartition
 /** Converts each partition to the broker's form, or to an error if it is invalid. */
 function toPartitions(topic: Topic, context: Context): (ProducePartition | Failure)[] {
   const topicId = topicIdOf(context, topic, "write");
-  return topic.partitionData.map(({ index: partition, records }) => {
+  return topic.partitionData.map(({ index: partition, records, currentLeaderEpoch = -1 }) => {
     if (typeof topicId !== "string") return topicId;
     const batches = records ?? noRecords;
     const invalid = checkProducedRecords(batches, context.version);
     if (invalid !== null) return checkWritable(topicId, context) ?? invalid;
-    return { topicId, partition, leaderEpoch: -1, batches };
+    return { topicId, partition, leaderEpoch: currentLeaderEpoch, batches };
   });
 }
 

@@ -17,7 +17,8 @@ export const initProducerId = handler({
   async handle(request, context) {
     const result = await init(request, context);
     const errorCode = transactionErrorCode(result, context.version, errorVersions);
-    return { errorCode, ...(isFailure<ProducerIdentity>(result) ? noIdentity : result) };
+    if (!isFailure<ProducerIdentity>(result)) return { errorCode, ...result };
+    return { errorCode, errorMessage: result.message, ...noIdentity };
   },
 });
 

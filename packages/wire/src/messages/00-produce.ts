@@ -1,5 +1,15 @@
 import { api } from "../api.ts";
-import { array, int16, int32, int64, records, string, struct, uuid } from "../schema.ts";
+import {
+  array,
+  int16,
+  int32,
+  int64,
+  privateField,
+  records,
+  string,
+  struct,
+  uuid,
+} from "../schema.ts";
 import { leaderIdAndEpoch, nodeEndpoint } from "./shared.ts";
 
 export const produce = api({
@@ -14,7 +24,12 @@ export const produce = api({
     topicData: array({
       name: string({ until: 12 }),
       topicId: uuid({ since: 13 }),
-      partitionData: array({ index: int32(), records: records({ nullable: true }) }),
+      partitionData: array({
+        index: int32(),
+        records: records({ nullable: true }),
+        /** Makes a leader wait for this epoch, and refuse a request from an earlier one. */
+        currentLeaderEpoch: privateField(0, int32({ default: -1 })),
+      }),
     }),
   },
   response: {

@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
 import { int16, int32, int64, string } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const initProducerId = api({
   key: 22,
@@ -17,5 +18,6 @@ export const initProducerId = api({
     errorCode: int16(),
     producerId: int64({ default: -1 }),
     producerEpoch: int16(),
+    errorMessage: privateErrorMessage,
   },
 });

@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
 import { bool, int16, int32, int64, string } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const endTxn = api({
   key: 26,
@@ -17,5 +18,6 @@ export const endTxn = api({
     errorCode: int16(),
     producerId: int64({ since: 5, default: -1 }),
     producerEpoch: int16({ since: 5, default: -1 }),
+    errorMessage: privateErrorMessage,
   },
 });

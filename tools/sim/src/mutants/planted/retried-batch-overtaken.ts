@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/client/src/producer/partition-queue.ts",
-      fragment: "this.#closed.unshift(...this.#inFlight.flatMap(({ batches }) => batches));",
-      replacement: "this.#closed.push(...this.#inFlight.flatMap(({ batches }) => batches));",
+      fragment: "this.#closed.unshift(...this.#inFlight.map(({ batch }) => batch));",
+      replacement: "this.#closed.push(...this.#inFlight.map(({ batch }) => batch));",
     },
   ],
 } satisfies Mutant;

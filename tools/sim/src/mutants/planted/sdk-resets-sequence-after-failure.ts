@@ -3,7 +3,7 @@ import type { Mutant } from "../mutant.ts";
 export default {
   name: "sdk-resets-sequence-after-failure",
   what:
-    "After the SDK gives up on a batch, it resends the others of that request with new sequence " +
+    "After the SDK gives up on a batch, it resends the others in flight with new sequence " +
     "numbers.",
   focus: {
     shape: { sdks: 1, thinkMs: 20, controllers: 1, combined: false, minInsync: 3 },
@@ -14,7 +14,7 @@ export default {
   edits: [
     {
       file: "packages/client/src/producer/partition-queue.ts",
-      fragment: "if (!isDue(next) && !(isLost && next.sentWith !== null)) break;",
+      fragment: "if (!isDue(next) && !(isLost && next.isInDoubt)) break;",
       replacement: "if (!isDue(next)) break;",
     },
   ],

@@ -12,8 +12,8 @@ export default {
   edits: [
     {
       file: "packages/client/src/producer/partition-queue.ts",
-      fragment: "for (const batch of batches) batch.sentWith = batches;",
-      replacement: "for (const batch of batches) batch.isSealed = false;",
+      fragment: "batch.isInDoubt = true;",
+      replacement: "batch.stamp = null;",
     },
   ],
 } satisfies Mutant;

@@ -1,0 +1,215 @@
+import type { Clock, Millis } from "@sordini/base";
+import { apis } from "@sordini/wire";
+import type { Connections } from "../cluster/connections.ts";
+import type { Leader, LeaderHint } from "../cluster/metadata.ts";
+import { isRealTopicId } from "../cluster/topic-ids.ts";
+import type { BrokerConnection } from "../connection/broker-connection.ts";
+import type { Response } from "../connection/request.ts";
+import { ConnectionError, errorOf, SordiniError } from "../errors.ts";
+import { concurrentProduceRequestsMax, serialProduceRequestsMax } from "../limits.ts";
+import type { Guard } from "../runtime/guard.ts";
+import type { Attempt } from "./partition-queue.ts";
+
+type ProduceResponse = Response<typeof apis.produce>;
+type PartitionResponse = ProduceResponse["responses"][number]["partitionResponses"][number];
+
+/** A leader's error for one batch. */
+export interface ProduceFailure {
+  readonly error: SordiniError;
+  readonly currentLeader: LeaderHint | null;
+  /**
+   * Whether the leader looks for a stored copy of a batch before it rejects its records. Kafka
+   * validates them first, so it can reject the retry of a batch that it has stored.
+   */
+  readonly checksDuplicatesFirst: boolean;
+}
+
+export interface ProduceConnectionEvents {
+  /** `baseOffset` is -1 if it is unknown. */
+  onStored(attempt: Attempt, baseOffset: number): void;
+  onFailed(attempt: Attempt, failure: ProduceFailure): void;
+  /** Called after the results of each request, with the time for which a quota pauses sending. */
+  onCompleted(throttleTimeMs: number): void;
+  onConnected(): void;
+  /** Called once. The outcome of `unanswered` is unknown. */
+  onClosed(error: SordiniError, unanswered: readonly Attempt[]): void;
+}
+
+export interface ProduceConnectionOptions {
+  readonly clock: Clock;
+  readonly guard: Guard;
+  readonly connections: Connections;
+  readonly leader: Leader;
+  readonly acks: number;
+  /** How long a response may take before the connection is closed. */
+  readonly responseTimeoutMs: Millis;
+  readonly events: ProduceConnectionEvents;
+}
+
+/** The transaction that a request belongs to, and the version of its protocol (KIP-890). */
+export interface ProduceTransaction {
+  readonly transactionalId: string;
+  readonly version: 1 | 2;
+}
+
+const transactionVersion2Since = 12;
+const topicIdsSince = 13;
+
+/**
+ * A window of pipelined Produce requests to one broker. If any request fails, the connection
+ * closes, so that no later request overtakes it. A closed connection is replaced, never reopened.
+ */
+export class ProduceConnection {
+  readonly leader: Leader;
+  readonly #options: ProduceConnectionOptions;
+  readonly #connection: BrokerConnection;
+  /** The batches of each request that awaits its response, oldest first. */
+  readonly #unanswered = new Set<readonly Attempt[]>();
+  /** The latest pause that a quota has imposed (KIP-219). */
+  throttle: { readonly untilMs: Millis; readonly error: SordiniError } | null = null;
+
+  constructor(options: ProduceConnectionOptions) {
+    const { connections, leader, guard, events } = options;
+    this.leader = leader;
+    this.#options = options;
+    this.#connection = connections.open(leader.address, {
+      onReady: guard.wrap(() => events.onConnected()),
+      onClosed: guard.wrap((error) => {
+        const unanswered = [...this.#unanswered].flat();
+        this.#unanswered.clear();
+        events.onClosed(error, unanswered);
+      }),
+    });
+  }
+
+  /** Whether the connection is established and its window has space for another request. */
+  get isReady(): boolean {
+    const { capabilities } = this.#connection;
+    if (capabilities === null) return false;
+    const limit = capabilities.isSordini ? concurrentProduceRequestsMax : serialProduceRequestsMax;
+    return this.#unanswered.size < limit;
+  }
+
+  /**
+   * Sends one request, with at most one batch for each partition. The batches are not copied.
+   * `timeoutMs` limits the leader's wait for its followers.
+   */
+  send(attempts: readonly Attempt[], timeoutMs: Millis, transaction?: ProduceTransaction): void {
+    const { acks, guard, responseTimeoutMs } = this.#options;
+    const connection = this.#connection;
+    const maxVersion = this.#versionFor(attempts, transaction);
+    const isByName = maxVersion < topicIdsSince;
+    if (isByName) for (const { queue } of attempts) queue.wasSentByName = true;
+    const body = {
+      transactionalId: transaction?.transactionalId ?? null,
+      acks,
+      timeoutMs: Math.ceil(timeoutMs),
+      topicData: topicDataOf(attempts),
+    };
+    const request = { api: apis.produce, body, timeoutMs: responseTimeoutMs, maxVersion };
+    this.#unanswered.add(attempts);
+    const onError = guard.wrap((error: SordiniError) => {
+      this.close(error);
+      // The connection had already closed while this request was being assembled.
+      if (!this.#unanswered.delete(attempts)) return;
+      const failure = { error, currentLeader: null, checksDuplicatesFirst: false };
+      for (const attempt of attempts) this.#options.events.onFailed(attempt, failure);
+    });
+    if (acks === 0) {
+      const onWritten = guard.wrap(() => this.#onWritten(attempts));
+      connection.sendOneWay(request).then(onWritten, onError);
+      return;
+    }
+    const onResponse = (response: ProduceResponse) => this.#onResponse(attempts, response);
+    connection.request(request).then(guard.wrap(onResponse), onError);
+  }
+
+  /** Closes the connection and calls `onClosed`, unless it is closed already. */
+  close(error: SordiniError): void {
+    this.#connection.close(error);
+  }
+
+  #versionFor(attempts: readonly Attempt[], transaction: ProduceTransaction | undefined): number {
+    const highest = this.#connection.capabilities?.versionOf(apis.produce) ?? 0;
+    if (transaction?.version === 1) return Math.min(highest, transactionVersion2Since - 1);
+    const hasIds = attempts.every(({ topic }) => isRealTopicId(topic.topicId));
+    return hasIds ? highest : Math.min(highest, topicIdsSince - 1);
+  }
+
+  #onWritten(attempts: readonly Attempt[]): void {
+    if (!this.#unanswered.delete(attempts)) return;
+    const { events } = this.#options;
+    for (const attempt of attempts) events.onStored(attempt, -1);
+    events.onCompleted(0);
+  }
+
+  #onResponse(attempts: readonly Attempt[], response: ProduceResponse): void {
+    if (!this.#unanswered.delete(attempts)) return;
+    const { events, clock } = this.#options;
+    const { throttleTimeMs } = response;
+    if (throttleTimeMs > 0) {
+      const message = `Broker ${this.leader.nodeId} is throttling this client because of a quota`;
+      const error = new SordiniError("THROTTLING_QUOTA_EXCEEDED", message);
+      this.throttle = { untilMs: clock.monotonicMs() + throttleTimeMs, error };
+    }
+    const results = indexResults(response);
+    for (const attempt of attempts) {
+      const { topic, queue } = attempt;
+      const ofTopic = results.get(topic.topicId) ?? results.get(topic.name);
+      const result = ofTopic?.get(queue.topicPartition.partition);
+      if (result?.errorCode === 0) events.onStored(attempt, result.baseOffset);
+      else events.onFailed(attempt, this.#failureOf(attempt, result, response));
+    }
+    events.onCompleted(throttleTimeMs);
+  }
+
+  #failureOf(
+    { queue: { topicPartition } }: Attempt,
+    result: PartitionResponse | undefined,
+    { nodeEndpoints }: ProduceResponse,
+  ): ProduceFailure {
+    const checksDuplicatesFirst = this.#connection.capabilities?.isSordini === true;
+    if (result === undefined) {
+      const message = `The response of broker ${this.leader.nodeId} omits a partition`;
+      const error = new ConnectionError(message, topicPartition);
+      return { error, currentLeader: null, checksDuplicatesFirst };
+    }
+    const endpoint = nodeEndpoints.find(({ nodeId }) => nodeId === result.currentLeader.leaderId);
+    return {
+      error: errorOf(result.errorCode, messageOf(result), topicPartition),
+      currentLeader: endpoint === undefined ? null : { ...result.currentLeader, ...endpoint },
+      checksDuplicatesFirst,
+    };
+  }
+}
+
+function topicDataOf(attempts: readonly Attempt[]) {
+  const byTopic = Map.groupBy(attempts, ({ topic }) => topic);
+  return Array.from(byTopic, ([{ name, topicId }, ofTopic]) => ({
+    name,
+    topicId,
+    partitionData: ofTopic.map(({ queue, leader, bytes }) => ({
+      index: queue.topicPartition.partition,
+      records: bytes,
+      currentLeaderEpoch: leader.epoch,
+    })),
+  }));
+}
+
+/** Indexes the results by the topic's name or id, whichever the version has, and by partition. */
+function indexResults({ responses }: ProduceResponse) {
+  const results = new Map<string, Map<number, PartitionResponse>>();
+  for (const { name, topicId, partitionResponses } of responses) {
+    const ofTopic = new Map<number, PartitionResponse>();
+    for (const result of partitionResponses) ofTopic.set(result.index, result);
+    results.set(name || topicId, ofTopic);
+  }
+  return results;
+}
+
+/** Kafka's message may say only that records were rejected, and not why (KIP-467). */
+function messageOf({ errorMessage, recordErrors }: PartitionResponse): string | null {
+  const reason = recordErrors[0]?.batchIndexErrorMessage;
+  if (!reason || errorMessage?.includes(reason)) return errorMessage;
+  return errorMessage ? `${errorMessage}: ${reason}` : reason;
+}
