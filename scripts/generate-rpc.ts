@@ -23,6 +23,7 @@ export const protoFiles = [
   "sordini/peer/v1/peer.proto",
   "sordini/peer/v1/metrics.proto",
   "sordini/peer/v1/repair.proto",
+  "sordini/peer/v1/relay.proto",
   "sordini/node/v1/node.proto",
   "sordini/security/v1/authentication.proto",
   "sordini/security/v1/connection.proto",

@@ -113,6 +113,8 @@ export class InputGuard {
       identity: stream.identity,
       principal: stream.principal,
       delegation: stream.delegation,
+      pause: () => stream.pause(),
+      resume: () => stream.resume(),
       end: () => stream.end(),
       emit: (event: "error", error: Error) => {
         open = false;

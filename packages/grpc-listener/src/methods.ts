@@ -10,6 +10,8 @@ import {
   messageBytesMax,
   moveService,
   raftService,
+  relayedBytesMax,
+  relayService,
   schemaRegistryService,
   transactionPeerService,
   transactionService,
@@ -39,7 +41,7 @@ export interface RegisteredMethod {
 }
 
 /** Describes a method that is being added to a server for `audience`. */
-export function registrationOf(method: Method, audience: "clients" | "peers"): RegisteredMethod {
+export function registrationOf(method: Method, audience: Audience): RegisteredMethod {
   const isUnary = !method.requestStream && !method.responseStream;
   // A peer's own requests must not wait behind the commands that it forwards for clients.
   const isLimited = isUnary && audience === "clients" && !commands.has(method);
@@ -69,6 +71,7 @@ const messageLimits = new Map<Method, number>([
   [controllerService.forward, forwardedBytesMax],
   [schemaRegistryService.execute, schemaBytesMax + controlMessageBytesMax],
   [transactionPeerService.exchange, consumeMessageBytesMax],
+  [relayService.relay, 2 * relayedBytesMax],
   [raftService.deliver, messageBytesMax],
 ]);
 

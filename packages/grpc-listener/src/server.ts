@@ -22,6 +22,7 @@ import {
   type Method,
   messageBytesMax,
   readDescriptorSet,
+  relayService,
   type ServerStream,
   shareKeyOf,
   streamsPerConnectionMax,
@@ -45,7 +46,7 @@ import {
   streamResetsMax,
   streamsPerPeerMax,
 } from "./limits.ts";
-import { type RegisteredMethod, registrationOf } from "./methods.ts";
+import { type Audience, type RegisteredMethod, registrationOf } from "./methods.ts";
 import { guardClaims, type PeerCheck } from "./node-claims.ts";
 import { authenticationHandlers } from "./services/authentication.ts";
 import { clientIdIn } from "./services/request-context.ts";
@@ -155,6 +156,12 @@ export class GrpcServer {
     };
   }
 
+  /** Lets the brokers that know the token open streams on behalf of users (docs/adr/0056). */
+  addRelay(handlers: Handlers<typeof relayService>, checkToken: TokenCheck): void {
+    this.#checkToken = checkToken;
+    this.#add(relayService, handlers, "delegates");
+  }
+
   /** Adds server reflection for tools such as grpcurl. Its libraries are loaded on demand. */
   async addReflection(): Promise<void> {
     const [{ ReflectionService }, { loadFileDescriptorSetFromBuffer }] = await Promise.all([
@@ -188,7 +195,7 @@ export class GrpcServer {
   #add<Service extends Record<string, Method>>(
     service: Service,
     handlers: Handlers<Service>,
-    audience: "clients" | "peers",
+    audience: Audience,
   ): void {
     const checkPeer = this.#checkPeer;
     const entries = Object.entries(service).map(([name, method]) => {

@@ -50,7 +50,7 @@ export function createRequestBudget(): Budget<object> {
 }
 
 /** A connection that the server's acceptor has handed over. */
-export interface Accepted {
+export interface Accepted extends Pick<LoginOptions, "relayed"> {
   readonly transport: Transport;
   /** The client's `host:port`. */
   readonly address: string;
@@ -97,14 +97,9 @@ export class KafkaServer {
   }
 
   /** Serves a connection. The caller passes all input to `receive` and reports `closed`. */
-  serve({
-    transport,
-    address,
-    identity,
-    admission = alreadyAdmitted,
-    onIdle,
-    onClientId,
-  }: Accepted): Pick<Connection, "receive" | "closed"> {
+  serve(accepted: Accepted): Pick<Connection, "receive" | "closed"> {
+    const { transport, address, identity, relayed } = accepted;
+    const { admission = alreadyAdmitted, onIdle, onClientId } = accepted;
     const broker = this.#broker;
     if (broker === null) {
       transport.destroy();
@@ -117,6 +112,7 @@ export class KafkaServer {
       ...this.#options,
       identity,
       address,
+      relayed,
       connectedAtMs,
       close,
     });
@@ -130,6 +126,7 @@ export class KafkaServer {
     const connection: Connection = new Connection({
       transport,
       budgets,
+      share: relayed?.share,
       requestBytesMax,
       admission,
       serve: (frame, pipelining) => {

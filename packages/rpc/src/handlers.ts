@@ -38,6 +38,9 @@ export interface ServerStream<M extends Method> extends Origin {
    * sent.
    */
   write(message: ResponseOf<M>, sent?: () => void): boolean;
+  /** Stops "data" events until `resume`, so that flow control slows the client down. */
+  pause(): unknown;
+  resume(): unknown;
   /** Ends the stream successfully. */
   end(): unknown;
   /** Ends the stream with the error, and also emits it to the stream's own listeners. */

@@ -35,3 +35,4 @@ export { bytesOf } from "./serialized.ts";
 export * from "./services.ts";
 export { userService } from "./user-service.ts";
 export { grpc, sordini } from "./messages.ts";
+export { relayService, writeRelayed } from "./relay-service.ts";

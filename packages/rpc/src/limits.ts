@@ -28,3 +28,5 @@ export const keepaliveTimeMs = 10_000;
 export const keepaliveTimeoutMs = keepaliveTimeMs / 2;
 /** How long a consume stream waits for records, unless the consumer specifies a wait. */
 export const fetchWaitMsDefault = 500;
+/** The bytes in one message of a relay stream. grpc-js buffers 16 messages of a paused stream. */
+export const relayedBytesMax = 16 << 10;

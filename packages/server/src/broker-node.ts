@@ -62,6 +62,7 @@ import type { ServerConfig } from "./config/server-config.ts";
 import type { ConfigWarnings } from "./config-warnings.ts";
 import { clientLimitsOf, type ListenerContext } from "./connections/listener-context.ts";
 import { LazyUserClients } from "./delegation/lazy-user-clients.ts";
+import { relayHandlers } from "./delegation/relay-handlers.ts";
 import { createTokenCheck } from "./delegation/token.ts";
 import { NodeFiles } from "./files-node.ts";
 import {
@@ -174,7 +175,8 @@ export class BrokerNode {
       addServices(listener, { ...options, broker, health, incarnationId });
     }
     if (config.boolean("sordini.grpc.reflection")) {
-      for (const { server, kafka } of listeners) if (kafka !== null) await server.addReflection();
+      for (const { server, name } of listeners)
+        if (name !== internalListener?.name) await server.addReflection();
     }
     const failed = await broker.start();
     if (failed !== null) {
@@ -248,7 +250,7 @@ function addServices(
   const identity = { nodeId: config.nodeId, clusterId, role: "broker" } as const;
   const offline = (): string[] => broker.offlineDirectories;
   server.add(nodeService, nodeHandlers(identity, offline));
-  kafka?.open(broker.api);
+  kafka.open(broker.api);
   if (name !== config.replicationListener) {
     // Client-only listeners must not expose the services for other brokers.
     addClientServices(server, broker, name);
@@ -256,6 +258,8 @@ function addServices(
   }
   const checkToken = createTokenCheck({ listener: name, incarnationId }, listenerContext);
   addClientServices(server.withDelegation(checkToken), broker, name);
+  const relay = relayHandlers(() => kafka.server());
+  server.addRelay(relay, checkToken);
   server.addForPeers(eventPeerService, eventPeerHandlers(broker.events));
   server.addForPeers(replicationService, replicationHandlers(broker, systemTimers));
   server.addForPeers(transactionPeerService, transactionPeerHandlers(broker, systemTimers));

@@ -178,7 +178,7 @@ function serveAdminClients(
     clock: systemClock,
     timers: systemTimers,
   });
-  for (const { kafka } of listeners) kafka?.open(api);
+  for (const { kafka } of listeners) kafka.open(api);
 }
 
 /** Gives the listeners the users and ACLs, and reports health unless the peers refuse this node. */

@@ -18,8 +18,8 @@ import { ServerError } from "./server-error.ts";
 /** An open listener and the servers that handle its connections. */
 export interface OpenListener extends Listener {
   readonly server: GrpcServer;
-  /** Null on a listener that serves only other nodes. */
-  readonly kafka: LazyKafkaServer | null;
+  /** On a listener for other brokers only, it serves nothing but relay streams. */
+  readonly kafka: LazyKafkaServer;
   readonly acceptor: Acceptor;
 }
 
@@ -68,10 +68,11 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     ...(servesClients ? { idleMsMax } : { isForPeers: true }),
   });
   const servesKafka = servesClients || options.controller !== undefined;
-  const kafka = servesKafka ? createKafkaServer(name, options) : null;
+  const kafka = createKafkaServer(name, options);
   const register: ClientServers["register"] = (connection) =>
     listenerContext.connections.add({ ...connection, listener: name });
-  const serve = serveBothProtocols({ grpc: server, kafka, register }, listenerContext);
+  const servers = { grpc: server, kafka: servesKafka ? kafka : null, register };
+  const serve = serveBothProtocols(servers, listenerContext);
   // The admin clients of a PLAINTEXT controller listener have no way to authenticate.
   const admitsAll = servesClients || (servesKafka && policy?.isOwnCall !== undefined);
   const accepting = {
@@ -199,7 +200,7 @@ export function closeListeners(listeners: readonly OpenListener[]): void {
   for (const { server, kafka, acceptor } of listeners) {
     acceptor.close();
     server.close();
-    kafka?.close();
+    kafka.close();
   }
 }
 

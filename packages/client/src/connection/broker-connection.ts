@@ -89,6 +89,7 @@ export class BrokerConnection {
         onConnected: () => void this.#setUp().catch((error: unknown) => this.#fail(error)),
         onData: (chunk) => this.#failOnError(() => frames.push(chunk)),
         onClosed: (reason) => this.#fail(reason),
+        isIdle: () => this.#state === "ready" && this.#pending.size === 0,
       });
     } catch (error) {
       options.runtime.timers.soon(() => this.#fail(error));

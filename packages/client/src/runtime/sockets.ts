@@ -6,7 +6,7 @@ import type { Address } from "./address.ts";
  * simulator, and by brokers that relay requests on behalf of a user.
  */
 export interface Sockets {
-  /** Starts to connect. Handlers are called only after this has returned. */
+  /** Starts to connect. Handlers are called only after this has returned. It may throw. */
   connect(address: Address, handlers: SocketHandlers): Socket;
 }
 
@@ -18,6 +18,8 @@ export interface SocketHandlers {
   onData(chunk: Uint8Array): void;
   /** Reports that the socket has failed or that the peer has closed it. `close` follows. */
   onClosed(reason: ConnectError): void;
+  /** Returns true if no request would fail if the socket were closed now. */
+  isIdle(): boolean;
 }
 
 /** An open socket does not keep the process alive. The timer of a pending request does. */

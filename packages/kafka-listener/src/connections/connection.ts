@@ -65,6 +65,8 @@ export interface Budgets {
 export interface ConnectionOptions {
   readonly transport: Transport;
   readonly budgets: Budgets;
+  /** The budgets treat all connections with the same share as one. Default: a share of its own. */
+  readonly share?: object | undefined;
   readonly requestBytesMax: number;
   /** Is charged instead of the budgets until the client has authenticated. */
   readonly admission: ConnectionAdmission;
@@ -105,6 +107,7 @@ const noBytes = new Uint8Array(0);
  */
 export class Connection {
   readonly #options: ConnectionOptions;
+  readonly #share: object;
   readonly #frames: FrameReader;
   readonly #received: Lease<object>;
   readonly #inFlight: Lease<object>;
@@ -132,9 +135,10 @@ export class Connection {
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
+    this.#share = options.share ?? this;
     this.#frames = new FrameReader(options.requestBytesMax);
     const evict = (reason: string): void => this.reject(reason);
-    const lease = () => createLease(this, evict);
+    const lease = () => createLease(this.#share, evict);
     [this.#received, this.#inFlight, this.#unread] = [lease(), lease(), lease()];
   }
 
@@ -233,9 +237,9 @@ export class Connection {
     if (this.isIdle) this.#options.onIdle(false);
     this.#next = frame;
     const { inbound } = this.#options.budgets;
-    this.#isAdmitted = inbound.tryStart(this, frame.length);
+    this.#isAdmitted = inbound.tryStart(this.#share, frame.length);
     if (this.#isAdmitted) return true;
-    inbound.enqueue(this, () => {
+    inbound.enqueue(this.#share, () => {
       inbound.charge(frame.length);
       this.#isAdmitted = true;
       this.#advance();
@@ -274,8 +278,8 @@ export class Connection {
   }
 
   #hasCapacity(budget: Budget<object>): boolean {
-    if (budget.hasCapacity(this)) return true;
-    this.#waitForCapacity((callback) => budget.onceAvailable(this, callback));
+    if (budget.hasCapacity(this.#share)) return true;
+    this.#waitForCapacity((callback) => budget.onceAvailable(this.#share, callback));
     return false;
   }
 

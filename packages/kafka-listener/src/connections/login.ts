@@ -5,8 +5,18 @@ import { ClosingError } from "./closing-error.ts";
 import type { EncodedResponse } from "./connection.ts";
 import { lengthBytes } from "./frames.ts";
 
+/** The user for whom another broker has opened a connection (docs/adr/0056). */
+export interface RelayedUser {
+  readonly principal: string;
+  /** The listener of the other broker at which the user authenticated. */
+  readonly listener: string;
+  /** The same object for all connections of the user, which share one connection's budgets. */
+  readonly share: object;
+}
+
 export interface LoginOptions extends Pick<Caller, "address" | "listener" | "connectedAtMs"> {
   readonly identity: ConnectionIdentity;
+  readonly relayed?: RelayedUser | undefined;
   /** Returns the reason why an authenticated client may not use the listener, or null. */
   readonly checkIdentity?: ((identity: ConnectionIdentity) => string | null) | undefined;
   /**
@@ -27,30 +37,39 @@ export class ConnectionLogin {
   /** Whether the client has asked for private fields and APIs. It grants no permission. */
   isSdk = false;
   readonly #identity: ConnectionIdentity;
+  readonly #relayed: RelayedUser | undefined;
   readonly #checkIdentity: LoginOptions["checkIdentity"];
   #caller: Caller;
   #hasLoggedIn = false;
   #expectsRawMessage = false;
 
-  constructor({ identity, address, listener, connectedAtMs, close, checkIdentity }: LoginOptions) {
+  constructor(options: LoginOptions) {
+    const { identity, relayed, address, listener, connectedAtMs, close, checkIdentity } = options;
     this.session = identity.sasl;
     this.close = close;
     this.#identity = identity;
     this.#checkIdentity = checkIdentity;
-    const principal = principalOf(identity) ?? anonymousPrincipal;
+    this.#relayed = relayed;
+    const principal = this.#principal ?? anonymousPrincipal;
     this.#caller = { address, listener, connectedAtMs, clientId: "", principal };
+    if (relayed !== undefined) this.#caller = { ...this.#caller, delegatedFrom: relayed.listener };
+  }
+
+  /** Null if the client must log in first. */
+  get #principal(): string | null {
+    return this.#relayed?.principal ?? principalOf(this.#identity);
   }
 
   /** The caller of the latest request, with the principal of a login that has completed since. */
   get caller(): Caller {
-    const principal = principalOf(this.#identity) ?? this.#caller.principal;
+    const principal = this.#principal ?? this.#caller.principal;
     if (principal !== this.#caller.principal) this.#caller = { ...this.#caller, principal };
     return this.#caller;
   }
 
   /** Whether the client has ever logged in, or does not need to. It stays true after an expiry. */
   get hasLoggedIn(): boolean {
-    this.#hasLoggedIn ||= principalOf(this.#identity) !== null;
+    this.#hasLoggedIn ||= this.#principal !== null;
     return this.#hasLoggedIn;
   }
 
@@ -64,7 +83,7 @@ export class ConnectionLogin {
    * Throws ClosingError if the request needs a login that the client does not have, as in Kafka.
    */
   callerOf(clientId: string, request: RequestKind): Caller {
-    const loggedIn = principalOf(this.#identity);
+    const loggedIn = this.#principal;
     if (loggedIn === null && request.isPublic !== true) {
       const problem = this.hasLoggedIn ? "after its SASL login had ended" : "without a SASL login";
       throw new ClosingError(`The client sent ${request.api.name} ${problem}`);

@@ -22491,6 +22491,136 @@ export namespace sordini {
                 /** Shape of a VerifyReplicaResponse. */
                 type $Shape = sordini.peer.v1.VerifyReplicaResponse.$Properties;
             }
+
+            /**
+             * Properties of a RelayRequest.
+             * @deprecated Use sordini.peer.v1.RelayRequest.$Properties instead.
+             */
+            interface IRelayRequest extends sordini.peer.v1.RelayRequest.$Properties {
+            }
+
+            /** Represents a RelayRequest. */
+            class RelayRequest {
+
+                /**
+                 * Constructs a new RelayRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.RelayRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** RelayRequest data. */
+                data: Uint8Array;
+
+                /**
+                 * Creates a new RelayRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns RelayRequest instance
+                 */
+                static create(properties: sordini.peer.v1.RelayRequest.$Shape): sordini.peer.v1.RelayRequest & sordini.peer.v1.RelayRequest.$Shape;
+                static create(properties?: sordini.peer.v1.RelayRequest.$Properties): sordini.peer.v1.RelayRequest;
+
+                /**
+                 * Encodes the specified RelayRequest message. Does not implicitly {@link sordini.peer.v1.RelayRequest.verify|verify} messages.
+                 * @param message RelayRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.RelayRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a RelayRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.RelayRequest & sordini.peer.v1.RelayRequest.$Shape} RelayRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.RelayRequest & sordini.peer.v1.RelayRequest.$Shape;
+            }
+
+            namespace RelayRequest {
+
+                /** Properties of a RelayRequest. */
+                interface $Properties {
+
+                    /** RelayRequest data */
+                    data?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a RelayRequest. */
+                type $Shape = sordini.peer.v1.RelayRequest.$Properties;
+            }
+
+            /**
+             * Properties of a RelayResponse.
+             * @deprecated Use sordini.peer.v1.RelayResponse.$Properties instead.
+             */
+            interface IRelayResponse extends sordini.peer.v1.RelayResponse.$Properties {
+            }
+
+            /** Represents a RelayResponse. */
+            class RelayResponse {
+
+                /**
+                 * Constructs a new RelayResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.RelayResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** RelayResponse data. */
+                data: Uint8Array;
+
+                /**
+                 * Creates a new RelayResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns RelayResponse instance
+                 */
+                static create(properties: sordini.peer.v1.RelayResponse.$Shape): sordini.peer.v1.RelayResponse & sordini.peer.v1.RelayResponse.$Shape;
+                static create(properties?: sordini.peer.v1.RelayResponse.$Properties): sordini.peer.v1.RelayResponse;
+
+                /**
+                 * Encodes the specified RelayResponse message. Does not implicitly {@link sordini.peer.v1.RelayResponse.verify|verify} messages.
+                 * @param message RelayResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.RelayResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a RelayResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.RelayResponse & sordini.peer.v1.RelayResponse.$Shape} RelayResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.RelayResponse & sordini.peer.v1.RelayResponse.$Shape;
+            }
+
+            namespace RelayResponse {
+
+                /** Properties of a RelayResponse. */
+                interface $Properties {
+
+                    /** RelayResponse data */
+                    data?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a RelayResponse. */
+                type $Shape = sordini.peer.v1.RelayResponse.$Properties;
+            }
         }
     }
 

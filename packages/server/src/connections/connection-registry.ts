@@ -84,7 +84,7 @@ export class ConnectionRegistry implements ConnectionTable {
 
   /** Each user appears once, as if it had a connection of its own. */
   #describeDelegated(): Iterable<ConnectionDescription> {
-    const common = { protocol: "grpc", isOpen: true, lastSeenMs: this.#clock.wallMs() } as const;
+    const common = { protocol: "kafka", isOpen: true, lastSeenMs: this.#clock.wallMs() } as const;
     const users = new Map<string, ConnectionDescription>();
     for (const call of this.#delegatedCalls) {
       users.set(`${call.address} ${call.principal}`, { ...call, ...common });

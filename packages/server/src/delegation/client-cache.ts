@@ -3,7 +3,7 @@ import { cachedClientsMax, clientAgeMsMax } from "./limits.ts";
 
 /**
  * Keeps clients for reuse, bounded in number and age. A client that leaves the cache is not closed,
- * because a request may still use it. It owns no socket and no timer, so it is simply collected.
+ * because a request may still use it. Its streams end once they are idle, and then it is collected.
  */
 export class ClientCache<Client extends object> {
   readonly #timers: Pick<Timers, "after">;

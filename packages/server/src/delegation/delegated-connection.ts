@@ -105,7 +105,7 @@ export class DelegatedConnection implements Connection {
     if (route === null) {
       return new CallError("unreachable", "no registered broker has this address");
     }
-    const slot = channels.acquire(route.target, shareKeyOf(user));
+    const slot = channels.acquire(route.target, shareKeyOf(user), () => undefined);
     if (slot instanceof CallError) return slot;
     const headers = {
       [delegationHeader]: encodeDelegation(user),

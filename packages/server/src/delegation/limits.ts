@@ -20,3 +20,7 @@ export const cancelledCallMs = 2_000;
 export const channelIdleMsMax = 60_000;
 /** A stream fails if it has no connection after this long. */
 export const connectTimeoutMs = 3_000;
+/** A stream that has sent nothing between two checks, and awaits no response, is closed. */
+export const idleCheckIntervalMs = 15_000;
+/** A stream is reset if the broker has not ended it this long after the SDK has closed it. */
+export const closingMsMax = 1_000;

@@ -32,7 +32,8 @@ interface PooledChannel<C> {
 
 interface Pool<C> {
   readonly channels: Set<PooledChannel<C>>;
-  readonly callsByUser: Map<string, number>;
+  /** The `closeIfIdle` function of each open call. */
+  readonly callsByUser: Map<string, Set<{ readonly closeIfIdle: () => void }>>;
 }
 
 /**
@@ -51,28 +52,35 @@ export class SharedChannels<C extends Pick<Channel, "close"> = Channel> {
     this.#timers = timers;
   }
 
-  /** Returns a slot for one call of `user`, or an "unreachable" error, which the SDK retries. */
-  acquire(target: Target, user: string): CallSlot<C> | CallError {
+  /**
+   * Returns a slot for one call of `user`, or an "unreachable" error, which the SDK retries.
+   *
+   * @param closeIfIdle Is called when another call needs the slot, so that its retry succeeds.
+   */
+  acquire(target: Target, user: string, closeIfIdle: () => void): CallSlot<C> | CallError {
     if (this.#isClosed) return new CallError("unreachable", "this node is shutting down");
     // The key includes the id, because a connection has been verified for only one node.
     const key = `${target.nodeId}@${formatEndpoint(target)}`;
     const pool: Pool<C> = this.#pools.get(key) ?? { channels: new Set(), callsByUser: new Map() };
-    const userCalls = pool.callsByUser.get(user) ?? 0;
-    if (userCalls >= callsPerUserMax) {
+    const userCalls = pool.callsByUser.get(user) ?? new Set();
+    if (userCalls.size >= callsPerUserMax) {
+      for (const call of userCalls) call.closeIfIdle();
       return new CallError("unreachable", `one user may have only ${callsPerUserMax} open calls`);
     }
     const pooled = this.#channelWithCapacity(pool, target);
-    if (pooled === null)
+    if (pooled === null) {
+      for (const calls of pool.callsByUser.values()) for (const call of calls) call.closeIfIdle();
       return new CallError("unreachable", "too many calls on behalf of users are open");
+    }
+    const call = { closeIfIdle };
     this.#pools.set(key, pool);
-    pool.callsByUser.set(user, userCalls + 1);
+    pool.callsByUser.set(user, userCalls.add(call));
     pooled.calls += 1;
     if (pooled.idleTimer !== null) this.#cancel(pooled.idleTimer);
     pooled.idleTimer = null;
     return this.#slotOf(pooled.channel, () => {
-      const left = (pool.callsByUser.get(user) ?? 0) - 1;
-      if (left > 0) pool.callsByUser.set(user, left);
-      else pool.callsByUser.delete(user);
+      userCalls.delete(call);
+      if (userCalls.size === 0) pool.callsByUser.delete(user);
       pooled.calls -= 1;
       if (pooled.calls > 0) return;
       pooled.idleTimer = this.#after(channelIdleMsMax, () => {

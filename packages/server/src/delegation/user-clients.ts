@@ -9,6 +9,7 @@ import { systemRng } from "../ports/random.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import { ClientCache } from "./client-cache.ts";
 import { DelegatedConnection, type Route } from "./delegated-connection.ts";
+import { relaySockets } from "./relay-sockets.ts";
 import { type Channel, SharedChannels, type Target } from "./shared-channels.ts";
 import { delegationTokenOf } from "./token.ts";
 
@@ -46,9 +47,10 @@ export class UserClients {
   #createClient(user: Caller): ClientApi {
     const shared = { user, channels: this.#channels, routeTo: this.#routeTo };
     const transport = { connect: (address: Endpoint) => new DelegatedConnection(address, shared) };
+    const sockets = relaySockets({ ...shared, timers: systemTimers });
     return new ClusterClient(
-      { bootstrap: formatEndpoint(this.#options.listener.advertised) },
-      { clock: systemClock, timers: systemTimers, rng: this.#rng, transport },
+      { bootstrap: formatEndpoint(this.#options.listener.advertised), clientId: user.clientId },
+      { clock: systemClock, timers: systemTimers, rng: this.#rng, transport, sockets },
     );
   }
 

@@ -12,14 +12,16 @@ afterEach(() => void vi.useRealTimers());
 function setUp() {
   const open = vi.fn(() => ({ close: vi.fn() }));
   const channels = new SharedChannels(open, systemTimers);
-  const acquire = (user: string) => channels.acquire({ nodeId: 1, host: "a", port: 1 }, user);
+  const closeIfIdle = vi.fn();
+  const acquire = (user: string) =>
+    channels.acquire({ nodeId: 1, host: "a", port: 1 }, user, () => void closeIfIdle(user));
   const slotOf = (user: string) => {
     const slot = acquire(user);
     assert(!(slot instanceof CallError), `${user} has a slot left`);
     return slot;
   };
   const fill = (user: string) => Array.from({ length: limits.callsPerUserMax }, () => slotOf(user));
-  return { open, channels, acquire, slotOf, fill };
+  return { open, channels, acquire, slotOf, fill, closeIfIdle };
 }
 
 test("a user that has used up its share does not keep others out", () => {
@@ -38,6 +40,17 @@ test("the number of connections does not grow with the number of users", () => {
   const results = Array.from({ length: 2_000 }, (_, user) => acquire(String(user)));
   expect(open).toHaveBeenCalledTimes(limits.channelsPerBrokerMax);
   expect(results.at(-1)).toBeInstanceOf(CallError);
+});
+
+test("a user at its limit reclaims only its own idle calls, and a full pool reclaims all", () => {
+  const { acquire, slotOf, fill, closeIfIdle } = setUp();
+  slotOf("bob");
+  fill("ada");
+  acquire("ada");
+  expect(new Set(closeIfIdle.mock.calls.flat())).toEqual(new Set(["ada"]));
+  let user = 0;
+  while (!(acquire(String(user)) instanceof CallError)) user += 1;
+  expect(closeIfIdle).toHaveBeenCalledWith("bob");
 });
 
 test("a cancelled call keeps its slot for a while, which bounds the rate of resets", () => {
