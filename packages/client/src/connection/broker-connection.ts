@@ -205,7 +205,8 @@ export class BrokerConnection {
     if (this.#state !== "ready" || this.#unsent.size === 0) return;
     const { runtime, sasl } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
-    if (nowMs < this.#throttledUntilMs) {
+    // Sordini stops reading by itself, and reads again as soon as a quota is raised.
+    if (nowMs < this.#throttledUntilMs && this.#capabilities?.isSordini !== true) {
       this.#resumeTimer?.cancel();
       const delayMs = Math.ceil(this.#throttledUntilMs - nowMs);
       this.#resumeTimer = runtime.timers.after(delayMs, () => this.#flush());
@@ -264,7 +265,7 @@ export class BrokerConnection {
     const { throttleTimeMs = 0 } = response as { readonly throttleTimeMs?: number };
     if (throttleTimeMs > 0) {
       this.#throttledUntilMs = this.#options.runtime.clock.monotonicMs() + throttleTimeMs;
-    }
+    } else if (this.#capabilities?.isSordini) this.#throttledUntilMs = -Infinity;
     this.#settle(pending).resolve(response as never);
     if (pending.kind !== "setup") this.#options.onResponse?.(throttleTimeMs);
   }
