@@ -21,7 +21,7 @@ export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
 export { coordinatorPartitionOf } from "./coordinator/internal-topic.ts";
 export type { ReplicaView } from "./replicas/partition.ts";
-export type { MoveProgress, MoveWait, ReplicaProgress } from "./replicate/move-progress.ts";
+export type { MoveProgress, MoveWait, ReplicaProgress } from "@sordini/model/calls";
 export * from "./replication-stream.ts";
 export { logConfigOf } from "./maintenance/replica-logs.ts";
 export { CredentialStore } from "./controller/credential-store.ts";
@@ -58,7 +58,12 @@ export type { ClientCursor } from "./requests/partition-operations.ts";
 export type { ListedReassignment } from "./requests/reassignment-operations.ts";
 export type { TrafficReport } from "./requests/traffic-operations.ts";
 export type { AbortRequest } from "./requests/transaction-operations.ts";
-export type { CompletedRequest, PipelineOptions, RequestObserver } from "./requests/pipeline.ts";
+export type {
+  CompletedRequest,
+  Method,
+  PipelineOptions,
+  RequestObserver,
+} from "./requests/pipeline.ts";
 export { eventEntriesPerResponseMax } from "./controller/event-collector.ts";
 export * from "./statistics/broker-statistics.ts";
 export type * from "./statistics/group-progress.ts";

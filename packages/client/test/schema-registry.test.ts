@@ -1,90 +1,83 @@
 import { type ErrorName, errorCode } from "@sordini/base";
 import { schemaBytesMax } from "@sordini/model/schemas";
-import { CallError, type Method, type RequestOf, schemaRegistryService } from "@sordini/rpc";
-import { afterEach, describe, expect, test } from "vitest";
-import { ClusterClient } from "../src/cluster-client.ts";
-import type { SchemaRegistry } from "../src/index.ts";
-import { systemRuntime } from "../src/runtime/system-runtime.ts";
-import type { Connection } from "../src/runtime/transport.ts";
+import { callApi } from "@sordini/wire";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { Client, type SchemaRegistry, SordiniError } from "../src/index.ts";
+import { FakeListener } from "./fake/fake-listener.ts";
 
 // These tests script the responses of the brokers, to control which attempt fails and how.
 
-type Request = RequestOf<typeof schemaRegistryService.execute>;
-type Respond = (request: Request, port: number) => unknown;
+type Respond = (request: { operation: string; version?: number }, nodeId: number) => unknown;
 
-let client: ClusterClient;
-/** The port of the broker that serves the registry. */
-let leaderPort: number;
-/** The operations that were sent, each with the port of its broker. */
+/** The broker that serves the registry. */
+let leaderId: number;
+/** The operations that were sent, each with the id of its broker. */
 let sent: string[];
 
-afterEach(() => client.close());
-
-function registryThat(respond: Respond, requestTimeoutMs = 30_000): SchemaRegistry {
-  leaderPort = 1;
+async function registryThat(respond: Respond, requestTimeoutMs = 30_000): Promise<SchemaRegistry> {
+  leaderId = 1;
   sent = [];
-  const connect = ({ port }: { port: number }) => {
-    const unary = async (method: Method, request: Request) => {
-      if (method === schemaRegistryService.findRegistry) return { host: "b", port: leaderPort };
-      sent.push(`${request.operation}@${port}`);
-      return { json: JSON.stringify(await respond(request, port)) };
-    };
-    return { unary, close: () => undefined } as unknown as Connection;
-  };
-  const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
-  const options = { bootstrap: "b:9", requestTimeoutMs };
-  client = new ClusterClient(options, { ...runtime, transport: { connect } });
+  const brokers = [0, 1, 2].map(() => new FakeListener());
+  const success = (value: unknown) => ({ errorCode: 0, json: Buffer.from(JSON.stringify(value)) });
+  for (const [nodeId, broker] of brokers.entries()) {
+    broker.serve(callApi, async ({ name, json }, { socket }) => {
+      const leader = { host: "127.0.0.1", port: brokers[leaderId]?.port };
+      if (name === "findSchemaRegistry") return success(leader);
+      sent.push(`${name}@${nodeId}`);
+      const request = JSON.parse(Buffer.from(json).toString()) as object;
+      const result = await respond({ ...request, operation: name }, nodeId);
+      if (result === null) socket.destroy();
+      if (!(result instanceof SordiniError)) return success(result);
+      return { errorCode: errorCode(result.code as ErrorName), json: new Uint8Array() };
+    });
+    await broker.listen();
+    onTestFinished(() => broker.close());
+  }
+  const client = new Client({ bootstrap: `127.0.0.1:${brokers[0]?.port}`, requestTimeoutMs });
+  onTestFinished(() => client.close());
   return client.schemaRegistry();
 }
 
-function refuse(error: ErrorName): never {
-  throw new CallError("refused", error, {
-    failure: { errorCode: errorCode(error), message: error, controllerId: -1 },
-  });
-}
-
-function loseResponse(): never {
-  throw new CallError("broken", "the connection was lost");
-}
-
+const refuse = (error: ErrorName) => new SordiniError(error, error);
+const loseResponse = () => null;
 const stayUnanswered = () => Promise.withResolvers<never>().promise;
 
 describe("a call", () => {
   test("follows the registry to another broker, and stays there", async () => {
-    const registry = registryThat((_, port) =>
-      port === leaderPort ? [] : refuse("NOT_COORDINATOR"),
+    const registry = await registryThat((_, nodeId) =>
+      nodeId === leaderId ? [] : refuse("NOT_COORDINATOR"),
     );
     await registry.listSubjects();
-    leaderPort = 2;
+    leaderId = 2;
     await registry.listSubjects();
     await registry.listSubjects();
-    expect(sent).toEqual([1, 1, 2, 2].map((port) => `listSubjects@${port}`));
+    expect(sent).toEqual([1, 1, 2, 2].map((nodeId) => `listSubjects@${nodeId}`));
   });
 
   test("leaves a silent broker once the registry has moved", async () => {
-    const registry = registryThat((_, port) => {
-      leaderPort = 2;
-      return port === 1 ? stayUnanswered() : ["a"];
+    const registry = await registryThat((_, nodeId) => {
+      leaderId = 2;
+      return nodeId === 1 ? stayUnanswered() : ["a"];
     });
     expect(await registry.listSubjects()).toEqual(["a"]);
   });
 
   test("rejects with the registry's error, without a retry", async () => {
-    const registry = registryThat(() => refuse("INCOMPATIBLE_SCHEMA"));
+    const registry = await registryThat(() => refuse("INCOMPATIBLE_SCHEMA"));
     const expected = { name: "SordiniError", code: "INCOMPATIBLE_SCHEMA", retriable: false };
     await expect(registry.register("s", { schema: '"int"' })).rejects.toMatchObject(expected);
     expect(sent).toHaveLength(1);
   });
 
   test("rejects with the last retriable error at its deadline", async () => {
-    const registry = registryThat(() => refuse("COORDINATOR_LOAD_IN_PROGRESS"), 100);
+    const registry = await registryThat(() => refuse("COORDINATOR_LOAD_IN_PROGRESS"), 400);
     const expected = { code: "COORDINATOR_LOAD_IN_PROGRESS", retriable: true };
     await expect(registry.getSchema(1)).rejects.toMatchObject(expected);
   });
 
   test("rejects with the reason of its signal", async () => {
     const controller = new AbortController();
-    const registry = registryThat(() => {
+    const registry = await registryThat(() => {
       controller.abort(new Error("Enough"));
       return stayUnanswered();
     });
@@ -92,7 +85,7 @@ describe("a call", () => {
   });
 
   test("with an invalid argument is never sent", async () => {
-    const registry = registryThat(() => ({}));
+    const registry = await registryThat(() => ({}));
     const wrong = (value: unknown) => value as never;
     const cases: readonly (readonly [Promise<unknown>, string])[] = [
       [registry.listVersions(wrong(undefined)), "subject must be a string"],
@@ -114,7 +107,7 @@ describe("a call", () => {
 
 describe("a deletion whose response is lost", () => {
   test("returns the versions that its first attempt deleted", async () => {
-    const registry = registryThat(({ operation }) => {
+    const registry = await registryThat(({ operation }) => {
       if (operation === "listSchemaVersions") return [1, 2];
       return sent.length === 2 ? loseResponse() : refuse("SUBJECT_SOFT_DELETED");
     });
@@ -123,7 +116,7 @@ describe("a deletion whose response is lost", () => {
 
   test("deletes only one version, even if it names the latest", async () => {
     const versions = new Set([1, 2, 3]);
-    const registry = registryThat(({ operation, version }) => {
+    const registry = await registryThat(({ operation, version }) => {
       if (operation === "getSchemaVersion") return { version: Math.max(...versions) };
       return versions.delete(version ?? 0) ? loseResponse() : refuse("SCHEMA_VERSION_SOFT_DELETED");
     });
@@ -132,7 +125,7 @@ describe("a deletion whose response is lost", () => {
   });
 
   test("still fails if the subject never existed", async () => {
-    const registry = registryThat(() =>
+    const registry = await registryThat(() =>
       sent.length === 2 ? loseResponse() : refuse("SUBJECT_NOT_FOUND"),
     );
     await expect(registry.deleteSubject("s")).rejects.toMatchObject({ code: "SUBJECT_NOT_FOUND" });

@@ -41,3 +41,12 @@ export const fetchSessionUnknownPartitionsMax = 16;
 /** The fetch sessions that are kept without a connection, and the partitions in all of them. */
 export const detachedFetchSessionsMax = 1_000;
 export const detachedFetchPartitionsMax = 50_000;
+
+/** The JSON of one Call. It fits the largest schema, even if every character of it is escaped. */
+export const callBytesMax = 3 << 20;
+/** The groups in one `describeGroupProgress`. Each may have thousands of offsets. */
+export const groupsPerCallMax = 32;
+/** Each list of `listEvents`. It exceeds the number of nodes that a cluster can have. */
+export const eventFilterEntriesMax = 2_000;
+/** The references of one schema. The registry itself may allow fewer. */
+export const referencesPerCallMax = 1_000;

@@ -6,3 +6,4 @@ export * from "./limits.ts";
 export { operationsOmitted } from "./messages/shared.ts";
 export type { Draft, FieldType, Message } from "./schema.ts";
 export * from "./stored-data.ts";
+export * from "./private/call.ts";

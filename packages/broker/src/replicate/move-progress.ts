@@ -1,3 +1,4 @@
+import type { MoveProgress, MoveWait } from "@sordini/model/calls";
 import type { NodeId } from "@sordini/base";
 import { isLive, reassignmentsOf } from "@sordini/metadata";
 import { progressOf } from "@sordini/replication";
@@ -5,44 +6,6 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { ReplicationSenders } from "./senders.ts";
-
-/** The progress of one reassignment, as the partition's leader sees it. */
-export interface MoveProgress {
-  readonly topic: string;
-  readonly partition: number;
-  /** One entry for each replica that the reassignment adds. */
-  readonly replicas: readonly ReplicaProgress[];
-}
-
-export interface ReplicaProgress {
-  readonly brokerId: NodeId;
-  /** An estimate of what the replica lacks. It is 0 once the replica is in the ISR. */
-  readonly bytesLeft: number;
-  /** The size of the leader's log. */
-  readonly bytesTotal: number;
-  /** The rate at which the leader has sent it records during the last few seconds. */
-  readonly bytesPerSecond: number;
-  /** Null if the replica is in sync or about to be. */
-  readonly waitingFor: MoveWait | null;
-}
-
-/**
- * Why a new replica is not in sync yet.
- * - `brokerDown`: its broker is fenced, shutting down or not registered.
- * - `diskFull`, `directoryOffline`: a log directory of its broker is full or has failed.
- * - `notConnected`: its broker is alive, but has not started to replicate from the leader.
- * - `queued`: the leader is copying another partition to the same broker first.
- * - `throttle`: it is being copied as fast as the throttle allows.
- * - `throttleBelowInflow`: producers write faster than it is copied, so the move cannot end.
- */
-export type MoveWait =
-  | "brokerDown"
-  | "diskFull"
-  | "directoryOffline"
-  | "notConnected"
-  | "queued"
-  | "throttle"
-  | "throttleBelowInflow";
 
 export interface MoveReporterOptions {
   readonly view: ClusterView;

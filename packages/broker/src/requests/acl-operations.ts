@@ -15,6 +15,7 @@ import {
   findAcls,
   parseAddress,
 } from "@sordini/metadata";
+import type { AccessQuery } from "@sordini/model/calls";
 import type { Caller } from "../admission/caller.ts";
 import { adminOperations } from "./admin-operations.ts";
 import { aclsNotLoaded } from "./authorizer.ts";
@@ -38,19 +39,6 @@ export const describeAcls = operation<AclFilter, readonly Acl[], NodeCore>({
   },
 });
 
-export interface AclCheck {
-  /** Null stands for the caller. */
-  readonly principal: string | null;
-  /**
-   * An IP address. Null stands for the caller's address if the check is about the caller, and
-   * otherwise for an address to which only the ACLs for the host `*` apply.
-   */
-  readonly host: string | null;
-  readonly operation: string;
-  readonly resourceType: string;
-  readonly resourceName: string;
-}
-
 export interface AclCheckResult {
   readonly decision: AclDecision;
   readonly principal: string;
@@ -60,7 +48,7 @@ export interface AclCheckResult {
 }
 
 /** Returns how this broker would decide an access. Every caller may check its own access. */
-export const checkAcl = operation<AclCheck, AclCheckResult>({
+export const checkAcl = operation<AccessQuery, AclCheckResult>({
   authorize(check, permissions) {
     if (isAboutCaller(permissions.caller, check) && check.host === null) return null;
     return permissions.check("describe", clusterResource);
@@ -94,14 +82,14 @@ function ifAclsEnabled<Request, Response, Core extends NodeCore>(
   };
 }
 
-function isAboutCaller(caller: Caller, { principal }: AclCheck): boolean {
+function isAboutCaller(caller: Caller, { principal }: AccessQuery): boolean {
   return principal === null || principal === caller.principal;
 }
 
 /** "all" is excluded, because no request needs it. */
 const singleOperations = aclOperations.filter((each) => each !== "all");
 
-function validateCheck({ principal, host, operation, resourceType }: AclCheck): Failure | null {
+function validateCheck({ principal, host, operation, resourceType }: AccessQuery): Failure | null {
   if (host !== null && parseAddress(host) === null) {
     return failure("INVALID_REQUEST", `The host ${quoted(host)} is not an IP address`);
   }

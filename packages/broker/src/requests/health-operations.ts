@@ -1,6 +1,6 @@
-import { type Endpoint, isFailure, type NodeId } from "@sordini/base";
+import { isFailure, type NodeId } from "@sordini/base";
+import type { InspectedCluster } from "@sordini/model/calls";
 import {
-  type BrokerFacts,
   type BrokerReport,
   controllerSilentMsMax,
   type DirectoryFacts,
@@ -45,19 +45,9 @@ export interface ClusterInspectionRequest extends InspectionRequest {
   readonly wholeHost?: boolean;
 }
 
-export interface ClusterInspection {
-  /** True if the metadata includes everything that was committed before the request. */
-  readonly isCurrent: boolean;
+export interface ClusterInspection extends Omit<InspectedCluster, "quorum"> {
   /** Null if no active controller responded. */
   readonly quorum: QuorumDescription | null;
-  /** The registered brokers, with their endpoints on the caller's listener. */
-  readonly brokers: readonly (Omit<BrokerFacts, "probe"> & { endpoint: Endpoint | undefined })[];
-  /** The partitions that are offline, under-replicated or below `min.insync.replicas`. */
-  readonly partitions: readonly PartitionGroup[];
-  /** The registered brokers whose partitions the request has selected. */
-  readonly selectedBrokerIds: readonly NodeId[];
-  /** See `ClusterFacts.sharingHosts`. */
-  readonly sharingHosts: Sample;
 }
 
 /** Describes what is wrong in the metadata. Without an active controller it responds after 2 s. */

@@ -1,5 +1,5 @@
 import { clusterResource, reassignmentCount, topicResource } from "@sordini/metadata";
-import type { MoveProgress } from "../replicate/move-progress.ts";
+import type { MoveProgress } from "@sordini/model/calls";
 import { operation } from "./operation.ts";
 
 export interface MoveListing {

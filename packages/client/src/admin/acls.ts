@@ -37,17 +37,9 @@ export async function deleteAcls(calls: AdminCalls, filters: readonly AclFilter[
 export async function checkAcl(calls: AdminCalls, check: AclCheck): Promise<AclDecision> {
   const required = ["operation", "resourceType"];
   checkStrings(check, { subject: "checkAcl", known: checkFields, required });
-  const request = { ...check, resourceName: resourceNameOf(check) };
-  const response = await calls.read(aclService.checkAcl, request);
-  return {
-    allowed: response.allowed,
-    reason: response.reason as AclDecision["reason"],
-    acl: response.acl === null ? null : toAcl(response.acl),
-    rule: response.rule,
-    principal: response.principal,
-    host: response.host || null,
-    enforced: response.enforced,
-  };
+  const { principal = null, host = null } = check;
+  const request = { ...check, principal, host, resourceName: resourceNameOf(check) };
+  return (await calls.query("checkAcl", request)) as AclDecision;
 }
 
 function withDefaults(acl: NewAcl): Acl {

@@ -7,6 +7,7 @@ import {
   type RequestOf,
 } from "@sordini/rpc";
 import type { Brokers, CallOptions } from "../cluster/brokers.ts";
+import { callAny } from "../cluster/calls.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
@@ -126,6 +127,10 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   readonly #context: AdminContext;
   readonly #waits: WaitReporter;
   readonly #calls: AdminCalls = {
+    query: (name, request) =>
+      this.#withRequestContext((context) => callAny(context, { name, request }, readOnlyCall)),
+    command: (name, request) =>
+      this.#withRequestContext((context) => callAny(context, { name, request })),
     read: (method, request) => this.#call(method, request, readOnlyCall),
     change: (method, request) =>
       this.#call(method, { ...(request as object), timeoutMs: this.#timeoutMs } as typeof request),
@@ -349,6 +354,12 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
     if (nodeIds !== undefined) checkArray(nodeIds, "brokers");
     const cluster = await this.describeCluster();
     return nodeIds?.map((nodeId) => brokerIn(cluster, nodeId)) ?? cluster.brokers;
+  }
+
+  isSordini(): Promise<boolean> {
+    return this.#waiting(async (wait) => {
+      return (await this.#context.brokers.capabilities(wait.failed.bind(wait))).isSordini;
+    });
   }
 
   checkHealth(options: HealthOptions = {}) {

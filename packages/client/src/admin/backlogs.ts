@@ -1,6 +1,7 @@
-import { lagService } from "@sordini/rpc";
+import { errorCode } from "@sordini/base";
+import { callAt } from "../cluster/calls.ts";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
-import { partitionName } from "../cluster/topic-partitions.ts";
+import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { SordiniError } from "../errors.ts";
 import { backlogLookupMs, surveyCallMs } from "../limits.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -31,14 +32,9 @@ export async function measureBacklogs(
 ): Promise<(position: Position) => Backlog> {
   const distinct = [...new Map(positions.map((each) => [keyOf(each), each])).values()];
   await context.metadata.include(distinct);
-  const measured = await requestBacklogs(context, distinct);
+  const { isSordini } = await context.brokers.capabilities();
+  const measured = await (isSordini ? requestBacklogs : requestBounds)(context, distinct);
   const results = new Map(distinct.map((each, index) => [keyOf(each), measured[index]]));
-  // During a rolling upgrade, an older leader can still report its offsets.
-  const atOlderLeaders = distinct.filter((_, index) => isUnsupported(measured[index]));
-  for (const [index, bounds] of (await findBounds(context, atOlderLeaders)).entries()) {
-    const result = bounds instanceof SordiniError ? bounds : { ...bounds, ageMs: null };
-    results.set(keyOf(atOlderLeaders[index] as Position), result);
-  }
   return (position) => toBacklog(position, results.get(keyOf(position)) as Measured);
 }
 
@@ -52,15 +48,37 @@ function requestBacklogs(
         // Without a commit, an offset beyond the end gets the bounds and needs no log read.
         return { topicId, partition, leaderEpoch, offset: offset ?? Number.MAX_SAFE_INTEGER };
       });
-      const request = { positions: requested, timeoutMs: backlogLookupMs };
-      const ms = backlogLookupMs + surveyCallMs;
-      const call = { method: lagService.describeBacklogs, request, ms };
-      return (await context.brokers.callAtLeader(address, call)).backlogs;
+      const backlogs = await callAt(context.brokers, address, {
+        name: "describeBacklogs",
+        request: { positions: requested },
+        timeoutMs: backlogLookupMs + surveyCallMs,
+        brokerTimeoutMs: backlogLookupMs,
+      });
+      return backlogs.map((each) => {
+        if ("error" in each)
+          return { errorCode: errorCode(each.error), errorMessage: each.message };
+        const measured = { start: each.logStart, end: each.highWatermark, ageMs: each.ageMs };
+        return { errorCode: 0, measured };
+      });
     },
-    toResult: (_, { logStart, highWatermark, ageMs }): Measured => {
-      return { start: logStart, end: highWatermark, ageMs: ageMs ?? null };
-    },
+    toResult: (_, { measured }) => measured as Measured,
     onError: (_, error) => error,
+  });
+}
+
+/** Kafka reports only offsets, so the age is known only if nothing is left to read. */
+async function requestBounds(
+  context: LeadersContext,
+  positions: readonly Position[],
+): Promise<Measured[]> {
+  // Kafka refuses a ListOffsets request that names a partition twice.
+  const partitions = indexByPartition(positions);
+  const found = await findBounds(context, [...partitions.values()]);
+  const boundsByName = new Map([...partitions.keys()].map((name, index) => [name, found[index]]));
+  return positions.map((position) => {
+    const bounds = boundsByName.get(partitionName(position)) as Bounds | SordiniError;
+    if (bounds instanceof SordiniError) return bounds;
+    return { ...bounds, ageMs: clamped(position.offset ?? 0, bounds) === bounds.end ? 0 : null };
   });
 }
 
@@ -72,10 +90,6 @@ function toBacklog({ offset }: Position, measured: Measured): Backlog {
   if (offset === null) return { endOffset, lag: null, lagMs: null, error: null };
   const lag = endOffset - clamped(offset, measured);
   return { endOffset, lag, lagMs: measured.ageMs, error: null };
-}
-
-function isUnsupported(measured: Measured | undefined): boolean {
-  return measured instanceof SordiniError && measured.code === "UNSUPPORTED_VERSION";
 }
 
 function keyOf(position: Position): string {

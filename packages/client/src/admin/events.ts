@@ -1,5 +1,7 @@
-import { eventService, type ReceivedResponseOf } from "@sordini/rpc";
-import { errorOf, SordiniError } from "../errors.ts";
+import type { RecordedEvent } from "@sordini/model";
+import type { EventPages } from "@sordini/model/calls";
+import { errorOfFailure } from "../cluster/calls.ts";
+import { SordiniError } from "../errors.ts";
 import {
   checkArray,
   checkNames,
@@ -11,38 +13,33 @@ import {
 import type { ClusterEvent, EventFilter, EventListing } from "../types/event-admin.ts";
 import type { AdminCalls } from "./calls.ts";
 
-type Response = ReceivedResponseOf<typeof eventService.listEvents>;
-
 /** See `Admin.listEvents`. It reads pages until no node has more, and merges them by time. */
 export async function listEvents(calls: AdminCalls, filter: EventFilter): Promise<EventListing> {
   checkFilter(filter);
-  const { sinceMs = 0, topic = "", group = "", types = [], nodeIds = [], after = [] } = filter;
-  const selection = { sinceMs, topic, group, types: [...types] };
-  const cursors = new Map(after.map(({ nodeId, ...cursor }) => [nodeId, cursor]));
-  const pages: Response[] = [];
-  let unread = [...nodeIds];
+  const { sinceMs = 0, topic, group, types = [], after = [] } = filter;
+  const selection = { sinceMs, types, topic: topic || undefined, group: group || undefined };
+  const cursors = new Map(after.map((cursor) => [cursor.nodeId, cursor]));
+  const pages: EventPages[] = [];
+  let nodeIds = filter.nodeIds ?? [];
   do {
-    const page = await calls.read(eventService.listEvents, {
+    const page = await calls.query("listEvents", {
       ...selection,
-      nodeIds: unread,
-      after: [...cursors].map(([nodeId, cursor]) => ({ nodeId, cursor })),
+      nodeIds,
+      after: [...cursors.values()],
     });
     pages.push(page);
-    for (const { nodeId, cursor } of page.nodes) if (cursor !== null) cursors.set(nodeId, cursor);
-    unread = page.nodes.filter(({ hasMore }) => hasMore).map(({ nodeId }) => nodeId);
-  } while (unread.length > 0);
+    const reached = page.nodes.filter((node) => "cursor" in node);
+    for (const { nodeId, cursor } of reached) cursors.set(nodeId, { nodeId, ...cursor });
+    nodeIds = reached.filter(({ hasMore }) => hasMore).map(({ nodeId }) => nodeId);
+  } while (nodeIds.length > 0);
   const events = pages.flatMap((page) => page.events.map(toEvent));
-  const failed = pages.flatMap(({ nodes }) => nodes.filter(({ errorCode }) => errorCode !== 0));
+  const failed = pages.flatMap(({ nodes }) => nodes.filter((node) => "error" in node));
   // A later page continues in the middle of a node's history, where old gaps are expected.
-  const withGaps = pages[0]?.nodes.filter(({ hasGap }) => hasGap) ?? [];
+  const withGaps = pages[0]?.nodes.filter((node) => "hasGap" in node && node.hasGap) ?? [];
   return {
     events: events.sort((a, b) => a.timeMs - b.timeMs),
-    cursor: [...cursors].map(([nodeId, { startedAtMs, sequence }]) => {
-      return { nodeId, startedAtMs, sequence };
-    }),
-    unreachable: failed.map(({ nodeId, errorCode, errorMessage }) => {
-      return { nodeId, error: errorOf(errorCode, errorMessage) };
-    }),
+    cursor: [...cursors.values()],
+    unreachable: failed.map((node) => ({ nodeId: node.nodeId, error: errorOfFailure(node) })),
     nodesWithGaps: withGaps.map(({ nodeId }) => nodeId),
   };
 }
@@ -62,23 +59,11 @@ function checkFilter(filter: EventFilter): void {
   for (const nodeId of nodeIds) checkNodeId(nodeId);
 }
 
-function toEvent(event: Response["events"][number]): ClusterEvent {
-  const { timeMs, nodeId, type, message, partition, broker, count } = event;
-  return {
-    timeMs,
-    nodeId,
-    type,
-    level: event.level === "warn" ? "warn" : "info",
-    message,
-    topic: event.topic || null,
-    partition: partition < 0 ? null : partition,
-    group: event.group || null,
-    broker: broker < 0 ? null : broker,
-    count,
-    subjects: event.subjects.map((subject) => ({
-      topic: subject.topic || null,
-      group: subject.group || null,
-      count: subject.count,
-    })),
-  };
+function toEvent(event: RecordedEvent): ClusterEvent {
+  const { timeMs, nodeId, type, level, message, count } = event;
+  const { topic = null, partition = null, group = null, broker = null } = event;
+  const subjects = event.subjects.map((each) => {
+    return { topic: each.topic ?? null, group: each.group ?? null, count: each.count };
+  });
+  return { timeMs, nodeId, type, level, message, topic, partition, group, broker, count, subjects };
 }

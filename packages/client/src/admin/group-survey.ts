@@ -1,34 +1,35 @@
-import { lagService, type ReceivedResponseOf } from "@sordini/rpc";
+import type { GroupPositions, TimedCommit } from "@sordini/model/calls";
+import { callAt, errorOfFailure } from "../cluster/calls.ts";
 import { inChunks } from "../cluster/chunks.ts";
+import { isRetriableError } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { errorOf, SordiniError } from "../errors.ts";
+import { SordiniError } from "../errors.ts";
 import { concurrentGroupsMax, surveyCallMs, surveyRetryMs } from "../limits.ts";
 import { checkOptionNames, checkTypes } from "../options.ts";
 import type { GroupListing } from "../types/group-admin.ts";
 import type { GroupSummaries, GroupSummaryFilter, LagSummary } from "../types/health-admin.ts";
 import { type Backlog, measureBacklogs } from "./backlogs.ts";
-import { commitAgeOf, type StoredOffset } from "./group-lag.ts";
+import { commitAgeOf } from "./group-lag.ts";
 import type { CoordinatorList } from "./coordinator-lists.ts";
-import { listGroupsByCoordinator } from "./groups.ts";
+import { isCommitted, storedOffsets } from "./group-offsets.ts";
+import { describeGroup, listGroupsByCoordinator } from "./groups.ts";
 import { settled } from "./items.ts";
 import { maxOf, sumOf } from "./totals.ts";
 import { Warnings } from "./warnings.ts";
-
-type Progress = ReceivedResponseOf<typeof lagService.describeGroupProgress>["groups"][number];
 
 /** The groups of a cluster, as far as they could be read within a few seconds. */
 export interface GroupSurvey {
   readonly groups: readonly SurveyedGroup[];
   /** Why groups may be missing, or null. */
   readonly listError: SordiniError | null;
-  readonly backlogOf: (commit: StoredOffset) => Backlog;
+  readonly backlogOf: (commit: TimedCommit) => Backlog;
 }
 
 /** A group with its member count and committed offsets, or the errors that hide them. */
 export interface SurveyedGroup {
   readonly listing: GroupListing;
   readonly members: number | SordiniError;
-  readonly commits: readonly StoredOffset[] | SordiniError;
+  readonly commits: readonly TimedCommit[] | SordiniError;
   /** The topics of the members' assignments, as far as they are known. */
   readonly assignedTopics: readonly string[];
 }
@@ -87,20 +88,27 @@ function narrowToTopic(group: SurveyedGroup, topic: string): SurveyedGroup[] {
 }
 
 async function describeAll(
-  { brokers }: LeadersContext,
+  context: LeadersContext,
   { coordinator, items: listings }: CoordinatorList<GroupListing>,
 ): Promise<SurveyedGroup[]> {
   if (listings.length === 0) return [];
+  const { brokers } = context;
+  const { isSordini } = await brokers.capabilities();
   // The first failure ends the requests, because an unresponsive coordinator would cost minutes.
   let failure: SordiniError | null = null;
   return inChunks(listings, concurrentGroupsMax, async (chunk) => {
+    if (failure === null && !isSordini) {
+      const groups = await Promise.all(chunk.map((each) => describeOnKafka(context, each)));
+      failure = groups.map(({ commits }) => commits).find(isRetriableError) ?? null;
+      return groups;
+    }
     if (failure === null) {
       const request = { groupIds: chunk.map(({ group }) => group) };
-      const call = { method: lagService.describeGroupProgress, request, ms: surveyCallMs };
-      const response = await settled("groups", brokers.callAtLeader(coordinator, call));
+      const call = { name: "describeGroupProgress", request, timeoutMs: surveyCallMs } as const;
+      const response = await settled("groups", callAt(brokers, coordinator, call));
       if (response.error === null) {
         return chunk.map((each, index) =>
-          toSurveyed(each, response.value.groups[index] as Progress),
+          toSurveyed(each, response.value[index] as GroupPositions),
         );
       }
       failure = response.error;
@@ -115,15 +123,32 @@ async function describeAll(
   });
 }
 
-function toSurveyed(listing: GroupListing, { description, committed }: Progress): SurveyedGroup {
-  const errorIn = (part: { errorCode: number; errorMessage: string } | null) =>
-    part === null || part.errorCode === 0 ? null : errorOf(part.errorCode, part.errorMessage);
-  const assignments = description?.members.flatMap(({ assignment }) => assignment) ?? [];
+function toSurveyed(listing: GroupListing, { members, commits }: GroupPositions): SurveyedGroup {
   return {
     listing,
-    assignedTopics: assignments.map(({ topic }) => topic),
-    members: errorIn(description) ?? description?.members.length ?? 0,
-    commits: errorIn(committed) ?? committed?.offsets.filter(({ offset }) => offset >= 0) ?? [],
+    assignedTopics: "error" in members ? [] : members.topics,
+    members: "error" in members ? errorOfFailure(members) : members.count,
+    commits: "error" in commits ? errorOfFailure(commits) : commits,
+  };
+}
+
+/** Kafka does not report when an offset was committed. */
+async function describeOnKafka(
+  context: LeadersContext,
+  listing: GroupListing,
+): Promise<SurveyedGroup> {
+  const { group } = listing;
+  const [described, stored] = await Promise.all([
+    settled(group, describeGroup(context, group)),
+    settled(group, storedOffsets(context, group)),
+  ]);
+  const members = described.error === null ? described.value.members : [];
+  const offsets = stored.error === null ? stored.value.filter(isCommitted) : [];
+  return {
+    listing,
+    assignedTopics: members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)),
+    members: described.error ?? members.length,
+    commits: stored.error ?? offsets.map((each) => ({ ...each, committedAtMs: 0 })),
   };
 }
 

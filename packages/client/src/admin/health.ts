@@ -17,7 +17,10 @@ export async function checkHealth(
 ): Promise<ClusterHealth> {
   checkOptionNames(options, { subject: "checkHealth", known: ["diskUsedPercentMax", "voters"] });
   checkTypes(options, { diskUsedPercentMax: "int32", voters: "int32" });
-  return assessHealth(await new Inspector(context).inspect({}), options);
+  return assessHealth(
+    await new Inspector(context).inspect({ brokerId: null, wholeHost: false }),
+    options,
+  );
 }
 
 /** See `Admin.checkStop`. */

@@ -1,29 +1,18 @@
-import type {
-  BrokerFacts,
-  BrokerProbe,
-  ClusterFacts,
-  DirectoryFacts,
-  PartitionGroup,
-  Sample,
-} from "@sordini/model/health";
-import { clientService, inspectionService, type ReceivedResponseOf } from "@sordini/rpc";
+import type { BrokerSelection, CallResponse } from "@sordini/model/calls";
+import type { BrokerProbe, ClusterFacts, PartitionGroup } from "@sordini/model/health";
+import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
+import { callAt } from "../cluster/calls.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax, inspectionCallMs, surveyCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { type Outcome, settled } from "./items.ts";
-import { originalReplicas, toQuorum } from "./translate.ts";
+import { originalReplicas } from "./translate.ts";
 
 type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
-type Inspection = ReceivedResponseOf<typeof inspectionService.inspectCluster>;
-type Report = ReceivedResponseOf<typeof inspectionService.inspectBroker>;
+type Inspection = CallResponse<"inspectCluster">;
+type Report = CallResponse<"inspectBroker">;
 type Node = Address & { readonly nodeId: number };
-
-/** Selects a broker, or all brokers on its host, whose partitions the facts must include. */
-interface Selection {
-  readonly brokerId?: number;
-  readonly wholeHost?: boolean;
-}
 
 /** How many more brokers are tried if the first cannot confirm that its metadata is current. */
 const fallbackBrokersMax = 2;
@@ -37,14 +26,14 @@ export class Inspector {
   readonly #reports = new Map<number, Promise<Outcome<Report>>>();
   /** The error with which the brokers refused an inspection, such as a missing permission. */
   refusal: SordiniError | null = null;
-  /** The brokers that matched the selection. It is empty if an older broker responded. */
+  /** The brokers that matched the selection. */
   selectedBrokerIds: readonly number[] = [];
 
   constructor(context: LeadersContext) {
     this.#context = context;
   }
 
-  async inspect(selection: Selection): Promise<ClusterFacts> {
+  async inspect(selection: BrokerSelection): Promise<ClusterFacts> {
     const known = await this.#getMetadata({ allTopics: false });
     if (known.error !== null) return withoutMetadata(known.error);
     // The brokers are probed first, so that the metadata is the most recent of the facts.
@@ -74,14 +63,14 @@ export class Inspector {
     return [0, 1, 2].flatMap((rank) => nodes.filter((_, index) => ranks[index] === rank));
   }
 
-  async #inspectAtAny(ranked: readonly Node[], request: Selection) {
+  async #inspectAtAny(ranked: readonly Node[], request: BrokerSelection) {
     const [first, ...others] = ranked;
     if (first === undefined) {
       const message = "No broker responds at its advertised address (see advertised.listeners)";
       return { name: "cluster", error: new ConnectionError(message) };
     }
-    const call = { method: inspectionService.inspectCluster, request, ms: inspectionCallMs };
-    const inspectAt = (node: Node) => settled("cluster", this.#context.brokers.callAt(node, call));
+    const call = { name: "inspectCluster", request, timeoutMs: inspectionCallMs } as const;
+    const inspectAt = (node: Node) => settled("cluster", callAt(this.#context.brokers, node, call));
     const isCurrent = (each: Outcome<Inspection>) => each.error === null && each.value.isCurrent;
     const outcome = await inspectAt(first);
     if (isCurrent(outcome)) return outcome;
@@ -95,9 +84,10 @@ export class Inspector {
   }
 
   #reportOf(node: Node): Promise<Outcome<Report>> {
-    const call = { method: inspectionService.inspectBroker, request: {}, ms: surveyCallMs };
+    const call = { name: "inspectBroker", request: {}, timeoutMs: surveyCallMs } as const;
     const report =
-      this.#reports.get(node.nodeId) ?? settled("broker", this.#context.brokers.callAt(node, call));
+      this.#reports.get(node.nodeId) ??
+      settled("broker", callAt(this.#context.brokers, node, call));
     this.#reports.set(node.nodeId, report);
     return report;
   }
@@ -115,43 +105,22 @@ export class Inspector {
         reason: report.error.message,
       };
     }
-    const { directories, offlineReplicas, hangingTransactions } = report.value;
-    return {
-      kind: "report",
-      configWarnings: report.value.configWarnings,
-      peerRefusal: report.value.peerRefusal,
-      wrongClocks: report.value.wrongClocks.map(({ nodeId, errorMs }) => ({
-        nodeId,
-        errorMs: errorMs ?? null,
-      })),
-      directories: directories.map(({ path, state, totalBytes, usableBytes }) => {
-        return { path, state: state as DirectoryFacts["state"], totalBytes, usableBytes };
-      }),
-      corruptReplicas: report.value.corruptReplicas ?? emptySample,
-      quarantinedCommitted: report.value.quarantinedCommitted ?? emptySample,
-      quarantinedUnconfirmed: report.value.quarantinedUnconfirmed ?? emptySample,
-      offlineReplicas: offlineReplicas ?? emptySample,
-      hangingTransactions: hangingTransactions ?? emptySample,
-    };
+    return { kind: "report", ...report.value };
   }
 
   async #fromInspection(inspection: Inspection): Promise<ClusterFacts> {
-    const { isCurrent, partitions } = inspection;
+    const { isCurrent, quorum, partitions } = inspection;
     this.selectedBrokerIds = inspection.selectedBrokerIds;
-    const quorum = inspection.quorum && toQuorum(inspection.quorum);
-    const brokers = inspection.brokers.map(async (broker) => ({
-      nodeId: broker.nodeId,
-      isFenced: broker.isFenced,
-      degraded: broker.degraded,
-      mode: broker.mode as BrokerFacts["mode"],
-      probe: await this.#probe(broker),
+    const brokers = inspection.brokers.map(async ({ endpoint, ...broker }) => ({
+      ...broker,
+      probe: await this.#probe({ nodeId: broker.nodeId, host: "", port: 0, ...endpoint }),
     }));
     return {
       source:
         isCurrent && quorum !== null ? { kind: "current", quorum } : { kind: "stale", quorum },
       brokers: await Promise.all(brokers),
       partitions,
-      sharingHosts: inspection.sharingHosts ?? undefined,
+      sharingHosts: inspection.sharingHosts,
     };
   }
 
@@ -169,8 +138,6 @@ export class Inspector {
     };
   }
 }
-
-const emptySample: Sample = { count: 0, examples: [] };
 
 function toGroups({ name, partitions }: Metadata["topics"][number]): PartitionGroup[] {
   return partitions.map((each) => ({

@@ -1,12 +1,12 @@
 import { formatEndpoint } from "@sordini/base";
 import {
-  type RegistryOperationName,
+  type RegistryLeaderOperation,
   type RegistryRequest,
   type RegistryResponse,
   schemasTopic,
 } from "@sordini/model/schemas";
-import { schemaRegistryService } from "@sordini/rpc";
 import type { Brokers } from "../cluster/brokers.ts";
+import { callAny, callAt } from "../cluster/calls.ts";
 import { isRetriableError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, silentBrokerMs } from "../limits.ts";
@@ -17,7 +17,7 @@ import type { RegistryCallOptions } from "../types/schema-registry.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { abortable, pause, retryDelayMs, within } from "../waiting.ts";
-import { type ExecuteMessage, toMessage } from "./requests.ts";
+import { checkRequest } from "./requests.ts";
 
 export interface RegistryContext {
   readonly runtime: Runtime;
@@ -29,6 +29,15 @@ interface CallOptions extends RegistryCallOptions {
   /** Called before each retry. The failed attempt may have taken effect. */
   readonly onRetry?: () => void;
 }
+
+/** One attempt to run an operation. */
+export interface RegistryAttempt<Name extends RegistryLeaderOperation = RegistryLeaderOperation> {
+  readonly name: Name;
+  readonly request: RegistryRequest<Name>;
+  readonly timeoutMs: number;
+}
+
+type Operation = Omit<RegistryAttempt, "timeoutMs">;
 
 const lookupTimes = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
 
@@ -53,23 +62,24 @@ export class RegistryCalls {
    * Runs one operation. Rejects with a non-retriable error immediately, and with the last retriable
    * error after the client's request timeout.
    */
-  async call<Name extends RegistryOperationName>(
+  async call<Name extends RegistryLeaderOperation>(
     name: Name,
     request: RegistryRequest<Name>,
     options: CallOptions,
   ): Promise<RegistryResponse<Name>> {
     options.signal?.throwIfAborted();
+    checkRequest(request);
     const wait = new Wait(this.#context.runtime.clock);
     wait.targets = [{ topic: schemasTopic, partition: null }];
-    const json = this.#sendWithRetries(toMessage(name, request), wait, options);
-    return JSON.parse(await this.#waits.during(wait, json)) as RegistryResponse<Name>;
+    const response = this.#sendWithRetries({ name, request }, wait, options);
+    return (await this.#waits.during(wait, response)) as RegistryResponse<Name>;
   }
 
   async #sendWithRetries(
-    message: ExecuteMessage,
+    operation: Operation,
     wait: Wait,
     { signal, onRetry }: CallOptions,
-  ): Promise<string> {
+  ): Promise<unknown> {
     const { runtime, brokers } = this.#context;
     const leftMs = () => wait.sinceMs + brokers.requestTimeoutMs - runtime.clock.monotonicMs();
     for (let attempt = 1; ; attempt++) {
@@ -77,9 +87,9 @@ export class RegistryCalls {
       try {
         const address = this.#address ?? (await abortable(this.#find(), signal));
         const timeoutMs = Math.max(1, Math.ceil(leftMs()));
-        const json = await this.#send(address, { ...message, timeoutMs }, signal);
+        const response = await this.#send(address, { ...operation, timeoutMs }, signal);
         this.#address = address;
-        return json;
+        return response;
       } catch (error) {
         if (!isRetriableError(error)) throw error;
         this.#address = null;
@@ -100,12 +110,11 @@ export class RegistryCalls {
    */
   async #send(
     address: Address,
-    request: ExecuteMessage & { readonly timeoutMs: number },
+    attempt: RegistryAttempt,
     signal: AbortSignal | undefined,
-  ): Promise<string> {
+  ): Promise<unknown> {
     const { runtime, brokers } = this.#context;
-    const call = { method: schemaRegistryService.execute, request, ms: request.timeoutMs };
-    const pending = abortable(brokers.callAtLeader(address, call), signal);
+    const pending = abortable(callAt(brokers, address, attempt), signal);
     const target = formatEndpoint(address);
     while (!(await within(runtime, pending, silentBrokerMs))) {
       // If the lookup fails, the request itself may still succeed.
@@ -114,14 +123,12 @@ export class RegistryCalls {
         throw new SordiniError("NOT_COORDINATOR", `${target} no longer serves the schema registry`);
       }
     }
-    return (await pending).json;
+    return pending;
   }
 
   #find(): Promise<Address> {
-    this.#lookup ??= this.#context.brokers
-      .call(schemaRegistryService.findRegistry, {}, lookupTimes)
-      .then(({ host, port }) => ({ host, port }))
-      .finally(() => (this.#lookup = null));
+    const call = { name: "findSchemaRegistry", request: {} } as const;
+    this.#lookup ??= callAny(this.#context, call, lookupTimes).finally(() => (this.#lookup = null));
     return this.#lookup;
   }
 }

@@ -1,7 +1,5 @@
 import {
   compatibilityLevels,
-  type RegistryOperationName,
-  type RegistryRequest,
   registryModes,
   type Schema,
   schemaBytesMax,
@@ -10,15 +8,11 @@ import {
   schemaTypes,
   type SubjectOptionChanges,
 } from "@sordini/model/schemas";
-import { latestSchemaVersion, type RequestOf, type schemaRegistryService } from "@sordini/rpc";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkOptionNames, checkTypes, formatValue, invalid } from "../options.ts";
 import type { NewSchema, RegistryCallOptions } from "../types/schema-registry.ts";
 
-// Validates the arguments of calls to the schema registry, and converts them to gRPC messages.
-// Protobuf would silently coerce a value of the wrong type.
-
-export type ExecuteMessage = RequestOf<typeof schemaRegistryService.execute>;
+// Validates the arguments of calls to the schema registry.
 
 const fieldTypes = {
   guid: "string",
@@ -36,29 +30,11 @@ const fieldTypes = {
   mode: registryModes,
 } as const;
 
-/** The fields whose form differs between a request and its message. */
-interface ConvertedFields {
-  readonly subject?: string | null;
-  readonly version?: number | "latest" | undefined;
-  readonly schema?: Schema;
-  readonly options?: SubjectOptionChanges;
-}
-
-/** Converts the request of an operation. Throws if one of its fields is invalid. */
-export function toMessage<Name extends RegistryOperationName>(
-  operation: Name,
-  request: RegistryRequest<Name>,
-): ExecuteMessage {
+/** Throws if a field of an operation's request is invalid. */
+export function checkRequest(request: object): void {
   checkTypes(request, fieldTypes);
-  const { subject, version, schema, options, ...others } = request as ConvertedFields;
-  const message: ExecuteMessage = { ...others, ...schema, references: [], operation };
-  if (schema !== undefined) message.references = [...schema.references];
-  if (schema?.metadata !== undefined) message.metadataJson = JSON.stringify(schema.metadata);
-  if (options !== undefined) message.optionsJson = JSON.stringify(options);
-  if (version !== undefined) message.version = toVersionNumber(version);
-  if (subject === null) message.isGlobal = true;
-  else if ("subject" in request) message.subject = requireString(subject, "subject");
-  return message;
+  if ("version" in request) checkVersion(request.version);
+  if ("subject" in request && request.subject !== null) requireString(request.subject, "subject");
 }
 
 /** Returns the options without `signal`. Throws for an option that is not in `known`. */
@@ -137,9 +113,9 @@ function checkReference(reference: SchemaReference): void {
   checkTypes(reference, { name: "string", subject: "string", version: "int32" });
 }
 
-function toVersionNumber(version: number | "latest"): number {
-  if (version === "latest") return latestSchemaVersion;
-  if (typeof version === "number" && version === (version | 0) && version > 0) return version;
+function checkVersion(version: unknown): void {
+  if (version === undefined || version === "latest") return;
+  if (typeof version === "number" && version === (version | 0) && version > 0) return;
   const message = `version must be a positive integer or "latest", got ${formatValue(version)}`;
   throw new SordiniError("INVALID_SCHEMA_VERSION", message);
 }

@@ -1,5 +1,5 @@
 import type {
-  RegistryOperationName,
+  RegistryLeaderOperation,
   RegistryRequest,
   RegistryResponse,
 } from "@sordini/model/schemas";
@@ -145,7 +145,7 @@ function settingMethods(calls: RegistryCalls) {
   } satisfies Partial<SchemaRegistry>;
 }
 
-interface Deletion<Name extends RegistryOperationName> {
+interface Deletion<Name extends RegistryLeaderOperation> {
   readonly name: Name;
   readonly request: RegistryRequest<Name>;
   /** A read of what the request deletes. It has the form of the deletion's response. */
@@ -156,7 +156,7 @@ interface Deletion<Name extends RegistryOperationName> {
  * Runs a deletion after its target has been read. If the response to one attempt is lost, the next
  * attempt finds nothing to delete. That counts as success if the target existed before.
  */
-async function runDeletion<Name extends RegistryOperationName>(
+async function runDeletion<Name extends RegistryLeaderOperation>(
   calls: RegistryCalls,
   { name, request, target }: Deletion<Name>,
   { signal }: RegistryCallOptions,

@@ -139,6 +139,12 @@ export interface GroupSummaries {
  */
 export interface HealthAdmin {
   /**
+   * Resolves to false on Apache Kafka. There, the methods for events, traffic, connections, ACL
+   * checks, balancing, drains, maintenance and replication factors reject with
+   * `UNSUPPORTED_VERSION`.
+   */
+  isSordini(): Promise<boolean>;
+  /**
    * Checks the nodes, the quorum, the partitions, the disks and the transactions. All checks need
    * Describe on the cluster; without it, only brokers and visible partitions are checked.
    */

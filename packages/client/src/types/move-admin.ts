@@ -1,7 +1,17 @@
 // The types for the methods of `Admin` that move replicas between brokers.
 
+import type { BalancePlan, LeadershipChange, ReplicaChange } from "@sordini/model/calls";
 import type { ChangeOptions } from "./change-options.ts";
 import type { TopicPartition } from "./topic.ts";
+
+export type {
+  BalancePlan,
+  BrokerLoad,
+  LeadershipChange,
+  PlannedBroker,
+  PlannedMove,
+  ReplicaChange,
+} from "@sordini/model/calls";
 
 /** Where a partition's replicas should be, for `movePartitions`. */
 export interface NewMove extends TopicPartition {
@@ -13,12 +23,6 @@ export interface NewMove extends TopicPartition {
 export interface MoveOptions extends ChangeOptions {
   /** Allows a move to change the number of replicas. Default: false. */
   readonly allowReplicationFactorChange?: boolean;
-}
-
-/** A partition's replicas before and after a change. Each list starts with the preferred leader. */
-export interface ReplicaChange extends TopicPartition {
-  readonly from: readonly number[];
-  readonly to: readonly number[];
 }
 
 /** A move that is in progress. A result of `listMoves`. */
@@ -91,50 +95,6 @@ export interface MoveWaitOptions {
 export interface MoveFilter {
   /** A topic name means all of its partitions. Default: all moves. */
   readonly partitions?: readonly (string | TopicPartition)[] | undefined;
-}
-
-/** What balancing or draining would do to the cluster as it is now. */
-export interface BalancePlan {
-  /** The moves, most urgent first. */
-  readonly moves: readonly PlannedMove[];
-  /** The moves that are not listed: there are too many, or you may not describe their topics. */
-  readonly omittedCount: number;
-  /** The bytes that all of the moves copy. */
-  readonly bytes: number;
-  /** What no move can fix, such as too few racks, as sentences. */
-  readonly obstacles: readonly string[];
-  /** The load of each broker before and after all of the moves. */
-  readonly brokers: readonly PlannedBroker[];
-}
-
-/** One move of a `BalancePlan`. */
-export interface PlannedMove extends ReplicaChange {
-  /** The bytes to copy. */
-  readonly bytes: number;
-  /** Why the planner chose the move. */
-  readonly reason: string;
-}
-
-/** The effect of a `BalancePlan` on one broker. */
-export interface PlannedBroker {
-  readonly nodeId: number;
-  readonly before: BrokerLoad;
-  readonly after: BrokerLoad;
-}
-
-/** What one broker holds. */
-export interface BrokerLoad {
-  readonly replicas: number;
-  readonly leaders: number;
-  readonly bytes: number;
-}
-
-/** What starting or ending a broker's maintenance did. */
-export interface LeadershipChange {
-  /** The number of partitions that got another leader. */
-  readonly leadersMoved: number;
-  /** The number that the broker leads now. In maintenance, these have no other eligible leader. */
-  readonly leadersLeft: number;
 }
 
 /** Options for `decommissionBroker`. */

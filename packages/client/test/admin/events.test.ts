@@ -1,21 +1,17 @@
-import { type EventQuery, RecentEvents } from "@sordini/model";
+import { RecentEvents } from "@sordini/model";
+import type { EventSelection } from "@sordini/model/calls";
 import { expect, test } from "vitest";
 import type { AdminCalls } from "../../src/admin/calls.ts";
 import { listEvents } from "../../src/admin/events.ts";
 
-interface Request {
-  readonly nodeIds: readonly number[];
-  readonly after: readonly { readonly nodeId: number; readonly cursor: EventQuery["after"] }[];
-}
-
 /** Two nodes, behind a broker that returns two events of each in a response. */
 function twoNodes() {
   const nodes = new Map([1, 2].map((nodeId) => [nodeId, new RecentEvents(0)]));
-  const read = async (_: unknown, { nodeIds, after }: Request) => {
+  const query = async (_: unknown, { nodeIds, after }: EventSelection) => {
     const selected = [...nodes].filter(([id]) => nodeIds.length === 0 || nodeIds.includes(id));
     const pages = selected.map(([nodeId, recent]) => {
-      const cursor = after.find((each) => each.nodeId === nodeId)?.cursor ?? null;
-      return { ...recent.read({ after: cursor, sinceMs: 0, entriesMax: 2 }), nodeId, errorCode: 0 };
+      const cursor = after.find((each) => each.nodeId === nodeId) ?? null;
+      return { ...recent.read({ after: cursor, sinceMs: 0, entriesMax: 2 }), nodeId };
     });
     return { events: pages.flatMap(({ events }) => events), nodes: pages };
   };
@@ -23,7 +19,7 @@ function twoNodes() {
     const event = { type: "topic.created", level: "info", message: "", count: 1 } as const;
     for (const timeMs of times) nodes.get(nodeId)?.add({ ...event, nodeId, timeMs, subjects: [] });
   };
-  return { calls: { read } as AdminCalls, add };
+  return { calls: { query } as unknown as AdminCalls, add };
 }
 
 test("pages are merged in time order, and a cursor continues without gaps or repeats", async () => {

@@ -20,7 +20,7 @@ function adminOf({ leaders = [1], isr = [1, 2], waitingFor = "throttle", voters 
   const move = { topic: "orders", from: [1, 2], to: [2, 3], adding: [3], removing: [1], isr };
   const moves = leaders.map((leaderId, partition) => ({ ...move, partition, leaderId }));
   const copy = { brokerId: 3, bytesLeft: 400, bytesTotal: 1_000, bytesPerSecond: 100, waitingFor };
-  const plan = { moves: [], omittedCount: 0, totalBytes: 0, obstacles: [], brokers: [] };
+  const plan = { moves: [], omittedCount: 0, bytes: 0, obstacles: [], brokers: [] };
   const brokers = [1, 2, 3].map((nodeId) => ({
     nodeId,
     port: nodeId,
@@ -31,13 +31,18 @@ function adminOf({ leaders = [1], isr = [1, 2], waitingFor = "throttle", voters 
     runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
     calls: {
       read: async (method: Method) => (method === moveService.listMoves ? { moves } : plan),
-      change: async () => ({}),
+      query: async () => plan,
+      command: async () => ({}),
     },
     brokers: {
       requestTimeoutMs: 1_000,
-      callAtLeader: async ({ port }: { port: number }) => {
-        if (port === 2) throw new ConnectionError("no route");
-        return { moves: moves.map((each) => ({ ...each, replicas: [copy] })) };
+      capabilities: async () => ({ isSordini: true }),
+      connections: {
+        request: async ({ port }: { port: number }) => {
+          if (port === 2) throw new ConnectionError("no route");
+          const report = { moves: moves.map((each) => ({ ...each, replicas: [copy] })) };
+          return { errorCode: 0, json: Buffer.from(JSON.stringify(report)) };
+        },
       },
     },
     admin: {

@@ -65,12 +65,12 @@ export type RegistryRequest<Name extends RegistryOperationName> =
 export type RegistryResponse<Name extends RegistryOperationName> =
   RegistryOperations[Name]["response"];
 
-interface Exchange<Request, Response> {
+export interface Exchange<Request, Response> {
   readonly request: Request;
   readonly response: Response;
 }
 
-type NoFields = Readonly<Record<string, never>>;
+export type NoFields = Readonly<Record<string, never>>;
 
 export interface RegistryDescription {
   /** True if another registry has written to `_schemas` since the last takeover. */

@@ -1,4 +1,3 @@
-import { moveService } from "@sordini/rpc";
 import { SordiniError } from "../../errors.ts";
 import { checkNodeId } from "../../options.ts";
 import type { BrokerDescription, BrokerMode } from "../../types/admin.ts";
@@ -34,12 +33,7 @@ export async function changeMode(
       `Broker ${nodeId} is ${descriptions[mode]}. ${advice}`,
     );
   }
-  const request = { brokerId: nodeId, mode: to, validateOnly };
-  const { leadersMoved, leadersLeft } = await context.calls.change(
-    moveService.setBrokerMode,
-    request,
-  );
-  return { leadersMoved, leadersLeft };
+  return context.calls.command("setBrokerMode", { brokerId: nodeId, mode: to, validateOnly });
 }
 
 /** Returns a registered broker, or throws BROKER_ID_NOT_REGISTERED. */

@@ -6,7 +6,7 @@ import type { AdminCalls } from "../calls.ts";
 /** The dependencies of the calls that move replicas. */
 export interface MoveContext {
   readonly runtime: Runtime;
-  readonly brokers: Pick<Brokers, "callAtLeader" | "requestTimeoutMs">;
+  readonly brokers: Brokers;
   readonly calls: AdminCalls;
   readonly admin: Pick<
     Admin,

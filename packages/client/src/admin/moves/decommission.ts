@@ -1,4 +1,5 @@
 import { isDown } from "@sordini/model/health";
+import { requireSordini } from "../../cluster/calls.ts";
 import { SordiniError } from "../../errors.ts";
 import { checkTypes } from "../../options.ts";
 import type { BrokerDescription, QuorumDescription, QuorumReplica } from "../../types/admin.ts";
@@ -29,6 +30,7 @@ export async function decommissionBroker(
   checkTypes(options, { validateOnly: "boolean", wait: "boolean" });
   const { validateOnly = false, wait = true, signal } = options;
   signal?.throwIfAborted();
+  await abortable(requireSordini(context.brokers, "setBrokerMode"), signal);
   // This checks the quorum too, so that a refusal comes before the drain and not hours into it.
   const steps = await abortable(stepsLeft(context, nodeId), signal);
   const plan = await abortable(drainBroker(context, nodeId, { validateOnly }), signal);

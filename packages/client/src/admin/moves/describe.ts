@@ -1,16 +1,16 @@
-import { moveService, type ReceivedResponseOf } from "@sordini/rpc";
+import type { MoveProgress as ReportedMove } from "@sordini/model/calls";
+import { callAt } from "../../cluster/calls.ts";
 import { indexByPartition, partitionName } from "../../cluster/topic-partitions.ts";
 import { attemptTimeoutMsMax } from "../../limits.ts";
 import type { BrokerDescription } from "../../types/admin.ts";
-import type { MoveWait, MoveWaitReason, PartitionMove } from "../../types/move-admin.ts";
+import type { MoveWait, PartitionMove } from "../../types/move-admin.ts";
+import { describeLogDirs } from "../describe-log-dirs.ts";
 import { settled } from "../items.ts";
 import type { MoveContext } from "./context.ts";
 import { copyProgressOf } from "./progress.ts";
 import type { ListedMove, Snapshot } from "./snapshot.ts";
 
 // The metadata says which partitions move where, and only their leaders know the progress.
-
-type ReportedMove = ReceivedResponseOf<typeof moveService.describeMoves>["moves"][number];
 
 /** A leader's moves by partition name, or why it has not reported them. */
 type LeaderReport = ReadonlyMap<string, ReportedMove> | MoveWait;
@@ -20,6 +20,10 @@ export async function describeMoves(
   context: MoveContext,
   { moves, cluster }: Snapshot,
 ): Promise<PartitionMove[]> {
+  if (!(await context.brokers.capabilities()).isSordini) {
+    const report = await compareLogSizes(context, { moves, cluster });
+    return moves.map((move) => toMove(move, move.leaderId < 0 ? noLeader(move) : report));
+  }
   const leaderIds = new Set(moves.map(({ leaderId }) => leaderId));
   const requests = cluster.brokers
     .filter(({ nodeId }) => leaderIds.has(nodeId))
@@ -33,12 +37,39 @@ async function requestReport(
   { brokers }: MoveContext,
   { nodeId, host, port }: BrokerDescription,
 ): Promise<LeaderReport> {
-  const ms = Math.min(2 * attemptTimeoutMsMax, brokers.requestTimeoutMs);
-  const call = { method: moveService.describeMoves, request: {}, ms };
-  const response = await settled(`broker ${nodeId}`, brokers.callAtLeader({ host, port }, call));
+  const timeoutMs = Math.min(2 * attemptTimeoutMsMax, brokers.requestTimeoutMs);
+  const call = { name: "describeMoves", request: {}, timeoutMs } as const;
+  const response = await settled(`broker ${nodeId}`, callAt(brokers, { host, port }, call));
   if (response.error === null) return indexByPartition(response.value.moves);
   const message = `Broker ${nodeId} has not reported its progress: ${response.error.message}`;
   return { reason: "leaderUnreachable", message };
+}
+
+/** Kafka does not report progress, so it is estimated from the sizes of the replicas. */
+async function compareLogSizes(
+  { brokers }: MoveContext,
+  { moves, cluster }: Pick<Snapshot, "moves" | "cluster">,
+): Promise<LeaderReport> {
+  const involved = new Set(moves.flatMap(({ leaderId, adding }) => [leaderId, ...adding]));
+  const running = cluster.brokers.filter(({ nodeId, fenced }) => involved.has(nodeId) && !fenced);
+  const requests = running.map(async (broker) => {
+    const { logDirs } = await describeLogDirs(brokers, broker, 2 * attemptTimeoutMsMax);
+    return [broker.nodeId, indexByPartition(logDirs.flatMap(({ replicas }) => replicas))] as const;
+  });
+  const logs = new Map(await Promise.all(requests));
+  const reported = moves.flatMap((move): ReportedMove[] => {
+    const sizeOn = (nodeId: number) => logs.get(nodeId)?.get(partitionName(move))?.sizeBytes;
+    const bytesTotal = sizeOn(move.leaderId);
+    if (bytesTotal === undefined) return [];
+    const replicas = move.adding.map((brokerId) => {
+      const copied = move.isr.includes(brokerId) ? bytesTotal : (sizeOn(brokerId) ?? 0);
+      const bytesLeft = Math.max(0, bytesTotal - copied);
+      const waitingFor = logs.has(brokerId) ? null : ("brokerDown" as const);
+      return { brokerId, bytesLeft, bytesTotal, bytesPerSecond: 0, waitingFor };
+    });
+    return [{ ...move, replicas }];
+  });
+  return indexByPartition(reported);
 }
 
 function noLeader({ isr }: ListedMove): MoveWait {
@@ -65,12 +96,9 @@ function waitsOf({ to, adding, isr }: ListedMove, copies: ReportedMove["replicas
     const message = `A move ends once the replica on broker ${behind.join(" or ")} is in sync`;
     return [{ reason: "inSyncReplicas", message }];
   }
-  return copies
-    .filter(({ waitingFor }) => waitingFor !== "")
-    .map(({ brokerId, waitingFor }) => ({
-      reason: waitingFor as MoveWaitReason,
-      message: explain(waitingFor, brokerId),
-    }));
+  return copies.flatMap(({ brokerId, waitingFor: reason }) =>
+    reason === null ? [] : { reason, message: explain(reason, brokerId) },
+  );
 }
 
 const throttleSetting = "sordini.reassignment.throttled.rate";

@@ -1,8 +1,8 @@
+import { requireSordini } from "../../cluster/calls.ts";
 import type { BrokerDescription } from "../../types/admin.ts";
 import type { ChangeOptions } from "../../types/change-options.ts";
 import type { BalancePlan, MoveProgress, MoveWaitOptions } from "../../types/move-admin.ts";
 import { isValidateOnly } from "../translate.ts";
-import { planBalance } from "./balance.ts";
 import { brokerOf, changeMode, checkMode } from "./broker-modes.ts";
 import type { MoveContext } from "./context.ts";
 import { describeMoves } from "./describe.ts";
@@ -20,7 +20,7 @@ export async function drainBroker(
   const change = { nodeId, from: ["active", "maintenance", "draining"], to: "draining" } as const;
   await changeMode(context, { ...change, validateOnly: true });
   // A plan that was made after the change would lack the moves that start immediately.
-  const plan = await planBalance(context, { drain: [nodeId] });
+  const plan = await context.calls.query("planBalance", { drain: [nodeId] });
   if (!validateOnly) await changeMode(context, { ...change, validateOnly });
   return plan;
 }
@@ -42,6 +42,7 @@ export async function waitForDrain(
   options: MoveWaitOptions,
 ): Promise<void> {
   checkWaitOptions(options);
+  await requireSordini(context.brokers, "setBrokerMode");
   await pollUntilDone(context, options, async () => {
     const snapshot = await takeSnapshot(context);
     return drainProgress(context, snapshot, brokerOf(snapshot, nodeId));
@@ -63,7 +64,7 @@ export async function drainProgress(
   );
   const [moves, plan] = await Promise.all([
     describeMoves(context, { ...snapshot, moves: involved }),
-    planBalance(context, { drain: [nodeId] }),
+    context.calls.query("planBalance", { drain: [nodeId] }),
   ]);
   return progressOf(moves, plan);
 }

@@ -1,5 +1,6 @@
 import { clientService } from "@sordini/rpc";
 import { partitionName } from "../../cluster/topic-partitions.ts";
+import { requireSordini } from "../../cluster/calls.ts";
 import type { ChangeOptions } from "../../types/change-options.ts";
 import type { LeadershipChange, MoveWaitOptions } from "../../types/move-admin.ts";
 import { isValidateOnly } from "../translate.ts";
@@ -38,6 +39,7 @@ export async function waitForMaintenance(
   options: MoveWaitOptions,
 ): Promise<void> {
   checkWaitOptions(options);
+  await requireSordini(context.brokers, "setBrokerMode");
   await pollUntilDone(context, options, async () => {
     const broker = brokerOf(await takeSnapshot(context), nodeId);
     checkMode(broker, "maintenance");

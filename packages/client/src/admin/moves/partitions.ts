@@ -1,5 +1,6 @@
 import { moveService, type ReceivedResponseOf } from "@sordini/rpc";
 import { partitionName, toTopicPartition } from "../../cluster/topic-partitions.ts";
+import { errorOfFailure } from "../../cluster/calls.ts";
 import { movesPerRequestMax } from "../../limits.ts";
 import { checkArray, checkNodeId, checkOptionNames, checkTypes } from "../../options.ts";
 import type { ChangeOptions } from "../../types/change-options.ts";
@@ -68,8 +69,13 @@ export async function alterReplicationFactor(
   checkOptionNames(change, { subject: "alterReplicationFactor", known, required: known });
   checkTypes(change, { topic: "string", replicationFactor: "int32" });
   const request = { ...change, validateOnly: isValidateOnly(options) };
-  const { partitions } = await calls.change(moveService.alterReplicationFactor, request);
-  return valuesOf(partitions.map(toOutcome), toChange);
+  const results = await calls.command("alterReplicationFactor", request);
+  const outcomes = results.map((result): Outcome<ReplicaChange> => {
+    const name = partitionName(result);
+    if ("error" in result) return { name, error: errorOfFailure(result, toTopicPartition(result)) };
+    return { name, error: null, value: result };
+  });
+  return valuesOf(outcomes, (value) => value);
 }
 
 /** See `Admin.listMoves`. */

@@ -1,0 +1,77 @@
+import { errorCode, type Failure } from "@sordini/base";
+import type { CallName, CallRequest, CallResponse } from "@sordini/model/calls";
+import { callApi } from "@sordini/wire";
+import { type ErrorDetails, errorOf, SordiniError } from "../errors.ts";
+import type { Address } from "../runtime/address.ts";
+import type { Brokers, CallOptions } from "./brokers.ts";
+import { throwIfError } from "./coordinators.ts";
+import type { LeadersContext } from "./leader-calls.ts";
+
+// Sends the methods that only Sordini has (docs/adr/0095).
+
+interface Call<Name extends CallName> {
+  readonly name: Name;
+  readonly request: NoInfer<CallRequest<Name>>;
+  /** How long the broker may take, if that differs from how long the client waits. */
+  readonly brokerTimeoutMs?: number;
+}
+
+/** The features that have no substitute on Kafka. */
+const features: Partial<Record<CallName, string>> = {
+  alterReplicationFactor: "Changing a replication factor without naming the brokers",
+  checkAcl: "Checking an access against the ACLs",
+  describeTraffic: "Describing traffic",
+  findSchemaRegistry: "A schema registry without the client option schemaRegistry: { url }",
+  listConnections: "Listing connections",
+  listEvents: "The event log",
+  planBalance: "Balancing",
+  setBalancing: "Balancing",
+  setBrokerMode: "The drain, maintenance or decommission of a broker",
+};
+
+/** Calls one broker, once. Rejects with the call's error, and on Kafka with UNSUPPORTED_VERSION. */
+export async function callAt<Name extends CallName>(
+  { connections }: Brokers,
+  address: Address,
+  call: Call<Name> & { readonly timeoutMs: number },
+): Promise<CallResponse<Name>> {
+  const { name, request, timeoutMs, brokerTimeoutMs = timeoutMs } = call;
+  const json = Buffer.from(JSON.stringify(request));
+  const body = { name, json, timeoutMs: Math.ceil(brokerTimeoutMs) };
+  const response = await connections
+    .request(address, { api: callApi, body, timeoutMs })
+    .catch((error: unknown) => {
+      const lacksApi = error instanceof SordiniError && error.code === "UNSUPPORTED_VERSION";
+      throw lacksApi ? needsSordini(features[name] ?? name) : error;
+    });
+  return JSON.parse(new TextDecoder().decode(throwIfError(response).json)) as CallResponse<Name>;
+}
+
+/** Calls any broker, with the retries of `Brokers.withAnyBroker`. */
+export function callAny<Name extends CallName>(
+  { brokers, wait }: Pick<LeadersContext, "brokers" | "wait">,
+  call: Call<Name>,
+  options: CallOptions = {},
+): Promise<CallResponse<Name>> {
+  const brokerTimeoutMs = brokers.requestTimeoutMs;
+  return brokers.withAnyBroker(
+    (address, timeoutMs) => callAt(brokers, address, { brokerTimeoutMs, ...call, timeoutMs }),
+    { ...options, onFailed: wait?.failed.bind(wait) },
+  );
+}
+
+/** Rejects on Kafka, with the error that the call would have. */
+export async function requireSordini(brokers: Brokers, name: CallName): Promise<void> {
+  if (!(await brokers.capabilities()).isSordini) throw needsSordini(features[name] ?? name);
+}
+
+/** Returns the error for a feature that Kafka lacks. `feature` is the subject of its sentence. */
+export function needsSordini(feature: string): SordiniError {
+  const message = `${feature} needs a Sordini cluster, and this cluster is not one`;
+  return new SordiniError("UNSUPPORTED_VERSION", message);
+}
+
+/** Converts the failure of one item of a response. */
+export function errorOfFailure({ error, message }: Failure, details?: ErrorDetails): SordiniError {
+  return errorOf(errorCode(error), message, details);
+}

@@ -1,0 +1,146 @@
+import { type Failure, failure, isFailure } from "@sordini/base";
+import type { Method as Operation } from "@sordini/broker";
+import {
+  clusterResource,
+  formatRule,
+  type QuorumDescription,
+  type QuorumReplica,
+} from "@sordini/metadata";
+import { brokerModes } from "@sordini/metadata";
+import type { CallName, CallRequest, CallResponse } from "@sordini/model/calls";
+import type { QuorumFacts } from "@sordini/model/health";
+import type { RegistryLeaderOperation } from "@sordini/model/schemas";
+import { describeGroupProgress } from "./group-progress.ts";
+import type { Scope } from "./scope.ts";
+
+type Method<Name extends CallName> = (
+  request: CallRequest<Name>,
+  scope: Scope<Name>,
+) => Promise<Uint8Array | Failure>;
+
+/** Serves each method from the operation table, which authorizes and admits it. */
+export const methods: { readonly [Name in CallName]: Method<Name> } = {
+  inspectCluster: (request, { broker, context, encode }) =>
+    broker.describeClusterHealth(request, context, ({ quorum, ...inspection }, pause) =>
+      encode({ ...inspection, quorum: quorum && toQuorumFacts(quorum) }, pause),
+    ),
+  inspectBroker: (_, { broker, context, encode }) =>
+    broker.describeBrokerHealth({}, context, encode),
+  describeTraffic: (request, { broker, context, encode }) =>
+    broker.describeTraffic(request, context, encode),
+  describeBacklogs: ({ positions }, { broker, context, encode }) =>
+    broker.describeBacklogs(positions, context, encode),
+  describeGroupProgress,
+  listEvents: (request, { broker, context, encode }) => broker.listEvents(request, context, encode),
+  listConnections: (request, { broker, context, encode }) =>
+    broker.listConnections(request, context, (listing, pause) => {
+      const connections = listing.connections.map(({ isEncrypted, isOpen, ...connection }) => {
+        return { ...connection, encrypted: isEncrypted, open: isOpen };
+      });
+      return encode({ ...listing, connections }, pause);
+    }),
+  checkAcl: (request, { broker, context, encode }) =>
+    broker.checkAcl(request, context, ({ decision, principal, host, isEnforced }) =>
+      encode({
+        allowed: decision.isAllowed,
+        reason: decision.reason,
+        acl: decision.reason === "acl" ? decision.acl : null,
+        rule: formatRule(decision),
+        principal,
+        host,
+        enforced: isEnforced,
+      }),
+    ),
+  alterReplicationFactor(request, { broker, context, encode }) {
+    const command = { kind: "alterReplicationFactor", ...request } as const;
+    return broker.alterReplicationFactor(command, context, ({ results }, pause) => {
+      const changes = results.map((result) => {
+        if (isFailure(result)) return result;
+        const { topic, partition, before, after } = result;
+        return { topic, partition, from: before, to: after };
+      });
+      return encode(changes, pause);
+    });
+  },
+  describeMoves: (_, { broker, context, encode }) => broker.describeMoves({}, context, encode),
+  planBalance: (request, { broker, context, encode }) =>
+    broker.planBalance(request, context, (plan, pause) => {
+      const { moves, omittedCount, totalBytes: bytes, obstacles } = plan;
+      const brokers = plan.brokers.map(({ brokerId, before, after }) => {
+        return { nodeId: brokerId, before, after };
+      });
+      return encode({ moves, omittedCount, bytes, obstacles, brokers }, pause);
+    }),
+  setBalancing: ({ enabled }, { broker, context, encode }) =>
+    broker.setBalancing({ kind: "setBalancing", enabled }, context, ({ wasEnabled }) =>
+      encode({ wasRunning: wasEnabled }),
+    ),
+  async setBrokerMode(request, { broker, context, encode }) {
+    const mode = brokerModes.find((each) => each === request.mode);
+    if (mode === undefined) {
+      // As in other requests, a missing permission takes precedence over an invalid value.
+      const denial = broker.checkPermission(context.caller, "alter", clusterResource);
+      const message = `A broker's mode must be one of ${brokerModes.join(", ")}`;
+      return denial ?? failure("INVALID_REQUEST", message);
+    }
+    return broker.setBrokerMode({ kind: "setBrokerMode", ...request, mode }, context, (reply) =>
+      encode({ leadersMoved: reply.leadersMoved, leadersLeft: reply.leadershipsLeft }),
+    );
+  },
+
+  async findSchemaRegistry(_, { broker, context, encode }) {
+    const found = await broker.findSchemaRegistry({}, context);
+    if (isFailure(found)) return found;
+    const { nodeId } = found;
+    const { listener } = context.caller;
+    const endpoint = broker.metadata.endpointOf(nodeId, listener);
+    if (endpoint !== undefined) return encode({ host: endpoint.host, port: endpoint.port });
+    const message = `Broker ${nodeId} serves the schema registry, but has no listener ${listener}`;
+    return failure("COORDINATOR_NOT_AVAILABLE", message);
+  },
+  describeSchemaRegistry: ofRegistry("describeSchemaRegistry"),
+  takeOverSchemaRegistry: ofRegistry("takeOverSchemaRegistry"),
+  registerSchema: ofRegistry("registerSchema"),
+  lookUpSchema: ofRegistry("lookUpSchema"),
+  checkSchemaCompatibility: ofRegistry("checkSchemaCompatibility"),
+  getSchema: ofRegistry("getSchema"),
+  getSchemaVersion: ofRegistry("getSchemaVersion"),
+  listSubjects: ofRegistry("listSubjects"),
+  listSchemaVersions: ofRegistry("listSchemaVersions"),
+  listSchemas: ofRegistry("listSchemas"),
+  listSchemaUses: ofRegistry("listSchemaUses"),
+  listSchemaReferrers: ofRegistry("listSchemaReferrers"),
+  deleteSubject: ofRegistry("deleteSubject"),
+  deleteSchemaVersion: ofRegistry("deleteSchemaVersion"),
+  getCompatibility: ofRegistry("getCompatibility"),
+  setCompatibility: ofRegistry("setCompatibility"),
+  clearCompatibility: ofRegistry("clearCompatibility"),
+  getRegistryMode: ofRegistry("getRegistryMode"),
+  setRegistryMode: ofRegistry("setRegistryMode"),
+  clearRegistryMode: ofRegistry("clearRegistryMode"),
+};
+
+/** The registry's operations have the same contracts as their methods. */
+function ofRegistry<Name extends RegistryLeaderOperation>(name: Name): Method<Name> {
+  return (request, { broker, context, encode }) => {
+    const operation = broker[name] as Operation<CallRequest<Name>, CallResponse<Name>>;
+    return operation(request, context, encode);
+  };
+}
+
+/** Omits the directory ids, which would let the caller impersonate a controller (docs/adr/0021). */
+function toQuorumFacts(quorum: QuorumDescription): QuorumFacts {
+  const toFacts = (replica: QuorumReplica) => ({
+    nodeId: replica.nodeId,
+    logEndOffset: replica.logEnd,
+    lastContactMs: replica.lastContactMs < 0 ? null : replica.lastContactMs,
+    lastCaughtUpMs: replica.lastCaughtUpMs < 0 ? null : replica.lastCaughtUpMs,
+    hasDiverged: replica.hasDiverged === true,
+  });
+  return {
+    highWatermark: quorum.highWatermark,
+    voters: quorum.voters.map(toFacts),
+    observers: quorum.observers.map(toFacts),
+    configuredVoterCount: quorum.configuredVoterCount || null,
+  };
+}
