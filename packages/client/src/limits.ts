@@ -122,6 +122,10 @@ export const heartbeatMsMax = 2_000;
 export const leaseMsMax = 5_000;
 /** How long a static member waits for the coordinator to notice that its predecessor died. */
 export const instanceReleaseMs = 3_000;
+/** Kafka notices only when the session expires, which by default may take up to a minute. */
+export const kafkaInstanceReleaseMs = 65_000;
+/** Kafka's default session timeout in both group protocols. */
+export const kafkaSessionTimeoutMs = 45_000;
 /** Characters of offset metadata (up to 3 bytes each) after which a commit is split. */
 export const commitMetadataLengthMax = 200_000;
 export const autoCommitMsDefault = 1_000;

@@ -11,7 +11,7 @@ import type { ActiveWork } from "./group/active-work.ts";
 import { groupLoop } from "./group/group-loop.ts";
 import { Membership, type MembershipOptions } from "./group/membership.ts";
 import { type GroupSettings, needsGroup } from "./group/settings.ts";
-import { fetchCommitted } from "./group/starts.ts";
+import { fetchCommitted } from "./group/committed-offsets.ts";
 import { Subscription } from "./group/subscription.ts";
 import {
   checkArray,

@@ -38,6 +38,7 @@ export type ConnectionContext = Pick<
   | "isClosed"
   | "login"
   | "fetchSessions"
+  | "member"
   | "pending"
   | "throttle"
 >;

@@ -50,3 +50,9 @@ export const groupsPerCallMax = 32;
 export const eventFilterEntriesMax = 2_000;
 /** The references of one schema. The registry itself may allow fewer. */
 export const referencesPerCallMax = 1_000;
+
+/**
+ * How long a member that is bound to its connection may send no heartbeat. A frozen process or a
+ * dead machine closes no socket. This must exceed the SDK's `leaseMsMax`.
+ */
+export const memberSilenceMsMax = 15_000;

@@ -14,6 +14,7 @@ import {
   type ConnectionIdentity,
 } from "@sordini/security";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
+import { BoundMember } from "./connections/bound-member.ts";
 import { ConnectionLogin, type LoginOptions } from "./connections/login.ts";
 import { RequestGate } from "./connections/request-gate.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
@@ -121,8 +122,9 @@ export class KafkaServer {
     const isClosed = (): boolean => !this.#connections.has(served);
     const gate = new RequestGate(broker, login);
     const { throttle } = gate;
+    const member = new BoundMember(timers, () => throttle.isActive);
     const node = { broker, controller: this.#controller };
-    const shared = { ...node, fetchSessions, pending, login, throttle, timers, isClosed };
+    const shared = { ...node, fetchSessions, member, pending, login, throttle, timers, isClosed };
     const connection: Connection = new Connection({
       transport,
       budgets,
@@ -148,6 +150,7 @@ export class KafkaServer {
       onClosed: () => {
         throttle.close();
         fetchSessions.close();
+        member.onEnded({ message: "The connection has closed" });
         for (const request of pending) request.cancel();
         this.#connections.delete(served);
         this.#draining.delete(connection);

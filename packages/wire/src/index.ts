@@ -7,3 +7,4 @@ export { operationsOmitted } from "./messages/shared.ts";
 export type { Draft, FieldType, Message } from "./schema.ts";
 export * from "./stored-data.ts";
 export * from "./private/call.ts";
+export * from "./private/member-session.ts";

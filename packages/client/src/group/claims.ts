@@ -8,7 +8,7 @@ import { type Claim, type GroupPartition } from "./claim.ts";
 import type { Commits } from "./commit-queue.ts";
 import type { HookName, Hooks } from "./hooks.ts";
 import type { ActiveWork } from "./active-work.ts";
-import type { Assignment } from "./session.ts";
+import type { Assignment } from "./protocol.ts";
 import type { GroupSettings } from "./settings.ts";
 import type { Starts } from "./starts.ts";
 

@@ -84,10 +84,11 @@ export function dueOf(entries: readonly CommitEntry[]) {
 
 /** Returns an entry of `dueOf` as it appears in a request. */
 export function offsetOf({ claim, progress, metadata }: ReturnType<typeof dueOf>[number]) {
-  const { topicId, partition, position, leaderEpoch } = claim.assigned;
+  const { topic, topicId, partition, position, leaderEpoch } = claim.assigned;
   const { offset } = progress;
   // Omit the epoch for an unread offset. A wrong one looks like truncation to Kafka's clients.
   return {
+    topic,
     topicId,
     partition,
     offset,

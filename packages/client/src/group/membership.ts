@@ -119,7 +119,7 @@ export class Membership {
       runtime: this.#runtime,
       brokers: options.offsets.brokers,
       signal: this.#ending.signal,
-      guard,
+      needsSettled: settings.stopAtEnd,
       commits,
       owned: () => this.claims.owned,
       preferred: () => this.#preferred(),

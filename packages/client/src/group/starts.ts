@@ -1,20 +1,16 @@
-import { clientService, groupService } from "@sordini/rpc";
-import { inChunks } from "../cluster/chunks.ts";
-import {
-  callCoordinator,
-  type CoordinatorContext,
-  isRetriableError,
-} from "../cluster/coordinators.ts";
+import { apis } from "@sordini/wire";
+import { isRetriableError } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { offsetKinds } from "../cluster/offsets.ts";
+import { topicIdOf } from "../cluster/topic-ids.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { findStarts, partitionsOf } from "../consumer/start.ts";
-import { attemptTimeoutMsMax, namesPerRequestMax, startTogetherMs } from "../limits.ts";
+import { attemptTimeoutMsMax, startTogetherMs } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
-import type { TopicPartition } from "../types/topic.ts";
 import { abortable, pause, retryDelayMs } from "../waiting.ts";
 import { Claim, type GroupPartition } from "./claim.ts";
+import { fetchCommitted } from "./committed-offsets.ts";
 import type { Subscription } from "./subscription.ts";
 
 export interface StartsOptions {
@@ -27,25 +23,6 @@ export interface StartSearch {
   /** Returns the partitions that are still assigned and have no start offset yet. */
   readonly left: () => readonly GroupPartition[];
   readonly onFound: (claims: readonly Claim[]) => void;
-}
-
-export interface CommittedQuery {
-  readonly groupId: string;
-  readonly partitions: readonly TopicPartition[];
-  /** If true, waits for open transactions that have offsets for these partitions (KIP-447). */
-  readonly requireStable: boolean;
-}
-
-/** Fetches the group's committed offsets in request order. A negative offset means none. */
-export async function fetchCommitted(
-  context: CoordinatorContext,
-  { groupId, partitions, requireStable }: CommittedQuery,
-) {
-  if (partitions.length === 0) return [];
-  return inChunks(partitions, namesPerRequestMax, async (chunk) => {
-    const request = { groupId, partitions: [...chunk], requireStable };
-    return (await callCoordinator(context, groupService.fetchOffsets, request)).offsets;
-  });
 }
 
 /** Finds the start offsets of a member's newly assigned partitions. */
@@ -139,5 +116,6 @@ async function namedTopics({ metadata }: LeadersContext, names: readonly string[
 
 async function allTopics({ brokers }: LeadersContext) {
   const options = { attemptMs: attemptTimeoutMsMax };
-  return (await brokers.call(clientService.getMetadata, { allTopics: true }, options)).topics;
+  const { topics } = await brokers.request(apis.metadata, { topics: null }, options);
+  return topics.map((topic) => ({ ...topic, topicId: topicIdOf(topic) }));
 }

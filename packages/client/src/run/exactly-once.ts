@@ -5,7 +5,7 @@ import { ProducerFencedError, SordiniError, TransactionOutcomeUnknownError } fro
 import type { Claim, Work } from "../group/claim.ts";
 import { type Commits, dueOf } from "../group/commit-queue.ts";
 import type { Membership } from "../group/membership.ts";
-import { fetchCommitted } from "../group/starts.ts";
+import { fetchCommitted } from "../group/committed-offsets.ts";
 import { attemptTimeoutMsMax, heldOutputBytesMax } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { isTransient, throwIfReleased } from "../transactions/failures.ts";

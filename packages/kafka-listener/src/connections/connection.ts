@@ -29,13 +29,15 @@ export interface EncodedResponse {
   readonly onSent?: () => void;
 }
 
-/** Lets a running Produce request tell its connection that the next one may start. */
+/** Lets a running request make way for the next one of its connection. */
 export interface Pipelining {
   /**
    * Reports that the broker has all batches of this request and will append them before any later
    * ones. If `expectsResponse` is false, the request must end without a response.
    */
   releaseNext(options: { readonly expectsResponse: boolean }): void;
+  /** Calls back once another request waits behind this one, so that a long poll can end early. */
+  onceNextArrives(callback: () => void): void;
 }
 
 /**
@@ -92,6 +94,7 @@ interface Request {
   chargedBytes: number;
   /** Undefined while the request runs. */
   response: EncodedResponse | null | undefined;
+  onNextArrived?: () => void;
 }
 
 const noBytes = new Uint8Array(0);
@@ -236,6 +239,7 @@ export class Connection {
     if (!this.#chargeAdmission(requestOverheadBytes)) return false;
     if (this.isIdle) this.#options.onIdle(false);
     this.#next = frame;
+    this.#exclusive?.onNextArrived?.();
     const { inbound } = this.#options.budgets;
     this.#isAdmitted = inbound.tryStart(this.#share, frame.length);
     if (this.#isAdmitted) return true;
@@ -301,6 +305,10 @@ export class Connection {
     this.#closeOnClientError(() => {
       const response = this.#options.serve(frame, {
         releaseNext: ({ expectsResponse }) => this.#releaseNext(request, expectsResponse),
+        onceNextArrives: (callback) => {
+          if (this.#next === null) request.onNextArrived = callback;
+          else callback();
+        },
       });
       if (response instanceof Promise) void this.#awaitResponse(request, response);
       else this.#onFinished(request, response);

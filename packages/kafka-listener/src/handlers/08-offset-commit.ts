@@ -37,7 +37,7 @@ export const offsetCommit = handler({
         metadata: each.committedMetadata ?? "",
       })),
     };
-    const reply = await broker.commitOffsets(command, context);
+    const reply = context.member.ended ?? (await broker.commitOffsets(command, context));
     const results = requested.map(({ name, topicId, partitionIndex }, index) => {
       const error = failureOf(reply, index)?.error;
       return { name, topicId, partitionIndex, errorCode: codeOf(error, version) };

@@ -1,4 +1,5 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
+import { excludeInternalTopics } from "@sordini/broker";
 import { groupResource } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";
@@ -14,9 +15,10 @@ export const consumerGroupHeartbeat = handler({
   versions: [0, 1],
   operations: ["consumerHeartbeat"],
   async handle(request, context) {
-    const { broker, version } = context;
-    const { topicPartitions: owned, rebalanceTimeoutMs, ...fields } = request;
-    const refused = checkNotEmpty(request, version);
+    const { broker, version, member } = context;
+    const { topicPartitions: owned, rebalanceTimeoutMs, preferred, ...fields } = request;
+    const pattern = request.subscribedTopicRegex;
+    const refused = member.ended ?? checkNotEmpty(request, version);
     if (refused !== null) {
       const denial = denialOf(context, "read", groupResource(request.groupId));
       return { ...noMember, ...outcomeOf(denial ?? refused) };
@@ -25,18 +27,26 @@ export const consumerGroupHeartbeat = handler({
       kind: "consumerHeartbeat" as const,
       ...fields,
       owned,
+      preferred: preferred ?? [],
+      subscribedTopicRegex: member.isBound && pattern ? excludeInternalTopics(pattern) : pattern,
       rebalanceTimeoutMs: rebalanceTimeoutMs < 0 ? null : rebalanceTimeoutMs,
     };
+    member.onHeartbeat();
     const reply = await broker.consumerHeartbeat(command, context);
     if (isFailure(reply)) return { ...noMember, ...outcomeOf(reply) };
     const { memberId, memberEpoch, heartbeatIntervalMs, assignment } = reply;
+    const topicPartitions = assignment?.map((each) => ({
+      ...each,
+      name: broker.metadata.topicName(each.topicId) ?? "",
+    }));
     return {
       errorCode: 0,
       memberId,
       memberEpoch,
       // A member that has left sends no more heartbeats.
       heartbeatIntervalMs: memberEpoch < 0 ? 0 : heartbeatIntervalMs,
-      assignment: assignment === null ? null : { topicPartitions: assignment },
+      assignment: topicPartitions === undefined ? null : { topicPartitions },
+      isSettled: member.isSettled,
     };
   },
 });

@@ -8,6 +8,7 @@ import type {
   RequestedTopic,
 } from "@sordini/broker";
 import type { Api, RequestOf, ResponseOf } from "@sordini/wire";
+import type { BoundMember } from "../connections/bound-member.ts";
 import type { Pipelining } from "../connections/connection.ts";
 import type { ConnectionLogin } from "../connections/login.ts";
 import type { FetchSessions } from "../fetch/fetch-sessions.ts";
@@ -53,9 +54,10 @@ export interface Context<Name extends OperationName = never> extends RequestCont
   readonly timers: Timers;
   /** Whether the connection has closed since the request started. */
   readonly isClosed: () => boolean;
-  /** Only Produce uses it. Every other request runs alone until its handler has finished. */
+  /** Every request except Produce runs alone until its handler has finished. */
   readonly pipelining: Pipelining;
   readonly login: ConnectionLogin;
+  readonly member: BoundMember;
   readonly fetchSessions: FetchSessions;
   /** Returns the handlers that serve this connection, which ApiVersions lists. */
   readonly handlers: () => ReadonlyMap<number, Handler>;

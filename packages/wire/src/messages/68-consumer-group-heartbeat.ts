@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, int16, int32, string, struct, uuid } from "../schema.ts";
+import { array, bool, int16, int32, privateField, string, struct, uuid } from "../schema.ts";
 
 export const consumerGroupHeartbeat = api({
   key: 68,
@@ -20,6 +20,8 @@ export const consumerGroupHeartbeat = api({
       { topicId: uuid(), partitions: array(int32) },
       { nullable: true, default: null },
     ),
+    /** The partitions that the member would like to get from the copartitioned assignor. */
+    preferred: privateField(0, array({ topic: string(), partitions: array(int32) })),
   },
   response: {
     throttleTimeMs: int32({ default: 0 }),
@@ -29,8 +31,16 @@ export const consumerGroupHeartbeat = api({
     memberEpoch: int32(),
     heartbeatIntervalMs: int32(),
     assignment: struct(
-      { topicPartitions: array({ topicId: uuid(), partitions: array(int32) }) },
+      {
+        topicPartitions: array({
+          topicId: uuid(),
+          partitions: array(int32),
+          name: privateField(0, string()),
+        }),
+      },
       { nullable: true, default: null },
     ),
+    /** Whether the member has exactly its target assignment. */
+    isSettled: privateField(1, bool()),
   },
 });

@@ -1,5 +1,10 @@
 import type { Handler } from "../handler.ts";
 import { call } from "./call.ts";
+import { awaitMemberUpdateHandler, openMemberSessionHandler } from "./member-session.ts";
 
 /** The handlers of the APIs that only Sordini has. */
-export const privateHandlers: readonly Handler[] = [call];
+export const privateHandlers: readonly Handler[] = [
+  openMemberSessionHandler,
+  awaitMemberUpdateHandler,
+  call,
+];
