@@ -1,3 +1,4 @@
+export * from "./configs.ts";
 export * from "./dead-letters.ts";
 export * from "./events/index.ts";
 export * from "./producers.ts";

@@ -1,18 +1,12 @@
 import type { Endpoint } from "@sordini/base";
-import {
-  adminService,
-  clientService,
-  type Method,
-  type ReceivedResponseOf,
-  type RequestOf,
-} from "@sordini/rpc";
+import { adminService, type Method, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
 import type { Brokers, CallOptions } from "../cluster/brokers.ts";
 import { callAny } from "../cluster/calls.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { errorOf, SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, changesPerRequestMax, namesPerRequestMax } from "../limits.ts";
+import { attemptTimeoutMsMax } from "../limits.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
@@ -59,12 +53,12 @@ import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { checkArray, checkNames, checkNodeId, checkTypes, checkOptionNames } from "../options.ts";
+import { checkArray, checkNodeId, checkTypes, checkOptionNames } from "../options.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { checkAcl, createAcls, deleteAcls, describeAcls } from "./acls.ts";
 import type { AdminCalls } from "./calls.ts";
 import { deleteRecords } from "./delete-records.ts";
-import { describeConfigs } from "./describe-configs.ts";
+import { alterConfigs, describeConfigs } from "./configs.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { type ElectionOptions, electLeaders } from "./elect-leaders.ts";
 import { listEvents } from "./events.ts";
@@ -73,7 +67,6 @@ import { listConnections } from "./list-connections.ts";
 import { describeTraffic } from "./traffic.ts";
 import { deleteGroupOffsets, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
-import { sendInChunks, throwIfFailed, valuesOf } from "./items.ts";
 import { expandPartitions } from "../cluster/topic-partitions.ts";
 import { moveAdmin } from "./moves/move-admin.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
@@ -86,20 +79,19 @@ import { abortTransaction, describeTransaction, listTransactions } from "./trans
 import {
   brokerIn,
   isValidateOnly,
-  resourceName,
-  resourceOutcome,
-  toChange,
+  type NewPartitions,
   toCluster,
-  toDescription,
-  toNewPartitions,
-  toListing,
-  toNewTopic,
-  topicOutcome,
   toEndpoint,
   toQuorum,
 } from "./translate.ts";
 import { deleteUser, describeUsers, setUser } from "./users.ts";
-import { waitForLeaders } from "./wait-for-leaders.ts";
+import {
+  createPartitions,
+  createTopics,
+  deleteTopics,
+  describeTopics,
+  listTopics,
+} from "./topics.ts";
 
 export interface AdminContext {
   readonly runtime: Runtime;
@@ -111,16 +103,6 @@ export interface AdminContext {
 
 /** Read-only calls can safely be retried on another broker when one is slow. */
 const readOnlyCall = { attemptMs: 5 * attemptTimeoutMsMax };
-
-const nameChunks = { countMax: namesPerRequestMax, nameOf: (name: string) => name };
-const topicChunks = {
-  countMax: changesPerRequestMax,
-  nameOf: ({ name }: { name: string }) => name,
-};
-const configChunks = {
-  countMax: changesPerRequestMax,
-  nameOf: ({ resource }: { resource: ConfigResource }) => resourceName(resource),
-};
 
 /** Implements `Admin` on top of the client's shared connections and metadata. */
 export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
@@ -150,89 +132,32 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
     this.#waits = new WaitReporter({ clock: runtime.clock, timers }, onWaiting);
   }
 
-  async createTopics(
-    topics: readonly NewTopic[],
-    options: ChangeOptions = {},
-  ): Promise<CreatedTopic[]> {
-    checkArray(topics, "topics to create");
-    const validateOnly = isValidateOnly(options);
-    const created = await sendInChunks(topics.map(toNewTopic), topicChunks, async (chunk) => {
-      const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
-      return (await this.#call(adminService.createTopics, request)).topics.map(topicOutcome);
-    });
-    if (!validateOnly) await waitForLeaders(this.#context, created);
-    return valuesOf(created, ({ name, topicId, partitions, replicationFactor }) => ({
-      name,
-      topicId: topicId || null,
-      partitions,
-      replicationFactor,
-    }));
+  createTopics(topics: readonly NewTopic[], options: ChangeOptions = {}): Promise<CreatedTopic[]> {
+    return this.#withRequestContext((context) => createTopics(context, topics, options));
   }
 
-  async deleteTopics(names: readonly string[]): Promise<void> {
-    checkNames(names, "topics to delete");
-    const deleted = await sendInChunks(names, nameChunks, async (chunk) => {
-      const request = { names: chunk, timeoutMs: this.#timeoutMs };
-      return (await this.#call(adminService.deleteTopics, request)).topics.map(topicOutcome);
-    });
-    this.#context.metadata.forget(names);
-    throwIfFailed(deleted);
+  deleteTopics(names: readonly string[]): Promise<void> {
+    return this.#withRequestContext((context) => deleteTopics(context, names));
   }
 
-  async listTopics(): Promise<TopicListing[]> {
-    const request = { allTopics: true };
-    const { topics } = await this.#call(clientService.getMetadata, request, readOnlyCall);
-    return topics.map(toListing);
+  listTopics(): Promise<TopicListing[]> {
+    return this.#withRequestContext(listTopics);
   }
 
-  async describeTopics(names: readonly string[]): Promise<TopicDescription[]> {
-    checkNames(names, "topics to describe");
-    const described = await sendInChunks(names, nameChunks, async (chunk) => {
-      const { topics } = await this.#call(
-        clientService.getMetadata,
-        { topics: chunk },
-        readOnlyCall,
-      );
-      return topics.map(topicOutcome);
-    });
-    return valuesOf(described, toDescription);
+  describeTopics(names: readonly string[]): Promise<TopicDescription[]> {
+    return this.#withRequestContext((context) => describeTopics(context, names));
   }
 
-  async createPartitions(
-    topics: Parameters<Admin["createPartitions"]>[0],
-    options: ChangeOptions = {},
-  ): Promise<void> {
-    checkArray(topics, "topics to add partitions to");
-    const validateOnly = isValidateOnly(options);
-    const results = await sendInChunks(topics.map(toNewPartitions), topicChunks, async (chunk) => {
-      const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
-      return (await this.#call(adminService.createPartitions, request)).topics.map(topicOutcome);
-    });
-    if (!validateOnly) await waitForLeaders(this.#context, results);
-    throwIfFailed(results);
+  createPartitions(topics: readonly NewPartitions[], options: ChangeOptions = {}): Promise<void> {
+    return this.#withRequestContext((context) => createPartitions(context, topics, options));
   }
 
-  async alterConfigs(changes: readonly ConfigChange[], options: ChangeOptions = {}): Promise<void> {
-    checkArray(changes, "config changes");
-    const validateOnly = isValidateOnly(options);
-    const altered = await sendInChunks(changes.map(toChange), configChunks, async (chunk) => {
-      const request = { changes: chunk, validateOnly, timeoutMs: this.#timeoutMs };
-      return (await this.#call(adminService.alterConfigs, request)).results.map(resourceOutcome);
-    });
-    throwIfFailed(altered);
+  alterConfigs(changes: readonly ConfigChange[], options: ChangeOptions = {}): Promise<void> {
+    return this.#withRequestContext((context) => alterConfigs(context, changes, options));
   }
 
-  async describeConfigs(resources: readonly ConfigResource[]): Promise<DescribedConfig[]> {
-    checkArray(resources, "resources to describe");
-    const describer = {
-      brokers: this.#context.brokers,
-      describeAtAnyBroker: async (requested: readonly ConfigResource[]) => {
-        const request = { resources: [...requested] };
-        return (await this.#call(adminService.describeConfigs, request, readOnlyCall)).resources;
-      },
-      describeCluster: () => this.describeCluster(),
-    };
-    return describeConfigs(describer, resources);
+  describeConfigs(resources: readonly ConfigResource[]): Promise<DescribedConfig[]> {
+    return this.#withRequestContext((context) => describeConfigs(context, resources));
   }
 
   electLeaders(options: ElectionOptions = {}): Promise<ElectionResult[]> {

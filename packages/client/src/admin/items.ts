@@ -20,7 +20,7 @@ export type Outcome<Value> =
 /** The error fields of one item in a broker's response. */
 export interface ItemResponse {
   readonly errorCode: number;
-  readonly errorMessage: string;
+  readonly errorMessage?: string | null | undefined;
 }
 
 export function outcomeOf<A extends ItemResponse>(
@@ -31,6 +31,21 @@ export function outcomeOf<A extends ItemResponse>(
   const { errorCode, errorMessage } = response;
   if (errorCode === 0) return { name, error: null, value: response };
   return { name, error: errorOf(errorCode, errorMessage, details) };
+}
+
+/** Returns the outcome of each requested item. A broker may list its results in any order. */
+export function matchOutcomes<A extends ItemResponse>(
+  items: readonly (ErrorDetails & { readonly name: string })[],
+  responses: readonly A[],
+  nameOf: (response: A) => string,
+): Outcome<A>[] {
+  const byName = new Map(responses.map((response) => [nameOf(response), response]));
+  return items.map(({ name, ...details }) => {
+    const response = byName.get(name);
+    if (response !== undefined) return outcomeOf(name, response, details);
+    const message = `The broker's response is missing ${name}`;
+    return { name, error: new SordiniError("UNKNOWN_SERVER_ERROR", message, details) };
+  });
 }
 
 /** Converts the promise of a single-item call into an `Outcome`. */

@@ -1,5 +1,5 @@
 import { type Endpoint, formatEndpoint, parseEndpoint } from "@sordini/base";
-import type { adminService, clientService, ReceivedResponseOf } from "@sordini/rpc";
+import type { adminService, ReceivedResponseOf } from "@sordini/rpc";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
 import type {
@@ -13,25 +13,17 @@ import type {
   QuorumDescription,
   QuorumReplica,
   ReplicaAssignment,
-  TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
 import type { ChangeOptions } from "../types/change-options.ts";
-import { type ItemResponse, type Outcome, outcomeOf } from "./items.ts";
+import type { PartitionMetadata, TopicMetadata } from "./cluster-metadata.ts";
 
 // Converts between the protobuf messages and the public types in types/admin.ts.
 
-type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
 type Cluster = ReceivedResponseOf<typeof adminService.describeCluster>;
 type Quorum = ReceivedResponseOf<typeof adminService.describeQuorum>;
 
-type NewPartitions = Parameters<Admin["createPartitions"]>[0][number];
-
-export function topicOutcome<A extends ItemResponse & { readonly name: string }>(
-  response: A,
-): Outcome<A> {
-  return outcomeOf(response.name, response, { topic: response.name });
-}
+export type NewPartitions = Parameters<Admin["createPartitions"]>[0][number];
 
 /** Returns `validateOnly`. Rejects unknown options, so that a mistyped dry run changes nothing. */
 export function isValidateOnly(options: ChangeOptions): boolean {
@@ -86,42 +78,19 @@ function toAssignments(assignments: readonly ReplicaAssignment[]) {
   });
 }
 
-export function toChange(change: ConfigChange) {
+export function checkChange(change: ConfigChange): void {
   const required = ["resource", "key", "value"];
   checkOptionNames(change, { subject: "a config change", known: [...required, "items"], required });
-  const { resource, key, value, items } = change;
+  const { resource, value } = change;
   checkResource(resource);
   checkTypes(change, { key: "string", items: ["append", "subtract"] });
   if (value !== null) checkTypes(change, { value: "string" });
-  if (items !== undefined && value !== null) return { resource, key, [items]: value };
-  return { resource, key, value: value ?? "", reset: value === null };
 }
 
-export function toListing({ name, topicId, partitions }: Metadata["topics"][number]): TopicListing {
+export function toListing({ name, topicId, partitions }: TopicMetadata): TopicListing {
   const { replicas = [], removing = [] } = partitions[0] ?? {};
   const replicationFactor = replicas.length - removing.length;
   return { name, topicId, partitions: partitions.length, replicationFactor };
-}
-
-export function toDescription(topic: Metadata["topics"][number]): TopicDescription {
-  const { name, topicId, partitions } = topic;
-  return {
-    name,
-    topicId,
-    partitions: partitions
-      .map((each) => ({
-        partition: each.partition,
-        leader: each.leaderId < 0 ? null : each.leaderId,
-        leaderEpoch: each.leaderEpoch,
-        replicas: each.replicas,
-        isr: each.isr,
-        elr: each.elr,
-        lastKnownElr: each.lastKnownElr,
-        adding: each.adding,
-        removing: each.removing,
-      }))
-      .toSorted((a, b) => a.partition - b.partition),
-  };
 }
 
 function toBroker(broker: Cluster["brokers"][number]): BrokerDescription {
@@ -144,15 +113,15 @@ export function toCluster(cluster: Cluster): ClusterDescription {
 }
 
 /** Returns the replicas that should be in sync. A move's new replicas need not be (KIP-352). */
-export function originalReplicas({
-  replicas,
-  adding,
-}: Metadata["topics"][number]["partitions"][number]): number[] {
+export function originalReplicas({ replicas, adding }: PartitionMetadata): number[] {
   return replicas.filter((nodeId) => !adding.includes(nodeId));
 }
 
 /** Returns the broker with this id. Throws BROKER_ID_NOT_REGISTERED if there is none. */
-export function brokerIn({ brokers }: ClusterDescription, id: number | string): BrokerDescription {
+export function brokerIn<Broker extends { readonly nodeId: number }>(
+  { brokers }: { readonly brokers: readonly Broker[] },
+  id: number | string,
+): Broker {
   const broker = brokers.find(({ nodeId }) => String(nodeId) === String(id));
   if (broker !== undefined) return broker;
   const ids = brokers.map(({ nodeId }) => nodeId).join(", ");
@@ -192,27 +161,9 @@ function toReplica(replica: Quorum["voters"][number]): QuorumReplica {
   };
 }
 
-interface ResourceMessage {
-  readonly type: string;
-  readonly name: string;
-}
-
-export function toResource(resource: ResourceMessage | null): ConfigResource {
-  const type = (resource?.type ?? "cluster") as ConfigResource["type"];
-  return { type, name: resource?.name ?? "" };
-}
-
 /** Formats a resource for messages, such as `topic orders`, `broker 1` or `cluster`. */
-export function resourceName({ type, name }: ResourceMessage): string {
-  return `${type} ${name}`.trimEnd();
-}
-
-export function resourceOutcome<
-  A extends ItemResponse & { readonly resource: ResourceMessage | null },
->(response: A): Outcome<A> {
-  const resource = toResource(response.resource);
-  const topic = resource.type === "topic" ? resource.name : undefined;
-  return outcomeOf(resourceName(resource), response, { topic });
+export function resourceName({ type, name }: ConfigResource): string {
+  return name === "" ? type : `${type} ${name}`;
 }
 
 export function checkResource(resource: ConfigResource): void {

@@ -46,7 +46,7 @@ interface Pending {
 /** The version of ApiVersions that first named the client's software, in Kafka 2.4 (KIP-511). */
 const negotiationVersion = 3;
 /** The revision of the private fields and APIs that this client speaks. */
-const sdkSoftwareVersion = "1";
+export const sdkSoftwareVersion = "1";
 /** The shares of a login's lifetime after which it is renewed, and after which requests wait. */
 const renewalShare = 0.75;
 const expiryShare = 0.95;

@@ -39,7 +39,8 @@ export const metadata = handler({
     const { metadataOffset } = broker.metadata;
     let topics = await describeTopics(request, context);
     if (request.allowAutoTopicCreation) topics = await createMissing(topics, request, context);
-    const brokers = brokersOn(broker, caller.listener);
+    const registered = brokersOn(broker, caller.listener, { withFenced: true });
+    const brokers = registered.filter(({ isFenced }) => !isFenced);
     return {
       brokers,
       clusterId: broker.metadata.clusterId,
@@ -49,13 +50,16 @@ export const metadata = handler({
         : operationsOmitted,
       topics,
       metadataOffset,
+      activeControllerId: broker.metadata.controllerId,
+      fencedBrokers: registered.filter(({ isFenced }) => isFenced),
     };
   },
 });
 
-async function awaitBrokers({ broker, caller, timers }: Context): Promise<void> {
+/** The SDK also accepts a list of fenced brokers, with which its health check explains an outage. */
+async function awaitBrokers({ broker, caller, timers, login }: Context): Promise<void> {
   for (let waitedMs = 0; waitedMs <= metadataCatchUpMsMax; waitedMs += quickRetryMs) {
-    if (brokersOn(broker, caller.listener).length > 0) return;
+    if (brokersOn(broker, caller.listener, { withFenced: login.isSdk }).length > 0) return;
     await new Promise<void>((resolve) => timers.after(quickRetryMs, resolve));
   }
   throw new ClosingError("This broker has no metadata yet");

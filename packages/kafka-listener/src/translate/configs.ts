@@ -6,6 +6,12 @@ import {
   type DescribedConfig,
   resourceOfConfig,
 } from "@sordini/metadata";
+import {
+  configOperations,
+  configResourceCodes,
+  configSourceCodes,
+  configTypeCodes,
+} from "@sordini/model";
 import { type CallerContext, denialOf } from "./denials.ts";
 import { outcomeOf } from "./outcome.ts";
 import { checkNameRepeats } from "./topic-names.ts";
@@ -16,10 +22,11 @@ export interface NumberedResource {
   readonly resourceName: string;
 }
 
-/** Kafka's resource types. A broker resource with an empty name means the cluster's defaults. */
-export const topicResource = 2;
-export const brokerResource = 4;
-export const groupResource = 32;
+export const {
+  topic: topicResource,
+  broker: brokerResource,
+  group: groupResource,
+}: Readonly<Record<ConfigResource["type"], number>> = configResourceCodes;
 
 /**
  * Converts a resource. An unknown type is passed on as text, so that only this resource is refused.
@@ -31,25 +38,6 @@ export function toResource({ resourceType, resourceName: name }: NumberedResourc
   return { type: `resource of type ${resourceType}` as ConfigResource["type"], name };
 }
 
-const sources: Readonly<Record<DescribedConfig["source"], number>> = {
-  topic: 1,
-  broker: 2,
-  cluster: 3,
-  static: 4,
-  default: 5,
-  group: 8,
-};
-
-const types: Readonly<Record<DescribedConfig["type"], number>> = {
-  boolean: 1,
-  string: 2,
-  int: 3,
-  long: 5,
-  double: 6,
-  list: 7,
-  password: 9,
-};
-
 /** Returns a config as DescribeConfigs shows it. CreateTopics uses a subset of the fields. */
 export function toConfigEntry(config: DescribedConfig) {
   const { key: name, value, source, type, documentation, isReadOnly: readOnly } = config;
@@ -59,16 +47,14 @@ export function toConfigEntry(config: DescribedConfig) {
     readOnly,
     isSensitive: type === "password",
     documentation,
-    configSource: sources[source],
-    configType: types[type],
+    overriddenValue: config.overriddenValue,
+    configSource: configSourceCodes[source],
+    configType: configTypeCodes[type],
     synonyms: config.synonyms.map((each) => {
-      return { name: each.key, value: each.value, source: sources[each.source] };
+      return { name: each.key, value: each.value, source: configSourceCodes[each.source] };
     }),
   };
 }
-
-/** The operations of IncrementalAlterConfigs (KIP-339), at the index of their number. */
-const operations = ["set", "delete", "append", "subtract"] as const;
 
 interface AlteredResource extends NumberedResource {
   readonly configs: readonly {
@@ -137,7 +123,7 @@ function checkResource({ resourceType, resourceName, configs }: AlteredResource)
     return invalid("The topic name is empty. To change the default of all topics, alter a broker");
   }
   for (const { name, value, configOperation = 0 } of configs) {
-    const operation = operations[configOperation];
+    const operation = configOperations[configOperation];
     if (operation === undefined) {
       return invalid(
         `Unknown operation ${configOperation}: use set (0), delete (1), append (2) or subtract (3)`,
@@ -154,7 +140,7 @@ function checkResource({ resourceType, resourceName, configs }: AlteredResource)
 function toChanges(altered: AlteredResource): ConfigChange[] {
   const resource = toResource(altered);
   return altered.configs.map(({ name: key, value, configOperation = 0 }) => {
-    const operation = operations[configOperation];
+    const operation = configOperations[configOperation];
     if (operation === "append" || operation === "subtract") {
       return { resource, key, value, items: operation };
     }

@@ -2,10 +2,8 @@ import { errorCode, type NodeId } from "@sordini/base";
 import type { PartitionDescription } from "@sordini/broker";
 
 /** Returns a partition's metadata in Kafka's form. `live` holds the unfenced brokers. */
-export function toPartition(
-  { partition, leader, leaderEpoch, replicas, isr }: PartitionDescription,
-  live: ReadonlySet<NodeId>,
-) {
+export function toPartition(description: PartitionDescription, live: ReadonlySet<NodeId>) {
+  const { partition, leader, leaderEpoch, replicas, isr } = description;
   return {
     errorCode: leader < 0 ? errorCode("LEADER_NOT_AVAILABLE") : 0,
     partitionIndex: partition,
@@ -14,5 +12,12 @@ export function toPartition(
     replicaNodes: replicas,
     isrNodes: isr,
     offlineReplicas: replicas.filter((nodeId) => !live.has(nodeId)),
+    details: detailsOf(description),
   };
+}
+
+function detailsOf({ elr, lastKnownElr, reassignment }: PartitionDescription) {
+  if (!elr?.length && !lastKnownElr?.length && reassignment === undefined) return null;
+  const { adding = [], removing = [] } = reassignment ?? {};
+  return { elr: elr ?? [], lastKnownElr: lastKnownElr ?? [], adding, removing };
 }

@@ -1,6 +1,6 @@
 import { api } from "../api.ts";
-import { array, bool, int16, int32, int64, privateField, string, uuid } from "../schema.ts";
-import { operationsOmitted, privateErrorMessage } from "./shared.ts";
+import { array, bool, int16, int32, int64, privateField, string, struct, uuid } from "../schema.ts";
+import { nodeEndpoint, operationsOmitted, privateErrorMessage } from "./shared.ts";
 
 export const metadata = api({
   key: 3,
@@ -39,6 +39,19 @@ export const metadata = api({
         replicaNodes: array(int32),
         isrNodes: array(int32),
         offlineReplicas: array(int32, { since: 5 }),
+        /** The eligible leader replicas and the running move. Most partitions have neither. */
+        details: privateField(
+          1,
+          struct(
+            {
+              elr: array(int32),
+              lastKnownElr: array(int32),
+              adding: array(int32),
+              removing: array(int32),
+            },
+            { nullable: true },
+          ),
+        ),
       }),
       topicAuthorizedOperations: int32({ since: 8, default: operationsOmitted }),
       errorMessage: privateErrorMessage,
@@ -47,5 +60,8 @@ export const metadata = api({
     errorCode: int16({ since: 13 }),
     /** How far the broker has replayed the metadata log. */
     metadataOffset: privateField(1, int64()),
+    /** Unlike `controllerId`, this need not be a broker. */
+    activeControllerId: privateField(2, int32({ default: -1 })),
+    fencedBrokers: privateField(3, array(nodeEndpoint)),
   },
 });

@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, bool, int16, int32, int8, string } from "../schema.ts";
+import { array, bool, int8, int16, int32, privateField, string } from "../schema.ts";
 
 export const describeConfigs = api({
   key: 32,
@@ -31,6 +31,8 @@ export const describeConfigs = api({
         synonyms: array({ name: string(), value: string({ nullable: true }), source: int8() }),
         configType: int8({ since: 3 }),
         documentation: string({ since: 3, nullable: true }),
+        /** The value that a reset would restore. */
+        overriddenValue: privateField(1, string({ nullable: true })),
       }),
     }),
   },

@@ -1,0 +1,165 @@
+import {
+  configOperations,
+  configResourceCodes,
+  configSourceCodes,
+  configTypeCodes,
+} from "@sordini/model";
+import { apis } from "@sordini/wire";
+import type { Response } from "../connection/request.ts";
+import { attemptTimeoutMsMax, changesPerRequestMax } from "../limits.ts";
+import { checkArray, invalid } from "../options.ts";
+import type { Address } from "../runtime/address.ts";
+import type { ConfigChange, ConfigEntry, ConfigResource, DescribedConfig } from "../types/admin.ts";
+import type { ChangeOptions } from "../types/change-options.ts";
+import { fetchMetadata } from "./cluster-metadata.ts";
+import {
+  type ItemResponse,
+  matchOutcomes,
+  type Outcome,
+  sendInChunks,
+  settled,
+  throwIfFailed,
+  valuesOf,
+} from "./items.ts";
+import { change, isSordini, read, type RequestContext } from "./requests.ts";
+import { brokerIn, checkChange, checkResource, isValidateOnly, resourceName } from "./translate.ts";
+
+/** A config resource as Kafka's protocol encodes it. */
+interface Numbered {
+  readonly resourceType: number;
+  readonly resourceName: string;
+}
+
+/** See `Admin.describeConfigs`. Only a broker itself knows its server.properties. */
+export async function describeConfigs(
+  context: RequestContext,
+  requested: readonly ConfigResource[],
+): Promise<DescribedConfig[]> {
+  checkArray(requested, "resources to describe");
+  for (const resource of requested) checkResource(resource);
+  const all = requested.map((each) => ({ ...toNumbered(each), configurationKeys: null }));
+  const described = await sendResources(context, all, {
+    routesBrokers: true,
+    async send(resources, address) {
+      const body = { resources, includeSynonyms: true, includeDocumentation: true };
+      const request = { api: apis.describeConfigs, body, timeoutMs: 2 * attemptTimeoutMsMax };
+      const { connections } = context.brokers;
+      const response = address ? connections.request(address, request) : read(context, request);
+      return (await response).results;
+    },
+  });
+  return valuesOf(described, (result) => ({
+    resource: toResource(result),
+    entries: result.configs.map(toEntry).sort((a, b) => (a.key < b.key ? -1 : 1)),
+  }));
+}
+
+/** See `Admin.alterConfigs`. The changes to one resource are atomic. */
+export async function alterConfigs(
+  context: RequestContext,
+  changes: readonly ConfigChange[],
+  options: ChangeOptions,
+): Promise<void> {
+  checkArray(changes, "config changes");
+  const validateOnly = isValidateOnly(options);
+  for (const each of changes) checkChange(each);
+  const byResource = Map.groupBy(changes, ({ resource }) => nameOf(toNumbered(resource)));
+  const all = Array.from(byResource.values(), (ofResource) => ({
+    ...toNumbered((ofResource[0] as ConfigChange).resource),
+    configs: ofResource.map(({ key: name, value, items }) => {
+      const operation = value === null ? "delete" : (items ?? "set");
+      return { name, value, configOperation: configOperations.indexOf(operation) };
+    }),
+  }));
+  const altered = await sendResources(context, all, {
+    // A Kafka broker validates its own configs. On Sordini, the broker may even be down.
+    routesBrokers: !(await isSordini(context)),
+    async send(resources, address) {
+      const body = { resources, validateOnly };
+      return (await change(context, { api: apis.incrementalAlterConfigs, body, address }))
+        .responses;
+    },
+  });
+  throwIfFailed(altered);
+}
+
+interface Sender<Resource, Result> {
+  /** Whether each broker resource is sent to that broker. Any broker serves the other resources. */
+  readonly routesBrokers: boolean;
+  readonly send: (resources: Resource[], address?: Address) => Promise<readonly Result[]>;
+}
+
+/** Returns the outcomes in the order of the resources. */
+async function sendResources<Resource extends Numbered, Result extends Numbered & ItemResponse>(
+  { brokers, wait }: RequestContext,
+  resources: readonly Resource[],
+  { routesBrokers, send }: Sender<Resource, Result>,
+): Promise<Outcome<Result>[]> {
+  const { own = [], shared = [] } = Object.groupBy(resources, (each) =>
+    routesBrokers && toResource(each).type === "broker" ? "own" : "shared",
+  );
+  const sendChunk = async (chunk: Resource[], address?: Address) =>
+    chunk.length === 0 ? [] : matchOutcomes(chunk.map(toItem), await send(chunk, address), nameOf);
+  const options = { onFailed: wait?.failed.bind(wait) };
+  const cluster = own.length === 0 ? { brokers: [] } : await fetchMetadata(brokers, [], options);
+  const sendOwn = async (each: Resource) => sendChunk([each], brokerIn(cluster, each.resourceName));
+  const outcomes = await Promise.all([
+    sendInChunks(shared, { countMax: changesPerRequestMax, nameOf }, sendChunk),
+    ...own.map(async (each) => {
+      const sent = await settled(nameOf(each), sendOwn(each));
+      return sent.error === null ? sent.value : [sent];
+    }),
+  ]);
+  const byName = new Map(outcomes.flat().map((outcome) => [outcome.name, outcome]));
+  return resources.map((each) => byName.get(nameOf(each)) as Outcome<Result>);
+}
+
+function toNumbered({ type, name = "" }: ConfigResource): Numbered {
+  // The request tells a broker from the cluster only by its name.
+  if (type === "broker" && name === "")
+    throw invalid("A broker resource needs its node id as name");
+  if (type === "cluster" && name !== "") throw invalid("The cluster resource has an empty name");
+  return { resourceType: configResourceCodes[type], resourceName: name };
+}
+
+function toResource({ resourceType, resourceName: name }: Numbered): ConfigResource {
+  const type = nameIn(configResourceCodes, resourceType) as ConfigResource["type"];
+  return { type: type === "broker" && name === "" ? "cluster" : type, name };
+}
+
+function nameOf(resource: Numbered): string {
+  return resourceName(toResource(resource));
+}
+
+function toItem(resource: Numbered) {
+  const isTopic = resource.resourceType === configResourceCodes.topic;
+  return { name: nameOf(resource), topic: isTopic ? resource.resourceName : undefined };
+}
+
+type Config = Response<typeof apis.describeConfigs>["results"][number]["configs"][number];
+
+function toEntry(config: Config): ConfigEntry {
+  const entry = {
+    key: config.name,
+    source: nameIn(configSourceCodes, config.configSource),
+    documentation: config.documentation ?? "",
+    type: nameIn(configTypeCodes, config.configType),
+    readOnly: config.readOnly,
+    value: config.value,
+    synonyms: config.synonyms.map(({ name: key, value, source }) => {
+      return { key, value, source: nameIn(configSourceCodes, source) };
+    }),
+  };
+  const { overriddenValue = overriddenSynonymOf(entry) } = config;
+  return overriddenValue === null ? entry : { ...entry, overriddenValue };
+}
+
+/** Kafka does not convert a synonym that has another unit, such as `log.retention.hours`. */
+function overriddenSynonymOf({ source, synonyms: [, next] }: ConfigEntry): string | null {
+  if (next === undefined || (source !== "topic" && source !== "group")) return null;
+  return /\.(hours|minutes)$/.test(next.key) ? null : next.value;
+}
+
+function nameIn(codes: Readonly<Record<string, number>>, code: number): string {
+  return Object.keys(codes).find((name) => codes[name] === code) ?? "unknown";
+}

@@ -1,0 +1,158 @@
+import { apis } from "@sordini/wire";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { topicIdOf } from "../cluster/topic-ids.ts";
+import { SordiniError } from "../errors.ts";
+import { changesPerRequestMax, namesPerRequestMax } from "../limits.ts";
+import { checkArray, checkNames } from "../options.ts";
+import type { CreatedTopic, NewTopic, TopicDescription, TopicListing } from "../types/admin.ts";
+import type { ChangeOptions } from "../types/change-options.ts";
+import { fetchMetadata, type TopicMetadata } from "./cluster-metadata.ts";
+import {
+  type ItemResponse,
+  matchOutcomes,
+  sendInChunks,
+  throwIfFailed,
+  valuesOf,
+} from "./items.ts";
+import { change, type RequestContext } from "./requests.ts";
+import {
+  isValidateOnly,
+  type NewPartitions,
+  toListing,
+  toNewPartitions,
+  toNewTopic,
+} from "./translate.ts";
+import { waitForLeaders } from "./wait-for-leaders.ts";
+
+const nameOf = ({ name }: { readonly name: string | null }) => name ?? "";
+const nameChunks = { countMax: namesPerRequestMax, nameOf: (name: string) => name };
+const topicChunks = { countMax: changesPerRequestMax, nameOf };
+
+/** See `Admin.createTopics`. */
+export async function createTopics(
+  context: LeadersContext,
+  newTopics: readonly NewTopic[],
+  options: ChangeOptions,
+): Promise<CreatedTopic[]> {
+  checkArray(newTopics, "topics to create");
+  const validateOnly = isValidateOnly(options);
+  const created = await sendInChunks(newTopics.map(toCreation), topicChunks, async (topics) => {
+    const response = await change(context, {
+      api: apis.createTopics,
+      body: { topics, validateOnly },
+    });
+    return topicOutcomes(topics.map(nameOf), response.topics);
+  });
+  if (!validateOnly) await waitForLeaders(context, created);
+  return valuesOf(created, (topic) => {
+    // Kafka omits the numbers if the caller may not describe the topic's configs.
+    const known = topic.numPartitions < 0 ? context.metadata.topic(topic.name) : undefined;
+    return {
+      name: topic.name,
+      topicId: validateOnly ? null : topicIdOf(topic),
+      partitions: known?.partitions.length ?? topic.numPartitions,
+      replicationFactor: known?.partitions[0]?.replicas.length ?? topic.replicationFactor,
+    };
+  });
+}
+
+/** See `Admin.deleteTopics`. */
+export async function deleteTopics(
+  context: LeadersContext,
+  names: readonly string[],
+): Promise<void> {
+  checkNames(names, "topics to delete");
+  const deleted = await sendInChunks(names, nameChunks, async (topicNames) => {
+    // Later versions only add deletion by id.
+    const request = { api: apis.deleteTopics, body: { topicNames }, maxVersion: 5 };
+    return topicOutcomes(topicNames, (await change(context, request)).responses);
+  });
+  context.metadata.forget(names);
+  throwIfFailed(deleted);
+}
+
+/** See `Admin.listTopics`. */
+export async function listTopics(context: RequestContext): Promise<TopicListing[]> {
+  return (await fetchTopics(context, null)).map(toListing);
+}
+
+/** See `Admin.describeTopics`. */
+export async function describeTopics(
+  context: RequestContext,
+  names: readonly string[],
+): Promise<TopicDescription[]> {
+  checkNames(names, "topics to describe");
+  const described = await sendInChunks(names, nameChunks, async (chunk) =>
+    topicOutcomes(chunk, await fetchTopics(context, chunk)),
+  );
+  return valuesOf(described, ({ name, topicId, partitions }) => ({
+    name,
+    topicId,
+    partitions: partitions.map(({ partition, leaderId, ...replicas }) => {
+      return { partition, leader: leaderId < 0 ? null : leaderId, ...replicas };
+    }),
+  }));
+}
+
+/** See `Admin.createPartitions`. */
+export async function createPartitions(
+  context: LeadersContext,
+  increases: readonly NewPartitions[],
+  options: ChangeOptions,
+): Promise<void> {
+  checkArray(increases, "topics to add partitions to");
+  const validateOnly = isValidateOnly(options);
+  const outcomes = await sendInChunks(increases.map(toIncrease), topicChunks, async (topics) => {
+    const request = { api: apis.createPartitions, body: { topics, validateOnly } };
+    return topicOutcomes(topics.map(nameOf), (await change(context, request)).results);
+  });
+  if (!validateOnly) await waitForLeaders(context, outcomes);
+  throwIfFailed(outcomes);
+}
+
+/** Returns the named topics or, with null, all topics. Each has its own error code. */
+export async function fetchTopics(
+  { brokers, wait }: RequestContext,
+  names: readonly string[] | null,
+): Promise<readonly TopicMetadata[]> {
+  return (await fetchMetadata(brokers, names, { onFailed: wait?.failed.bind(wait) })).topics;
+}
+
+function topicOutcomes<Result extends ItemResponse & { readonly name: string | null }>(
+  names: readonly string[],
+  results: readonly Result[],
+) {
+  const items = [...new Set(names)].map((name) => ({ name, topic: name }));
+  return matchOutcomes(items, results, nameOf);
+}
+
+const int16Max = 0x7fff;
+
+function toCreation(topic: NewTopic) {
+  const { name, partitions, replicationFactor, assignments, configs } = toNewTopic(topic);
+  if (Math.abs(replicationFactor) > int16Max) {
+    const message = `The replication factor must be from 1 to the number of brokers, got ${replicationFactor}`;
+    throw new SordiniError("INVALID_REPLICATION_FACTOR", message, { topic: name });
+  }
+  return {
+    name,
+    numPartitions: partitions,
+    replicationFactor,
+    assignments: assignments.map(({ partition, replicas }) => {
+      return { partitionIndex: partition, brokerIds: replicas };
+    }),
+    configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
+  };
+}
+
+/** The request has no partition numbers: its assignments are those of the last partitions. */
+function toIncrease(increase: NewPartitions) {
+  const { name, count, assignments } = toNewPartitions(increase);
+  if (assignments.length === 0) return { name, count, assignments: null };
+  const sorted = assignments.toSorted((a, b) => a.partition - b.partition);
+  if (sorted.some(({ partition }, index) => partition !== count - sorted.length + index)) {
+    const message = `The assignments must list each new partition once, ending with ${count - 1}`;
+    throw new SordiniError("INVALID_REPLICA_ASSIGNMENT", message, { topic: name });
+  }
+  return { name, count, assignments: sorted.map(({ replicas }) => ({ brokerIds: replicas })) };
+}
