@@ -245,7 +245,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   async #rewind(): Promise<void> {
     const { cluster, groupId } = this.#options;
     const { claims, iteration } = this.membership;
-    const partitions = claims.held.map(({ topic, partition }) => ({ topic, partition }));
+    const partitions = claims.held;
     const context = { ...cluster, signal: this.#closing.signal };
     const query = { groupId, partitions, requireStable: true };
     const committed = indexByPartition(await fetchCommitted(context, query));
