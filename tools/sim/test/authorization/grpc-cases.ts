@@ -27,7 +27,6 @@ import {
   transactionalBatch,
   writes,
 } from "../../src/authorization/index.ts";
-import { schemaCases } from "./schema-cases.ts";
 
 // Each method needs the permissions that Kafka requires for the request with the same effect.
 
@@ -282,7 +281,6 @@ export const grpcCases: readonly GrpcCase[] = [
   ...lagCases,
   ...quotaCases,
   ...moveCases,
-  ...schemaCases,
   ...userCases,
   ...connectionCases,
 ];

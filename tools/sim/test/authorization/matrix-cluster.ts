@@ -7,7 +7,7 @@ import { keepsAll } from "../../src/cluster/shape.ts";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { errorsIn, GuardedCluster } from "../requests/guarded-cluster.ts";
 import type { Rule } from "./columns.ts";
-import { subjectOf, targetSchema } from "./schema-cases.ts";
+import { subjectOf, targetSchema } from "./call-cases.ts";
 
 const superUserName = "User:root";
 export const superUser = identityOf(superUserName);

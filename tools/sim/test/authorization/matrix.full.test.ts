@@ -13,6 +13,8 @@ import {
   variationsOfRequest,
 } from "../../src/authorization/index.ts";
 import { errorsIn } from "../requests/guarded-cluster.ts";
+import { sendCall } from "../requests/send-call.ts";
+import { callCases } from "./call-cases.ts";
 import { allowedColumns, namesOf, refusedColumns } from "./columns.ts";
 import { grpcCases } from "./grpc-cases.ts";
 import { MatrixCluster, superUser, userWithoutAcls } from "./matrix-cluster.ts";
@@ -33,6 +35,11 @@ const rows: readonly Row[] = [
     ...each,
     send: (request: object, _: Targets, version: number) =>
       cluster.guarded.kafka(api, version, request),
+  })),
+  ...callCases.map(({ call, ...each }) => ({
+    ...each,
+    versions: [0],
+    send: (request: object) => sendCall(cluster.guarded, call, request),
   })),
   ...grpcCases.map(({ method, laterRequest, ...each }) => ({
     ...each,
@@ -120,8 +127,8 @@ describe("a caller without ACLs", () => {
     "ClientService/ListOffsets: partitions twice",
     "ClientService/DeleteRecords: partitions twice",
     "AdminService/DescribeConfigs: resources twice",
-    'SchemaRegistryService/Execute lookUpSchema: schemaType = ""',
-    'SchemaRegistryService/Execute lookUpSchema: schemaType = "no such name"',
+    'Call lookUpSchema: schema.schemaType = ""',
+    'Call lookUpSchema: schema.schemaType = "no such name"',
     ...["Session", "CommitOffsets", "EndTransaction"].flatMap((method) => [
       `TransactionService/${method}: producer.producerId = -1`,
       `TransactionService/${method}: producer.producerEpoch = -1`,
@@ -302,7 +309,7 @@ test("the matrix has every gRPC method that calls the broker for a client", () =
   ];
   const withoutAcls = [authenticationService, healthService, nodeService];
   const onControllers = [controllerService, quorumService, raftService];
-  const excluded = [...withoutAcls, ...onControllers, ...betweenBrokers];
+  const excluded = [...withoutAcls, ...onControllers, ...betweenBrokers, rpc.schemaRegistryService];
   const paths = Object.entries(rpc)
     .filter(([name, service]) => name.endsWith("Service") && !excluded.includes(service as never))
     .flatMap(([, service]) => Object.values(service as Record<string, rpc.Method>))

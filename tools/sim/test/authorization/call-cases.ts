@@ -1,9 +1,9 @@
-import type { RegistryLeaderOperation } from "@sordini/model/schemas";
-import { type RequestOf, schemaRegistryService } from "@sordini/rpc";
+import type { CallName } from "@sordini/model/calls";
 import {
   type Case,
   type Need,
   onCluster,
+  onGroup,
   onTopic,
   reads,
   type Targets,
@@ -11,9 +11,7 @@ import {
   writes,
 } from "../../src/authorization/index.ts";
 
-// Kafka has no schema registry, so these permissions are those of docs/adr/0057.
-
-const { execute, findRegistry } = schemaRegistryService;
+// Kafka has no schema registry, so its permissions are those of docs/adr/0057.
 
 /** The first version of each target's subject. It is the first schema, so its id is 1. */
 export const targetSchema = { schemaType: "AVRO", schema: '"string"' } as const;
@@ -22,7 +20,10 @@ export function subjectOf({ topic }: Pick<Targets, "topic">) {
   return { subject: `${topic}-value` };
 }
 
-const withSchema = (targets: Targets) => ({ ...subjectOf(targets), ...targetSchema });
+const schema = { ...targetSchema, references: [] };
+const access = { resourceType: "topic", resourceName: "a", operation: "read", host: null };
+const describesCluster = (request: object) => reads([onCluster("describe")], () => request);
+const withSchema = (targets: Targets) => ({ ...subjectOf(targets), schema });
 const firstVersion = (targets: Targets) => ({ ...subjectOf(targets), version: 1 });
 const toSeeId: Need = { ...onTopic("describe"), error: "SCHEMA_NOT_FOUND" };
 
@@ -34,22 +35,53 @@ function changesSetting(forSubject: object, forAll: object): Variant[] {
     reads([onTopic("alterConfigs")], (targets) => ({ ...subjectOf(targets), ...forSubject })),
     {
       variant: "globally",
-      ...reads([onCluster("alterConfigs")], () => ({ isGlobal: true, ...forAll })),
+      ...reads([onCluster("alterConfigs")], () => ({ subject: null, ...forAll })),
     },
   ];
 }
 
 const readsSetting: Variant[] = [
   reads([onTopic("describe")], (targets) => ({ ...subjectOf(targets), defaultToGlobal: true })),
-  { variant: "globally", ...reads([], () => ({ isGlobal: true })) },
+  { variant: "globally", ...reads([], () => ({ subject: null })) },
 ];
 
-/** Its type makes an operation without a case a compile error. */
-const operations: Record<RegistryLeaderOperation, Variant | Variant[]> = {
+/** Its type makes a method without a case a compile error. */
+const methods: Record<CallName, Variant | Variant[]> = {
+  inspectCluster: describesCluster({ brokerId: 1, wholeHost: false }),
+  inspectBroker: describesCluster({}),
+  describeTraffic: describesCluster({ includeTopics: true }),
+  describeBacklogs: reads([onTopic("describe")], ({ topicId }) => ({
+    positions: [{ topicId, partition: 0, leaderEpoch: -1, offset: 0 }],
+  })),
+  describeGroupProgress: reads([onGroup("describe"), toBeListed(onTopic("describe"))], (each) => ({
+    groupIds: [each.groupId],
+  })),
+  listEvents: describesCluster({
+    nodeIds: [1],
+    after: [{ nodeId: 1, startedAtMs: 0, sequence: 0 }],
+    types: ["topic"],
+    sinceMs: 0,
+  }),
+  listConnections: describesCluster({ plaintextOnly: false }),
+  checkAcl: [
+    reads([], () => ({ ...access, principal: null })),
+    { variant: "of another principal", ...describesCluster({ ...access, principal: "User:b" }) },
+  ],
+  alterReplicationFactor: reads([onCluster("alter"), onTopic("describe")], ({ topic }) => ({
+    topic,
+    replicationFactor: 1,
+    validateOnly: true,
+  })),
+  describeMoves: describesCluster({}),
+  planBalance: describesCluster({ drain: [1] }),
+  setBalancing: reads([onCluster("alter")], () => ({ enabled: false })),
+  setBrokerMode: reads([onCluster("alter")], () => ({ brokerId: 1, mode: "active" })),
+
+  findSchemaRegistry: reads([], () => ({})),
   describeSchemaRegistry: reads([], () => ({})),
   takeOverSchemaRegistry: reads([onCluster("alter")], () => ({})),
   registerSchema: [
-    writes([onTopic("write")], ({ topic }) => ({ subject: `${topic}-key`, ...targetSchema })),
+    writes([onTopic("write")], ({ topic }) => ({ subject: `${topic}-key`, schema })),
     {
       variant: "with an id",
       ...reads([onTopic("write"), onCluster("alter")], (each) => ({ ...withSchema(each), id: 1 })),
@@ -74,20 +106,12 @@ const operations: Record<RegistryLeaderOperation, Variant | Variant[]> = {
   clearRegistryMode: changesSetting({}, {}),
 };
 
-/** Returns Execute with a fixed operation, so that the matrix varies only the other fields. */
-function methodOf(operation: string): typeof execute {
-  const requestSerialize = (request: RequestOf<typeof execute>) =>
-    execute.requestSerialize({ ...request, operation });
-  return { ...execute, requestSerialize };
-}
-
-export const schemaCases = [
-  { name: "SchemaRegistryService/FindRegistry", method: findRegistry, ...reads([], () => ({})) },
-  ...Object.entries(operations).flatMap(([operation, variants]) =>
-    [variants].flat().map(({ variant = "", ...each }) => ({
+export const callCases = Object.entries(methods).flatMap(([call, variants]) =>
+  [variants]
+    .flat()
+    .map(({ variant = "", ...each }) => ({
       ...each,
-      name: `SchemaRegistryService/Execute ${operation} ${variant}`.trim(),
-      method: methodOf(operation),
+      name: `Call ${call} ${variant}`.trim(),
+      call,
     })),
-  ),
-];
+);
