@@ -306,6 +306,8 @@ export interface FetchCursor<P extends FetchPartition> {
    * fails is unassigned. The returned bytes count against the caller's budget until `sent`.
    */
   next(round: FetchRound, done: (results: readonly CursorResult<P>[]) => void): void;
+  /** Makes the running round, or else the next one, respond without waiting for `minBytes`. */
+  endWait(): void;
   /** Releases bytes of earlier rounds from the budget once the listener has sent them. */
   sent(bytes: number): void;
   /** Releases the cursor's resources. A running round never calls back. */

@@ -103,8 +103,19 @@ export const preparedTopicsMax = 10_000;
 export const preparedDecodersMax = 1_000;
 
 export const fetchBytesDefault = 16 << 20;
-/** The consumer returns credit once it has used this fraction of a stream's credit. */
-export const creditReturnShare = 1 / 4;
+export const fetchWaitMsDefault = 500;
+/** The longest wait of one fetch, which is below the time after which idle connections close. */
+export const fetchWaitMsMax = 300_000;
+/** The bytes that one fetch requests in all, and from one partition. */
+export const fetchResponseBytesMax = 8 << 20;
+export const partitionFetchBytesMax = 1 << 20;
+/** Kafka cannot end a waiting fetch, so fetches wait only briefly after a seek or a resume. */
+export const shortFetchWaitMs = 20;
+export const shortFetchWaitsForMs = 5_000;
+/** How long a consumer reads from a follower before the leader chooses again. */
+export const followerChoiceMs = 60_000;
+/** How long a consumer stays with the leader after a follower has failed. */
+export const followerAvoidanceMs = 10_000;
 /**
  * How long a new consumer waits so that all of its partitions can start together. This is long
  * enough for a leader election.

@@ -1,6 +1,5 @@
 import { quoted, recordBatchBytesMax } from "@sordini/base";
 import { compressionCodecs } from "@sordini/records";
-import { fetchWaitMsDefault } from "@sordini/rpc";
 import { SordiniError } from "./errors.ts";
 import {
   batchBytesDefault,
@@ -10,6 +9,7 @@ import {
   closeTimeoutMsDefault,
   deliveryTimeoutMsDefault,
   fetchBytesDefault,
+  fetchWaitMsDefault,
   requestBytesDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
@@ -136,6 +136,7 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     stopAtEnd: options.stopAtEnd ?? false,
     outOfRange: options.outOfRange ?? (options.group === undefined ? "error" : "earliest"),
     fetchBytes: options.fetchBytes ?? fetchBytesDefault,
+    rack: options.rack ?? "",
     minBytes: options.minBytes ?? 1,
     maxWaitMs: options.maxWaitMs ?? fetchWaitMsDefault,
     decompressedBytesMax: options.decompressedBytesMax ?? recordBatchBytesMax,
@@ -150,6 +151,7 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
   checkNumbers(settings, { fetchBytes: 1, minBytes: 0, maxWaitMs: 1 });
   checkNumbers(settings, { decompressedBytesMax: 1, topicTimeoutMs: 0 });
   checkTypes(settings, {
+    rack: "string",
     stopAtEnd: "boolean",
     autoCreateTopics: "boolean",
     onWaiting: "function",

@@ -72,7 +72,7 @@ interface Pass<P extends FetchPartition> {
 }
 
 /**
- * Serves the fetches of one consume stream or one Kafka fetch session. Replicas notify the cursor
+ * Serves the fetches of one fetch session. Replicas notify the cursor
  * of changes, so the cost of a round depends on what changed and not on how much is assigned.
  *
  * Sizes follow KIP-74. Partitions are read in order, each up to the smaller of its own limit and
@@ -100,6 +100,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   #unsentBytes = 0;
   #isWaitingForMemory = false;
   #isScheduled = false;
+  #skipsNextWait = false;
   /** True if a partition was added or the ACLs have changed since `takeUnchecked`. */
   #needsPermissionCheck = false;
   isOpen = true;
@@ -158,7 +159,8 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     assert(this.isOpen, "a round was started on a closed cursor");
     const { maxWaitMs, isolation, includesEmpty = false } = request;
     const bytesMax = Math.max(0, Math.min(request.bytesMax, this.#host.responseBytesMax()));
-    const minBytes = Math.min(request.minBytes, bytesMax);
+    const minBytes = this.#skipsNextWait ? 0 : Math.min(request.minBytes, bytesMax);
+    this.#skipsNextWait = false;
     if (isolation !== this.#isolation) {
       // A Kafka fetch session may change its isolation level, and with it what is readable.
       this.#isolation = isolation;
@@ -181,6 +183,12 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     if (maxWaitMs <= 0 || this.size === 0) this.#onDue();
     else this.#host.wheel.add(this.#deadline, Math.min(maxWaitMs, fetchWaitMsMax));
     if (this.#pending.size > 0 || minBytes <= 0) this.#requestPass();
+  }
+
+  endWait(): void {
+    if (this.#round === null) this.#skipsNextWait = true;
+    else this.#round.isUrgent = true;
+    this.#requestPass();
   }
 
   sent(bytes: number): void {

@@ -1,44 +1,46 @@
-import { chunkBytesMax, formatEndpoint, partitionKey } from "@sordini/base";
+import { chunkBytesMax, formatEndpoint } from "@sordini/base";
 import { iterateBatches } from "@sordini/records";
-import { clientService, type ConsumedPartitionMessage } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
 import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
+import {
+  checkMessageFormat,
+  type FetchedPartition,
+  fetchVersionMax,
+  leaderHintOf,
+  type RecordSet,
+  recordSetOf,
+} from "../cluster/fetch-responses.ts";
 import {
   callLeaders,
   type LeaderResult,
   type LeadersContext,
   type RoutedQuery,
 } from "../cluster/leader-calls.ts";
-import { openStream } from "../cluster/stream.ts";
-import { sortPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
-import { SordiniError, TimeoutError } from "../errors.ts";
-import { batchReadMs, surveyRetryMs } from "../limits.ts";
+import { partitionName, sortPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
+import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
+import { batchReadMs, responseBytesMax, surveyCallMs, surveyRetryMs } from "../limits.ts";
 import { checkArray, checkNumbers, checkOptionNames, checkTypes } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
-import { Guard } from "../runtime/guard.ts";
 import type { BatchPosition, ReadBatchesOptions, StoredBatches } from "../types/batch-admin.ts";
-import { within } from "../waiting.ts";
 
-type Received = LeaderResult & Pick<ConsumedPartitionMessage, "recordSets" | "aborted">;
+type Received = LeaderResult & RecordSet & Pick<FetchedPartition, "abortedTransactions">;
+type Routed = RoutedQuery<BatchPosition>;
 
 interface LeaderRead {
   readonly address: Address;
-  readonly routed: readonly RoutedQuery<BatchPosition>[];
-  /** Each partition's share of `bytesMax`. The leader reads this much once, and then stops. */
-  readonly onceBytes: number;
+  readonly routed: readonly Routed[];
+  /** Each partition's share of `bytesMax`. */
+  readonly partitionMaxBytes: number;
   readonly readCommitted: boolean;
 }
 
 const nothingReceived: Received = {
   errorCode: 0,
-  errorMessage: "",
-  currentLeader: null,
-  recordSets: [],
-  aborted: [],
+  abortedTransactions: null,
+  ...recordSetOf({ records: null }),
 };
 
-const noBytes = new Uint8Array(0);
-
-/** Implements `Admin.readBatches` with one short consume stream to each leader. */
+/** Implements `Admin.readBatches` with fetches that have no session. */
 export async function readBatches(
   context: LeadersContext,
   positions: readonly BatchPosition[],
@@ -49,26 +51,16 @@ export async function readBatches(
   checkTypes(options, { isolation: ["read_committed", "read_uncommitted"] });
   const { bytesMax = chunkBytesMax, isolation } = options;
   checkNumbers({ bytesMax }, { bytesMax: 1 });
-  const onceBytes = Math.min(Math.ceil(bytesMax / positions.length), chunkBytesMax);
+  const partitionMaxBytes = Math.min(Math.ceil(bytesMax / positions.length), chunkBytesMax);
   const readCommitted = isolation !== "read_uncommitted";
   return callLeaders<BatchPosition, Received, StoredBatches>(
     { ...context, retryMs: surveyRetryMs },
     positions,
     {
       send: (address, routed) =>
-        readFromLeader(context, { address, routed, onceBytes, readCommitted }),
-      toResult: ({ query: { topic, partition } }, { recordSets: [bytes = noBytes], aborted }) => {
-        return {
-          topic,
-          partition,
-          bytes,
-          abortedOffsets: findAborted(bytes, aborted),
-          error: null,
-        };
-      },
-      onError: ({ topic, partition }, error) => {
-        return { topic, partition, bytes: noBytes, abortedOffsets: [], error };
-      },
+        readFromLeader(context, { address, routed, partitionMaxBytes, readCommitted }),
+      toResult: ({ query }, received) => toStoredBatches(query, received),
+      onError: toFailed,
     },
   );
 }
@@ -80,47 +72,82 @@ function checkPositions(positions: readonly BatchPosition[]): void {
   throw new SordiniError("INVALID_REQUEST", "readBatches takes one position for each partition");
 }
 
-/** Reads until every partition has a result or the credit is used up. Rejects if none arrives. */
-async function readFromLeader(
-  { brokers: { connections }, runtime }: LeadersContext,
-  { address, routed, onceBytes, readCommitted }: LeaderRead,
-): Promise<Received[]> {
-  const assign = routed.map(({ query: { partition, offset }, topicId, leaderEpoch }) => {
-    return { topicId, partition, leaderEpoch, offset, onceBytes };
-  });
-  const received = new Map<string, Received>();
-  const done = Promise.withResolvers<void>();
-  let creditBytes = onceBytes * routed.length;
-  const target = { connections, address, timers: runtime.timers, guard: new Guard(done.reject) };
-  const stream = openStream(target, clientService.consume, {
-    onMessage: ({ partitions }) => {
-      for (const message of partitions) {
-        const sizeBytes = message.recordSets[0]?.length ?? 0;
-        creditBytes -= sizeBytes;
-        // A broker that ignores `onceBytes` also sends the batches that follow.
-        const isNew = !received.has(partitionKey(message));
-        const isResult = sizeBytes > 0 || message.errorCode !== 0;
-        if (isNew && isResult) received.set(partitionKey(message), message);
-      }
-      if (received.size === routed.length || creditBytes <= 0) done.resolve();
-    },
-    onDrain: () => {},
-    onClosed: done.reject,
-  });
-  try {
-    stream.write({ assign, creditBytes, readCommitted });
-    await within(runtime, done.promise, batchReadMs);
-  } finally {
-    stream.cancel();
+/**
+ * Only the first batch of a response may exceed its partition's share, so the partitions that got
+ * nothing are fetched again while bytes are left. Rejects if nothing arrives at all.
+ */
+async function readFromLeader(context: LeadersContext, read: LeaderRead): Promise<Received[]> {
+  const { address, routed, partitionMaxBytes } = read;
+  const received = new Map<Routed, Received>();
+  let maxBytes = Math.min(partitionMaxBytes * routed.length, responseBytesMax / 2);
+  while (received.size < routed.length && maxBytes > 0) {
+    const left = routed.filter((each) => !received.has(each));
+    const maxWaitMs = received.size === 0 ? batchReadMs : 0;
+    const results = await fetchOnce(context, { ...read, routed: left }, { maxBytes, maxWaitMs });
+    if (results.size === 0) break;
+    for (const [each, result] of results) {
+      received.set(each, result);
+      maxBytes -= result.bytes.length;
+    }
   }
   if (received.size === 0) {
     throw new TimeoutError(`${formatEndpoint(address)} sent no batches within ${batchReadMs} ms`);
   }
-  return assign.map((partition) => received.get(partitionKey(partition)) ?? nothingReceived);
+  return routed.map((each) => received.get(each) ?? nothingReceived);
 }
 
-function findAborted(bytes: Uint8Array, transactions: Received["aborted"]): number[] {
-  if (transactions.length === 0) return [];
+/** Returns the partitions that have batches or an error. */
+async function fetchOnce(
+  { brokers }: LeadersContext,
+  { address, routed, partitionMaxBytes, readCommitted }: LeaderRead,
+  limits: { readonly maxBytes: number; readonly maxWaitMs: number },
+): Promise<Map<Routed, Received>> {
+  const topics = [...Map.groupBy(routed, ({ query }) => query.topic)].map(([topic, ofTopic]) => ({
+    topic,
+    topicId: (ofTopic[0] as Routed).topicId,
+    partitions: ofTopic.map(({ query: { partition, offset }, leaderEpoch }) => {
+      return { partition, currentLeaderEpoch: leaderEpoch, fetchOffset: offset, partitionMaxBytes };
+    }),
+  }));
+  const response = await brokers.connections.request(address, {
+    api: apis.fetch,
+    body: { ...limits, minBytes: 1, isolationLevel: Number(readCommitted), topics },
+    timeoutMs: batchReadMs + surveyCallMs,
+    maxVersion: fetchVersionMax(topics.map(({ topicId }) => topicId)),
+  });
+  if (response.errorCode !== 0) throw errorOf(response.errorCode, null);
+  const names = new Map(topics.map(({ topic, topicId }) => [topicId, topic]));
+  const requested = new Map(routed.map((each) => [partitionName(each.query), each]));
+  const results = new Map<Routed, Received>();
+  for (const ofTopic of response.responses) {
+    const topic = names.get(ofTopic.topicId) ?? ofTopic.topic;
+    for (const result of ofTopic.partitions) {
+      const each = requested.get(partitionName({ topic, partition: result.partitionIndex }));
+      const recordSet = recordSetOf(result);
+      if (each === undefined || (result.errorCode === 0 && recordSet.bytes.length === 0)) continue;
+      results.set(each, { ...result, ...recordSet, currentLeader: leaderHintOf(result, response) });
+    }
+  }
+  return results;
+}
+
+function toStoredBatches(position: BatchPosition, received: Received): StoredBatches {
+  const { topic, partition, offset } = position;
+  const { bytes, isReadable } = received;
+  if (isReadable) {
+    return { topic, partition, bytes, abortedOffsets: findAborted(received), error: null };
+  }
+  const message = `${topic}-${partition} has a malformed batch at or after offset ${offset}`;
+  const corrupt = new SordiniError("CORRUPT_MESSAGE", message, position);
+  return toFailed(position, checkMessageFormat(bytes, 0, position) ?? corrupt);
+}
+
+function toFailed({ topic, partition }: BatchPosition, error: SordiniError): StoredBatches {
+  return { topic, partition, bytes: nothingReceived.bytes, abortedOffsets: [], error };
+}
+
+function findAborted({ bytes, abortedTransactions: transactions }: Received): number[] {
+  if (transactions === null || transactions.length === 0) return [];
   const filter = new AbortedBatchFilter(transactions);
   const offsets: number[] = [];
   for (const { header } of iterateBatches(bytes)) {

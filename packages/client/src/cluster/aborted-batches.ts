@@ -1,17 +1,21 @@
 import type { BatchHeader } from "@sordini/records";
-import type { AbortedTransactionMessage } from "@sordini/rpc";
+
+interface AbortedTransaction {
+  readonly producerId: number;
+  readonly firstOffset: number;
+}
 
 /** Recognizes the aborted batches of one response by their headers alone. */
 export class AbortedBatchFilter {
-  readonly #transactions: readonly AbortedTransactionMessage[];
+  readonly #transactions: readonly AbortedTransaction[];
   /** The number of transactions whose first offset has been reached. */
   #reached = 0;
   /** The producers whose batches are aborted at the current offset. */
   readonly #producerIds = new Set<number>();
 
-  /** `transactions` is ordered by first offset. */
-  constructor(transactions: readonly AbortedTransactionMessage[]) {
-    this.#transactions = transactions;
+  constructor(transactions: readonly AbortedTransaction[]) {
+    // Kafka lists them in the order of their markers.
+    this.#transactions = transactions.toSorted((a, b) => a.firstOffset - b.firstOffset);
   }
 
   /** Returns whether the batch is aborted. Call it for every batch of the response, in order. */

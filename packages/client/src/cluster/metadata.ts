@@ -116,6 +116,11 @@ export class Metadata {
     return { nodeId: known.leaderId, epoch: known.leaderEpoch, address };
   }
 
+  /** Returns undefined unless the broker is in the latest metadata. */
+  addressOf(nodeId: number): Address | undefined {
+    return this.#addresses.get(nodeId);
+  }
+
   /** Calls `listener` after each change until the returned function is called. */
   onChange(listener: () => void): StopListening {
     this.#listeners.add(listener);

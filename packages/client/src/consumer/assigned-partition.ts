@@ -3,9 +3,22 @@ import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
 import type { Stuck } from "../wait-reporter.ts";
 
-/** The stream that delivers a partition's batches. */
+/** The fetch loop that delivers a partition's batches. */
 interface BatchSource {
   unassign(partition: AssignedPartition): void;
+}
+
+/** The topic id and leader epoch with which a partition is fetched. */
+export interface Attachment {
+  readonly topicId: string;
+  readonly leaderEpoch: number;
+}
+
+/** A temporary choice of the replica to fetch from (KIP-392). It ends with the leader epoch. */
+export interface ReplicaChoice {
+  /** The follower that the leader has named, or null for the leader after a follower failed. */
+  readonly followerId: number | null;
+  readonly untilMs: Millis;
 }
 
 /**
@@ -32,8 +45,9 @@ export class AssignedPartition implements TopicPartition {
   /** The offset after the last delivered batch, where a new fetch resumes. */
   nextOffset: number;
   /**
-   * The leader epoch of the last consumed batch, or of the committed offset. A leader with an older
-   * epoch may lack those records (KIP-320).
+   * The leader epoch of the last consumed batch, or of the committed offset. The leader uses it to
+   * detect that consumed records were truncated (KIP-320). It is -1 if it is unknown, and never
+   * lower than the epoch of the record before `position`, which would look like a truncation.
    */
   leaderEpoch = -1;
   /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
@@ -46,10 +60,11 @@ export class AssignedPartition implements TopicPartition {
   seeks = 0;
   /** The partition is fetched only while this set is empty. */
   readonly pauses = new Set<PauseReason>();
-  /** The stream that delivers its batches, or null while it is not attached to one. */
-  stream: BatchSource | null = null;
-  /** The topic id and leader epoch with which it was last attached to a stream. */
-  attachedTo: { readonly topicId: string; readonly leaderEpoch: number } | null = null;
+  /** The fetch loop that delivers its batches, or null while it is not attached to one. */
+  source: BatchSource | null = null;
+  /** How it was last attached to a fetch loop. */
+  attachedTo: Attachment | null = null;
+  replicaChoice: ReplicaChoice | null = null;
   attachedAtMs: Millis = 0;
   retryAtMs = 0;
   failures = 0;

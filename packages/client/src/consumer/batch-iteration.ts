@@ -14,7 +14,7 @@ import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { AssignedPartition, PauseReason } from "./assigned-partition.ts";
 import { BatchDecoders, needsDecoders } from "./batch-decoders.ts";
 import type { Chunk } from "./chunk.ts";
-import { Fetcher } from "./fetcher.ts";
+import { type EpochEnd, Fetcher } from "./fetcher.ts";
 import { ProgressReporter } from "./progress-reporter.ts";
 import type { FetchedBatch } from "./record.ts";
 import { resolveOffset } from "./start.ts";
@@ -31,7 +31,7 @@ export interface PartitionProvider {
   onMetadata?(iteration: BatchIteration): void;
   /** Called after a seek or an offset reset. */
   onMoved?(partition: AssignedPartition): void;
-  /** Called after `onMoved` if the move was an offset reset. */
+  /** Called after `onMoved` if the move was an offset reset or followed a truncation. */
   onReset?(partition: AssignedPartition): void;
   /** Called when the position has passed a marker or a batch that is aborted or empty. */
   onSkipped?(partition: AssignedPartition): void;
@@ -365,6 +365,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       connections,
       metadata,
       settings,
+      requestTimeoutMs: this.#context.offsets.brokers.requestTimeoutMs,
       guard: this.#guard,
       waits: this.#waits,
       progress: this.#progress,
@@ -374,10 +375,25 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
           this.wake();
         },
         onOutOfRange: (partition, error) => void this.#reset(partition, error),
+        onDiverged: (partition, end) => this.#rewind(partition, end),
         onFailed: (error) => this.fail(error),
         onMetadata: () => this.#context.provider.onMetadata?.(this),
       },
     });
+  }
+
+  /** Continues where the leader's log and the consumed records last agree (KIP-320). */
+  #rewind(assigned: AssignedPartition, { epoch, endOffset }: EpochEnd): void {
+    const { topic, partition, position } = assigned;
+    assigned.leaderEpoch = Math.min(assigned.leaderEpoch, epoch);
+    if (endOffset >= position) return this.#fetchFrom(assigned, position);
+    this.#runtime.log?.warn(
+      { topic, partition, position, offset: endOffset },
+      "Consumed records were truncated from the log; continuing at the first replaced offset",
+    );
+    this.moveTo(assigned, endOffset);
+    this.#progress?.onMoved(assigned);
+    this.#context.provider.onReset?.(assigned);
   }
 
   async #reset(partition: AssignedPartition, error: SordiniError): Promise<void> {
@@ -390,6 +406,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       const offset = await this.offsetOf(topicPartition);
       // A seek during the lookup takes precedence.
       if (partition.version !== version || this.#isEnded) return;
+      partition.leaderEpoch = -1;
       this.moveTo(partition, offset);
       this.#context.provider.onReset?.(partition);
     } catch (failure) {

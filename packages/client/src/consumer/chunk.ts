@@ -3,25 +3,24 @@ import { nodeCompression } from "@sordini/compression";
 import {
   type BatchHeader,
   batchOverheadBytes,
-  batchSizeAt,
   isBatchIntact,
   readBatchHeader,
   recordBytesOf,
 } from "@sordini/records";
-import type { ConsumedPartitionMessage } from "@sordini/rpc";
 import { systemCrc32c } from "@sordini/compression/crc";
 import { SordiniError } from "../errors.ts";
 import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
 import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
+import { checkMessageFormat, type FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
-import type { ConsumeStream } from "./consume-stream.ts";
+import type { FetchLoop } from "./fetch-loop.ts";
 import { toCorruptError, FetchedBatch } from "./record.ts";
 
 export interface ChunkOptions {
   readonly partition: AssignedPartition;
-  readonly stream: ConsumeStream;
+  readonly loop: FetchLoop;
   readonly bytes: Uint8Array;
-  readonly message: ConsumedPartitionMessage;
+  readonly result: FetchedPartition;
   readonly decompressedBytesMax: number;
 }
 
@@ -38,7 +37,7 @@ export class Chunk {
     this.partition = options.partition;
     this.#options = options;
     this.#assignmentId = options.partition.assignmentId;
-    const { aborted } = options.message;
+    const aborted = options.result.abortedTransactions ?? [];
     this.#aborted = aborted.length === 0 ? null : new AbortedBatchFilter(aborted);
   }
 
@@ -47,9 +46,9 @@ export class Chunk {
     return this.partition.assignmentId !== this.#assignmentId;
   }
 
-  /** Returns the chunk's bytes to the stream's flow-control credit. Call it exactly once. */
+  /** Lets the fetch loop replace the chunk's bytes. Call it exactly once. */
   release(): void {
-    this.#options.stream.release(this.#options.bytes.length);
+    this.#options.loop.release(this.#options.bytes.length);
   }
 
   /**
@@ -83,15 +82,14 @@ export class Chunk {
   #readHeader(position: number): BatchHeader {
     const { bytes, partition } = this.#options;
     const { topic } = partition;
+    const oldFormat = checkMessageFormat(bytes, position, partition);
+    if (oldFormat !== null) throw oldFormat;
     try {
-      const isComplete =
-        bytes.length - position >= batchOverheadBytes &&
-        batchSizeAt(bytes, position) <= bytes.length - position;
-      if (!isComplete) throw new MalformedError("the batch is truncated");
+      const header = readBatchHeader(bytes, position);
       if (!isBatchIntact(bytes, position, systemCrc32c)) {
         throw new MalformedError("the CRC-32C does not match");
       }
-      return readBatchHeader(bytes, position);
+      return header;
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
       const where = `${topic}-${partition.partition} after offset ${partition.nextOffset - 1}`;
@@ -108,7 +106,7 @@ export class Chunk {
     readonly header: BatchHeader;
     readonly firstOffset: number;
   }): FetchedBatch | Promise<FetchedBatch | null> {
-    const { bytes, partition, message, decompressedBytesMax } = this.#options;
+    const { bytes, partition, result, decompressedBytesMax } = this.#options;
     const { position, header, firstOffset } = located;
     const topicPartition = { topic: partition.topic, partition: partition.partition };
     const source = {
@@ -116,8 +114,8 @@ export class Chunk {
       definition: partition.definition,
       header,
       firstOffset,
-      highWatermark: message.highWatermark,
-      lastStableOffset: message.lastStableOffset,
+      highWatermark: result.highWatermark,
+      lastStableOffset: result.lastStableOffset,
     };
     const { compression: codec, sizeBytes } = header;
     const block = bytes.subarray(position + batchOverheadBytes, position + sizeBytes);

@@ -1,23 +1,34 @@
-import type { Millis, Timer } from "@sordini/base";
-import type { ConsumedPartitionMessage } from "@sordini/rpc";
+import { formatEndpoint, type Millis, type Timer } from "@sordini/base";
 import type { Connections } from "../cluster/connections.ts";
-import type { Leader, Metadata, TopicInfo } from "../cluster/metadata.ts";
-import { AuthenticationError, errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
-import { consumerTickMs, waitingAfterMs } from "../limits.ts";
+import type { FetchedPartition } from "../cluster/fetch-responses.ts";
+import type { LeaderHint, Metadata, TopicInfo } from "../cluster/metadata.ts";
+import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
+import {
+  consumerTickMs,
+  followerAvoidanceMs,
+  followerChoiceMs,
+  waitingAfterMs,
+} from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
+import type { Address } from "../runtime/address.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
 import type { Stuck, WaitReporter } from "../wait-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Chunk } from "./chunk.ts";
-import { ConsumeStream } from "./consume-stream.ts";
+import { FetchLoop } from "./fetch-loop.ts";
 import type { ProgressReporter } from "./progress-reporter.ts";
+
+/** The leader's last epoch that is not newer than the consumer's, and where it ends. */
+export type EpochEnd = FetchedPartition["divergingEpoch"];
 
 export interface FetcherEvents {
   onChunk(chunk: Chunk): void;
   /** The fetch offset is outside the log. The partition has been unassigned. */
   onOutOfRange(partition: AssignedPartition, error: SordiniError): void;
+  /** The leader's log differs from the fetched batches. The partition has been unassigned. */
+  onDiverged(partition: AssignedPartition, end: EpochEnd): void;
   /** A non-retriable error occurred. */
   onFailed(error: SordiniError): void;
   /** Topic metadata may have changed. Called before the fetcher reacts to the change. */
@@ -30,17 +41,19 @@ export interface FetcherOptions {
   readonly connections: Connections;
   readonly metadata: Metadata;
   readonly settings: ConsumerSettings;
+  readonly requestTimeoutMs: number;
   readonly guard: Guard;
   readonly waits: WaitReporter;
   readonly events: FetcherEvents;
   readonly progress: ProgressReporter | null;
 }
 
-/** Keeps each assigned partition attached to a stream from its current leader. */
+/** Keeps each assigned partition attached to the fetch loop of its leader or of a follower. */
 export class Fetcher {
   readonly #options: FetcherOptions;
-  readonly #streams = new Map<number, ConsumeStream>();
-  /** Partitions that are waiting to be attached to a stream. */
+  /** Keyed by address and rack. */
+  readonly #loops = new Map<string, FetchLoop>();
+  /** Partitions that are waiting to be attached to a loop. */
   readonly #detached = new Set<AssignedPartition>();
   /** The latest metadata of each topic. A deleted topic keeps its last entry. */
   readonly #topics = new Map<string, TopicInfo>();
@@ -66,7 +79,7 @@ export class Fetcher {
 
   unassign(partition: AssignedPartition): void {
     partition.assignmentId = ++this.#lastAssignmentId;
-    partition.stream?.unassign(partition);
+    partition.source?.unassign(partition);
     this.#detached.delete(partition);
     this.#options.progress?.onDetached(partition);
   }
@@ -75,8 +88,8 @@ export class Fetcher {
     this.#stopListening();
     this.#ticking.cancel();
     this.#wake?.cancel();
-    for (const stream of this.#streams.values()) stream.cancel();
-    this.#streams.clear();
+    for (const loop of this.#loops.values()) loop.close();
+    this.#loops.clear();
   }
 
   /** Refreshes metadata periodically, to detect unresponsive leaders and new partitions. */
@@ -91,7 +104,7 @@ export class Fetcher {
 
   *#stuck(): Generator<Stuck> {
     for (const { stuck } of this.#detached) if (stuck !== null) yield stuck;
-    for (const { isConnected, partitions } of this.#streams.values()) {
+    for (const { isConnected, partitions } of this.#loops.values()) {
       for (const partition of partitions) {
         // An idle partition gets no responses, so a connection without errors counts as healthy.
         const isHealthy = isConnected && this.#nowMs - partition.attachedAtMs > waitingAfterMs;
@@ -106,7 +119,7 @@ export class Fetcher {
     let retryAtMs = Number.POSITIVE_INFINITY;
     for (const partition of this.#detached) {
       if (partition.retryAtMs <= now) this.#attach(partition);
-      if (partition.stream === null) retryAtMs = Math.min(retryAtMs, partition.retryAtMs);
+      if (partition.source === null) retryAtMs = Math.min(retryAtMs, partition.retryAtMs);
     }
     this.#wake?.cancel();
     this.#wake = null;
@@ -125,7 +138,12 @@ export class Fetcher {
     this.#detached.delete(partition);
     partition.attachedAtMs = this.#nowMs;
     const at = { topicId: topic.topicId, leaderEpoch: leader.epoch };
-    this.#streamTo(leader).assign(partition, at);
+    if (this.#mustMove(partition)) partition.replicaChoice = null;
+    const follower = this.#followerOf(partition);
+    // A leader redirects before it checks the position, so it gets no rack after a follower failed.
+    const avoidsFollowers = partition.replicaChoice?.followerId === null;
+    const rack = avoidsFollowers ? "" : this.#options.settings.rack;
+    this.#loopTo(follower ?? leader.address, rack).assign(partition, at);
     this.#options.progress?.onAttached(partition);
   }
 
@@ -137,53 +155,73 @@ export class Fetcher {
     return known?.topicId === topicId ? known : undefined;
   }
 
-  #streamTo(leader: Leader): ConsumeStream {
-    const known = this.#streams.get(leader.nodeId);
+  /** Returns the address of the chosen follower, as long as it is in sync. */
+  #followerOf(partition: AssignedPartition): Address | undefined {
+    const followerId = partition.replicaChoice?.followerId ?? null;
+    if (followerId === null) return undefined;
+    const { isr = [] } = this.#topicOf(partition)?.partitions[partition.partition] ?? {};
+    return isr.includes(followerId) ? this.#options.metadata.addressOf(followerId) : undefined;
+  }
+
+  #loopTo(address: Address, rack: string): FetchLoop {
+    const key = `${formatEndpoint(address)} ${rack}`;
+    const known = this.#loops.get(key);
     if (known !== undefined) return known;
-    const { runtime, connections, metadata, settings, guard } = this.#options;
-    const stream: ConsumeStream = new ConsumeStream({
-      timers: runtime.timers,
-      connections,
-      guard,
-      leader,
-      creditBytes: Math.max(1, Math.floor(settings.fetchBytes / metadata.brokerCount)),
-      minBytes: settings.minBytes,
-      maxWaitMs: settings.maxWaitMs,
-      readCommitted: settings.isolation === "read_committed",
+    const { metadata, settings, progress, events } = this.#options;
+    const { decompressedBytesMax } = settings;
+    const loop: FetchLoop = new FetchLoop({
+      ...this.#options,
+      address,
+      rack,
+      bufferBytes: Math.max(1, Math.floor(settings.fetchBytes / metadata.brokerCount)),
       events: {
-        onConsumed: (partition, message) => this.#onConsumed(stream, partition, message),
-        onClosed: (error) => this.#onClosed(stream, error),
+        onFetched: (partition, result, bytes) => {
+          partition.recovered();
+          progress?.onFetched(partition, result);
+          if (bytes.length === 0) return;
+          partition.isAtStart = false;
+          events.onChunk(new Chunk({ partition, loop, bytes, result, decompressedBytesMax }));
+        },
+        onRefused: (partition, result, hint) => this.#onRefused(partition, result, hint),
+        onClosed: (error) => {
+          this.#loops.delete(key);
+          this.#onClosed(loop.partitions, error);
+        },
       },
     });
-    this.#streams.set(leader.nodeId, stream);
-    return stream;
+    this.#loops.set(key, loop);
+    return loop;
   }
 
-  #onConsumed(
-    stream: ConsumeStream,
+  #onRefused(
     partition: AssignedPartition,
-    message: ConsumedPartitionMessage,
+    result: FetchedPartition,
+    hint: LeaderHint | null,
   ): void {
-    if (message.errorCode !== 0) {
-      this.#onError(partition, message);
-      return;
+    if (isOnFollower(partition)) {
+      // A follower may lag, so only the leader decides that a position is invalid.
+      this.#avoidFollowers(partition);
+      this.assign(partition);
+    } else if (result.errorCode !== 0) {
+      this.#onError(partition, result, hint);
+    } else if (result.preferredReadReplica >= 0) {
+      const untilMs = this.#nowMs + followerChoiceMs;
+      partition.replicaChoice = { followerId: result.preferredReadReplica, untilMs };
+      if (this.#followerOf(partition) === undefined) this.#avoidFollowers(partition);
+      this.assign(partition);
+    } else {
+      this.#options.events.onDiverged(partition, result.divergingEpoch);
     }
-    partition.recovered();
-    this.#options.progress?.onFetched(partition, message);
-    const bytes = message.recordSets[0];
-    if (bytes === undefined) return;
-    partition.isAtStart = false;
-    const { decompressedBytesMax } = this.#options.settings;
-    this.#options.events.onChunk(
-      new Chunk({ partition, stream, bytes, message, decompressedBytesMax }),
-    );
   }
 
-  #onError(partition: AssignedPartition, message: ConsumedPartitionMessage): void {
+  #avoidFollowers(partition: AssignedPartition): void {
+    partition.replicaChoice = { followerId: null, untilMs: this.#nowMs + followerAvoidanceMs };
+  }
+
+  #onError(partition: AssignedPartition, result: FetchedPartition, hint: LeaderHint | null): void {
     const { events, metadata } = this.#options;
-    const { topic, partition: index } = partition;
-    const details = { topic, partition: index };
-    const error = errorOf(message.errorCode, message.errorMessage, details);
+    const { topic, topicId, partition: index } = partition;
+    const error = errorOf(result.errorCode, result.errorMessage, { topic, partition: index });
     const isOutOfRange = error.code === "OFFSET_OUT_OF_RANGE";
     const isDeposed = (partition.attachedTo?.leaderEpoch ?? -1) < partition.leaderEpoch;
     if (isOutOfRange && !isDeposed) {
@@ -195,11 +233,7 @@ export class Fetcher {
       return;
     }
     this.unassign(partition); // Buffered batches are fetched again from the new leader.
-    const { currentLeader, topicId } = message;
-    const isNew =
-      currentLeader !== null &&
-      metadata.learnLeader({ name: topic, topicId }, index, currentLeader);
-    if (isNew) {
+    if (hint !== null && metadata.learnLeader({ name: topic, topicId }, index, hint)) {
       this.assign(partition);
       return;
     }
@@ -224,16 +258,13 @@ export class Fetcher {
     this.#options.metadata.refreshSoon();
   }
 
-  #onClosed(stream: ConsumeStream, error: SordiniError): void {
-    if (this.#streams.get(stream.leader.nodeId) === stream) {
-      this.#streams.delete(stream.leader.nodeId);
-    }
-    if (error instanceof AuthenticationError && stream.partitions.length > 0) {
+  #onClosed(partitions: readonly AssignedPartition[], error: SordiniError): void {
+    if (!error.retriable && !partitions.every(isOnFollower)) {
       this.#options.events.onFailed(error);
       return;
     }
-    for (const partition of stream.partitions) {
-      partition.stream = null;
+    for (const partition of partitions) {
+      if (isOnFollower(partition)) this.#avoidFollowers(partition);
       this.unassign(partition);
       this.#detached.add(partition);
       this.#backOff(partition, error);
@@ -243,9 +274,9 @@ export class Fetcher {
 
   #onMetadata(): void {
     this.#options.events.onMetadata();
-    for (const stream of this.#streams.values()) {
-      for (const partition of stream.partitions) {
-        if (!this.#hasNewLeader(partition)) continue;
+    for (const loop of this.#loops.values()) {
+      for (const partition of loop.partitions) {
+        if (!this.#mustMove(partition)) continue;
         // The old leader may be partitioned from the cluster and never report the change.
         this.unassign(partition);
         this.#detached.add(partition);
@@ -261,6 +292,14 @@ export class Fetcher {
     return this.#options.runtime.clock.monotonicMs();
   }
 
+  /** Returns true if the leader has changed, or the choice of a replica is no longer valid. */
+  #mustMove(partition: AssignedPartition): boolean {
+    if (this.#hasNewLeader(partition)) return true;
+    if (partition.replicaChoice === null) return false;
+    if (this.#nowMs >= partition.replicaChoice.untilMs) return true;
+    return isOnFollower(partition) && this.#followerOf(partition) === undefined;
+  }
+
   #hasNewLeader(partition: AssignedPartition): boolean {
     const topic = this.#topicOf(partition);
     const leader = topic && this.#options.metadata.leaderOf(topic, partition.partition);
@@ -269,6 +308,10 @@ export class Fetcher {
     // Leader epochs restart when a topic is recreated.
     return attachedTo?.topicId !== topic?.topicId || leader.epoch > (attachedTo?.leaderEpoch ?? -1);
   }
+}
+
+function isOnFollower({ replicaChoice }: AssignedPartition): boolean {
+  return replicaChoice !== null && replicaChoice.followerId !== null;
 }
 
 function noLeader({ topic, partition }: AssignedPartition): SordiniError {

@@ -1,5 +1,5 @@
 import type { Timers } from "@sordini/base";
-import type { ConsumedPartitionMessage } from "@sordini/rpc";
+import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import type { SordiniError } from "../errors.ts";
@@ -30,8 +30,8 @@ interface PartitionState {
 
 /**
  * Implements `IterationOptions.onProgress`. Every response carries the high watermark. A broker
- * sends nothing for a partition without new records, so the reporter looks up its end offset when
- * the partition is attached to a stream.
+ * delays its response while there are no new records, so the reporter looks up the end offset when
+ * a partition is attached to a fetch loop.
  */
 export class ProgressReporter {
   readonly #options: ProgressReporterOptions;
@@ -57,9 +57,10 @@ export class ProgressReporter {
     if (partition.nextOffset >= state.highWatermark) this.#setHighWatermark(partition, Infinity);
   }
 
-  onFetched(partition: AssignedPartition, message: ConsumedPartitionMessage): void {
-    this.#stateOf(partition).lastStableOffset = message.lastStableOffset;
-    this.#setHighWatermark(partition, message.highWatermark);
+  onFetched(partition: AssignedPartition, result: FetchedPartition): void {
+    if (result.lastStableOffset < 0) return; // A new leader does not know its offsets yet.
+    this.#stateOf(partition).lastStableOffset = result.lastStableOffset;
+    this.#setHighWatermark(partition, result.highWatermark);
   }
 
   onMoved(partition: AssignedPartition): void {

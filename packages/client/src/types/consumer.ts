@@ -138,10 +138,19 @@ export interface ConsumerOptions extends GroupOptions {
    * What to do if the offset is outside the log. Default: "error" without a group. In a group the
    * default is "earliest", because an error would fail every member in turn. Pass a function to
    * decide for each partition.
+   *
+   * It does not apply if an unclean election has truncated records that the consumer has read. The
+   * consumer then logs a warning and continues at the first offset that was replaced (KIP-320).
    */
   readonly outOfRange?: OutOfRangePolicy | ((missing: PartitionPosition) => OutOfRangePolicy);
   /** The maximum bytes of fetched but unread batches. Default: 16 MiB. */
   readonly fetchBytes?: number;
+  /**
+   * The consumer's rack or availability zone, like Kafka's `client.rack`. If the brokers set
+   * `replica.selector.class`, the consumer reads from an in-sync replica whose `broker.rack` is the
+   * same (KIP-392). By default, it reads from leaders.
+   */
+  readonly rack?: string;
   /** How many bytes a broker accumulates before it sends them. Default: 1. */
   readonly minBytes?: number;
   /** The longest that a broker waits for `minBytes`. Default: 500 ms. */
@@ -201,7 +210,7 @@ export interface ConsumerLag extends TopicPartition {
  * Reads records. With a `group`, it reads the partitions that the group assigns to it and commits
  * its progress. Without one, it reads every partition that you specify, and you track the offsets.
  *
- * A consumer runs one iteration or `run` call at a time. Exiting the loop closes its streams and
+ * A consumer runs one iteration or `run` call at a time. Exiting the loop stops its fetches and
  * leaves the group.
  */
 export interface Consumer extends AsyncDisposable {

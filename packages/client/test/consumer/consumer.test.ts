@@ -347,11 +347,11 @@ describe("leaders and offsets that move", () => {
 });
 
 describe("the end of an iteration", () => {
-  test("leaving the loop closes the streams, and another may begin", async () => {
+  test("leaving the loop closes the connections, and another may begin", async () => {
     await using w = await setUp([["0", "1"]]);
     const consumer = w.consumer();
     expect(await take(consumer.subscribe([topic]), 1)).toEqual(["0"]);
-    await expect.poll(() => w.cluster.broker(0).consumeStreams).toBe(0);
+    await expect.poll(() => w.cluster.broker(0).fetches.connections.size).toBe(0);
     expect(await take(consumer.subscribe([topic]), 2)).toEqual(["0", "1"]);
   });
 
@@ -370,7 +370,7 @@ describe("the end of an iteration", () => {
     const waiting = records.next();
     abort.abort(new Error("enough"));
     await expect(waiting).rejects.toThrow("enough");
-    await expect.poll(() => w.cluster.broker(0).consumeStreams).toBe(0);
+    await expect.poll(() => w.cluster.broker(0).fetches.connections.size).toBe(0);
   });
 
   test("close ends a waiting loop", async () => {

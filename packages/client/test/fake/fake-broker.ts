@@ -16,14 +16,14 @@ import { apis } from "@sordini/wire";
 import { FakeListener } from "./fake-listener.ts";
 import { serveProducers } from "./fake-produce.ts";
 import type { FakeCluster } from "./fake-cluster.ts";
-import { FakeConsumeStream } from "./fake-consume-stream.ts";
+import { FakeFetches } from "./fake-fetches.ts";
 
 type DeletionRequest = ReceivedRequestOf<typeof clientService.deleteRecords>["partitions"][number];
 
 export class FakeBroker {
   readonly #cluster: FakeCluster;
   readonly #nodeId: number;
-  readonly #consumers = new Set<FakeConsumeStream>();
+  readonly fetches: FakeFetches;
   #server = new Server({ "grpc.max_receive_message_length": -1 });
   readonly listener = new FakeListener();
   /** The number of produce requests received. */
@@ -33,6 +33,7 @@ export class FakeBroker {
     this.#cluster = cluster;
     this.#nodeId = nodeId;
     serveProducers(cluster, this);
+    this.fetches = new FakeFetches(cluster, this);
     this.#serveLookups();
   }
 
@@ -74,10 +75,6 @@ export class FakeBroker {
     return this.listener.port;
   }
 
-  get consumeStreams(): number {
-    return this.#consumers.size;
-  }
-
   /** Listens on a free port, or on the previous port after `close`. */
   async listen(): Promise<void> {
     this.#server = new Server({ "grpc.max_receive_message_length": -1 });
@@ -101,14 +98,13 @@ export class FakeBroker {
 
   /** Stops abruptly, like a killed process. */
   close(): void {
-    for (const consumer of this.#consumers) consumer.close();
     this.#server.forceShutdown();
     this.listener.close();
   }
 
   /** Pushes new batches and leader changes to consumers. */
   pump(): void {
-    for (const consumer of this.#consumers) consumer.pump();
+    this.fetches.pump();
   }
 
   currentLeader(topicId: string, partition: number): CurrentLeaderMessage | null {
@@ -120,13 +116,7 @@ export class FakeBroker {
   }
 
   #clientHandlers(): Partial<Handlers<typeof clientService>> {
-    const cluster = this.#cluster;
     return {
-      consume: (stream) => {
-        const consumer = new FakeConsumeStream(cluster, this, stream);
-        this.#consumers.add(consumer);
-        stream.on("cancelled", () => this.#consumers.delete(consumer));
-      },
       deleteRecords: async ({ partitions }) => ({
         partitions: await Promise.all(
           partitions.map((requested) => this.#deleteRecords(requested)),

@@ -69,7 +69,6 @@ export class FakeCluster {
   entriesMax = 0;
   /** Every partition assignment that consume streams received, in order. */
   readonly assignments: { brokerId: number; partition: number; offset: number }[] = [];
-  creditGranted = 0;
   #metadataOffset = 1;
   readonly #deleted = new Map<string, FakeTopic>();
   pushedBytes = 0;

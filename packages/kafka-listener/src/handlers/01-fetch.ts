@@ -47,9 +47,13 @@ export const fetch = handler({
       isolation,
       includesEmpty: true,
     } as const;
-    const { results, sent } = await session.read((cursor) =>
-      context.broker.fetch({ cursor, round }, context),
-    );
+    const { results, sent } = await session.read((cursor) => {
+      if (request.isInterruptible) {
+        if (session.unknownPartitions.length > 0) cursor.endWait();
+        else context.pipelining.onceNextArrives(() => cursor.endWait());
+      }
+      return context.broker.fetch({ cursor, round }, context);
+    });
     context.onceSent(() => {
       sent();
       if (sessionId === 0) fetchSessions.release(session);
@@ -120,7 +124,8 @@ function toPartition(each: FetchResult, errors: PartitionErrors, isolation: Isol
       abortedTransactions: isUnknown ? [] : null,
       records: noRecords,
     };
-    if (diverging === undefined) return { ...empty, ...errors.fields(result) };
+    if (diverging === undefined)
+      return { ...empty, ...errors.fields(result), errorMessage: result.message };
     const divergingEpoch = { epoch: diverging.epoch, endOffset: diverging.end };
     return { ...empty, errorCode: 0, divergingEpoch };
   }

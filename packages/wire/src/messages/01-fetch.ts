@@ -1,6 +1,18 @@
 import { api } from "../api.ts";
-import { array, int16, int32, int64, int8, records, string, struct, uuid } from "../schema.ts";
-import { leaderIdAndEpoch, nodeEndpoint } from "./shared.ts";
+import {
+  array,
+  bool,
+  int16,
+  int32,
+  int64,
+  int8,
+  privateField,
+  records,
+  string,
+  struct,
+  uuid,
+} from "../schema.ts";
+import { leaderIdAndEpoch, nodeEndpoint, privateErrorMessage } from "./shared.ts";
 
 export const fetch = api({
   key: 1,
@@ -38,6 +50,8 @@ export const fetch = api({
       { since: 7 },
     ),
     rackId: string({ since: 11 }),
+    /** If true, the wait ends when the next request arrives or if a partition is unknown. */
+    isInterruptible: privateField(0, bool()),
   },
   response: {
     throttleTimeMs: int32({ default: 0 }),
@@ -67,6 +81,7 @@ export const fetch = api({
         ),
         preferredReadReplica: int32({ since: 11, default: -1 }),
         records: records({ nullable: true }),
+        errorMessage: privateErrorMessage,
       }),
     }),
     nodeEndpoints: array(nodeEndpoint, { since: 16, tag: 0 }),

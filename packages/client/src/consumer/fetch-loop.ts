@@ -1,0 +1,254 @@
+import type { Millis, Timer } from "@sordini/base";
+import { apis } from "@sordini/wire";
+import type { Connections } from "../cluster/connections.ts";
+import {
+  type FetchedPartition,
+  type FetchResponse,
+  leaderHintOf,
+  recordSetOf,
+} from "../cluster/fetch-responses.ts";
+import type { LeaderHint } from "../cluster/metadata.ts";
+import type { BrokerConnection } from "../connection/broker-connection.ts";
+import { errorOf, SordiniError } from "../errors.ts";
+import {
+  fetchResponseBytesMax,
+  fetchWaitMsMax,
+  partitionFetchBytesMax,
+  shortFetchWaitMs,
+  shortFetchWaitsForMs,
+} from "../limits.ts";
+import type { ConsumerSettings } from "../options.ts";
+import type { Address } from "../runtime/address.ts";
+import type { Guard } from "../runtime/guard.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import type { AssignedPartition, Attachment } from "./assigned-partition.ts";
+import { type FetchPosition, FetchSession, isServed } from "./fetch-session.ts";
+
+export interface FetchLoopEvents {
+  /** Delivers a partition's offsets and its batches, if any. `release` must follow for them. */
+  onFetched(partition: AssignedPartition, result: FetchedPartition, bytes: Uint8Array): void;
+  /** Reports an error, a diverging epoch or a redirect. The partition has been unassigned. */
+  onRefused(partition: AssignedPartition, result: FetchedPartition, hint: LeaderHint | null): void;
+  /** Called once when the loop ends for any reason other than `close`. */
+  onClosed(error: SordiniError): void;
+}
+
+export interface FetchLoopOptions {
+  /** A runtime whose timers are wrapped by `guard`. */
+  readonly runtime: Runtime;
+  readonly guard: Guard;
+  readonly connections: Connections;
+  readonly address: Address;
+  readonly settings: Pick<ConsumerSettings, "minBytes" | "maxWaitMs" | "isolation">;
+  /** How long a response may take after its wait in the broker. */
+  readonly requestTimeoutMs: number;
+  /** The bytes that may be requested or unread. One batch may exceed them (KIP-74). */
+  readonly bufferBytes: number;
+  /** If it is empty, the broker does not redirect the consumer to a follower. */
+  readonly rack: string;
+  readonly events: FetchLoopEvents;
+}
+
+interface Position extends FetchPosition {
+  readonly assigned: AssignedPartition;
+}
+
+/**
+ * Fetches from one broker on a connection of its own, one request at a time, and ahead of the
+ * application for as long as the buffer has capacity (docs/adr/0093).
+ */
+export class FetchLoop {
+  readonly #options: FetchLoopOptions;
+  readonly #session = new FetchSession<Position>();
+  readonly #positions = new Map<AssignedPartition, Position>();
+  /** Null once the loop has ended. */
+  #connection: BrokerConnection | null;
+  #inFlight: { mayWaitLong: boolean } | null = null;
+  #unreadBytes = 0;
+  /** True from an assignment until the end of its tick, so that one request carries them all. */
+  #isCollecting = false;
+  #shortWaitsUntilMs: Millis = -Infinity;
+  #reconnectTimer: Timer | null = null;
+  #isThrottled = false;
+
+  constructor(options: FetchLoopOptions) {
+    this.#options = options;
+    this.#connection = this.#connect();
+  }
+
+  get isConnected(): boolean {
+    return Boolean(this.#connection?.capabilities);
+  }
+
+  get partitions(): readonly AssignedPartition[] {
+    return [...this.#positions.keys()];
+  }
+
+  /** Fetches the partition from its `nextOffset`. */
+  assign(assigned: AssignedPartition, attachment: Attachment): void {
+    assigned.source = this;
+    assigned.attachedTo = attachment;
+    const { topic, partition, nextOffset, leaderEpoch } = assigned;
+    const position = {
+      assigned,
+      topic,
+      partition,
+      topicId: attachment.topicId,
+      currentLeaderEpoch: attachment.leaderEpoch,
+      fetchOffset: nextOffset,
+      lastFetchedEpoch: checkableEpoch(leaderEpoch, attachment.leaderEpoch),
+    };
+    this.#positions.set(assigned, position);
+    this.#session.put(position);
+    if (this.#isCollecting) return;
+    this.#isCollecting = true;
+    this.#options.runtime.timers.soon(() => {
+      this.#isCollecting = false;
+      this.#interrupt();
+      this.#fetch();
+    });
+  }
+
+  unassign(assigned: AssignedPartition): void {
+    const position = this.#positions.get(assigned);
+    if (position === undefined) return;
+    assigned.source = null;
+    this.#positions.delete(assigned);
+    this.#session.remove(position);
+  }
+
+  /** Frees the buffer of bytes that were read or dropped. */
+  release(bytes: number): void {
+    this.#unreadBytes -= bytes;
+    this.#fetch();
+  }
+
+  close(): void {
+    const connection = this.#connection;
+    this.#connection = null;
+    this.#inFlight = null;
+    this.#reconnectTimer?.cancel();
+    connection?.close(new SordiniError("CLIENT_CLOSED", "The fetch was cancelled"));
+  }
+
+  #connect(): BrokerConnection {
+    const { connections, address, guard } = this.#options;
+    const connection: BrokerConnection = connections.open(address, {
+      onReady: guard.wrap(() => this.#fetch()),
+      onClosed: guard.wrap((error) => {
+        if (connection === this.#connection) this.#fail(error);
+      }),
+    });
+    return connection;
+  }
+
+  #fetch(): void {
+    if (this.#inFlight !== null || this.#isCollecting || this.#positions.size === 0) return;
+    const { settings, bufferBytes, rack, guard, runtime, requestTimeoutMs } = this.#options;
+    // With half of the buffer per response, the next one arrives while the application reads.
+    const maxBytes = Math.min(Math.ceil(bufferBytes / 2), fetchResponseBytesMax);
+    if (!this.#connection?.capabilities || this.#unreadBytes + maxBytes > bufferBytes) return;
+    const isShort = runtime.clock.monotonicMs() < this.#shortWaitsUntilMs;
+    const maxWaitMs = Math.min(settings.maxWaitMs, isShort ? shortFetchWaitMs : fetchWaitMsMax);
+    const body = {
+      maxWaitMs,
+      minBytes: Math.max(1, Math.min(settings.minBytes, maxBytes, partitionFetchBytesMax)),
+      maxBytes,
+      isolationLevel: Number(settings.isolation === "read_committed"),
+      rackId: rack,
+      isInterruptible: true,
+      ...this.#session.nextRequest(partitionFetchBytesMax),
+    };
+    const inFlight = { mayWaitLong: maxWaitMs > shortFetchWaitMs };
+    this.#inFlight = inFlight;
+    const { maxVersion } = this.#session;
+    const timeoutMs = maxWaitMs + requestTimeoutMs;
+    this.#connection.request({ api: apis.fetch, body, timeoutMs, maxVersion }).then(
+      guard.wrap((response) => {
+        if (this.#inFlight === inFlight) this.#onResponse(response);
+      }),
+      guard.wrap((error: SordiniError) => {
+        if (this.#inFlight === inFlight) this.#fail(error);
+      }),
+    );
+  }
+
+  /**
+   * Keeps a new position from waiting for the request in flight. On Sordini, any further request
+   * ends the wait. On Kafka, the loop reconnects once, and then uses short waits for as long as
+   * positions keep changing.
+   */
+  #interrupt(): void {
+    if (this.#inFlight === null || this.#connection === null) return;
+    const { runtime, requestTimeoutMs } = this.#options;
+    const { mayWaitLong } = this.#inFlight;
+    this.#inFlight.mayWaitLong = false;
+    if (this.#connection.capabilities?.isSordini) {
+      if (!mayWaitLong) return;
+      const body = { maxWaitMs: 0, minBytes: 0, topics: [] };
+      const request = { api: apis.fetch, body, timeoutMs: requestTimeoutMs };
+      this.#connection.request(request).catch(() => {}); // `onClosed` reports the failure.
+      return;
+    }
+    this.#shortWaitsUntilMs = runtime.clock.monotonicMs() + shortFetchWaitsForMs;
+    // A new connection would evade the quota.
+    if (!mayWaitLong || this.#isThrottled) return;
+    this.#reconnectTimer = runtime.timers.after(shortFetchWaitMs, () => {
+      this.close();
+      this.#session.restart();
+      this.#connection = this.#connect();
+    });
+  }
+
+  #onResponse(response: FetchResponse): void {
+    this.#reconnectTimer?.cancel();
+    this.#isThrottled = response.throttleTimeMs > 0;
+    if (response.errorCode === 0) {
+      for (const [position, result] of this.#session.accept(response)) {
+        if (this.#connection === null) return;
+        const isCurrent = this.#positions.get(position.assigned) === position;
+        if (isCurrent) this.#onResult(position, result, response);
+      }
+    } else if (this.#session.isIncremental) {
+      this.#session.restart(); // The broker has evicted the session.
+    } else {
+      this.#fail(errorOf(response.errorCode, null));
+    }
+    this.#inFlight = null;
+    this.#fetch();
+  }
+
+  #onResult(position: Position, result: FetchedPartition, response: FetchResponse): void {
+    const { events } = this.#options;
+    const { assigned } = position;
+    if (!isServed(result)) {
+      this.unassign(assigned);
+      events.onRefused(assigned, result, leaderHintOf(result, response));
+      return;
+    }
+    const { bytes, nextOffset, lastEpoch, isReadable } = recordSetOf(result);
+    if (!isReadable) {
+      // The iteration fails when it reaches these bytes, after it has delivered the earlier ones.
+      this.unassign(assigned);
+    } else if (nextOffset > position.fetchOffset) {
+      position.fetchOffset = nextOffset;
+      position.lastFetchedEpoch = checkableEpoch(lastEpoch, position.currentLeaderEpoch);
+      this.#session.put(position);
+    }
+    this.#unreadBytes += bytes.length;
+    events.onFetched(assigned, result, bytes);
+  }
+
+  #fail(error: SordiniError): void {
+    this.close();
+    this.#options.events.onClosed(error);
+  }
+}
+
+/**
+ * A leader refuses an epoch that is newer than its own. An offset that was committed with the epoch
+ * of another cluster would otherwise block its partition forever.
+ */
+function checkableEpoch(epoch: number, currentLeaderEpoch: number): number {
+  return epoch <= currentLeaderEpoch ? epoch : -1;
+}
