@@ -11,7 +11,7 @@ export default {
   breaks: ["I66"],
   edits: [
     {
-      file: "packages/coordinators/src/assignors/copartitioned.ts",
+      file: "packages/coordinators/src/groups/assignors/copartitioned.ts",
       fragment: "unitsIn(member.target, topicIds)",
       replacement: "new Set<number>()",
     },

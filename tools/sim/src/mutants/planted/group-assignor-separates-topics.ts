@@ -11,7 +11,7 @@ export default {
   breaks: ["I66"],
   edits: [
     {
-      file: "packages/coordinators/src/assignors/copartitioned.ts",
+      file: "packages/coordinators/src/groups/assignors/copartitioned.ts",
       fragment: "const classes = classesOf(input);",
       replacement:
         "const classes = classesOf(input).flatMap((all) => " +

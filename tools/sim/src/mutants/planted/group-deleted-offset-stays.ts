@@ -6,7 +6,7 @@ export default {
   breaks: ["I41"],
   edits: [
     {
-      file: "packages/coordinators/src/offsets/delete-offsets.ts",
+      file: "packages/coordinators/src/groups/offsets/delete-offsets.ts",
       fragment: "deleteOffsets(draft, [{ topic, partition, committed }]);",
       replacement: "deleteOffsets(draft, []);",
     },

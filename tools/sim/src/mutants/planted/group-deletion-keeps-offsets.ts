@@ -6,7 +6,7 @@ export default {
   breaks: ["I41"],
   edits: [
     {
-      file: "packages/coordinators/src/admin/delete-group.ts",
+      file: "packages/coordinators/src/groups/admin/delete-group.ts",
       fragment: "deleteOffsets(draft, latestOffsetsOf(image, groupId))",
       replacement: "deleteOffsets(draft, [])",
     },

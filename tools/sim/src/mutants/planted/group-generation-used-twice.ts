@@ -6,7 +6,7 @@ export default {
   breaks: ["I40"],
   edits: [
     {
-      file: "packages/coordinators/src/classic/rebalance.ts",
+      file: "packages/coordinators/src/groups/classic/rebalance.ts",
       fragment: "const generation = draft.lastGeneration + 1;",
       replacement: "const generation = Math.max(1, draft.lastGeneration);",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I39", "B57"],
   edits: [
     {
-      file: "packages/coordinators/src/consumer/reconcile.ts",
+      file: "packages/coordinators/src/groups/consumer/reconcile.ts",
       fragment: "return owner === undefined || owner === memberId;",
       replacement: 'return owner !== "";',
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I41", "B58"],
   edits: [
     {
-      file: "packages/coordinators/src/offsets/subscribed-topics.ts",
+      file: "packages/coordinators/src/groups/offsets/subscribed-topics.ts",
       fragment: '!== "consumer") return "unknown";',
       replacement: '!== "consumer") return new Set();',
     },

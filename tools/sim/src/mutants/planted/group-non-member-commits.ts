@@ -6,7 +6,7 @@ export default {
   breaks: ["I40"],
   edits: [
     {
-      file: "packages/coordinators/src/offsets/commit-offsets.ts",
+      file: "packages/coordinators/src/groups/offsets/commit-offsets.ts",
       fragment: "if (generation < 0 && !draft.hasMembers) return null;",
       replacement: "if (generation < 0) return null;",
     },

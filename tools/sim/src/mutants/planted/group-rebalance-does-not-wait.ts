@@ -6,7 +6,7 @@ export default {
   breaks: ["I39"],
   edits: [
     {
-      file: "packages/coordinators/src/classic/rebalance.ts",
+      file: "packages/coordinators/src/groups/classic/rebalance.ts",
       fragment: "(round.waiting.size === members.size && pendingIds.size === 0)",
       replacement: "round.waiting.size > 0",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I39"],
   edits: [
     {
-      file: "packages/coordinators/src/consumer/timeouts.ts",
+      file: "packages/coordinators/src/groups/consumer/timeouts.ts",
       fragment: "own ?? context.settings.consumerSessionTimeoutMs",
       replacement: "context.settings.consumerSessionTimeoutMs",
     },

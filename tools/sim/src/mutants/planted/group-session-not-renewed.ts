@@ -6,7 +6,7 @@ export default {
   breaks: ["I39"],
   edits: [
     {
-      file: "packages/coordinators/src/consumer/sessions.ts",
+      file: "packages/coordinators/src/groups/consumer/sessions.ts",
       fragment: "deadlines: deadlines.set(memberId, deadline),",
       replacement:
         "deadlines: deadlines.has(memberId) ? deadlines : deadlines.set(memberId, deadline),",

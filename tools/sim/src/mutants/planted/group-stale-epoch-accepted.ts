@@ -6,7 +6,7 @@ export default {
   breaks: ["I40"],
   edits: [
     {
-      file: "packages/coordinators/src/consumer/check-epoch.ts",
+      file: "packages/coordinators/src/groups/consumer/check-epoch.ts",
       fragment: " && assignmentEpoch <= generation;",
       replacement: ";",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I40"],
   edits: [
     {
-      file: "packages/coordinators/src/classic/membership.ts",
+      file: "packages/coordinators/src/groups/classic/membership.ts",
       fragment: "if (generation === current) return null;",
       replacement: "if (generation <= current) return null;",
     },

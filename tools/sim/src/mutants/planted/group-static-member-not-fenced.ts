@@ -6,7 +6,7 @@ export default {
   breaks: ["I42", "B57"],
   edits: [
     {
-      file: "packages/coordinators/src/classic/membership.ts",
+      file: "packages/coordinators/src/groups/classic/membership.ts",
       fragment: ": fencedInstance(groupId, instanceId as string)",
       replacement: ": null",
     },

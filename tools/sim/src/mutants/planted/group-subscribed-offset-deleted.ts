@@ -6,7 +6,7 @@ export default {
   breaks: ["I40"],
   edits: [
     {
-      file: "packages/coordinators/src/offsets/delete-offsets.ts",
+      file: "packages/coordinators/src/groups/offsets/delete-offsets.ts",
       fragment: " || subscribed.has(topic);",
       replacement: ";",
     },

@@ -20,7 +20,7 @@ export default {
   breaks: ["I39"],
   edits: [
     {
-      file: "packages/coordinators/src/restore.ts",
+      file: "packages/coordinators/src/groups/restore.ts",
       fragment: "const deadline = now + member.sessionTimeoutMs;",
       replacement: "const deadline = now;",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I31", "I36"],
   edits: [
     {
-      file: "packages/coordinators/src/pending-offsets.ts",
+      file: "packages/coordinators/src/groups/pending-offsets.ts",
       fragment: 'effective: result === "commit" ? own : []',
       replacement: "effective: own",
     },

@@ -6,7 +6,7 @@ export default {
   breaks: ["I36"],
   edits: [
     {
-      file: "packages/coordinators/src/offsets/commit-offsets.ts",
+      file: "packages/coordinators/src/groups/offsets/commit-offsets.ts",
       fragment: "isNonMember(command) ? null : checkCommitter(draft, command);",
       replacement: "null;",
     },

@@ -20,7 +20,7 @@ export default {
   breaks: ["I36"],
   edits: [
     {
-      file: "packages/coordinators/src/offsets/offsets.ts",
+      file: "packages/coordinators/src/groups/offsets/offsets.ts",
       fragment: "if (!image.pending.byGroup.has(groupId)) return fetchOffsets",
       replacement: "if (true) return fetchOffsets",
     },

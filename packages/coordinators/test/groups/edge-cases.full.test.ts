@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import { subscriptionPrefix } from "../src/consumer-protocol.ts";
-import { consumerGroupOf, encodeRecord, type Plan } from "../src/index.ts";
+import { subscriptionPrefix } from "../../src/groups/consumer-protocol.ts";
+import { consumerGroupOf, encodeRecord, type Plan } from "../../src/groups/index.ts";
 import { withoutTopic } from "./cluster.ts";
 import { newWorld, play } from "./play.ts";
 

@@ -1,7 +1,7 @@
 import type { TransactionResult } from "@sordini/model";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { decodeRecord, type Image, offsetsOf } from "../src/index.ts";
+import { decodeRecord, type Image, offsetsOf } from "../../src/groups/index.ts";
 import { load, type LogEntry, type LoggedRecord } from "./coordinator.ts";
 import { newWorld, play } from "./play.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { plan } from "../src/index.ts";
+import { plan } from "../../src/groups/index.ts";
 import { newWorld, play } from "./play.ts";
 
 /** Offsets are kept for 60 s and checked every 10 s. Members outlive every test. */

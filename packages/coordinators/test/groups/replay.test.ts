@@ -1,7 +1,7 @@
 import { zeroUuid } from "@sordini/wire/data";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type CoordinatorRecord, emptyImage, replay, replayAll } from "../src/index.ts";
+import { type CoordinatorRecord, emptyImage, replay, replayAll } from "../../src/groups/index.ts";
 
 /** The records of one request. An offset of -1 stands for a tombstone. */
 const commits = fc

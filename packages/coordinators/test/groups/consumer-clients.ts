@@ -10,7 +10,7 @@ import {
   keysOf,
   noPartitions,
   topicPartitionsOf,
-} from "../src/index.ts";
+} from "../../src/groups/index.ts";
 import { Coordinator, isReply, type Request } from "./coordinator.ts";
 
 // Models of Kafka's KIP-848 consumers, and random events that start, stop and restart them and make

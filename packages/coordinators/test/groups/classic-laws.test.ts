@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, inject, test } from "vitest";
-import { decodeRecord, emptyImage, replayAll, stateOf } from "../src/index.ts";
+import { decodeRecord, emptyImage, replayAll, stateOf } from "../../src/groups/index.ts";
 import { Clients, type Event, events, groupId, partitions } from "./classic-clients.ts";
 
 const runs = { numRuns: 20 * inject("runsFactor") };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Plan, rebalancedEvent } from "../src/index.ts";
+import { type Plan, rebalancedEvent } from "../../src/groups/index.ts";
 import { play } from "./play.ts";
 import { World } from "./world.ts";
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, inject, test } from "vitest";
-import { decodeRecord, emptyImage, keysOf, replayAll, stateOf } from "../src/index.ts";
+import { decodeRecord, emptyImage, keysOf, replayAll, stateOf } from "../../src/groups/index.ts";
 import { Clients, events, groupId, readBy } from "./consumer-clients.ts";
 
 describe("a consumer group under any sequence of client actions and failures", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeRecord, encodeRecord } from "../src/index.ts";
+import { decodeRecord, encodeRecord } from "../../src/groups/index.ts";
 import { newWorld, play } from "./play.ts";
 
 // KIP-1251. Anna has all four partitions in epoch 1, gives two to Bob, and gets them back.

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { renderScript } from "./script.ts";
+import { renderScript } from "../script.ts";
 import { World } from "./world.ts";
 
-const directory = join(import.meta.dirname, "../testdata");
+const directory = join(import.meta.dirname, "../../testdata/groups");
 
 describe("golden scripts", () => {
   test.each(readdirSync(directory).filter((name) => name.endsWith(".txt")))("%s", async (name) => {

@@ -8,8 +8,8 @@ import {
   plan,
   replay,
   restore,
-} from "../src/index.ts";
-import { emptyMembership, type ClassicMembership, withMember } from "../src/live-group.ts";
+} from "../../src/groups/index.ts";
+import { emptyMembership, type ClassicMembership, withMember } from "../../src/groups/live-group.ts";
 import { smallCluster } from "./cluster.ts";
 import { patternsOf } from "./coordinator.ts";
 import { defaultSettings } from "./default-settings.ts";

@@ -8,8 +8,8 @@ import {
   membershipOf,
   type Plan,
   type ClassicMembership,
-} from "../src/index.ts";
-import { nextDeadline } from "../src/live-group.ts";
+} from "../../src/groups/index.ts";
+import { nextDeadline } from "../../src/groups/live-group.ts";
 
 /** Asserts the invariants that every plan must preserve. */
 export function checkPlan(before: CoordinatorState, { state, wakeAt }: Plan): void {

@@ -1,8 +1,8 @@
 import { isFailure } from "@sordini/base";
-import type { ConsumerHeartbeat, TopicPartitions } from "../src/index.ts";
+import type { ConsumerHeartbeat, TopicPartitions } from "../../src/groups/index.ts";
 import { isReply } from "./coordinator.ts";
 import { renderPartitions } from "./render.ts";
-import type { ScriptCommand } from "./script.ts";
+import type { ScriptCommand } from "../script.ts";
 import type { World } from "./world.ts";
 
 // The golden-script commands of KIP-848 members. A script refers to a member by name, and the

@@ -1,6 +1,6 @@
 import { preferredPartitionsMax } from "@sordini/base";
 import { expect, test } from "vitest";
-import type { ConsumerHeartbeat } from "../src/index.ts";
+import type { ConsumerHeartbeat } from "../../src/groups/index.ts";
 import { uuidOf } from "./cluster.ts";
 import { newWorld, play } from "./play.ts";
 import type { World } from "./world.ts";

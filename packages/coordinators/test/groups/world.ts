@@ -4,7 +4,7 @@ import {
   consumerAssignment,
   consumerSubscription,
   subscribedTopics,
-} from "../src/consumer-protocol.ts";
+} from "../../src/groups/consumer-protocol.ts";
 import {
   type CallId,
   describeGroup,
@@ -16,12 +16,12 @@ import {
   offsetsOfDeletedTopics,
   type Plan,
   type Protocol,
-} from "../src/index.ts";
+} from "../../src/groups/index.ts";
 import { uuidOf, withoutTopic, withTopic } from "./cluster.ts";
 import { consumerVerbs } from "./consumer-script.ts";
 import { Coordinator, isReply, type Request } from "./coordinator.ts";
 import { Names, renderGroup, renderRecord, renderReply } from "./render.ts";
-import type { ScriptCommand } from "./script.ts";
+import type { ScriptCommand } from "../script.ts";
 
 type Verb = (world: World, command: ScriptCommand) => string;
 

@@ -1,4 +1,4 @@
-import { renderScript } from "./script.ts";
+import { renderScript } from "../script.ts";
 import { World } from "./world.ts";
 
 /** Creates a world without an initial rebalance delay. */

@@ -1,4 +1,4 @@
-import type { GroupSettings } from "../src/settings.ts";
+import type { GroupSettings } from "../../src/groups/settings.ts";
 
 /** The defaults of the broker's configuration, with the key of each. */
 export const defaultSettings: GroupSettings & { readonly memberBytesMax: number } = {

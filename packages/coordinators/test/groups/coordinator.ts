@@ -20,7 +20,7 @@ import {
   replayMarker,
   replayPending,
   restore,
-} from "../src/index.ts";
+} from "../../src/groups/index.ts";
 import { smallCluster, withPartition } from "./cluster.ts";
 import { checkPlan } from "./invariants.ts";
 import { defaultSettings } from "./default-settings.ts";

@@ -1,14 +1,14 @@
 import { isFailure, unreachable, utf8Decode } from "@sordini/base";
 import type { Image as ClusterImage } from "@sordini/metadata";
-import { readAssignment, subscribedTopics } from "../src/consumer-protocol.ts";
+import { readAssignment, subscribedTopics } from "../../src/groups/consumer-protocol.ts";
 import type {
   CoordinatorRecord,
   CoordinatorState,
   GroupReply,
   JoinGroupReply,
   TopicPartitions,
-} from "../src/index.ts";
-import { classicGroupOf, consumerGroupOf, membershipOf, stateOf } from "../src/index.ts";
+} from "../../src/groups/index.ts";
+import { classicGroupOf, consumerGroupOf, membershipOf, stateOf } from "../../src/groups/index.ts";
 
 /** Replaces the UUID in generated member ids by a counter: "anna.1", "anna.2". */
 export class Names {

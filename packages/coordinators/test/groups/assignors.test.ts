@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Assignor, AssignorInput, Targets } from "../src/assignors/assignor.ts";
-import { range } from "../src/assignors/range.ts";
-import { uniform } from "../src/assignors/uniform.ts";
-import { keysOf, noPartitions } from "../src/index.ts";
+import type { Assignor, AssignorInput, Targets } from "../../src/groups/assignors/assignor.ts";
+import { range } from "../../src/groups/assignors/range.ts";
+import { uniform } from "../../src/groups/assignors/uniform.ts";
+import { keysOf, noPartitions } from "../../src/groups/index.ts";
 
 /** Partition `i` has its replicas in racks `i` and `i + 1`, modulo three. */
 function topicWith(partitions: number) {

@@ -7,12 +7,12 @@ import {
   type GroupReply,
   type Heartbeat,
   type JoinGroupReply,
-} from "../src/index.ts";
+} from "../../src/groups/index.ts";
 import {
   consumerAssignment,
   consumerSubscription,
   readAssignment,
-} from "../src/consumer-protocol.ts";
+} from "../../src/groups/consumer-protocol.ts";
 import { Coordinator, isReply, type Request } from "./coordinator.ts";
 
 // Models of Kafka's classic consumers, and random events that start, stop and restart them and make

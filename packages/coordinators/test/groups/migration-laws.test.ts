@@ -8,7 +8,7 @@ import {
   membershipOf,
   replayAll,
   stateOf,
-} from "../src/index.ts";
+} from "../../src/groups/index.ts";
 import * as classic from "./classic-clients.ts";
 import { uuidOf } from "./cluster.ts";
 import * as consumer from "./consumer-clients.ts";
