@@ -1,5 +1,13 @@
 import type { Millis, TopicId } from "@sordini/base";
 import type { ClientQuotaKey, MetadataDelta } from "@sordini/metadata";
+import type { TrafficSample } from "@sordini/model";
+
+export type {
+  LatencyHistogram,
+  TopicTraffic,
+  TrafficCounters,
+  TrafficSample,
+} from "@sordini/model";
 
 /**
  * Receives the events that metrics count and that the request pipeline cannot see (docs/adr/0054).
@@ -12,39 +20,6 @@ export interface BrokerMeter {
   onThrottled(quota: ClientQuotaKey, delayMs: Millis): void;
   /** `isReplay` is true for changes that happened before this broker started. */
   onMetadata(delta: MetadataDelta, options: { isReplay: boolean }): void;
-}
-
-/** Records and bytes that producers have appended, and that consumers have fetched. */
-export interface TrafficCounters {
-  readonly recordsIn: number;
-  readonly bytesIn: number;
-  readonly recordsOut: number;
-  readonly bytesOut: number;
-}
-
-export interface TopicTraffic extends TrafficCounters {
-  readonly topic: string;
-}
-
-export interface LatencyHistogram {
-  /** The inclusive upper bound of each bucket, in ascending order. */
-  readonly boundsMs: readonly Millis[];
-  /** The requests in each bucket, not cumulative. The last count is for those above all bounds. */
-  readonly counts: readonly number[];
-  readonly sumMs: Millis;
-}
-
-/** What a broker has counted since it started. */
-export interface TrafficSample {
-  /** By the wall clock. */
-  readonly startTimeMs: Millis;
-  /** By the monotonic clock. */
-  readonly uptimeMs: Millis;
-  readonly total: TrafficCounters;
-  /** The topics that have had traffic, if they were requested. */
-  readonly topics: readonly TopicTraffic[];
-  readonly produceLatency: LatencyHistogram;
-  readonly fetchLatency: LatencyHistogram;
 }
 
 /** Reads the counters that a `BrokerMeter` and a `RequestObserver` keep. */

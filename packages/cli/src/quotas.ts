@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { QuotaEntity, QuotaLimits } from "@sordini/client";
+import { quotaKeysByName } from "@sordini/model";
 import { wholeNumber } from "./arguments.ts";
 import { parseBytes } from "./units.ts";
 
@@ -7,20 +8,20 @@ import { parseBytes } from "./units.ts";
 
 export type QuotaName = keyof QuotaLimits;
 
-/** Kafka's name of each quota, and the parser of its value. */
-const quotas: Readonly<Record<QuotaName, { key: string; parse: (text: string) => number }>> = {
-  producerByteRate: { key: "producer_byte_rate", parse: byteRate },
-  consumerByteRate: { key: "consumer_byte_rate", parse: byteRate },
-  requestPercentage: { key: "request_percentage", parse: positiveNumber },
-  controllerMutationRate: { key: "controller_mutation_rate", parse: positiveNumber },
-  connectionCreationRate: { key: "connection_creation_rate", parse: wholeNumber(1) },
+/** The parser of each quota's value. */
+const parsers: Readonly<Record<QuotaName, (text: string) => number>> = {
+  producerByteRate: byteRate,
+  consumerByteRate: byteRate,
+  requestPercentage: positiveNumber,
+  controllerMutationRate: positiveNumber,
+  connectionCreationRate: wholeNumber(1),
 };
 
-export const quotaNames = Object.keys(quotas) as readonly QuotaName[];
+export const quotaNames = Object.keys(parsers) as readonly QuotaName[];
 
 /** Returns Kafka's name of a quota. */
 export function keyOfQuota(name: QuotaName): string {
-  return quotas[name].key;
+  return quotaKeysByName[name];
 }
 
 /** Parses Kafka's name of a quota. */
@@ -37,7 +38,7 @@ export function quotaSetting(text: string): readonly [name: QuotaName, value: nu
     throw new InvalidArgumentError("Expected QUOTA=VALUE, such as producer_byte_rate=5MB.");
   }
   const name = quotaName(key);
-  return [name, quotas[name].parse(value)];
+  return [name, parsers[name](value)];
 }
 
 /** Parses bytes per second: `5000000`, `5MB`, `1.5MiB` or `5MB/s`. */

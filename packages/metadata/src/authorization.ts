@@ -1,26 +1,17 @@
 import type { Failure, TopicId } from "@sordini/base";
-import { clusterResourceName } from "./acls/acl.ts";
+import { clusterResourceName } from "@sordini/model";
+import type { ResourceOperation, ResourceType } from "@sordini/model/acls";
 import type { ConfigResource } from "./records.ts";
 
 // These are the types and helpers with which an admin command declares the permissions that it
 // needs. The broker's other operations use them too (docs/adr/0034).
 
-/** Kafka's ACL operations. */
-export type AclOperation =
-  | "read"
-  | "write"
-  | "create"
-  | "delete"
-  | "alter"
-  | "describe"
-  | "clusterAction"
-  | "describeConfigs"
-  | "alterConfigs"
-  | "idempotentWrite";
+/** The ACL operations that a request can need. */
+export type AclOperation = ResourceOperation;
 
 /** A resource that ACLs protect. */
 export interface Resource {
-  readonly type: "topic" | "group" | "cluster" | "transactionalId";
+  readonly type: ResourceType;
   readonly name: string;
 }
 

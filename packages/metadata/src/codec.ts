@@ -7,9 +7,15 @@ import {
   utf8Decode,
   utf8Encode,
 } from "@sordini/base";
-import { scramMechanisms } from "@sordini/model";
-import { aclOperations, aclPatternTypes, aclPermissions, aclResourceTypes } from "./acls/acl.ts";
-import { brokerModes, type MetadataRecord, type RecordKind } from "./records.ts";
+import {
+  aclOperations,
+  aclPatternTypes,
+  aclPermissions,
+  aclResourceTypes,
+  brokerModes,
+  scramMechanisms,
+} from "@sordini/model";
+import type { MetadataRecord, RecordKind } from "./records.ts";
 
 // Records have the same encoding in the Raft log, in snapshots and on the stream to brokers: a
 // batch is one JSON array in UTF-8 (docs/adr/0011). Metadata changes are rare and small, so a log

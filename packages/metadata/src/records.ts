@@ -1,8 +1,11 @@
 import type { BrokerEpoch, DirectoryId, Epoch, NodeId, Offset, TopicId, Uuid } from "@sordini/base";
 import type { ConfigResourceType } from "@sordini/configs";
+import type { BrokerMode } from "@sordini/model";
 import type { Acl } from "./acls/acl.ts";
 import type { QuotaSet } from "./quotas/entities.ts";
 import type { ScramRecord } from "./scram.ts";
+
+export type { BrokerMode } from "@sordini/model";
 
 // The records of the metadata log. Each Raft entry carries one atomic batch of them (codec.ts), and
 // `replay` turns them into an image. A record states the result of a decision, so every node that
@@ -73,15 +76,6 @@ export interface ReplicaDefaults {
   /** False if the default durability is `page-cache`. */
   readonly isSynced: boolean;
 }
-
-export const brokerModes = ["active", "maintenance", "draining"] as const;
-
-/**
- * A broker in `maintenance` keeps its replicas in sync, but leads only the partitions that no
- * active broker can lead. A `draining` broker also receives no new replicas, and the controller
- * moves its replicas away.
- */
-export type BrokerMode = (typeof brokerModes)[number];
 
 /** Sets the mode of a registered broker. */
 export interface BrokerModeSet {

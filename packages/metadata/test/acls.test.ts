@@ -1,14 +1,13 @@
 import { assert, type Failure, isFailure, Prng } from "@sordini/base";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { aclOperations, aclResourceTypes } from "@sordini/model";
 import {
   type Access,
   type Acl,
+  aclFieldLengthMax,
   type AclFilter,
   type AclPolicy,
-  aclFieldLengthMax,
-  aclOperations,
-  aclResourceTypes,
   allowsAnyResource,
   anyAddress,
   decideAccess,
@@ -21,11 +20,11 @@ import {
   imageToRecords,
   metadataVersionRecord,
   parseAddress,
-  type Plan,
   plan,
-  type RequestedAcl,
+  type Plan,
   replay,
   replayAll,
+  type RequestedAcl,
   securityLevel,
 } from "../src/index.ts";
 

@@ -1,16 +1,16 @@
 import { assert, isFailure, Prng, randomBelow } from "@sordini/base";
 import * as fc from "fast-check";
+import { brokerModes } from "@sordini/model";
 import {
   type BrokerMode,
-  brokerModes,
   type Command,
   emptyImage,
   type Image,
   type MetadataRecord,
   metadataVersionRecord,
   newestMetadataVersion,
-  type PlanContext,
   plan,
+  type PlanContext,
   reassignmentsOf,
   replay,
   type RequestedReassignment,

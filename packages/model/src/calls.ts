@@ -1,6 +1,7 @@
 // The contracts of the private API `Call` (docs/adr/0095). This module has only types.
 
 import type { Endpoint, Failure, Millis, NodeId, Offset, TopicId } from "@sordini/base";
+import type { Acl } from "./acls/acl.ts";
 import type { EventCursor, EventPage, EventSubject, RecordedEvent } from "./events/index.ts";
 import type {
   BrokerFacts,
@@ -131,7 +132,7 @@ export interface AclDecision {
   /** "allowEveryone" stands for the setting `allow.everyone.if.no.acl.found`. */
   readonly reason: "acl" | "superUser" | "allowEveryone" | "noMatchingAcl";
   /** The ACL that decided, if `reason` is "acl". */
-  readonly acl: object | null;
+  readonly acl: Acl | null;
   /** The deciding ACL or setting in words, as the audit log shows it. */
   readonly rule: string;
   /** The principal that was checked. */

@@ -1,5 +1,7 @@
 // These are the security types that the pure packages share with the listeners and the SDK.
 
+import { type Codes, namesOfCodes } from "./codes.ts";
+
 export const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
 export type SecurityProtocol = (typeof securityProtocols)[number];
 
@@ -13,8 +15,16 @@ export function usesSasl(protocol: SecurityProtocol): boolean {
   return protocol === "SASL_PLAINTEXT" || protocol === "SASL_SSL";
 }
 
-export const scramMechanisms = ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
-export type ScramMechanism = (typeof scramMechanisms)[number];
+/** A SASL mechanism for which the cluster stores a user's credential. */
+export type ScramMechanism = "SCRAM-SHA-256" | "SCRAM-SHA-512";
+
+/** The numbers by which keys 50 and 51 name the mechanisms (KIP-554). */
+export const scramMechanismCodes: Codes<ScramMechanism> = {
+  "SCRAM-SHA-256": 1,
+  "SCRAM-SHA-512": 2,
+};
+
+export const scramMechanisms = namesOfCodes(scramMechanismCodes);
 
 /**
  * The range of iterations that Kafka accepts. Fewer make a password too easy to guess offline, and

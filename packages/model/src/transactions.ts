@@ -26,9 +26,20 @@ export const transactionStates = [
   "PrepareAbort",
   "CompleteCommit",
   "CompleteAbort",
-] as const;
+] as const satisfies readonly TransactionState[];
 
-export type TransactionState = (typeof transactionStates)[number];
+/**
+ * The state of a transactional id's latest transaction. "Empty" means that none has begun, and
+ * "Ongoing" that one is open. In the two "Prepare" states the outcome is decided, and the markers
+ * are being written.
+ */
+export type TransactionState =
+  | "Empty"
+  | "Ongoing"
+  | "PrepareCommit"
+  | "PrepareAbort"
+  | "CompleteCommit"
+  | "CompleteAbort";
 
 /** How a transaction ends. */
 export type TransactionResult = "commit" | "abort";

@@ -4,8 +4,6 @@ import {
   type Acl,
   type AclDecision,
   type AclFilter,
-  aclOperations,
-  aclResourceTypes,
   anyAddress,
   checkAclFilter,
   checkChoice,
@@ -16,6 +14,7 @@ import {
   parseAddress,
 } from "@sordini/metadata";
 import type { AccessQuery } from "@sordini/model/calls";
+import { aclOperations, aclResourceTypes } from "@sordini/model";
 import type { Caller } from "../admission/caller.ts";
 import { adminOperations } from "./admin-operations.ts";
 import { aclsNotLoaded } from "./authorizer.ts";

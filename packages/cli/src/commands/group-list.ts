@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import type { GroupState, GroupSummary, GroupType } from "@sordini/client";
+import { groupStates, groupTypes } from "@sordini/model";
 import { collected, oneOf } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -23,9 +24,6 @@ interface Options extends WatchOptions {
   readonly output: OutputFormat;
 }
 
-const states = ["Empty", "Stable", "PreparingRebalance", "CompletingRebalance", "Reconciling"];
-const types = ["classic", "consumer"];
-
 const columns: readonly Column<GroupSummary>[] = [
   { title: "GROUP", value: ({ group }) => group },
   { title: "STATE", value: ({ state }) => state },
@@ -44,10 +42,14 @@ export function groupList(context: Context): Command {
   })
     .option(
       "--state <state>",
-      `Filter by state: ${states.join(", ")}; repeatable`,
-      collected(oneOf(states)),
+      `Filter by state: ${groupStates.join(", ")}; repeatable`,
+      collected(oneOf(groupStates)),
     )
-    .option("--type <type>", "Filter by protocol: classic or consumer", collected(oneOf(types)))
+    .option(
+      "--type <type>",
+      "Filter by protocol: classic or consumer",
+      collected(oneOf(groupTypes)),
+    )
     .addOption(namesOption())
     .addOption(outputOption())
     .action(async ({ state, type, names, output, watch }: Options, command: Command) => {

@@ -1,5 +1,6 @@
 import { type Command, Option } from "commander";
 import type { ScramMechanism } from "@sordini/client";
+import { scramMechanisms } from "@sordini/model";
 import { collected, oneOf, wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -37,7 +38,7 @@ export function userSet(context: Context): Command {
     .option(
       "--mechanism <name>",
       "Allow only SCRAM-SHA-256 or SCRAM-SHA-512 (default: both)",
-      collected(oneOf(["SCRAM-SHA-256", "SCRAM-SHA-512"])),
+      collected(oneOf(scramMechanisms)),
     )
     .option(
       "--iterations <count>",

@@ -1,33 +1,11 @@
 // The types for the ACL methods of `Admin`.
 
-/** The kinds of resources. ACLs on the last two exist only for compatibility with Kafka. */
-export type AclResourceType =
-  | "topic"
-  | "group"
-  | "cluster"
-  | "transactionalId"
-  | "delegationToken"
-  | "user";
+import type { Acl, AclOperation, AclResourceType } from "@sordini/model";
+import type { AclDecision } from "@sordini/model/calls";
 
-/**
- * Kafka's ACL operations. Allowing "read", "write", "delete" or "alter" also allows "describe", and
- * allowing "alterConfigs" also allows "describeConfigs". A denial implies nothing else.
- */
-export type AclOperation =
-  | "all"
-  | "read"
-  | "write"
-  | "create"
-  | "delete"
-  | "alter"
-  | "describe"
-  | "clusterAction"
-  | "describeConfigs"
-  | "alterConfigs"
-  | "idempotentWrite"
-  | "createTokens"
-  | "describeTokens"
-  | "twoPhaseCommit";
+export type { AclDecision } from "@sordini/model/calls";
+
+export type { Acl, AclOperation, AclResourceType } from "@sordini/model";
 
 /** An ACL for `createAcls`. */
 export interface NewAcl {
@@ -44,9 +22,6 @@ export interface NewAcl {
   /** A denial overrides every ACL that allows the same access. Default: "allow". */
   readonly permission?: "allow" | "deny";
 }
-
-/** A stored ACL. You can pass it to `createAcls`, or to `deleteAcls` to delete exactly this ACL. */
-export type Acl = Required<NewAcl>;
 
 /** Selects the ACLs that have all of the given values. */
 export interface AclFilter {
@@ -73,23 +48,6 @@ export interface AclCheck {
    * ACLs for the host `*` apply to any other principal.
    */
   readonly host?: string;
-}
-
-/** The result of `checkAcl`. */
-export interface AclDecision {
-  readonly allowed: boolean;
-  /** "allowEveryone" stands for the setting `allow.everyone.if.no.acl.found`. */
-  readonly reason: "acl" | "superUser" | "allowEveryone" | "noMatchingAcl";
-  /** The ACL that decided, if `reason` is "acl". */
-  readonly acl: Acl | null;
-  /** The deciding ACL or setting in words, as the audit log shows it. */
-  readonly rule: string;
-  /** The principal that was checked. */
-  readonly principal: string;
-  /** The address that was checked, if any. */
-  readonly host: string | null;
-  /** False if the broker has `sordini.acl.audit.only=true`, and so serves denied requests too. */
-  readonly enforced: boolean;
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { BrokerMode } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
 import type { ChangeOptions } from "./change-options.ts";
@@ -21,6 +22,8 @@ import type { HealthAdmin } from "./health-admin.ts";
 import type { BrokerTraffic, TrafficOptions } from "./traffic-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
 import type { UserAdmin } from "./user-admin.ts";
+
+export type { BrokerMode } from "@sordini/model";
 
 /**
  * A topic to create. You can spread a typed topic into it: `{ ...orders, partitions: 3 }`. Its
@@ -169,12 +172,6 @@ export interface BrokerDescription {
   /** The number of partitions that this broker leads. */
   readonly leaders: number;
 }
-
-/**
- * The mode that an operator has set for a broker, which need not be running. In "maintenance" it
- * gives up leadership, and while "draining" it also gives up its replicas.
- */
-export type BrokerMode = "active" | "maintenance" | "draining";
 
 /** The state of the controllers' Raft quorum. */
 export interface QuorumDescription {

@@ -1,25 +1,11 @@
+import type { GroupState, GroupType } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 import type { StartPosition } from "./consumer.ts";
 import type { TopicPartition } from "./topic.ts";
 
+export type { GroupState, GroupType } from "@sordini/model";
+
 // The types for the consumer group methods of `Admin`.
-
-/**
- * A group's protocol. With "consumer" (KIP-848), which this SDK uses, the coordinator assigns
- * partitions. With "classic", a member assigns them.
- */
-export type GroupType = "classic" | "consumer";
-
-/**
- * A group's state. A rebalancing "classic" group is in "PreparingRebalance" or
- * "CompletingRebalance". A rebalancing "consumer" group is in "Reconciling".
- */
-export type GroupState =
-  | "Empty"
-  | "Stable"
-  | "PreparingRebalance"
-  | "CompletingRebalance"
-  | "Reconciling";
 
 /** A filter for `listGroups`. A missing or empty list matches everything. */
 export interface GroupFilter {

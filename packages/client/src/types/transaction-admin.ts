@@ -1,19 +1,9 @@
+import type { TransactionState } from "@sordini/model";
 import type { TopicPartition } from "./topic.ts";
 
-// The types for the transaction methods of `Admin`.
+export type { TransactionState } from "@sordini/model";
 
-/**
- * The state of a transactional id's latest transaction. "Empty" means that none has begun, and
- * "Ongoing" that one is open. In the two "Prepare" states the outcome is decided, and the markers
- * are being written.
- */
-export type TransactionState =
-  | "Empty"
-  | "Ongoing"
-  | "PrepareCommit"
-  | "PrepareAbort"
-  | "CompleteCommit"
-  | "CompleteAbort";
+// The types for the transaction methods of `Admin`.
 
 /** A filter for `listTransactions`. A missing or empty list matches everything. */
 export interface TransactionFilter {

@@ -1,7 +1,8 @@
 // The types for the user methods of `Admin`.
 
-/** A SASL mechanism for which the cluster stores a user's credential. */
-export type ScramMechanism = "SCRAM-SHA-256" | "SCRAM-SHA-512";
+import type { ScramMechanism } from "@sordini/model";
+
+export type { ScramMechanism } from "@sordini/model";
 
 /** A user and its new password, for `setUser`. */
 export interface NewUser {

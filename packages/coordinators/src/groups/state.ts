@@ -1,4 +1,5 @@
 import { PersistentMap } from "@sordini/metadata";
+import type { GroupState as ExistingGroupState } from "@sordini/model";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import { emptyImage, hasOffsets, type Image } from "./image.ts";
 import {
@@ -41,16 +42,8 @@ export function isMember(
   return group?.type === "consumer" && group.members.has(memberId);
 }
 
-/** The states of a group, with Kafka's names. */
-export type GroupState =
-  | "Empty"
-  | "PreparingRebalance"
-  | "CompletingRebalance"
-  | "Stable"
-  /** Some members of a consumer group have not reached their target assignment yet. */
-  | "Reconciling"
-  /** The group does not exist. */
-  | "Dead";
+/** A group that does not exist is "Dead". */
+export type GroupState = ExistingGroupState | "Dead";
 
 interface StateView {
   readonly image: Image;

@@ -1,7 +1,8 @@
 import { isFailure } from "@sordini/base";
 import type { BrokerApi } from "@sordini/broker";
-import { brokerModes, clusterResource, type ReassignmentResult } from "@sordini/metadata";
+import { clusterResource, type ReassignmentResult } from "@sordini/metadata";
 import type { Handlers, moveService } from "@sordini/rpc";
+import { brokerModes } from "@sordini/model";
 import { invalidRequest, orThrow, requireMetadata } from "../translate/refuse.ts";
 import { outcome } from "../translate/results.ts";
 import { type ContextOf, contextsOn } from "./request-context.ts";

@@ -6,10 +6,10 @@ import {
   type QuorumDescription,
   type QuorumReplica,
 } from "@sordini/metadata";
-import { brokerModes } from "@sordini/metadata";
 import type { CallName, CallRequest, CallResponse } from "@sordini/model/calls";
 import type { QuorumFacts } from "@sordini/model/health";
 import type { RegistryLeaderOperation } from "@sordini/model/schemas";
+import { brokerModes } from "@sordini/model";
 import { describeGroupProgress } from "./group-progress.ts";
 import type { Scope } from "./scope.ts";
 

@@ -1,7 +1,7 @@
 import { isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { scramMechanismCodes } from "@sordini/model";
 import { outcomeOf } from "../translate/outcome.ts";
-import { scramMechanismCodes } from "../translate/scram-mechanisms.ts";
 import { handler } from "./handler.ts";
 
 /** DescribeUserScramCredentials v0 lists the mechanisms of the named users, or of all users. */

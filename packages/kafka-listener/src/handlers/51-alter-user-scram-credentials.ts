@@ -7,8 +7,8 @@ import {
 } from "@sordini/metadata";
 import type * as Scram from "@sordini/security/sasl-client";
 import { apis, type RequestOf } from "@sordini/wire";
+import { nameOfCode, scramMechanismCodes } from "@sordini/model";
 import { outcomeOf } from "../translate/outcome.ts";
-import { scramMechanismOf } from "../translate/scram-mechanisms.ts";
 import { handler } from "./handler.ts";
 
 type Upsertion = RequestOf<typeof apis.alterUserScramCredentials>["upsertions"][number];
@@ -29,7 +29,7 @@ export const alterUserScramCredentials = handler({
       ...deletions.map(({ name: user, mechanism }) => ({
         user,
         set: [],
-        remove: [scramMechanismOf(mechanism)],
+        remove: [nameOfCode(scramMechanismCodes, mechanism) ?? "UNKNOWN"],
       })),
       ...upsertions.map((upsertion) => ({
         user: upsertion.name,
@@ -51,7 +51,7 @@ export const alterUserScramCredentials = handler({
  */
 function toCredential(upsertion: Upsertion, scram: typeof Scram): NewCredential {
   const { salt, iterations, saltedPassword } = upsertion;
-  const mechanism = scramMechanismOf(upsertion.mechanism);
+  const mechanism = nameOfCode(scramMechanismCodes, upsertion.mechanism) ?? "UNKNOWN";
   if (mechanism === "UNKNOWN" || saltedPassword.length !== scram.scramHashes[mechanism].bytes) {
     const empty = new Uint8Array(0);
     return newCredential(mechanism, { salt, iterations, storedKey: empty, serverKey: empty });

@@ -1,6 +1,7 @@
 import { assert } from "@sordini/base";
+import { aclResourceTypes } from "@sordini/model";
 import { PersistentMap } from "../persistent-map.ts";
-import { type Acl, aclResourceTypes, wildcardName } from "./acl.ts";
+import { type Acl, wildcardName } from "./acl.ts";
 import { type AddressBits, parseNetwork } from "../ip-addresses.ts";
 import { emptyTree, type PrefixTree, valueAt, valuesAlong, withValue } from "./prefix-tree.ts";
 

@@ -1,58 +1,20 @@
 import { bounded, type Failure, failure, quoted } from "@sordini/base";
+import {
+  type Acl,
+  aclOperations,
+  aclPatternTypes,
+  aclPermissions,
+  aclResourceTypes,
+  clusterResourceName,
+} from "@sordini/model";
 import { aclFieldLengthMax } from "../limits.ts";
 import { parseNetwork } from "../ip-addresses.ts";
 
-/** Kafka's resource types, in the order of their codes. Nothing checks the last two. */
-export const aclResourceTypes = [
-  "topic",
-  "group",
-  "cluster",
-  "transactionalId",
-  "delegationToken",
-  "user",
-] as const;
-
-export const aclPatternTypes = ["literal", "prefixed"] as const;
-
-/** Kafka's operations, in the order of their codes. Nothing checks the last three. */
-export const aclOperations = [
-  "all",
-  "read",
-  "write",
-  "create",
-  "delete",
-  "alter",
-  "describe",
-  "clusterAction",
-  "describeConfigs",
-  "alterConfigs",
-  "idempotentWrite",
-  "createTokens",
-  "describeTokens",
-  "twoPhaseCommit",
-] as const;
-
-export const aclPermissions = ["allow", "deny"] as const;
-
-/** Allows or denies one operation. An ACL has no id: two ACLs with equal fields are the same. */
-export interface Acl {
-  readonly resourceType: (typeof aclResourceTypes)[number];
-  /** A name or a prefix. The literal name `*` stands for every resource of the type. */
-  readonly resourceName: string;
-  readonly patternType: (typeof aclPatternTypes)[number];
-  /** A principal such as `User:alice`. `User:*` stands for everyone. */
-  readonly principal: string;
-  /** An IP address, a CIDR range, or `*` for every address. */
-  readonly host: string;
-  readonly operation: (typeof aclOperations)[number];
-  readonly permission: (typeof aclPermissions)[number];
-}
+export type { Acl } from "@sordini/model";
 
 /** An ACL as a client sent it. It is validated only after the client has been authorized. */
 export type RequestedAcl = Readonly<Record<keyof Acl, string>>;
 
-/** The name by which Kafka's ACLs refer to the cluster. It is the same for every cluster. */
-export const clusterResourceName = "kafka-cluster";
 export const wildcardName = "*";
 export const wildcardPrincipal = "User:*";
 

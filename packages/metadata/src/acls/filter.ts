@@ -1,13 +1,6 @@
 import type { Failure } from "@sordini/base";
-import {
-  type Acl,
-  aclOperations,
-  aclPatternTypes,
-  aclPermissions,
-  aclResourceTypes,
-  checkChoice,
-  wildcardName,
-} from "./acl.ts";
+import { aclOperations, aclPatternTypes, aclPermissions, aclResourceTypes } from "@sordini/model";
+import { type Acl, checkChoice, wildcardName } from "./acl.ts";
 import {
   type AclEntry,
   type AclIndex,

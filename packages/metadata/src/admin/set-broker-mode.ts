@@ -1,4 +1,5 @@
 import { counted, type Failure, failure, type NodeId, type Steps } from "@sordini/base";
+import { brokerModes } from "@sordini/model";
 import { clusterResource } from "../authorization.ts";
 import type { Progress } from "../broker-commands.ts";
 import { brokerModeOf, brokersOf, type Image, leadershipsOf, replicasOn } from "../image.ts";
@@ -9,7 +10,7 @@ import { notRegistered } from "../plan/brokers.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { applyBrokerMode } from "../plan/leadership.ts";
 import { targetReplicas } from "../reassignments.ts";
-import { type BrokerMode, brokerModes } from "../records.ts";
+import type { BrokerMode } from "../records.ts";
 import { boolean, int32, oneOf } from "../shapes.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 

@@ -1,20 +1,16 @@
+import { clientQuotaKeysByName, quotaEntityTypesByName, quotaKeysByName } from "@sordini/model";
 import { PersistentMap } from "../persistent-map.ts";
 
 /** The quotas that apply to users and client ids (KIP-13, KIP-124, KIP-599). */
-export const clientQuotaKeys = [
-  "producer_byte_rate",
-  "consumer_byte_rate",
-  "request_percentage",
-  "controller_mutation_rate",
-] as const;
+export const clientQuotaKeys = Object.values(clientQuotaKeysByName);
 
 /** The quotas that apply to IP addresses (KIP-612). */
-export const ipQuotaKeys = ["connection_creation_rate"] as const;
+export const ipQuotaKeys = [quotaKeysByName.connectionCreationRate] as const;
 
 export type ClientQuotaKey = (typeof clientQuotaKeys)[number];
 
 /** The entity types, under their names in Kafka's protocol. */
-const quotaEntityTypes = ["user", "client-id", "ip"] as const;
+const quotaEntityTypes = Object.values(quotaEntityTypesByName);
 
 export type QuotaEntityType = (typeof quotaEntityTypes)[number];
 

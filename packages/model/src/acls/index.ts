@@ -1,5 +1,7 @@
 // The CLI and the console offer the same choices when a user creates or checks an ACL.
 
+import type { AclOperation, AclResourceType } from "./acl.ts";
+
 const configs = ["describeConfigs", "alterConfigs"] as const;
 
 /** The operations that apply to each type of resource. "all" applies to every type. */
@@ -8,7 +10,7 @@ export const operationsByType = {
   group: ["read", "delete", "describe", ...configs],
   transactionalId: ["write", "describe"],
   cluster: ["create", "alter", "describe", "clusterAction", "idempotentWrite", ...configs],
-} as const;
+} as const satisfies Partial<Record<AclResourceType, readonly AclOperation[]>>;
 
 export type ResourceType = keyof typeof operationsByType;
 export type ResourceOperation = (typeof operationsByType)[ResourceType][number];

@@ -1,4 +1,5 @@
 import type { Millis, NodeId, Offset } from "@sordini/base";
+import type { BrokerMode } from "../brokers.ts";
 
 /** What could be learned about a cluster. The rules never treat a missing fact as a good one. */
 export interface ClusterFacts {
@@ -44,7 +45,7 @@ export interface BrokerFacts {
   readonly nodeId: NodeId;
   /** True if it is fenced or in a controlled shutdown, according to the metadata. */
   readonly isFenced: boolean;
-  readonly mode: "active" | "maintenance" | "draining";
+  readonly mode: BrokerMode;
   /** Why the controller routes around the broker. It is empty or absent unless it is degraded. */
   readonly degraded?: string;
   readonly probe: BrokerProbe;

@@ -4,6 +4,7 @@ import {
   scramIterationsMax,
   scramIterationsMin,
   type ScramMechanism,
+  scramMechanismCodes,
   scramMechanisms,
 } from "@sordini/model";
 import type { Admin } from "@sordini/client";
@@ -14,9 +15,6 @@ import { UsageError } from "../flags.ts";
 import { requestAnyBroker, throwIfFailed } from "../protocol/broker-connection.ts";
 import type { Changes } from "./changes.ts";
 import type { Cluster } from "./resources.ts";
-
-/** The numbers of the mechanisms in Kafka's protocol (KIP-554). */
-const mechanismCodes = { "SCRAM-SHA-256": 1, "SCRAM-SHA-512": 2 } as const;
 
 export function changesCredentials(changes: Changes): boolean {
   return scramMechanisms.some((mechanism) => changes.has(mechanism));
@@ -38,7 +36,7 @@ export async function alterCredentials(
   const deletions = [];
   const upsertions = [];
   for (const mechanism of changed) {
-    const credential = { name: user, mechanism: mechanismCodes[mechanism] };
+    const credential = { name: user, mechanism: scramMechanismCodes[mechanism] };
     const value = changes.get(mechanism) ?? null;
     if (value === null) deletions.push(credential);
     else upsertions.push({ ...credential, ...(await saltedPasswordOf(mechanism, value)) });

@@ -1,4 +1,5 @@
 import { compareText } from "@sordini/metadata";
+import type { GroupType } from "@sordini/model";
 import { emptyAssignment } from "../classic/generation.ts";
 import { classicGroupOf } from "../image.ts";
 import {
@@ -12,7 +13,7 @@ import {
 /** One entry of a ListGroups response. */
 export interface ListedGroup {
   readonly groupId: string;
-  readonly type: "classic" | "consumer";
+  readonly type: GroupType;
   readonly state: GroupState;
   /** The protocol type, or "" for a group that only stores offsets. */
   readonly protocolType: string;
