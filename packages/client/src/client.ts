@@ -2,7 +2,7 @@ import { ClusterClient } from "./cluster-client.ts";
 import { clientIdDefault, connectTimeoutMsDefault } from "./limits.ts";
 import { checkClientOptions } from "./options.ts";
 import { systemRuntime } from "./runtime/system-runtime.ts";
-import { securityOf } from "./security-options.ts";
+import { checkRegistryOptions, securityOf } from "./security-options.ts";
 import type { ClientOptions } from "./types/client.ts";
 
 /**
@@ -16,6 +16,7 @@ export class Client extends ClusterClient {
   constructor(options: ClientOptions) {
     checkClientOptions(options);
     const { clientId = clientIdDefault, connectTimeoutMs = connectTimeoutMsDefault } = options;
+    if (options.schemaRegistry !== undefined) checkRegistryOptions(options.schemaRegistry);
     const security = securityOf(options);
     const runtime = systemRuntime({ clientId, connectTimeoutMs, security });
     super({ ...options, sasl: security.sasl }, runtime);

@@ -1,5 +1,4 @@
 import { requestTimeoutMsDefault } from "@sordini/base";
-import { ClusterAdmin } from "./admin/admin.ts";
 import { parseBootstrap } from "./runtime/address.ts";
 import { Brokers } from "./cluster/brokers.ts";
 import { Connections } from "./cluster/connections.ts";
@@ -14,6 +13,7 @@ import {
   metadataMaxAgeMsDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
+import { lazyAdmin } from "./lazy-admin.ts";
 import { guardedLogger, withWaitsLogged } from "./logger.ts";
 import { checkNumbers, closeTimeoutMs, consumerSettings, producerSettings } from "./options.ts";
 import { Preparations } from "./preparation/preparations.ts";
@@ -54,6 +54,8 @@ export class ClusterClient implements ClientApi {
   readonly #producers = new Set<Producer | TransactionalProducer>();
   readonly #consumers = new Set<RecordConsumer>();
   readonly #preparations = new Preparations(() => this.#registry());
+  readonly #restRegistry: ClientOptions["schemaRegistry"];
+  readonly #closed = new AbortController();
   #schemaRegistry: SchemaRegistry | null = null;
   #isClosed = false;
 
@@ -76,6 +78,7 @@ export class ClusterClient implements ClientApi {
     // The timeout is also sent to brokers, in a 32-bit field.
     this.#requestTimeoutMs = Math.min(requestTimeoutMs, requestTimeoutMsMax);
     this.#onWaiting = options.onWaiting;
+    this.#restRegistry = options.schemaRegistry;
     this.#runtime = runtime;
     this.#connections = new Connections(runtime, {
       clientId,
@@ -134,7 +137,7 @@ export class ClusterClient implements ClientApi {
 
   admin(): Admin {
     this.#throwIfClosed();
-    return ClusterAdmin.create({
+    return lazyAdmin({
       runtime: this.#runtime,
       brokers: this.#brokers,
       metadata: this.#metadata,
@@ -156,6 +159,7 @@ export class ClusterClient implements ClientApi {
     // rest open.
     await Promise.allSettled([...this.#consumers].map((consumer) => consumer.close({ timeoutMs })));
     await Promise.allSettled([...this.#producers].map((producer) => producer.close({ timeoutMs })));
+    this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The client is closed"));
     this.#connections.close();
     this.#brokers.close();
   }
@@ -181,6 +185,8 @@ export class ClusterClient implements ClientApi {
   /** It also works while the client is closing, because waiting sends still need it. */
   #registry(): SchemaRegistry {
     this.#schemaRegistry ??= createSchemaRegistry({
+      rest: this.#restRegistry,
+      closed: this.#closed.signal,
       runtime: this.#runtime,
       brokers: this.#brokers,
       onWaiting: withWaitsLogged(this.#runtime.log, this.#onWaiting),

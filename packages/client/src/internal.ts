@@ -10,3 +10,4 @@ export type { Connection, OpenStream, StreamHandlers, Transport } from "./runtim
 export type { Socket, SocketHandlers, Sockets } from "./runtime/sockets.ts";
 export { BrokerConnection } from "./connection/broker-connection.ts";
 export { systemRuntime } from "./runtime/system-runtime.ts";
+export { loadAdmin } from "./lazy-admin.ts";

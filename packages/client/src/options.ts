@@ -27,6 +27,7 @@ const clientOptionNames: readonly (keyof ClientOptions)[] = [
   "bootstrap",
   "clientId",
   "tls",
+  "schemaRegistry",
   "sasl",
   "connectTimeoutMs",
   "requestTimeoutMs",

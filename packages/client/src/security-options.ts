@@ -1,6 +1,7 @@
 import type { ClientSecurity } from "@sordini/security";
 import { checkOptionNames, checkTypes, formatValue, invalid } from "./options.ts";
 import type { ClientOptions } from "./types/client.ts";
+import type { SchemaRegistryOptions } from "./types/schema-registry.ts";
 import type { SaslOptions, TlsOptions } from "./types/security.ts";
 
 // Validates the `tls` and `sasl` options. Unlike other options, a value that may be a secret is
@@ -12,6 +13,29 @@ export function securityOf({ tls, sasl }: Pick<ClientOptions, "tls" | "sasl">): 
   if (typeof tls === "function") return { tls: () => checkTls(tls()), sasl };
   if (tls !== undefined && typeof tls !== "boolean") checkTls(tls);
   return { tls, sasl };
+}
+
+/** Throws INVALID_CONFIG if the option `schemaRegistry` is invalid. */
+export function checkRegistryOptions(options: SchemaRegistryOptions): void {
+  if (!isObject(options))
+    throw invalid(`schemaRegistry must be an object { url }, got ${typeOf(options)}`);
+  checkOptionNames(options, { subject: "schemaRegistry", known: ["url", "auth", "tls"] });
+  const { url, auth, tls } = options;
+  if (!URL.canParse(url) || !/^https?:\/\//.test(url)) {
+    throw invalid("schemaRegistry.url must be a URL that starts with http:// or https://");
+  }
+  if (tls !== undefined) {
+    if (!/^https/.test(url)) throw invalid("schemaRegistry.tls needs a URL with https://");
+    checkTls(tls);
+  }
+  if (auth === undefined) return;
+  if (!isObject(auth))
+    throw invalid("schemaRegistry.auth must be { username, password } or { token }");
+  const known = "token" in auth ? ["token"] : ["username", "password"];
+  checkOptionNames(auth, { subject: "schemaRegistry.auth", known, required: known });
+  if ("token" in auth) return checkSecret(auth.token, "schemaRegistry.auth.token");
+  checkTypes(auth, { username: "string" });
+  checkSecret(auth.password, "schemaRegistry.auth.password");
 }
 
 const tlsOptionNames: readonly (keyof TlsOptions)[] = [
@@ -74,13 +98,13 @@ function checkSasl(sasl: SaslOptions): void {
   if (sasl.mechanism === "oauthbearer") {
     const known = ["mechanism", "token"];
     checkOptionNames(sasl, { subject, known, required: known });
-    return checkSecret(sasl.token, "token");
+    return checkSecret(sasl.token, "sasl.token");
   }
   const known = ["mechanism", "username", "password"];
   checkOptionNames(sasl, { subject, known, required: known });
   checkTypes(sasl, { username: "string" });
   if (sasl.username === "") throw invalid("sasl.username must not be empty");
-  checkSecret(sasl.password, "password");
+  checkSecret(sasl.password, "sasl.password");
 }
 
 function checkMechanism(given: unknown): void {
@@ -92,10 +116,10 @@ function checkMechanism(given: unknown): void {
   throw invalid(`sasl.mechanism must be one of ${allowed}, got ${formatValue(given)}${hint}`);
 }
 
-function checkSecret(value: unknown, name: "password" | "token"): void {
-  if (value === "") throw invalid(`sasl.${name} must not be empty`);
+function checkSecret(value: unknown, name: string): void {
+  if (value === "") throw invalid(`${name} must not be empty`);
   if (typeof value === "string" || typeof value === "function") return;
-  throw invalid(`sasl.${name} must be a string or a function, got ${typeOf(value)}`);
+  throw invalid(`${name} must be a string or a function, got ${typeOf(value)}`);
 }
 
 function isObject(value: unknown): value is object {

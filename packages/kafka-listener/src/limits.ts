@@ -42,7 +42,7 @@ export const fetchSessionUnknownPartitionsMax = 16;
 export const detachedFetchSessionsMax = 1_000;
 export const detachedFetchPartitionsMax = 50_000;
 
-/** The JSON of one Call. It fits the largest schema, even if every character of it is escaped. */
+/** The JSON of one Call. It fits the largest schema, with its quotes and line breaks escaped. */
 export const callBytesMax = 3 << 20;
 /** The groups in one `describeGroupProgress`. Each may have thousands of offsets. */
 export const groupsPerCallMax = 32;

@@ -28,3 +28,14 @@ export async function startCluster(options: TestClusterOptions = {}): Promise<Te
   const { borrowKafka } = await import("./test-kafka.ts");
   return borrowKafka(kafkaVersion, options);
 }
+
+/**
+ * Returns the client options that give a test a schema registry. Kafka has none, so there a Sordini
+ * node serves one over REST.
+ */
+export async function startRegistry() {
+  const cluster = isKafka ? await startSordini({ brokers: 1, http: true }) : undefined;
+  const url = cluster?.nodes[0]?.httpUrl;
+  const clientOptions = url === undefined ? {} : { schemaRegistry: { url } };
+  return { clientOptions, close: async () => cluster?.close() };
+}

@@ -288,11 +288,11 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   }
 
   checkHealth(options: HealthOptions = {}) {
-    return checkHealth(this.#context.leaders, options);
+    return checkHealth({ ...this.#context.leaders, admin: this }, options);
   }
 
   checkStop(nodeId: number, options: StopOptions = {}) {
-    return checkStop(this.#context.leaders, nodeId, options);
+    return checkStop({ ...this.#context.leaders, admin: this }, nodeId, options);
   }
 
   summarizeTopics() {

@@ -1,5 +1,4 @@
 import { assessHealth, assessStop, type ClusterFacts } from "@sordini/model/health";
-import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
 import { checkNodeId, checkOptionNames, checkTypes } from "../options.ts";
 import type {
@@ -9,23 +8,26 @@ import type {
   StopOptions,
 } from "../types/health-admin.ts";
 import { Inspector } from "./inspector.ts";
+import type { InspectionContext } from "./kafka-facts.ts";
 
 /** See `Admin.checkHealth`. */
 export async function checkHealth(
-  context: LeadersContext,
+  context: InspectionContext,
   options: HealthOptions,
 ): Promise<ClusterHealth> {
   checkOptionNames(options, { subject: "checkHealth", known: ["diskUsedPercentMax", "voters"] });
   checkTypes(options, { diskUsedPercentMax: "int32", voters: "int32" });
-  return assessHealth(
-    await new Inspector(context).inspect({ brokerId: null, wholeHost: false }),
-    options,
-  );
+  const facts = await new Inspector(context).inspect({ brokerId: null, wholeHost: false });
+  const health = assessHealth(facts, options);
+  if (context.brokers.connections.latestCapabilities?.isSordini !== false) return health;
+  // The status stays as it is, because a Kafka cluster could otherwise never be healthy.
+  const reason = "Only Sordini reports corrupt logs and hanging transactions.";
+  return { ...health, skipped: [...health.skipped, { checks: ["logs", "transactions"], reason }] };
 }
 
 /** See `Admin.checkStop`. */
 export async function checkStop(
-  context: LeadersContext,
+  context: InspectionContext,
   nodeId: number,
   options: StopOptions,
 ): Promise<StopCheck> {
@@ -35,7 +37,7 @@ export async function checkStop(
   const { wholeHost = false } = options;
   const inspector = new Inspector(context);
   const facts = await inspector.inspect({ brokerId: nodeId, wholeHost });
-  // A missing permission or an old cluster is an error, because waiting would not help.
+  // A missing permission is an error, because waiting would not help.
   if (inspector.refusal?.retriable === false) throw inspector.refusal;
   requireKnown(facts, nodeId);
   const { selectedBrokerIds } = inspector;
@@ -50,12 +52,8 @@ export async function checkStop(
  * node could report an unsafe stop as safe. It does not throw if the metadata is not current,
  * because `assessStop` reports that as an obstacle.
  */
-function rejectWholeHostCheck({ source, brokers }: ClusterFacts, nodeId: number): void {
+function rejectWholeHostCheck({ source }: ClusterFacts, nodeId: number): void {
   if (source.kind !== "current") return;
-  if (brokers.some((broker) => broker.nodeId === nodeId)) {
-    const message = "The brokers are too old to check a whole host. Upgrade them first";
-    throw new SordiniError("UNSUPPORTED_VERSION", message);
-  }
   const message = `Node ${nodeId} is not a broker, so its host is unknown. Name a broker instead`;
   throw new SordiniError("BROKER_ID_NOT_REGISTERED", message);
 }

@@ -1,12 +1,12 @@
 import type { BrokerSelection, CallResponse } from "@sordini/model/calls";
 import type { BrokerProbe, ClusterFacts, PartitionGroup } from "@sordini/model/health";
 import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
-import { callAt } from "../cluster/calls.ts";
-import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { callAt, needsSordini } from "../cluster/calls.ts";
 import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax, inspectionCallMs, surveyCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { type Outcome, settled } from "./items.ts";
+import { type InspectionContext, inspectKafka } from "./kafka-facts.ts";
 import { originalReplicas } from "./translate.ts";
 
 type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
@@ -22,20 +22,22 @@ const fallbackBrokersMax = 2;
  * method, so dead and unresponsive nodes cost a few seconds in total, however many there are.
  */
 export class Inspector {
-  readonly #context: LeadersContext;
+  readonly #context: InspectionContext;
   readonly #reports = new Map<number, Promise<Outcome<Report>>>();
   /** The error with which the brokers refused an inspection, such as a missing permission. */
   refusal: SordiniError | null = null;
   /** The brokers that matched the selection. */
   selectedBrokerIds: readonly number[] = [];
 
-  constructor(context: LeadersContext) {
+  constructor(context: InspectionContext) {
     this.#context = context;
   }
 
   async inspect(selection: BrokerSelection): Promise<ClusterFacts> {
     const known = await this.#getMetadata({ allTopics: false });
     if (known.error !== null) return withoutMetadata(known.error);
+    if (!(await this.#context.brokers.capabilities()).isSordini)
+      return this.#inspectKafka(selection);
     // The brokers are probed first, so that the metadata is the most recent of the facts.
     const inspection = await this.#inspectAtAny(await this.#rank(known.value.brokers), selection);
     if (inspection.error === null) return this.#fromInspection(inspection.value);
@@ -50,6 +52,16 @@ export class Inspector {
     const attemptMs = request.allTopics ? surveyCallMs : attemptTimeoutMsMax;
     const options = { attemptMs, timeoutMs: Math.min(2 * surveyCallMs, brokers.requestTimeoutMs) };
     return settled("metadata", brokers.call(clientService.getMetadata, request, options));
+  }
+
+  async #inspectKafka({ wholeHost }: BrokerSelection): Promise<ClusterFacts> {
+    if (wholeHost) throw needsSordini("Checking a whole host");
+    const visible = await this.#getMetadata({ allTopics: true });
+    if (visible.error !== null) return withoutMetadata(visible.error);
+    const topics = new Map(visible.value.topics.map((topic) => [topic.name, toGroups(topic)]));
+    const { facts, refusal } = await inspectKafka(this.#context, { ...visible.value, topics });
+    this.refusal = refusal;
+    return facts;
   }
 
   /** Returns the brokers that responded, starting with those most likely to have current facts. */

@@ -13,13 +13,17 @@ import { attemptTimeoutMsMax, silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { RegistryCallOptions } from "../types/schema-registry.ts";
+import type { RegistryCallOptions, SchemaRegistryOptions } from "../types/schema-registry.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { abortable, pause, retryDelayMs, within } from "../waiting.ts";
 import { checkRequest } from "./requests.ts";
 
 export interface RegistryContext {
+  /** The registry to use instead of the cluster's own. */
+  readonly rest: SchemaRegistryOptions | undefined;
+  /** It is aborted when the client closes. */
+  readonly closed: AbortSignal;
   readonly runtime: Runtime;
   readonly brokers: Brokers;
   readonly onWaiting: OnWaiting | undefined;
@@ -31,9 +35,9 @@ interface CallOptions extends RegistryCallOptions {
 }
 
 /** One attempt to run an operation. */
-export interface RegistryAttempt<Name extends RegistryLeaderOperation = RegistryLeaderOperation> {
-  readonly name: Name;
-  readonly request: RegistryRequest<Name>;
+interface RegistryAttempt {
+  readonly name: RegistryLeaderOperation;
+  readonly request: RegistryRequest<RegistryLeaderOperation>;
   readonly timeoutMs: number;
 }
 
@@ -80,11 +84,15 @@ export class RegistryCalls {
     wait: Wait,
     { signal, onRetry }: CallOptions,
   ): Promise<unknown> {
-    const { runtime, brokers } = this.#context;
+    const { runtime, brokers, rest } = this.#context;
     const leftMs = () => wait.sinceMs + brokers.requestTimeoutMs - runtime.clock.monotonicMs();
     for (let attempt = 1; ; attempt++) {
       const delayMs = retryDelayMs(runtime.rng, attempt);
       try {
+        if (rest !== undefined) {
+          const timeoutMs = Math.max(1, Math.ceil(leftMs()));
+          return await this.#sendOverRest(rest, { ...operation, timeoutMs }, signal);
+        }
         const address = this.#address ?? (await abortable(this.#find(), signal));
         const timeoutMs = Math.max(1, Math.ceil(leftMs()));
         const response = await this.#send(address, { ...operation, timeoutMs }, signal);
@@ -98,7 +106,7 @@ export class RegistryCalls {
         runtime.log?.debug({ attempt, err: error }, "Retrying a request to the schema registry");
         onRetry?.();
         // The broker that named this address may have stale metadata.
-        brokers.rotate();
+        if (rest === undefined) brokers.rotate();
       }
       await pause(runtime, delayMs, signal);
     }
@@ -124,6 +132,17 @@ export class RegistryCalls {
       }
     }
     return pending;
+  }
+
+  async #sendOverRest(
+    rest: SchemaRegistryOptions,
+    { timeoutMs, ...operation }: RegistryAttempt,
+    given: AbortSignal | undefined,
+  ): Promise<unknown> {
+    const { runOverRest } = await import("./rest.ts");
+    const { closed } = this.#context;
+    const signal = given === undefined ? closed : AbortSignal.any([closed, given]);
+    return runOverRest(rest, operation, { timeoutMs, signal });
   }
 
   #find(): Promise<Address> {

@@ -2,7 +2,7 @@ import type { Admin } from "./admin.ts";
 import type { Consumer, ConsumerOptions } from "./consumer.ts";
 import type { ClientLogger } from "./diagnostics.ts";
 import type { Producer, ProducerOptions, TransactionalProducerOptions } from "./producer.ts";
-import type { SchemaRegistry } from "./schema-registry.ts";
+import type { SchemaRegistry, SchemaRegistryOptions } from "./schema-registry.ts";
 import type { SaslOptions, TlsOptions } from "./security.ts";
 import type { TransactionalProducer } from "./transaction.ts";
 import type { OnWaiting } from "./waiting.ts";
@@ -27,6 +27,13 @@ export interface ClientOptions {
    * @example new Client({ bootstrap, tls, sasl: { mechanism: "plain", username, password } });
    */
   readonly sasl?: SaslOptions | undefined;
+  /**
+   * The registry for the serdes and for `schemaRegistry()`. Default: the one that is built into a
+   * Sordini cluster. Kafka has none.
+   *
+   * @example new Client({ bootstrap, schemaRegistry: { url: "http://registry:8081" } });
+   */
+  readonly schemaRegistry?: SchemaRegistryOptions | undefined;
   /** How long to wait for a connection before trying again. Default: 3 s. */
   readonly connectTimeoutMs?: number;
   /**

@@ -14,7 +14,7 @@ export interface HealthOptions {
 export interface ClusterHealth {
   /**
    * "unhealthy" if there is a critical finding or a warning. Otherwise "healthy" if every check was
-   * made, and "unknown" if some were skipped.
+   * made, and "unknown" if some were skipped. The checks that Kafka lacks do not count there.
    */
   readonly status: "healthy" | "unhealthy" | "unknown";
   /** The most severe findings come first. */

@@ -13,6 +13,20 @@ import type {
   SubjectOptionChanges,
   SubjectVersion,
 } from "@sordini/model/schemas";
+import type { Secret, TlsOptions } from "./security.ts";
+
+/** A schema registry with Confluent's REST API. */
+export interface SchemaRegistryOptions {
+  /** For example `https://registry:8081`. It may have a path. */
+  readonly url: string;
+  /** Basic or bearer authentication. A function is called for each request. */
+  readonly auth?:
+    | { readonly username: string; readonly password: Secret }
+    | { readonly token: Secret }
+    | undefined;
+  /** The certificates for an `https` URL. The client's own `tls` applies only to brokers. */
+  readonly tls?: TlsOptions | undefined;
+}
 
 /**
  * The cluster's schema registry. It uses the client's connections and credentials, and holds the

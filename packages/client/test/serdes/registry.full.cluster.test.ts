@@ -2,7 +2,7 @@ import { create, type Message } from "@bufbuild/protobuf";
 import { type Timestamp, TimestampSchema } from "@bufbuild/protobuf/wkt";
 import { compileProto, selectMessage } from "@sordini/schemas/protobuf";
 import { writeFrame } from "@sordini/schemas/wire";
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { startCluster, startRegistry, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, expectTypeOf, test, vi } from "vitest";
 import { z } from "zod";
 import {
@@ -19,17 +19,20 @@ import { protobuf } from "../../src/serdes/protobuf.ts";
 import { ControlledSerde } from "./support.ts";
 
 let cluster: TestCluster;
+let registryServer: Awaited<ReturnType<typeof startRegistry>>;
 let client: Client;
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 });
-  client = new Client({ bootstrap: cluster.bootstrap });
+  registryServer = await startRegistry();
+  client = new Client({ bootstrap: cluster.bootstrap, ...registryServer.clientOptions });
   const names = "evolved latest headers json proto imports pairs in out dead".split(" ");
   await client.admin().createTopics(names.map((name) => ({ name, partitions: 1 })));
 });
 
 afterAll(async () => {
   await client?.close({ timeoutMs: 0 });
+  await registryServer?.close();
   await cluster?.close();
 });
 

@@ -50,7 +50,7 @@ export interface Schema {
 export interface RegisteredSchema extends Schema {
   /** Identifies the schema in this registry. Equal schemas share an id across subjects. */
   readonly id: number;
-  /** A UUID that is derived from the schema's content. */
+  /** A UUID that is derived from the schema's content. It is empty if the registry has none. */
   readonly guid: string;
 }
 

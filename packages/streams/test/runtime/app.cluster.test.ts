@@ -1,6 +1,6 @@
 import { Client, json, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { startCluster, startRegistry, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type RestoreProgress, topology, tumbling } from "../../src/index.ts";
 import {
@@ -15,15 +15,18 @@ import {
 import { wordCount } from "./word-count.ts";
 
 let cluster: TestCluster;
+let registryServer: Awaited<ReturnType<typeof startRegistry>>;
 let client: Client;
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 });
-  client = new Client({ bootstrap: cluster.bootstrap });
+  registryServer = await startRegistry();
+  client = new Client({ bootstrap: cluster.bootstrap, ...registryServer.clientOptions });
 });
 
 afterAll(async () => {
   await client?.close({ timeoutMs: 0 });
+  await registryServer?.close();
   await cluster?.close();
 });
 

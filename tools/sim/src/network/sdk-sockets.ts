@@ -1,9 +1,17 @@
 import { joinBytes, type NodeId } from "@sordini/base";
-import type { Socket, SocketHandlers, Sockets } from "@sordini/client/internal";
+import {
+  loadAdmin,
+  type Socket,
+  type SocketHandlers,
+  type Sockets,
+} from "@sordini/client/internal";
 import { ConnectError } from "@sordini/security";
 import type { SimProcess } from "../world/sim-process.ts";
 import { AcceptedSocket, type KafkaEndpoint } from "./kafka-socket.ts";
 import type { Network } from "./network.ts";
+
+// An import during a run would take real time, so the run would not be deterministic.
+await loadAdmin();
 
 export interface SimulatedSocketsOptions {
   readonly network: Network;

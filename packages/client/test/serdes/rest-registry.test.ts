@@ -1,0 +1,61 @@
+import { once } from "node:events";
+import { createServer, type IncomingMessage } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect, onTestFinished, test } from "vitest";
+import { Client, type SchemaRegistryOptions } from "../../src/index.ts";
+
+type Respond = (request: IncomingMessage) => readonly [status: number, body: unknown] | null;
+
+async function clientOf(respond: Respond, auth?: SchemaRegistryOptions["auth"]): Promise<Client> {
+  const server = createServer((request, response) => {
+    const result = respond(request);
+    if (result !== null) response.writeHead(result[0]).end(JSON.stringify(result[1]));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/api/`;
+  return new Client({ bootstrap: "unused:1", schemaRegistry: { url, auth } });
+}
+
+test("a registry needs neither GUIDs nor any other optional field", async () => {
+  const stored = { subject: "a/b", version: 3, id: 7, schema: '"int"' };
+  await using client = await clientOf(({ url }) => {
+    if (url === "/api/subjects/a%2Fb/versions") return [200, { id: 7 }];
+    return url === "/api/subjects/a%2Fb" ? [200, stored] : [404, "Not Found"];
+  });
+  const registry = client.schemaRegistry();
+  const defaults = { guid: "", schemaType: "AVRO", references: [], deleted: false };
+  expect(await registry.register("a/b", stored)).toEqual({ ...stored, ...defaults });
+  await expect(registry.getSchema({ guid: "g" })).rejects.toHaveProperty(
+    "code",
+    "SCHEMA_NOT_FOUND",
+  );
+  await expect(registry.getMode()).rejects.toHaveProperty("code", "UNSUPPORTED_VERSION");
+  await expect(registry.clearMode("")).rejects.toHaveProperty("code", "INVALID_SUBJECT");
+});
+
+test("an overloaded registry is retried with a fresh token, but a refused login is not", async () => {
+  const statuses = [503, 429, 200, 401];
+  let count = 0;
+  const respond: Respond = ({ headers }) => [statuses.shift() ?? 200, [headers.authorization]];
+  await using client = await clientOf(respond, { token: () => `t${++count}` });
+  expect(await client.schemaRegistry().listSubjects()).toEqual(["Bearer t3"]);
+  await expect(client.schemaRegistry().listSubjects()).rejects.toThrow("schemaRegistry.auth");
+});
+
+test("closing the client ends a request that has no response", async () => {
+  const client: Client = await clientOf(() => {
+    void client.close();
+    return null;
+  });
+  await expect(client.schemaRegistry().getSchema(1)).rejects.toThrow("The client is closed");
+});
+
+test.each([
+  ["http://registry", "must be an object { url }"],
+  [{ url: "registry:8081" }, "starts with http://"],
+  [{ url: "http://registry", auth: { username: "a" } }, "password"],
+  [{ url: "http://registry", tls: {} }, "needs a URL with https://"],
+])("the option %j is refused", (given, message) => {
+  expect(() => new Client({ bootstrap: "b:1", schemaRegistry: given as never })).toThrow(message);
+});
