@@ -202,9 +202,9 @@ export function librariesStayConfined({ packages }: Repository): string[] {
   );
 }
 
-/** Checks that pure and ported packages import neither Node's modules nor libraries. */
+/** Checks that pure and ported packages import neither Node's modules nor impure libraries. */
 export function coresImportNoLibrary({ packages }: Repository): string[] {
-  const names = new Set(packages.map(({ manifest }) => manifest.name));
+  const names = new Set([...packages.map(({ manifest }) => manifest.name), ...rules.pureLibraries]);
   return packages
     .filter(({ id }) => rules.packageRules[id]?.purity !== "edge")
     .flatMap(usesOf)

@@ -4,7 +4,7 @@
 /**
  * - Pure code computes values from values and is never `async`.
  * - Ported code may wait, but does I/O only through the ports that are passed to its constructors.
- * - Edge code owns sockets, files, processes and third-party libraries.
+ * - Edge code owns sockets, files, processes and the libraries that use them.
  */
 export type Purity = "pure" | "ported" | "edge";
 
@@ -14,6 +14,15 @@ export interface PackageRule {
   readonly imports: readonly string[] | "anything";
 }
 
+/** Pure and ported code may import these, because they use no I/O, clock or randomness. */
+export const pureLibraries = [
+  "denque",
+  "fastest-levenshtein",
+  "pretty-bytes",
+  "pretty-ms",
+  "valibot",
+];
+
 const cores = ["base", "model", "records", "raft", "configs", "metadata", "replication", "storage"];
 
 const listeners = ["grpc-listener", "kafka-listener"];
@@ -22,7 +31,7 @@ const listeners = ["grpc-listener", "kafka-listener"];
  * The import table: one row for each directory in packages/ and tools/, from the lowest layer up.
  */
 export const packageRules: Readonly<Record<string, PackageRule>> = {
-  base: { purity: "pure", imports: [] },
+  base: { purity: "ported", imports: [] },
   model: { purity: "pure", imports: ["base"] },
   records: { purity: "pure", imports: ["base", "model"] },
   wire: { purity: "pure", imports: ["base", "model"] },
@@ -51,7 +60,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "coordinators",
     ],
   },
-  platform: { purity: "edge", imports: [] },
+  platform: { purity: "edge", imports: ["base"] },
   compression: { purity: "edge", imports: ["base", "model", "records"] },
   security: { purity: "edge", imports: ["base", "model", "platform"] },
   schemas: { purity: "edge", imports: ["base", "model", "platform"] },
@@ -93,7 +102,17 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   client: {
     purity: "edge",
-    imports: ["base", "model", "schemas", "records", "compression", "security", "rpc", "wire"],
+    imports: [
+      "base",
+      "model",
+      "platform",
+      "schemas",
+      "records",
+      "compression",
+      "security",
+      "rpc",
+      "wire",
+    ],
   },
   registry: { purity: "edge", imports: ["base", "model", "client", "schemas"] },
   console: {

@@ -1,28 +1,26 @@
-/**
- * A queue with amortized constant-time operations, unlike a large array, whose `shift` moves every
- * item. This class advances a head index, and compacts its array when half of it is unused.
- */
+import Denque from "denque";
+
+/** A queue with constant-time operations, unlike a large array, whose `shift` moves every item. */
 export class Fifo<T> {
-  #items: (T | undefined)[] = [];
-  #head = 0;
+  #items = new Denque<T>();
 
   get length(): number {
-    return this.#items.length - this.#head;
+    return this.#items.length;
   }
 
   /** The oldest item. */
   get first(): T | undefined {
-    return this.#items[this.#head];
+    return this.#items.peekFront();
   }
 
   /** The newest item. */
   get last(): T | undefined {
-    return this.#items[this.#items.length - 1];
+    return this.#items.peekBack();
   }
 
   /** Returns the item at `index` from the front. The index must be within the queue. */
   at(index: number): T {
-    return this.#items[this.#head + index] as T;
+    return this.#items.peekAt(index) as T;
   }
 
   push(item: T): void {
@@ -30,26 +28,13 @@ export class Fifo<T> {
   }
 
   shift(): T | undefined {
-    if (this.length === 0) return undefined;
-    const item = this.#items[this.#head];
-    // This lets the item be collected before the array is compacted.
-    this.#items[this.#head] = undefined;
-    this.#head += 1;
-    if (this.length === 0) {
-      this.#items = []; // This is faster than setting the length, which calls into V8's runtime.
-      this.#head = 0;
-    } else if (this.#head >= unusedSlotsMin && this.#head * 2 >= this.#items.length) {
-      this.#items = this.#items.slice(this.#head);
-      this.#head = 0;
-    }
-    return item;
+    return this.#items.shift();
   }
 
   /** Removes and returns all items, oldest first. */
   drain(): T[] {
-    const rest = [...this];
-    this.#items.length = 0;
-    this.#head = 0;
+    const rest = this.#items.toArray();
+    this.#items = new Denque();
     return rest;
   }
 
@@ -70,9 +55,6 @@ export class Fifo<T> {
 
   /** Iterates over a snapshot of the queue, oldest first. */
   [Symbol.iterator](): Iterator<T> {
-    return (this.#items.slice(this.#head) as T[]).values();
+    return this.#items.toArray().values();
   }
 }
-
-/** Compacting the array is not worth the copy for fewer unused slots than this. */
-const unusedSlotsMin = 64;

@@ -24,3 +24,4 @@ export * from "./quoted.ts";
 export * from "./rate-limited-logger.ts";
 export * from "./steps.ts";
 export * from "./types.ts";
+export * from "./waiting.ts";

@@ -1,9 +1,8 @@
-import { type ControllerAddress, failure, Prng } from "@sordini/base";
+import { type ControllerAddress, failure, Prng, sleep } from "@sordini/base";
 import type { AdminCommand, CommandReply, LeaderCommand, Redirect } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
 import { ControllerClient } from "../src/controller/controller-client.ts";
-import { delay } from "../src/delay.ts";
 import type { Peers } from "../src/ports.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
@@ -37,7 +36,7 @@ async function submit(
     forward: async ({ nodeId }: ControllerAddress, _: unknown, attemptMs: number) => {
       contacted.push(nodeId);
       if (contacted.length === 1 && firstResponseMs > 0) {
-        await delay(time, Math.min(firstResponseMs, attemptMs));
+        await sleep(time, Math.min(firstResponseMs, attemptMs));
         if (attemptMs < firstResponseMs) return lost;
       }
       return responses[Math.min(contacted.length, responses.length) - 1];

@@ -1,6 +1,8 @@
-import { quickRetryMs, retryBackoffMs, type Rng, type Timer } from "@sordini/base";
+import { quickRetryMs, retryBackoffMs, type Rng, sleep } from "@sordini/base";
 import { retriedPartitionsPerMs, bulkRetryDelayMsMax } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
+
+export { abortable, within } from "@sordini/base";
 
 // Helpers for backoff, timeouts and abort signals.
 
@@ -36,28 +38,8 @@ export async function pause(
   ms: number,
   signal?: AbortSignal,
 ): Promise<void> {
+  await sleep(timers, ms, signal);
   signal?.throwIfAborted();
-  const { promise, resolve } = Promise.withResolvers<void>();
-  const timer = timers.after(ms, resolve);
-  try {
-    await abortable(promise, signal);
-  } finally {
-    timer.cancel();
-  }
-}
-
-/** Settles like `promise`, but rejects with `signal.reason` as soon as the signal is aborted. */
-export async function abortable<T>(promise: Promise<T>, signal?: AbortSignal): Promise<T> {
-  if (signal === undefined) return promise;
-  const aborted = Promise.withResolvers<never>();
-  const onAbort = (): void => aborted.reject(signal.reason as Error);
-  if (signal.aborted) onAbort();
-  signal.addEventListener("abort", onAbort, { once: true });
-  try {
-    return await Promise.race([promise, aborted.promise]);
-  } finally {
-    signal.removeEventListener("abort", onAbort);
-  }
 }
 
 /** Returns a promise that rejects with `reason`, which may be any caught value. */
@@ -74,23 +56,5 @@ export function callBack(call: () => void): void {
     call();
   } catch (error) {
     void rejected(error);
-  }
-}
-
-/** Resolves to true once `promise` resolves, or to false after `ms`, whichever is first. */
-export async function within(
-  { timers }: WithTimers,
-  promise: Promise<unknown>,
-  ms: number,
-): Promise<boolean> {
-  let timer: Timer | undefined;
-  // If `timers.after` throws, the race below still attaches a handler to `promise`.
-  const timeOut = new Promise<boolean>((resolve) => {
-    timer = timers.after(ms, () => resolve(false));
-  });
-  try {
-    return await Promise.race([promise.then(() => true), timeOut]);
-  } finally {
-    timer?.cancel();
   }
 }

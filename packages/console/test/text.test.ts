@@ -68,9 +68,9 @@ test("a name or value that starts with a dash does not become a flag", () => {
 });
 
 test.each([
-  [format.formatBytes(999), "999 B"],
-  [format.formatBytes(1536), "1.5 KiB"],
-  [format.formatByteRate(5 * 2 ** 30), "5 GiB/s"],
+  [format.formatBytes(999), "999 bytes"],
+  [format.formatBytes(1536), "1.54 kB"],
+  [format.formatByteRate(5 * 2 ** 30), "5.37 GB/s"],
   [format.formatRate(12_345), "12.3K/s"],
   [format.formatNumber(1_234_567), "1,234,567"],
   [format.formatDuration(0.254), "0.25 ms"],

@@ -6,6 +6,7 @@ import {
   type NodeId,
   partitionKey,
   type PartitionKey,
+  sleep,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -113,7 +114,7 @@ export class LogElections {
   async awaitLiveReports(): Promise<void> {
     const { timers, waitMs } = this.#options;
     for (let checks = 0; checks < checksPerWait && this.#lacksLiveReport(); checks++) {
-      await new Promise<void>((resolve) => timers.after(waitMs / checksPerWait, resolve));
+      await sleep(timers, waitMs / checksPerWait);
     }
   }
 

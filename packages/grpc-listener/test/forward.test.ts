@@ -243,11 +243,11 @@ test.each([
   ["text that is not JSON", "{", "not valid JSON"],
   ["null", "null", "does not know"],
   ["a session command", '{"kind":"fenceBroker","brokerId":1,"brokerEpoch":1}', "does not know"],
-  ["a missing field", '{"kind":"unregisterBroker"}', "brokerId must be an integer"],
+  ["a missing field", '{"kind":"unregisterBroker"}', "brokerId is missing"],
   ["a fraction", '{"kind":"unregisterBroker","brokerId":1.5}', "brokerId must be an integer"],
   ["an unknown field", '{"kind":"unregisterBroker","brokerId":1,"force":true}', "unknown field"],
   ["a null in a list", deletion([null]), "names must be a string"],
-  ["a lone surrogate", deletion(["\ud800"]), "names must be a string"],
+  ["a lone surrogate", deletion(["\ud800"]), "names must be well-formed Unicode"],
   ["a list that is too long", deletion(Array(entriesPerRequestMax + 1).fill("a")), "at most"],
   ["too many values", deletion(Array(forwardedValuesMax).fill(0)), "too many entries"],
 ])("the controller refuses %s", (_, json, message) => {

@@ -4,6 +4,7 @@ import {
   readinessWaitMsMax,
   requestTimeoutMsDefault,
   retryBackoffMs,
+  sleep,
 } from "@sordini/base";
 import type { OperationName } from "@sordini/broker";
 import {
@@ -130,7 +131,7 @@ function withThrottleTime(response: ResponseOf<Api>, { throttle }: Context): Res
  */
 async function awaitAcls({ broker, caller, timers, isClosed }: Context): Promise<void> {
   for (let waitedMs = 0; waitedMs < readinessWaitMsMax; waitedMs += retryBackoffMs) {
-    await new Promise<void>((resolve) => timers.after(retryBackoffMs, resolve));
+    await sleep(timers, retryBackoffMs);
     if (isClosed()) break;
     if (broker.canAuthorize(caller)) return;
   }

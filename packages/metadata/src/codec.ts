@@ -15,6 +15,7 @@ import {
   brokerModes,
   scramMechanisms,
 } from "@sordini/model";
+import * as v from "valibot";
 import type { MetadataRecord, RecordKind } from "./records.ts";
 
 // Records have the same encoding in the Raft log, in snapshots and on the stream to brokers: a
@@ -87,13 +88,13 @@ type Fields = Readonly<Record<string, unknown>>;
 
 function kindOf(value: unknown, index: number): RecordKind {
   if (!isObject(value)) throw new MalformedError(`Metadata record ${index} is not an object`);
-  const { kind, v } = value;
-  if (typeof kind !== "string" || !isInteger(v) || v < 1) {
+  const { kind, v: version } = value;
+  if (typeof kind !== "string" || !isInteger(version) || version < 1) {
     throw new MalformedError(`Metadata record ${index} has no kind and version`);
   }
-  if (!Object.hasOwn(layouts, kind) || v > currentVersion) {
+  if (!Object.hasOwn(layouts, kind) || version > currentVersion) {
     throw new NewerRecordError(
-      `Metadata record ${index} (${bounded(kind)}, version ${v}) was written by a newer Sordini: ` +
+      `Metadata record ${index} (${bounded(kind)}, version ${version}) was written by a newer Sordini: ` +
         "upgrade this node",
     );
   }
@@ -103,11 +104,12 @@ function kindOf(value: unknown, index: number): RecordKind {
 /** Describes the first invalid field, or returns null if all fields are valid. */
 function checkFields(layout: Layout, fields: Fields): string | null {
   for (const field in layout) {
-    const check = layout[field] as Check;
-    if (!check.holds(fields[field])) {
-      const found = check.isSecret === true ? "invalid" : describeValue(fields[field]);
-      return `${field} is ${found}, expected ${check.expected}`;
-    }
+    const schema = layout[field] as v.GenericSchema;
+    if (v.is(schema, fields[field])) continue;
+    const [issue] = v.safeParse(schema, fields[field], { abortEarly: true }).issues ?? [];
+    const path = [field, ...(issue?.path ?? []).map(({ key }) => key)].join(".");
+    const found = schema === secretBytes ? "invalid" : describeValue(issue?.input);
+    return `${bounded(path)} is ${found}, expected ${issue?.message}`;
   }
   return null;
 }
@@ -122,100 +124,81 @@ function describeValue(value: unknown): string {
 
 // Never tighten these validation rules: every later release must be able to read what an earlier
 // one accepted and stored in its snapshots. Stricter rules for new records belong in `plan`.
+// The message of each schema says what was expected.
 
-interface Check {
-  readonly expected: string;
-  readonly holds: (value: unknown) => boolean;
-  /** If true, an error does not show the value. */
-  readonly isSecret?: boolean;
-}
+type Layout = Readonly<Record<string, v.GenericSchema>>;
 
-type Layout = Readonly<Record<string, Check>>;
-
-const count: Check = { expected: "an integer >= 0", holds: (v) => isInteger(v) && v >= 0 };
-const leaderId: Check = { expected: "a broker id or -1", holds: (v) => isInteger(v) && v >= -1 };
-const text: Check = { expected: "text", holds: (v) => typeof v === "string" };
-const flag: Check = { expected: "true or false", holds: (v) => typeof v === "boolean" };
-const uuid: Check = {
-  expected: "a uuid of 22 base64url characters",
-  holds: (v) => typeof v === "string" && isUuid(v),
-};
-const positive: Check = {
-  expected: "a number > 0",
-  holds: (v) => typeof v === "number" && Number.isFinite(v) && v > 0,
-};
-const quotaEntity: Check = {
-  expected: "an entity with a name or null for each of its types",
-  holds: (v) => isObject(v) && Object.values(v).every((name) => name === null || text.holds(name)),
-};
-const secretBytes: Check = {
-  expected: "hexadecimal digits",
-  holds: (v) => typeof v === "string" && isHex(v),
-  isSecret: true,
-};
-const scramMechanism: Check = {
-  expected: scramMechanisms.join(" or "),
-  holds: (v) => scramMechanisms.some((mechanism) => mechanism === v),
-};
-const endpoint: Check = {
-  expected: "an endpoint with listener, host and port",
-  holds: (v) => isObject(v) && text.holds(v.listener) && text.holds(v.host) && count.holds(v.port),
-};
-const resource: Check = {
-  expected: "a resource with a name and the type topic, group, broker or cluster",
-  holds: (v) =>
-    isObject(v) &&
-    ["topic", "group", "broker", "cluster"].includes(v.type as string) &&
-    text.holds(v.name),
-};
-const acl: Check = {
-  expected: "an ACL with a resource pattern, principal, host, operation and permission",
-  holds: (v) =>
-    isObject(v) &&
-    [v.resourceName, v.principal, v.host].every(text.holds) &&
-    aclResourceTypes.some((each) => each === v.resourceType) &&
-    aclPatternTypes.some((each) => each === v.patternType) &&
-    aclOperations.some((each) => each === v.operation) &&
-    aclPermissions.some((each) => each === v.permission),
-};
-const brokerMode: Check = {
-  expected: brokerModes.join(" or "),
-  holds: (v) => brokerModes.some((mode) => mode === v),
-};
-const reassignment: Check = {
-  expected: "a reassignment with the adding, removing and original replicas",
-  holds: (v) =>
-    isObject(v) &&
-    [v.adding, v.removing, v.original].every(list(count).holds) &&
-    optional(text).holds(v.reason),
-};
-const removal: Check = {
-  expected: "a broker id with a leader epoch",
-  holds: (v) => isObject(v) && count.holds(v.brokerId) && count.holds(v.leaderEpoch),
-};
-const replicaDefaults: Check = {
-  expected: "a minimum ISR with a durability",
-  holds: (v) => isObject(v) && count.holds(v.minInsyncReplicas) && flag.holds(v.isSynced),
-};
+const count = integer(0, "an integer >= 0");
+const leaderId = integer(-1, "a broker id or -1");
+const text = v.string("text");
+const flag = v.boolean("true or false");
+const uuid = v.pipe(text, v.check(isUuid, "a uuid of 22 base64url characters"));
+const positive = v.message(v.pipe(v.number(), v.finite(), v.gtValue(0)), "a number > 0");
+const quotaEntity = v.pipe(
+  v.custom<Record<string, string | null>>(
+    isObject,
+    "an entity with a name or null for each of its types",
+  ),
+  v.record(text, v.nullable(text)),
+);
+/** An error does not show the value of such a field. */
+const secretBytes = v.pipe(text, v.check(isHex, "hexadecimal digits"));
+const scramMechanism = oneOf(scramMechanisms);
+const brokerMode = oneOf(brokerModes);
+const endpoint = v.object(
+  { listener: text, host: text, port: count },
+  "an endpoint with listener, host and port",
+);
+const resource = v.object(
+  { type: oneOf(["topic", "group", "broker", "cluster"]), name: text },
+  "a resource with a type and a name",
+);
+const acl = v.object(
+  {
+    resourceType: oneOf(aclResourceTypes),
+    resourceName: text,
+    patternType: oneOf(aclPatternTypes),
+    principal: text,
+    host: text,
+    operation: oneOf(aclOperations),
+    permission: oneOf(aclPermissions),
+  },
+  "an ACL with a resource pattern, principal, host, operation and permission",
+);
+const reassignment = v.object(
+  { adding: list(count), removing: list(count), original: list(count), reason: v.optional(text) },
+  "a reassignment with the adding, removing and original replicas",
+);
+const removal = v.object(
+  { brokerId: count, leaderEpoch: count },
+  "a broker id with a leader epoch",
+);
+const replicaDefaults = v.object(
+  { minInsyncReplicas: count, isSynced: flag },
+  "a minimum ISR with a durability",
+);
 
 const brokerFields = { brokerId: count, brokerEpoch: count };
 const partitionFields = { topicId: uuid, partition: count };
-const replicaFields = { replicas: list(count), reassignment: optional(reassignment) };
+const replicaFields = { replicas: list(count), reassignment: v.optional(reassignment) };
 const leaderFields = {
   isr: list(count),
-  elr: optional(list(count)),
-  lastKnownElr: optional(list(count)),
-  recoveryEpoch: optional(count),
-  recoveryLogStart: optional(count),
+  elr: v.optional(list(count)),
+  lastKnownElr: v.optional(list(count)),
+  recoveryEpoch: v.optional(count),
+  recoveryLogStart: v.optional(count),
   leader: leaderId,
   leaderEpoch: count,
   partitionEpoch: count,
 };
 
-/** The check for each field of each record kind. A missing field is a compile error. */
+/** The schema for each field of each record kind. A missing field is a compile error. */
 const layouts: {
   readonly [K in RecordKind]: {
-    readonly [F in Exclude<keyof Extract<MetadataRecord, { kind: K }>, "kind" | "v">]-?: Check;
+    readonly [F in Exclude<
+      keyof Extract<MetadataRecord, { kind: K }>,
+      "kind" | "v"
+    >]-?: v.GenericSchema;
   };
 } = {
   brokerRegistered: {
@@ -223,25 +206,25 @@ const layouts: {
     incarnationId: uuid,
     directoryIds: list(uuid),
     endpoints: list(endpoint),
-    rack: nullable(text),
-    hostId: optional(text),
-    replicaDefaults: optional(replicaDefaults),
+    rack: v.nullable(text),
+    hostId: v.optional(text),
+    replicaDefaults: v.optional(replicaDefaults),
     fenced: flag,
     inControlledShutdown: flag,
-    supportedLevel: optional(count),
-    mode: optional(brokerMode),
-    degraded: optional(text),
+    supportedLevel: v.optional(count),
+    mode: v.optional(brokerMode),
+    degraded: v.optional(text),
   },
   brokerChanged: {
     ...brokerFields,
-    fenced: optional(flag),
-    inControlledShutdown: optional(flag),
-    supportedLevel: optional(count),
-    hostId: optional(text),
-    replicaDefaults: optional(replicaDefaults),
+    fenced: v.optional(flag),
+    inControlledShutdown: v.optional(flag),
+    supportedLevel: v.optional(count),
+    hostId: v.optional(text),
+    replicaDefaults: v.optional(replicaDefaults),
   },
   brokerModeSet: { brokerId: count, mode: brokerMode },
-  brokerDegraded: { ...brokerFields, reason: nullable(text) },
+  brokerDegraded: { ...brokerFields, reason: v.nullable(text) },
   brokerUnregistered: brokerFields,
   brokerEpochGiven: { lastBrokerEpoch: count },
   topic: { topicId: uuid, name: text, internal: flag },
@@ -249,18 +232,18 @@ const layouts: {
     ...partitionFields,
     ...replicaFields,
     ...leaderFields,
-    removals: optional(list(removal)),
+    removals: v.optional(list(removal)),
   },
   partitionChanged: { ...partitionFields, ...leaderFields },
   partitionReassigned: { ...partitionFields, ...replicaFields, ...leaderFields },
   topicRemoved: { topicId: uuid },
-  configSet: { resource, key: text, value: nullable(text) },
-  quotaSet: { entity: quotaEntity, key: text, value: nullable(positive) },
+  configSet: { resource, key: text, value: v.nullable(text) },
+  quotaSet: { entity: quotaEntity, key: text, value: v.nullable(positive) },
   scramCredentialSet: {
     user: text,
     mechanism: scramMechanism,
     credentialId: count,
-    isSuperseded: optional(flag),
+    isSuperseded: v.optional(flag),
     salt: secretBytes,
     iterations: count,
     storedKey: secretBytes,
@@ -275,25 +258,17 @@ const layouts: {
   featureLevel: { feature: text, level: count },
 };
 
-function list(item: Check): Check {
-  return {
-    expected: `a list, each ${item.expected}`,
-    holds: (value) => Array.isArray(value) && value.every((each) => item.holds(each)),
-  };
+/** A snapshot has millions of integers, and one check is faster than a pipe of three. */
+function integer(min: number, expected: string): v.GenericSchema {
+  return v.custom((value) => isInteger(value) && value >= min, expected);
 }
 
-function nullable(check: Check): Check {
-  return {
-    expected: `${check.expected} or null`,
-    holds: (value) => value === null || check.holds(value),
-  };
+function list(item: v.GenericSchema): v.GenericSchema {
+  return v.array(item, "a list");
 }
 
-function optional(check: Check): Check {
-  return {
-    expected: `${check.expected} or absent`,
-    holds: (value) => value === undefined || check.holds(value),
-  };
+function oneOf(choices: readonly string[]): v.GenericSchema {
+  return v.picklist(choices, choices.join(" or "));
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {

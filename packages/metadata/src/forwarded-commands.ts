@@ -1,4 +1,5 @@
 import { entriesPerRequestMax, type Failure, failure } from "@sordini/base";
+import { optional } from "valibot";
 import type { PlanBalance } from "./balancer/types.ts";
 import { type AdminCommand, adminCommands } from "./commands.ts";
 import { registeredBrokersMax } from "./limits.ts";
@@ -7,12 +8,12 @@ import {
   type Fields,
   int32,
   list,
-  optional,
   struct,
   text,
   uint32,
-  type Validator,
-} from "./shapes.ts";
+  type Schema,
+  findProblem,
+} from "./command-schemas.ts";
 
 /** What a broker forwards to the active controller for a client (docs/adr/0034). */
 export type ForwardedCommand = AdminCommand | QuorumChange | PlanBalance;
@@ -29,7 +30,7 @@ const forwardedCommands: Record<ForwardedCommand["kind"], { readonly fields: obj
   planBalance: { fields: { drain: list(int32, registeredBrokersMax) } },
 };
 
-const commandShapes = new Map<unknown, Validator>(
+const commandSchemas = new Map<unknown, Schema<object>>(
   Object.entries(forwardedCommands).map(([kind, { fields }]) => [
     kind,
     struct<object>({ kind: text, ...fields }),
@@ -41,11 +42,11 @@ const commandShapes = new Map<unknown, Validator>(
  * command that clients may send, if a field has the wrong type, or if a list is too long.
  */
 export function parseForwardedCommand(value: unknown): ForwardedCommand | Failure {
-  const shape = commandShapes.get((value as { readonly kind?: unknown } | null)?.kind);
-  if (shape === undefined) {
+  const schema = commandSchemas.get((value as { readonly kind?: unknown } | null)?.kind);
+  if (schema === undefined) {
     return failure("INVALID_REQUEST", "The active controller does not know this kind of command");
   }
-  const problem = shape(value, new Map());
+  const problem = findProblem(schema, value);
   if (problem === null) return value as ForwardedCommand;
   return failure("INVALID_REQUEST", `The command is invalid: ${problem}`);
 }

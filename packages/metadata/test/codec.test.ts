@@ -118,7 +118,7 @@ describe("codec", () => {
     ],
     [
       '[{"kind":"configSet","v":1,"resource":{"type":"BROKER","name":"1"},"key":"k","value":"v"}]',
-      "record 0 (configSet): resource is an invalid object, expected a resource",
+      'record 0 (configSet): resource.type is "BROKER", expected topic or group',
     ],
     [
       '[{"kind":"brokerEpochGiven","v":1,"lastBrokerEpoch":9007199254740993}]',

@@ -58,6 +58,7 @@ import {
   type LogDirectoryEvents,
   openLogDirectory,
 } from "@sordini/storage";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { ConfigWarnings } from "./config-warnings.ts";
 import { clientLimitsOf, type ListenerContext } from "./connections/listener-context.ts";
@@ -84,7 +85,6 @@ import { descriptorShares } from "./ports/descriptors.ts";
 import type { ServerLog } from "./ports/log.ts";
 import { matchTopics } from "./ports/match-topics.ts";
 import { openSchemaRegistry } from "./ports/schema-registry.ts";
-import { systemClock, systemTimers } from "./ports/time.ts";
 import { ServerError } from "./server-error.ts";
 
 export interface BrokerNodeOptions {

@@ -16,10 +16,10 @@ import {
 } from "@sordini/grpc-listener";
 import { nodeService } from "@sordini/rpc";
 import type { Voter } from "@sordini/configs";
+import { systemClock } from "@sordini/platform/system";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
 import { closeListeners, openListeners } from "./listen.ts";
-import { systemClock } from "./ports/time.ts";
 import { ServerError } from "./server-error.ts";
 import { storedCluster } from "./stored-cluster.ts";
 

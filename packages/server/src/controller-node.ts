@@ -31,6 +31,7 @@ import {
   raftService,
 } from "@sordini/rpc";
 import { adviceFor, FileError, KeyValueStoreError } from "@sordini/storage";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { readBootstrap } from "./config/bootstrap-file.ts";
 import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -50,7 +51,6 @@ import {
   warnAboutExposedListeners,
 } from "./listen.ts";
 import { systemCrc32c } from "./ports/crc.ts";
-import { systemClock, systemTimers } from "./ports/time.ts";
 import { checkNoUnfinishedRecovery } from "./recovery/moves.ts";
 import { ServerError } from "./server-error.ts";
 

@@ -7,8 +7,8 @@ import {
 } from "@sordini/base";
 import type { Voter } from "@sordini/configs";
 import { type ChannelTo, describeCallFailure, identify } from "@sordini/grpc-listener";
+import { systemClock } from "@sordini/platform/system";
 import type { ServerConfig } from "./config/server-config.ts";
-import { systemClock } from "./ports/time.ts";
 import { storedCluster, storedVoters } from "./stored-cluster.ts";
 
 const responseMsMax = 1_000;

@@ -8,11 +8,11 @@ import {
   readMetaProperties,
   kafkaLogsMessage,
 } from "@sordini/storage";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { NodeFiles } from "./files-node.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { descriptorShares } from "./ports/descriptors.ts";
 import { systemRng } from "./ports/random.ts";
-import { systemClock, systemTimers } from "./ports/time.ts";
 
 /** These values are never used because offline tools do not append. */
 const config: LogConfig = {

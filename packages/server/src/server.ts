@@ -9,6 +9,7 @@ import {
   kafkaLogsMessage,
   checkLogDirectory,
 } from "@sordini/storage";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { type OpenAuditLog, openAuditLog } from "./audit/open-audit-log.ts";
 import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
@@ -28,7 +29,6 @@ import { warnAboutOpenPeers } from "./peers/security-warnings.ts";
 import type { ServerLog } from "./ports/log.ts";
 import { systemRng } from "./ports/random.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
-import { systemClock, systemTimers } from "./ports/time.ts";
 import { ServerError } from "./server-error.ts";
 
 export interface RunningServer {

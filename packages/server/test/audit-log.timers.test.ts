@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { type AuditEvent, disabledAudit } from "@sordini/model";
 import { supports } from "@sordini/platform";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { AuditLog, foldLimits, foldWindowMs } from "../src/audit/audit-log.ts";
 import { openAuditLog } from "../src/audit/open-audit-log.ts";
 import { RotatingFile, type RotatingFileOptions } from "../src/audit/rotating-file.ts";
 import { loadConfig } from "../src/config/load.ts";
 import { formatProperties, parseProperties } from "../src/config/properties.ts";
-import { systemClock, systemTimers } from "../src/ports/time.ts";
 
 const failedLogin: AuditEvent = {
   type: "authentication",

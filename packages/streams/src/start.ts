@@ -1,12 +1,12 @@
 import { randomBytes } from "node:crypto";
 import type { ClientApi } from "@sordini/client";
+import { systemClock, systemRng, systemTimers } from "@sordini/platform/system";
 import type { Plan } from "./contracts/plan.ts";
 import { startQueryService } from "./queries/service.ts";
 import { startInstance } from "./runtime/instance.ts";
 import { lateRecordsAdvice } from "./runtime/late-records.ts";
 import { checkStartArguments, guardedLogger } from "./runtime/options.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
-import { systemClock, systemRng, systemTimers } from "./system.ts";
 import type { App, StartOptions } from "./types/app.ts";
 
 /** Implements `Topology.start`: it gives an instance the real clock, disk and network. */

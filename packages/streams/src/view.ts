@@ -1,4 +1,5 @@
 import type { ClientApi } from "@sordini/client";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { findTopics, recoverFrom } from "./admin/cluster.ts";
 import { describeApp } from "./admin/prepare.ts";
 import type { Plan, QueryableTable, Subtopology } from "./contracts/plan.ts";
@@ -8,7 +9,6 @@ import { MemoryStoreProvider } from "./memory/memory-provider.ts";
 import { LocalState } from "./restore/local-state.ts";
 import { checkViewArguments, guardedLogger } from "./runtime/options.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
-import { systemClock, systemTimers } from "./system.ts";
 import type { View, ViewOptions } from "./types/app.ts";
 
 /**

@@ -5,6 +5,7 @@ import {
   isFailure,
   type Millis,
   type Offset,
+  sleep,
   type Timers,
 } from "@sordini/base";
 import {
@@ -14,7 +15,6 @@ import {
   type ReplyTo,
 } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
-import { delay } from "../delay.ts";
 import { metadataCatchUpMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { ControllerClient } from "./controller-client.ts";
 
@@ -120,7 +120,7 @@ export class MetadataSync {
       const waiters = [...this.#queued];
       const quorum = await client.describeQuorum(metadataCatchUpMsMax);
       if (isFailure<QuorumDescription>(quorum)) {
-        await delay(timers, reconnectDelayMsMin);
+        await sleep(timers, reconnectDelayMsMin);
         continue;
       }
       for (const waiter of waiters) {

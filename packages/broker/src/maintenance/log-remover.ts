@@ -3,8 +3,9 @@ import {
   type Epoch,
   type LogSink,
   type NodeId,
-  type PartitionKey,
   partitionKey,
+  type PartitionKey,
+  sleep,
   type Timers,
 } from "@sordini/base";
 import {
@@ -17,7 +18,6 @@ import {
 } from "@sordini/metadata";
 import { asStorageError, type LogId, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { delay } from "../delay.ts";
 import { assignmentOf } from "../replicas/change-role.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { prepareDiscard } from "../replicas/quarantine.ts";
@@ -174,7 +174,7 @@ export class LogRemover {
       const isVerified = state !== undefined && state.leader >= 0 && unverified.length === 0;
       if (isVerified && !isNeeded && preparedEpoch < (assignmentOf(state).recoveryEpoch ?? 0)) {
         if (await this.#prepareDeletion(id, state)) preparedEpoch = state.leaderEpoch;
-        else await delay(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
+        else await sleep(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
         continue;
       }
       if (state === undefined || isNeeded || isVerified) {
@@ -186,7 +186,7 @@ export class LogRemover {
         if (await otherReplicas.isIntact(member, state, sinceMs)) intact.add(member);
       }
       if (state.leader >= 0 && unverified.every((member) => intact.has(member))) continue;
-      await delay(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
+      await sleep(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
     }
   }
 

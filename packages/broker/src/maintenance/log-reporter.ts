@@ -4,6 +4,7 @@ import {
   type NodeId,
   numbersPerRequestMax,
   retryBackoffMs,
+  sleep,
   type Timers,
   type Uuid,
 } from "@sordini/base";
@@ -16,7 +17,6 @@ import {
 import { yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
-import { delay } from "../delay.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { LogRemover } from "./log-remover.ts";
@@ -92,7 +92,7 @@ export class LogReporter {
       if (error === null) continue;
       log.debug("Failed to report logs for an election; retrying", { reason: error.message });
       for (const partition of taken) this.update(partition);
-      await delay(timers, retryBackoffMs);
+      await sleep(timers, retryBackoffMs);
     }
     this.#isSending = false;
   }

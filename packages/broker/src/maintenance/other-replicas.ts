@@ -1,9 +1,16 @@
-import type { Clock, Epoch, Millis, NodeId, Offset, Timers } from "@sordini/base";
+import {
+  type Clock,
+  type Epoch,
+  type Millis,
+  type NodeId,
+  type Offset,
+  sleep,
+  type Timers,
+} from "@sordini/base";
 import { partitionOf, type PartitionState } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
 import type { PartitionLog, RangeCopy } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { delay } from "../delay.ts";
 import { slowRetryMs } from "../limits.ts";
 import type { Peers } from "../ports.ts";
 import type { ReadRangeRequest, RepairPeer } from "../repair-ports.ts";
@@ -72,7 +79,7 @@ export class OtherReplicas {
       this.#waits.delete(follower);
       return true;
     }
-    await delay(timers, slowRetryMs);
+    await sleep(timers, slowRetryMs);
     return false;
   }
 

@@ -6,6 +6,7 @@ import {
   isFailure,
   type Millis,
   type NodeId,
+  sleep,
   type TopicId,
 } from "@sordini/base";
 import {
@@ -470,9 +471,7 @@ export class PartitionManager {
     log.error("Failed to create a log", { partition: partition.name, ...error });
     partition.logError = error;
     this.#options.waits.onReplicaChanged(partition.ref);
-    partition.exclusively(
-      () => new Promise((resolve) => timers.after(slowRetryMs, () => resolve())),
-    );
+    partition.exclusively(() => sleep(timers, slowRetryMs));
   }
 
   /** Ends a replica. `state` is undefined if its topic has been deleted. */

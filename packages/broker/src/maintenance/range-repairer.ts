@@ -4,6 +4,7 @@ import {
   type Millis,
   type NodeId,
   type Offset,
+  sleep,
   type Timers,
 } from "@sordini/base";
 import type { EventSink } from "@sordini/model";
@@ -15,7 +16,6 @@ import {
   runWithin,
 } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { delay } from "../delay.ts";
 import type { ScrubCounts } from "../meter.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -87,7 +87,7 @@ export class RangeRepairer {
       } catch (error) {
         partition.failed(error);
       }
-      await delay(timers, pollDelayMs(clock.monotonicMs() - repair.sinceMs));
+      await sleep(timers, pollDelayMs(clock.monotonicMs() - repair.sinceMs));
     }
     this.#running.delete(log);
   }

@@ -1,5 +1,4 @@
-import { type Clock, type Timers, timeSliceMs } from "@sordini/base";
-import { delay } from "../delay.ts";
+import { type Clock, sleep, type Timers, timeSliceMs } from "@sordini/base";
 import type { QuotaAccount } from "./client-quotas.ts";
 import { requestOverheadMs, responseDelayMsMax } from "./policies.ts";
 
@@ -43,6 +42,6 @@ export class RequestTimer {
   /** Throttles a call that has no connection or stream of its own to pause. */
   async delayResponse(): Promise<void> {
     const delayMs = Math.min(this.#account.delayMs(), responseDelayMsMax);
-    if (delayMs > 0) await delay(this.#time.timers, delayMs);
+    if (delayMs > 0) await sleep(this.#time.timers, delayMs);
   }
 }

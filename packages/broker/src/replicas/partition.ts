@@ -1,4 +1,4 @@
-import { assert, type Failure, type Offset } from "@sordini/base";
+import { assert, type Failure, type Offset, sleep } from "@sordini/base";
 import { isInternalTopic, type PartitionRef, type TopicConfig } from "@sordini/metadata";
 import {
   type CleaningProgress,
@@ -14,7 +14,6 @@ import {
   asStorageError,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import { delay } from "../delay.ts";
 import { slowRetryMs } from "../limits.ts";
 import { type ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
@@ -210,7 +209,7 @@ export class Partition implements ReplicaView {
    */
   async awaitRepair(error: unknown): Promise<void> {
     if (!(error instanceof LogCorruptError) || this.log?.online !== true) throw error;
-    await delay(this.#host.producerState.timers, slowRetryMs);
+    await sleep(this.#host.producerState.timers, slowRetryMs);
   }
 
   /** Reports failed work on the log. Rethrows anything but a storage error, since that is a bug. */
@@ -285,7 +284,7 @@ export class Partition implements ReplicaView {
         // A log that has just gone offline must be handled now. Any other load will be retried.
         if (wasOnline && this.log?.online !== true) return;
         const { timers } = this.#host.producerState;
-        await delay(timers, slowRetryMs);
+        await sleep(timers, slowRetryMs);
       }
     });
     return false;

@@ -1,7 +1,13 @@
-import type { Epoch, LogSink, NodeId, Offset, Timers } from "@sordini/base";
+import {
+  type Epoch,
+  type LogSink,
+  type NodeId,
+  type Offset,
+  sleep,
+  type Timers,
+} from "@sordini/base";
 import { recordsAtRisk } from "@sordini/replication";
 import { FileError, type PartitionLog } from "@sordini/storage";
-import { delay } from "../delay.ts";
 import { slowRetryMs } from "../limits.ts";
 
 /** What a replica knows about the leader's log when it is about to discard records. */
@@ -45,7 +51,7 @@ export async function prepareDiscard(
     if (!(error instanceof FileError) || !log.online) throw error;
     const details = { ...fields, reason: error.message };
     host.log.error("Cannot quarantine records that the leader lacks; retrying", details);
-    await delay(host.timers, slowRetryMs);
+    await sleep(host.timers, slowRetryMs);
     return false;
   }
 }

@@ -1,4 +1,4 @@
-import { isFailure, type NodeId } from "@sordini/base";
+import { isFailure, type NodeId, sleep } from "@sordini/base";
 import type { InspectedCluster } from "@sordini/model/calls";
 import {
   type BrokerReport,
@@ -24,7 +24,6 @@ import {
   topicResource,
 } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
-import { delay } from "../delay.ts";
 import { controllerShortTimeoutMs, reconnectDelayMsMin, transactionOverdueMs } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { BrokerCore } from "./core.ts";
@@ -143,7 +142,7 @@ async function describeSettledQuorum(core: BrokerCore): Promise<QuorumDescriptio
       ({ lastContactMs }) => lastContactMs > elapsedMs && lastContactMs <= controllerSilentMsMax,
     );
     if (!isInDoubt) return quorum;
-    await delay(timers, pauseMs);
+    await sleep(timers, pauseMs);
   }
 }
 

@@ -6,13 +6,13 @@ import {
   type LogSink,
   RateLimitedLogger,
   type Rng,
+  sleep,
   type Timers,
 } from "@sordini/base";
 import type { TransactionMarker, TransactionVersion } from "@sordini/model";
 import { topicByName, type TopicPartition } from "@sordini/metadata";
 import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { delay } from "../delay.ts";
 import {
   entriesPerStepMax,
   internalTimeoutMs,
@@ -76,7 +76,7 @@ export class MarkerSender {
       if (clock.monotonicMs() - startedAtMs >= internalTimeoutMs) {
         this.#logStuck(transaction, target, failed);
       }
-      await delay(timers, backoff.next());
+      await sleep(timers, backoff.next());
     }
   }
 

@@ -8,6 +8,7 @@ import {
   quoted,
   type RateLimitedLogger,
   retryBackoffMs,
+  sleep,
   type Timers,
 } from "@sordini/base";
 import {
@@ -24,7 +25,6 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import { Conditions } from "../coordinator/conditions.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { CoordinatorPlan, ShardHandler, StateChange } from "../coordinator/state-machine.ts";
-import { delay } from "../delay.ts";
 import type { MarkerSender } from "./marker-sender.ts";
 import { ProducerSessions } from "./producer-sessions.ts";
 
@@ -159,7 +159,7 @@ export class TransactionShard implements ShardHandler<TransactionTypes> {
     while (!this.#isStopped) {
       const reply = await this.#shard.execute(command);
       if (reply === null || !isFailure(reply)) return;
-      await delay(timers, retryBackoffMs);
+      await sleep(timers, retryBackoffMs);
     }
   }
 }

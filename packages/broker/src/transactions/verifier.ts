@@ -5,6 +5,7 @@ import {
   isRetriable,
   type Millis,
   type Rng,
+  sleep,
   type Timers,
 } from "@sordini/base";
 import { partitionOf } from "@sordini/metadata";
@@ -12,7 +13,6 @@ import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { PendingCall } from "../coordinator/pending-call.ts";
-import { delay } from "../delay.ts";
 import { reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { TransactionVerifier, VerifyRequest } from "../transaction-ports.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
@@ -49,7 +49,7 @@ export class Verifier implements TransactionVerifier {
       const result = await this.#attempt(request, call.dueMs - clock.monotonicMs());
       if (result === null || !isTransient(result)) return call.respond(result);
       if (partitionOf(view.image, request.partition) === undefined) return call.respond(deleted);
-      await delay(timers, backoff.next());
+      await sleep(timers, backoff.next());
     }
   }
 

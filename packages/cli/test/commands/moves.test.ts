@@ -21,14 +21,14 @@ test("a dry run of balancing shows each move, its reason and its effect", async 
   const { stdout } = await run("cluster balance --dry-run", { startBalancing });
   expect(startBalancing.mock.calls).toEqual([[{ validateOnly: true }]]);
   expect(stdout.split("\n")).toEqual([
-    "TOPIC   PARTITION  FROM  TO     SIZE  REASON",
-    "orders          0  1     2   5.00 kB  broker 1 has too many replicas",
+    "TOPIC   PARTITION  FROM  TO  SIZE  REASON",
+    "orders          0  1     2   5 kB  broker 1 has too many replicas",
     "and 1 more move",
     "",
     "BROKER  REPLICAS  LEADERS  SIZE",
-    "     1  4 -> 2    1        20.0 kB -> 10.0 kB",
+    "     1  4 -> 2    1        20 kB -> 10 kB",
     "",
-    "2 moves planned, 10.0 kB to copy",
+    "2 moves planned, 10 kB to copy",
     "warning: There are too few racks.",
     "This was a dry run. Nothing was changed.",
     "",

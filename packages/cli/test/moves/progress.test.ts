@@ -28,7 +28,7 @@ function display(reports: readonly Partial<MoveProgress>[], { isTTY = false } = 
 }
 
 test("without a terminal, prints a plain line every five seconds and nothing at first", () => {
-  const line = "sordini: 3 moves left, 8.00 GB at 1.00 MB/s, about 2 h 13 min\n";
+  const line = "sordini: 3 moves left, 8 GB at 1 MB/s, about 2 h 13 min\n";
   expect(display([{}])).toBe("");
   expect(display(Array.from({ length: 7 }, () => ({})))).toBe(line + line);
 });
@@ -36,7 +36,7 @@ test("without a terminal, prints a plain line every five seconds and nothing at 
 test("the bar does not fall back when finished moves drop out of the total", () => {
   const later = { plannedCount: 1, bytesLeft: 2e9, bytesTotal: 2e9, timeLeftMs: null };
   expect(display([{}, later], { isTTY: true })).toBe(
-    "\r[#########---] 75% 1 move left, 2.00 GB at 1.00 MB/s\x1b[K",
+    "\r[#########---] 75% 1 move left, 2 GB at 1 MB/s\x1b[K",
   );
 });
 

@@ -238,7 +238,7 @@ describeConsole("the schema and security pages", { secure: true }, (fixture) => 
     await inspect(page, "quotas-set");
     const flags = `--default-user --client-id '${hostile}'`;
     expect(await submit(page)).toBe(`sordini quota set producer_byte_rate=1048576 ${flags}`);
-    await page.getByRole("cell", { name: "1 MiB/s" }).waitFor();
+    await page.getByRole("cell", { name: "1.05 MB/s" }).waitFor();
     await inspect(page, "quotas");
 
     const name = `default user, client id "${hostile}"`;

@@ -1,4 +1,5 @@
 import {
+  abbreviateDirectoryId,
   type Clock,
   type Endpoint,
   type ErrorName,
@@ -8,8 +9,8 @@ import {
   isSameEndpoint,
   type Millis,
   type NodeId,
-  abbreviateDirectoryId,
   quickRetryMs,
+  sleep,
   type Timers,
   unreachable,
 } from "@sordini/base";
@@ -89,7 +90,7 @@ export async function changeVoters(
     if (waitedMs >= retryLimitMsOf(refusal, options)) {
       return explain(refusal, options, { ...change, peer, waitedMs });
     }
-    await pause(timers, quickRetryMs);
+    await sleep(timers, quickRetryMs);
   }
 }
 
@@ -155,12 +156,6 @@ function attempt(
     return Promise.resolve({ outcome: "refused", refusal: rejoinRefusal });
   }
   return new Promise((resolve) => node.changeVoters(change, resolve));
-}
-
-function pause(timers: Timers, millis: Millis): Promise<void> {
-  return new Promise((resolve) => {
-    timers.after(millis, resolve);
-  });
 }
 
 function explain(

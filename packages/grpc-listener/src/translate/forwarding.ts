@@ -1,9 +1,10 @@
 import {
-  type ErrorName,
   errorCode,
   errorName,
-  type Failure,
+  type ErrorName,
   failure,
+  type Failure,
+  hasTooManyJsonValues,
   isFailure,
 } from "@sordini/base";
 import {
@@ -33,10 +34,12 @@ export function encodeCommand(command: ForwardedCommand): Uint8Array | Failure {
 
 /** Returns INVALID_REQUEST unless the bytes are a valid command. Never throws. */
 export function decodeCommand(bytes: Uint8Array): ForwardedCommand | Failure {
-  if (hasTooManyValues(bytes)) {
+  const text = new TextDecoder().decode(bytes);
+  // Parsing millions of tiny values would stall the controller, so they are counted first.
+  if (hasTooManyJsonValues(text, forwardedValuesMax)) {
     return failure("INVALID_REQUEST", "The command has too many entries; send several requests");
   }
-  const value = parseJson(bytes);
+  const value = parseJson(text);
   if (value === undefined) return failure("INVALID_REQUEST", "The command is not valid JSON");
   return parseForwardedCommand(value);
 }
@@ -57,7 +60,7 @@ export function encodeReply(reply: ForwardedReply): Uint8Array {
 
 /** Returns null if the bytes are not a reply to the command. */
 export function decodeReply(bytes: Uint8Array, { kind }: ForwardedCommand): ForwardedReply | null {
-  const reply = parseJson(bytes, (key, value) =>
+  const reply = parseJson(new TextDecoder().decode(bytes), (key, value) =>
     key === "error" ? errorName(value as number) : value,
   );
   if (typeof reply !== "object" || reply === null) return null;
@@ -73,26 +76,10 @@ function textLengthOf(value: unknown): number {
   return Object.values(value).reduce<number>((sum, each) => sum + textLengthOf(each), 0);
 }
 
-/** Parsing millions of tiny values would stall the controller, so they are counted first. */
-function hasTooManyValues(bytes: Uint8Array): boolean {
-  let count = 0;
-  let isInString = false;
-  for (let index = 0; index < bytes.length && count <= forwardedValuesMax; index++) {
-    const byte = bytes[index];
-    if (byte === backslash) index += 1;
-    else if (byte === quote) isInString = !isInString;
-    else if (isInString) continue;
-    else if (byte === comma || byte === openBracket || byte === openBrace) count += 1;
-  }
-  return count > forwardedValuesMax;
-}
-
-const [comma, openBracket, openBrace, quote, backslash] = Buffer.from(',[{"\\');
-
-/** Returns undefined if the bytes are not JSON. */
-function parseJson(bytes: Uint8Array, reviver?: (key: string, value: unknown) => unknown): unknown {
+/** Returns undefined if the text is not JSON. */
+function parseJson(text: string, reviver?: (key: string, value: unknown) => unknown): unknown {
   try {
-    return JSON.parse(new TextDecoder().decode(bytes), reviver);
+    return JSON.parse(text, reviver);
   } catch {
     return undefined;
   }

@@ -1,4 +1,4 @@
-import { errorCode, isFailure, quickRetryMs } from "@sordini/base";
+import { errorCode, isFailure, quickRetryMs, sleep } from "@sordini/base";
 import {
   mapInSlices,
   type MissingTopic,
@@ -60,7 +60,7 @@ export const metadata = handler({
 async function awaitBrokers({ broker, caller, timers, login }: Context): Promise<void> {
   for (let waitedMs = 0; waitedMs <= metadataCatchUpMsMax; waitedMs += quickRetryMs) {
     if (brokersOn(broker, caller.listener, { withFenced: login.isSdk }).length > 0) return;
-    await new Promise<void>((resolve) => timers.after(quickRetryMs, resolve));
+    await sleep(timers, quickRetryMs);
   }
   throw new ClosingError("This broker has no metadata yet");
 }

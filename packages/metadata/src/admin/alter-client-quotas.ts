@@ -6,6 +6,7 @@ import {
   quoted,
   quotedLengthMax,
 } from "@sordini/base";
+import { nullable } from "valibot";
 import { type AuditedChange } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
@@ -21,7 +22,7 @@ import {
   type QuotaEntityPart,
   type QuotaEntityType,
 } from "../quotas/entities.ts";
-import { boolean, list, nullable, struct, text } from "../shapes.ts";
+import { boolean, list, struct, text } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /** Sets or removes quotas of users, client ids and IP addresses (KIP-546). */

@@ -1,5 +1,6 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
 import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
+import { nullable, optional } from "valibot";
 import { type AuditedChange, auditedCluster, describeConfigPair } from "../audited-changes.ts";
 import { type Decision, type PermissionChecks, resourceOfConfig } from "../authorization.ts";
 import { effectiveListValue } from "../effective-configs.ts";
@@ -10,16 +11,7 @@ import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { checkGroupConfigs } from "../plan/group-configs.ts";
 import { completeUnblockedMoves } from "../plan/partition-updates.ts";
 import type { ConfigPair, ConfigResource } from "../records.ts";
-import {
-  boolean,
-  list,
-  nullable,
-  oneOf,
-  optional,
-  struct,
-  text,
-  type Validator,
-} from "../shapes.ts";
+import { boolean, list, oneOf, struct, text, type Schema } from "../command-schemas.ts";
 import { isInternalTopic } from "../topic-names.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
@@ -56,20 +48,23 @@ export interface ConfigFailure extends Failure {
 }
 
 /** Any type passes here, so that the planner can reject only the resource with an unknown type. */
-const resourceShape = struct<ConfigResource>({ type: text as Validator, name: text });
+const resourceSchema = struct<ConfigResource>({
+  type: text as unknown as Schema<ConfigResource["type"]>,
+  name: text,
+});
 
 export const alterConfigs: AdminCommandDefinition<AlterConfigs, AlterConfigsReply> = {
   fields: {
     changes: list(
       struct<ConfigChange>({
-        resource: resourceShape,
+        resource: resourceSchema,
         key: text,
         value: nullable(text),
         items: optional(oneOf("append", "subtract")),
       }),
       entriesPerRequestMax,
     ),
-    replaced: optional(list(resourceShape, entriesPerRequestMax)),
+    replaced: optional(list(resourceSchema, entriesPerRequestMax)),
     validateOnly: boolean,
   },
   authorize: authorizeAlterConfigs,

@@ -9,6 +9,7 @@ import {
   quoted,
   type Steps,
 } from "@sordini/base";
+import { nullable, optional } from "valibot";
 import type { AuditedChange } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import { type Image, topicByName } from "../image.ts";
@@ -19,7 +20,7 @@ import { type AssignmentChange, MoveBatch } from "../plan/move-batch.ts";
 import { cancelMove, startMove } from "../plan/moves.ts";
 import { targetReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
-import { boolean, int32, list, nullable, optional, struct, text } from "../shapes.ts";
+import { boolean, int32, list, struct, text } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 import type { TopicPartition } from "./elect-leaders.ts";
 

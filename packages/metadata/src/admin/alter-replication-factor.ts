@@ -15,7 +15,7 @@ import type { Plan, PlanContext } from "../plan/draft.ts";
 import { MoveBatch } from "../plan/move-batch.ts";
 import { minInSyncReplicas, startMove } from "../plan/moves.ts";
 import { targetReplicas } from "../reassignments.ts";
-import { boolean, int32, text } from "../shapes.ts";
+import { boolean, int32, text } from "../command-schemas.ts";
 import { unknownTopicName } from "../topic-names.ts";
 import type { ReassignmentResult } from "./alter-reassignments.ts";
 import type { AdminCommandDefinition } from "./definition.ts";

@@ -1,5 +1,6 @@
 import { type Failure, failure, quoted } from "@sordini/base";
 import { scramMechanisms } from "@sordini/model";
+import { nullable } from "valibot";
 import { type AuditedChange } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
@@ -13,7 +14,7 @@ import {
 } from "../plan/credentials.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
 import { credentialsOf, type ScramImage, unknownUser } from "../scram.ts";
-import { int32, list, nullable, struct, text } from "../shapes.ts";
+import { int32, list, struct, text } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /** Sets and removes SCRAM credentials (KIP-554). It never carries a password, salted or not. */
@@ -42,7 +43,7 @@ export interface AlteredUser {
 
 const credentialsPerRequestMax = userChangesPerRequestMax * scramMechanisms.length;
 
-const credentialShape = struct<NewCredential>({
+const credentialSchema = struct<NewCredential>({
   mechanism: text,
   salt: text,
   iterations: int32,
@@ -55,7 +56,7 @@ export const alterUsers: AdminCommandDefinition<AlterUsers, AlterUsersReply> = {
     changes: list(
       struct<UserChange>({
         user: text,
-        set: list(credentialShape, credentialsPerRequestMax),
+        set: list(credentialSchema, credentialsPerRequestMax),
         remove: nullable(list(text, credentialsPerRequestMax)),
       }),
       userChangesPerRequestMax,

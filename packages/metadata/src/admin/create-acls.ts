@@ -13,7 +13,7 @@ import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { aclsMax, aclsPerPrincipalAndPatternMax, aclTextPerPlanMax } from "../limits.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
-import { list, struct, text } from "../shapes.ts";
+import { list, struct, text } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /** Creates ACLs. The valid ones form one batch, so they all take effect at once (KAFKA-14214). */
@@ -28,7 +28,7 @@ export interface CreateAclsReply {
   readonly results: readonly (Failure | null)[];
 }
 
-const aclShape = struct<RequestedAcl>({
+const aclSchema = struct<RequestedAcl>({
   resourceType: text,
   resourceName: text,
   patternType: text,
@@ -39,7 +39,7 @@ const aclShape = struct<RequestedAcl>({
 });
 
 export const createAcls: AdminCommandDefinition<CreateAcls, CreateAclsReply> = {
-  fields: { acls: list(aclShape, entriesPerRequestMax) },
+  fields: { acls: list(aclSchema, entriesPerRequestMax) },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   audit: ({ acls }, reply) =>
     acls.map((acl, index) => ({ ...auditedAcl(acl), result: reply?.results[index] })),

@@ -17,11 +17,11 @@ import {
 } from "../plan/assignments.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { targetReplicas } from "../reassignments.ts";
-import { boolean, int32, list, struct, text } from "../shapes.ts";
+import { boolean, int32, list, struct, text } from "../command-schemas.ts";
 import { unknownTopicName } from "../topic-names.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 import {
-  assignmentsShape,
+  assignmentsSchema,
   eachTopic,
   isAtLeastOne,
   type NamedFailure,
@@ -58,7 +58,7 @@ export interface ExpandedTopic {
 export const createPartitions: AdminCommandDefinition<CreatePartitions, CreatePartitionsReply> = {
   fields: {
     topics: list(
-      struct({ name: text, count: int32, assignments: assignmentsShape }),
+      struct({ name: text, count: int32, assignments: assignmentsSchema }),
       entriesPerRequestMax,
     ),
     validateOnly: boolean,

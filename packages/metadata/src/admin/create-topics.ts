@@ -9,6 +9,7 @@ import {
   type TopicId,
 } from "@sordini/base";
 import { isDiscarded, storedValue } from "@sordini/configs";
+import { nullable } from "valibot";
 import { type AuditedChange, describeConfigPair } from "../audited-changes.ts";
 import { clusterResource, topicResource } from "../authorization.ts";
 import { serverConfigValue } from "../effective-configs.ts";
@@ -23,11 +24,11 @@ import {
 import { checkCompactionLags, checkPairs } from "../plan/configs.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import type { ConfigPair } from "../records.ts";
-import { boolean, int32, list, nullable, struct, text } from "../shapes.ts";
+import { boolean, int32, list, struct, text } from "../command-schemas.ts";
 import { checkNameCollision, checkTopicName, isInternalTopic } from "../topic-names.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 import {
-  assignmentsShape,
+  assignmentsSchema,
   eachTopic,
   isAtLeastOne,
   type NamedFailure,
@@ -73,7 +74,7 @@ export const createTopics: AdminCommandDefinition<CreateTopics, CreateTopicsRepl
         name: text,
         partitions: int32,
         replicationFactor: int32,
-        assignments: assignmentsShape,
+        assignments: assignmentsSchema,
         configs: list(struct({ key: text, value: nullable(text) }), entriesPerRequestMax),
       }),
       entriesPerRequestMax,

@@ -2,7 +2,7 @@ import type { AuditedChange } from "../audited-changes.ts";
 import type { Decision, PermissionChecks } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import type { PlanContext, PlanResult } from "../plan/draft.ts";
-import type { Fields } from "../shapes.ts";
+import type { Fields } from "../command-schemas.ts";
 
 /** Everything that brokers and controllers need to know about one admin command (docs/adr/0034). */
 export interface AdminCommandDefinition<Command, Reply> {

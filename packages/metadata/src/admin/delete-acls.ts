@@ -6,6 +6,7 @@ import {
   itemsPerTickMax,
   type Steps,
 } from "@sordini/base";
+import { nullable } from "valibot";
 import { type Acl, textLengthOf } from "../acls/acl.ts";
 import { type AclEntry, type AclIndex, hasAcl, sortedAcls } from "../acls/acl-index.ts";
 import { type AclFilter, candidatesFor, checkAclFilter, selects } from "../acls/filter.ts";
@@ -14,7 +15,7 @@ import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { aclsExaminedPerPlanMax, aclTextPerPlanMax } from "../limits.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
-import { list, nullable, struct, text } from "../shapes.ts";
+import { list, struct, text } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /** Deletes the ACLs that any of the filters selects, in one batch. */
@@ -33,7 +34,7 @@ export interface DeletedAcls {
   readonly acls: readonly Acl[];
 }
 
-const filterShape = struct<AclFilter>({
+const filterSchema = struct<AclFilter>({
   resourceType: text,
   resourceName: nullable(text),
   patternType: text,
@@ -44,7 +45,7 @@ const filterShape = struct<AclFilter>({
 });
 
 export const deleteAcls: AdminCommandDefinition<DeleteAcls, DeleteAclsReply> = {
-  fields: { filters: list(filterShape, entriesPerRequestMax) },
+  fields: { filters: list(filterSchema, entriesPerRequestMax) },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   audit: auditDeleteAcls,
   plan: planDeleteAcls,

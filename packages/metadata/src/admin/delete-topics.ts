@@ -10,7 +10,7 @@ import {
 import { type Image, topicById, topicByName, type TopicImage } from "../image.ts";
 import { partitionsPerPlanMax } from "../limits.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
-import { list, text } from "../shapes.ts";
+import { list, text } from "../command-schemas.ts";
 import { unknownTopicName } from "../topic-names.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 

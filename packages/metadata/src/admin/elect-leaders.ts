@@ -7,6 +7,7 @@ import {
   quoted,
   type Steps,
 } from "@sordini/base";
+import { nullable } from "valibot";
 import { type AuditedChange, auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import {
@@ -32,7 +33,7 @@ import { checkOnlyEmptyLogs, forcedElection } from "../plan/log-elections.ts";
 import { type PartitionChange, updatePartition } from "../plan/partition-updates.ts";
 import type { BrokerMode, PartitionState } from "../records.ts";
 import { topicWithId } from "../replay-partitions.ts";
-import { int32, list, nullable, oneOf, struct, text } from "../shapes.ts";
+import { int32, list, oneOf, struct, text } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 export interface ElectLeaders {

@@ -1,10 +1,11 @@
 import type { Failure } from "@sordini/base";
+import { optional } from "valibot";
 import { auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
 import { checkMetadataVersion, raiseMetadataVersion } from "../plan/features.ts";
-import { boolean, optional, uint32 } from "../shapes.ts";
+import { boolean, uint32 } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /** Raises `metadata.version` after all nodes are upgraded, enabling the records of that level. */

@@ -4,7 +4,7 @@ import { clusterResource } from "../authorization.ts";
 import { type Image, isBalancing } from "../image.ts";
 import { checkReassignmentLevel } from "../metadata-version.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
-import { boolean } from "../shapes.ts";
+import { boolean } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /**

@@ -11,7 +11,7 @@ import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { applyBrokerMode } from "../plan/leadership.ts";
 import { targetReplicas } from "../reassignments.ts";
 import type { BrokerMode } from "../records.ts";
-import { boolean, int32, oneOf } from "../shapes.ts";
+import { boolean, int32, oneOf } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /** Sets the mode of a registered broker, which may be down, and moves leadership accordingly. */

@@ -2,7 +2,7 @@ import { entriesPerRequestMax, type Failure, failure, numbersPerRequestMax } fro
 import { type Decision, splitItems } from "../authorization.ts";
 import { partitionsPerPlanMax } from "../limits.ts";
 import type { ReplicaAssignment } from "../plan/assignments.ts";
-import { int32, list, struct } from "../shapes.ts";
+import { int32, list, struct } from "../command-schemas.ts";
 import { quotedTopic } from "../topic-names.ts";
 
 // This file holds what CreateTopics and CreatePartitions have in common.
@@ -12,7 +12,7 @@ export interface NamedFailure extends Failure {
   readonly name: string;
 }
 
-export const assignmentsShape = list(
+export const assignmentsSchema = list(
   struct<ReplicaAssignment>({ partition: int32, replicas: list(int32, numbersPerRequestMax) }),
   entriesPerRequestMax,
 );

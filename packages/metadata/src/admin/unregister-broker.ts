@@ -6,7 +6,7 @@ import { comparesLogs } from "../metadata-version.ts";
 import { formatPartitions, notRegistered, partitionsDependingOn } from "../plan/brokers.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { endProcess, removeFromIsrs } from "../plan/leadership.ts";
-import { int32 } from "../shapes.ts";
+import { int32 } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
 /** Removes a fenced broker permanently. Its replicas stay assigned to its id. */

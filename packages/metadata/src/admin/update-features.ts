@@ -1,11 +1,12 @@
 import { type Failure, failure } from "@sordini/base";
+import { optional } from "valibot";
 import { type AuditedChange, auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { metadataVersionOf, transactionsLevel } from "../metadata-version.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
 import { checkMetadataVersion, raiseMetadataVersion } from "../plan/features.ts";
-import { boolean, int32, optional, struct } from "../shapes.ts";
+import { boolean, int32, struct } from "../command-schemas.ts";
 import {
   newestTransactionVersion,
   transactionVersionOf,

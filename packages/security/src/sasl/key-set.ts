@@ -1,5 +1,5 @@
 import { createReadStream } from "node:fs";
-import type { Clock, LogSink, Timers } from "@sordini/base";
+import { type Clock, type LogSink, sleep, type Timers } from "@sordini/base";
 import { createLocalJWKSet, errors, type JSONWebKeySet, type JWTVerifyGetKey } from "jose";
 import { keySetBytesMax, keySetReloadIntervalMsMin, keySetTimeoutMs } from "./limits.ts";
 import { type KeySetSettings, SaslConfigError } from "./settings.ts";
@@ -43,7 +43,7 @@ export class KeySet {
           );
         }
       }
-      await new Promise<void>((resolve) => ports.timers.after(delayMs, resolve));
+      await sleep(ports.timers, delayMs);
     }
   }
 

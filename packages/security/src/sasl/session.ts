@@ -6,6 +6,7 @@ import {
   failure,
   type Millis,
   quoted,
+  sleep,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -266,7 +267,7 @@ export class ServerSession implements SaslSession {
     this.#audit("failure", { user, detail });
     this.#revoke();
     const delayMs = startMs + failureDelayMs - clock.monotonicMs();
-    if (delayMs > 0) await new Promise<void>((resolve) => timers.after(delayMs, resolve));
+    if (delayMs > 0) await sleep(timers, delayMs);
     const error = failure("SASL_AUTHENTICATION_FAILED", `Authentication failed: ${reason}`);
     if (errorChallenge === undefined || this.#state.kind === "ended") {
       this.#end();

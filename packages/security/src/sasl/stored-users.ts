@@ -1,4 +1,4 @@
-import type { Timers } from "@sordini/base";
+import { sleep, type Timers } from "@sordini/base";
 import {
   type ScramCredential,
   scramIterationsMin,
@@ -25,7 +25,7 @@ export const usersNotLoaded: Unavailable = {
 /** Waits briefly for the users to be loaded, and returns whether they are. */
 export async function awaitUsers(users: ScramUsers, timers: Timers): Promise<boolean> {
   for (let waitedMs = 0; !users.isLoaded && waitedMs < usersWaitMsMax; waitedMs += usersPollMs) {
-    await new Promise<void>((resolve) => timers.after(usersPollMs, resolve));
+    await sleep(timers, usersPollMs);
   }
   return users.isLoaded;
 }

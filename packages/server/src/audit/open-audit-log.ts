@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
 import type { LogSink } from "@sordini/base";
 import { type AuditSink, disabledAudit } from "@sordini/model";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";
 import { LineOutput } from "../ports/line-output.ts";
-import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
 import { AuditLog, type AuditOutput, queuedBytesMax } from "./audit-log.ts";
 import { RotatingFile } from "./rotating-file.ts";

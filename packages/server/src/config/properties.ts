@@ -1,4 +1,5 @@
 import { trimValue } from "@sordini/configs";
+import { Properties } from "properties-file/parser";
 
 /** One `key=value`, from a properties file, the environment or the command line. */
 export interface Property {
@@ -25,26 +26,23 @@ export function parseProperties(text: string, file: string): Property[] {
   if (text.includes("\0")) {
     throw new PropertiesError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
   }
-  const properties: Property[] = [];
-  const lines = text
-    .replace(/^\uFEFF/, "")
-    .split(/\r\n|\n|\r/)
-    .map((line) => line.replace(/^[ \t\f]+/, ""));
-  for (let index = 0; index < lines.length; index++) {
-    const source = `${file}:${index + 1}`;
-    let line = lines[index] as string;
-    if (line.startsWith("#") || line.startsWith("!")) continue;
-    while (endsWithOddBackslashes(line)) {
-      index++;
-      line = line.slice(0, -1) + (lines[index] ?? "");
-    }
-    if (line === "") continue;
-    const { rawKey, rawValue } = splitLine(line);
-    const value = trimValue(unescape(rawValue, source));
-    properties.push({ key: unescape(rawKey, source), value, origin: "file", source });
+  try {
+    return new Properties(text).getProperties().map(({ key, value, startingLineNumber }) => ({
+      key,
+      value: trimValue(value),
+      origin: "file",
+      source: `${file}:${startingLineNumber}`,
+    }));
+  } catch {
+    // The parser fails only on this escape. Its error has no line, and may quote part of a secret.
+    const index = text.split(/\r\n|\n|\r/).findIndex((line) => invalidEscape.test(line));
+    const source = index < 0 ? file : `${file}:${index + 1}`;
+    throw new PropertiesError(`${source}: \\u needs four hex digits`);
   }
-  return properties;
 }
+
+/** Matches a line that is not a comment, and in which `\u` is not followed by four hex digits. */
+const invalidEscape = /^(?!\s*[#!])(?:[^\\]|\\.)*?\\u(?![\da-fA-F]{4})/;
 
 /**
  * Returns the text of a properties file that `parseProperties` and Java read as these settings.
@@ -61,24 +59,4 @@ function escape(text: string): string {
   return text
     .replaceAll("\\", "\\\\")
     .replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
-}
-
-function endsWithOddBackslashes(line: string): boolean {
-  const backslashes = /\\*$/.exec(line)?.[0].length ?? 0;
-  return backslashes % 2 === 1;
-}
-
-function splitLine(line: string): { rawKey: string; rawValue: string } {
-  const match = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*(.*)$/s.exec(line);
-  return { rawKey: match?.[1] ?? line, rawValue: match?.[2] ?? "" };
-}
-
-const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", f: "\f" };
-
-function unescape(text: string, source: string): string {
-  return text.replace(/\\(u[0-9a-fA-F]{4}|.)/gs, (_, escaped: string) => {
-    if (escaped === "u") throw new PropertiesError(`${source}: \\u needs four hex digits`);
-    if (escaped.length === 5) return String.fromCharCode(Number.parseInt(escaped.slice(1), 16));
-    return escapes[escaped] ?? escaped;
-  });
 }

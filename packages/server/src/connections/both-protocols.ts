@@ -1,7 +1,7 @@
 import type { Duplex } from "node:stream";
 import { RateLimitedLogger, type Timer } from "@sordini/base";
 import type { GrpcServer } from "@sordini/grpc-listener";
-import { systemTimers } from "../ports/time.ts";
+import { systemTimers } from "@sordini/platform/system";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
 import type { ConnectionEvents, RegisteredConnection } from "./connection-registry.ts";
 import { detectProtocol } from "./detect-protocol.ts";

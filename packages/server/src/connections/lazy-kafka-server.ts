@@ -2,8 +2,8 @@ import { type Budget, quickRetryMs } from "@sordini/base";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { BrokerApi, ControllerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { scheduleCompileCacheFlush } from "../flush-compile-cache.ts";
-import { systemClock, systemTimers } from "../ports/time.ts";
 import { metadataWaitMsMax } from "./limits.ts";
 
 type KafkaOptions = Omit<KafkaServerOptions, "budgets" | "clock" | "timers"> & {

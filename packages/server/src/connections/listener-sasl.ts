@@ -15,11 +15,11 @@ import type {
   SaslListenerPorts,
   SaslSettings,
 } from "@sordini/security/sasl";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { httpListenerName } from "../config/http.ts";
 import { isMigratingToTls, isStrict, servesNodes } from "../config/listener-security.ts";
 import { isLoopback } from "../config/machine.ts";
 import type { ServerConfig } from "../config/server-config.ts";
-import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
 import { limitLogIntervalMs } from "./limits.ts";

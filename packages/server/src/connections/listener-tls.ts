@@ -2,6 +2,7 @@ import type { LogSink, Millis } from "@sordini/base";
 import { usesTls } from "@sordini/model";
 import type { ScopedSettings } from "@sordini/configs";
 import type * as Tls from "@sordini/security/tls";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { javaSystemProperty } from "../config/environment.ts";
 import { httpListenerName } from "../config/http.ts";
 import {
@@ -12,7 +13,6 @@ import {
 } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { ConfigWarnings } from "../config-warnings.ts";
-import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
 
 interface AdvertisedHost {

@@ -1,6 +1,6 @@
 import { type LogSink, type Millis, RateLimitedLogger, type Timer } from "@sordini/base";
+import { systemTimers } from "@sordini/platform/system";
 import { scaledToLimit } from "../memory-limit.ts";
-import { systemTimers } from "../ports/time.ts";
 import {
   authenticationMsMax,
   limitLogIntervalMs,

@@ -2,7 +2,7 @@ import type { Duplex } from "node:stream";
 import { FairScheduler, type LogSink, RateLimitedLogger, withoutPort } from "@sordini/base";
 import type { AuditSink } from "@sordini/model";
 import type { TlsFailure, TlsServer } from "@sordini/security/tls";
-import { systemClock, systemTimers } from "../ports/time.ts";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
 import { handshakesPerTickMax, limitLogIntervalMs } from "./limits.ts";
 import { refusePlaintext } from "./wrong-transport.ts";

@@ -3,10 +3,10 @@ import type { AuditSink } from "@sordini/model";
 import { AclAuthorizer, type Caller, CredentialStore } from "@sordini/broker";
 import { type AclOperation, clusterResource } from "@sordini/metadata";
 import type { ServerSession } from "@sordini/security/sasl";
+import { systemTimers } from "@sordini/platform/system";
 import { type HttpAuthentication, httpListenerName } from "../config/http.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { ListenerSasl } from "../connections/listener-sasl.ts";
-import { systemTimers } from "../ports/time.ts";
 import type { HttpRequest } from "./http-server.ts";
 import {
   type Credentials,

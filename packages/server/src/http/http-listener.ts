@@ -1,5 +1,6 @@
 import type { LogSink } from "@sordini/base";
 import type { AuditSink } from "@sordini/model";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import {
   type HttpConfig,
   type HttpEndpoint,
@@ -14,7 +15,6 @@ import { idleMsMaxOf } from "../connections/listener-context.ts";
 import { ListenerTls } from "../connections/listener-tls.ts";
 import { PendingConnections } from "../connections/pending-connections.ts";
 import { serveTls } from "../connections/serve-tls.ts";
-import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
 import { Access } from "./access.ts";
 import type { Apps } from "./apps/apps.ts";

@@ -10,7 +10,7 @@ import type {
   TrafficSource,
 } from "@sordini/broker";
 import type { ClientQuotaKey, Image, MetadataDelta, PartitionDelta } from "@sordini/metadata";
-import { systemClock } from "../ports/time.ts";
+import { systemClock } from "@sordini/platform/system";
 import { type MetricName, metrics } from "./definitions.ts";
 import { family, type Labels, labelsOf, type Lines, single } from "./text.ts";
 

@@ -2,7 +2,7 @@ import { type LogSink, RateLimitedLogger, rejectionLogIntervalMs } from "@sordin
 import type { AuditSink } from "@sordini/model";
 import type { PeerCheck } from "@sordini/grpc-listener";
 import { checkCallingNode, type NodePolicy, principalOf } from "@sordini/security";
-import { systemClock } from "../ports/time.ts";
+import { systemClock } from "@sordini/platform/system";
 
 /** Where refused calls are reported. */
 export interface RefusalSinks {

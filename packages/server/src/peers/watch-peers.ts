@@ -1,8 +1,8 @@
 import type { LogSink, Uuid } from "@sordini/base";
 import { type NodeAddress, type NodeRole, probeTrust } from "@sordini/grpc-listener";
 import { brokersOf, type Image, isLive } from "@sordini/metadata";
+import { systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";
-import { systemTimers } from "../ports/time.ts";
 import type { OpenNodeSecurity } from "./node-security.ts";
 import { PeerAcceptance, type PeerAcceptanceOptions } from "./peer-acceptance.ts";
 

@@ -7,12 +7,12 @@ import { createBudgets, GrpcServer, nodeHandlers } from "@sordini/grpc-listener"
 import { nodeService } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { systemClock } from "@sordini/platform/system";
 import { Acceptor, type Serve } from "../../src/connections/acceptor.ts";
 import { type ClientServers, serveBothProtocols } from "../../src/connections/both-protocols.ts";
 import { ConnectionQuota } from "../../src/connections/connection-quota.ts";
 import { ConnectionRegistry } from "../../src/connections/connection-registry.ts";
 import { LazyKafkaServer } from "../../src/connections/lazy-kafka-server.ts";
-import { systemClock } from "../../src/ports/time.ts";
 import { admitted, admittingAll } from "./admissions.ts";
 
 const ignore = (): void => undefined;

@@ -4,9 +4,9 @@ import { GrpcServer } from "@sordini/grpc-listener";
 import { CallError, connectionService, type Origin, openChannel } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { systemTimers } from "@sordini/platform/system";
 import { DelegatedConnection } from "../../src/delegation/delegated-connection.ts";
 import { SharedChannels } from "../../src/delegation/shared-channels.ts";
-import { systemTimers } from "../../src/ports/time.ts";
 
 /** Serves `server` on a port, and returns a function that calls it on behalf of a principal. */
 async function serve(server: GrpcServer) {

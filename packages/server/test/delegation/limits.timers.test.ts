@@ -1,10 +1,10 @@
 import { assert } from "@sordini/base";
 import { CallError } from "@sordini/rpc";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { systemTimers } from "@sordini/platform/system";
 import { ClientCache } from "../../src/delegation/client-cache.ts";
 import * as limits from "../../src/delegation/limits.ts";
 import { SharedChannels } from "../../src/delegation/shared-channels.ts";
-import { systemTimers } from "../../src/ports/time.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -24,13 +24,13 @@ import {
 } from "@sordini/metadata";
 import { scramCredentialOf } from "@sordini/security/sasl-client";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { systemClock } from "@sordini/platform/system";
 import type { HttpConfig } from "../../src/config/http.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { pendingPollMs } from "../../src/connections/limits.ts";
 import { Users } from "../../src/http/apps/users.ts";
 import { HttpListener } from "../../src/http/http-listener.ts";
 import * as limits from "../../src/http/limits.ts";
-import { systemClock } from "../../src/ports/time.ts";
 import { ca, clientCertificate, nodeCertificate, storesIn } from "../peers/test-cluster.ts";
 import { get, open } from "./support.ts";
 

@@ -14,6 +14,7 @@ import type { AuditEvent } from "@sordini/model";
 import { emptyImage } from "@sordini/metadata";
 import { type Handler, Hono } from "hono";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { systemTimers } from "@sordini/platform/system";
 import type { HttpConfig } from "../../src/config/http.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import type { AcceptedConnection } from "../../src/connections/acceptor.ts";
@@ -21,7 +22,6 @@ import { authenticationMsMax } from "../../src/connections/limits.ts";
 import { HttpListener } from "../../src/http/http-listener.ts";
 import { type HttpEnv, serveHttp } from "../../src/http/http-server.ts";
 import * as limits from "../../src/http/limits.ts";
-import { systemTimers } from "../../src/ports/time.ts";
 import {
   ca,
   clientCertificate,

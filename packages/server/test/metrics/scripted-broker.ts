@@ -10,10 +10,10 @@ import {
   type PartitionState,
   replayAll,
 } from "@sordini/metadata";
+import { systemTimers } from "@sordini/platform/system";
 import { BrokerMetrics } from "../../src/metrics/broker-metrics.ts";
 import { Recorder } from "../../src/metrics/recorder.ts";
 import type { Lines } from "../../src/metrics/text.ts";
-import { systemTimers } from "../../src/ports/time.ts";
 import { Samples } from "./samples.ts";
 
 export const highWatermark: Offset = 100;

@@ -2,10 +2,10 @@ import { statisticsStepsPerTickMax } from "@sordini/broker";
 import { deltaBetween, emptyImage, type Image } from "@sordini/metadata";
 import type { Files } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { systemTimers } from "@sordini/platform/system";
 import { DiskSpaceReader } from "../../src/metrics/disk-space.ts";
 import { diskSpaceWaitMsMax, sliceLengthMax } from "../../src/metrics/limits.ts";
 import { inSlices, labelsOf } from "../../src/metrics/text.ts";
-import { systemTimers } from "../../src/ports/time.ts";
 import { imageOf, reportOf, ScriptedBroker } from "./scripted-broker.ts";
 
 const manager = "kafka_server_replicamanager";

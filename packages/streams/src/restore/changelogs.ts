@@ -1,4 +1,4 @@
-import type { Clock, Timers } from "@sordini/base";
+import { abortable, type Clock, sleep, type Timers } from "@sordini/base";
 import {
   type Admin,
   type ClientApi,
@@ -9,7 +9,7 @@ import {
 } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
-import { abortable, backoffMs, isRetriable, sleep } from "../waiting.ts";
+import { backoffMs, isRetriable } from "../waiting.ts";
 
 /** The state of one changelog partition. */
 export interface Changelog {
@@ -91,7 +91,7 @@ export class Changelogs {
         if (nowMs - unknownSinceMs >= topicTimeoutMs) throw deletedError(target.topic, error);
         logger?.debug({ ...target, err: error }, "Retrying a request for a changelog");
       }
-      await sleep({ timers, signal }, backoffMs(attempt, retryDelayMs));
+      await sleep(timers, backoffMs(attempt, retryDelayMs), signal);
     }
   }
 

@@ -1,4 +1,4 @@
-import { assert, type Timer } from "@sordini/base";
+import { abortable, assert, type Timer } from "@sordini/base";
 import type { TopicPartition } from "@sordini/client";
 import type { LocalStateOptions } from "../contracts/local-state.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
@@ -9,7 +9,6 @@ import {
   type StorePartition,
 } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
-import { abortable } from "../waiting.ts";
 import type { ChangelogReader, Follower, Priority } from "./changelog-reader.ts";
 import { type Changelog, type Changelogs, deletedError } from "./changelogs.ts";
 import { CopyWriter } from "./copy-writer.ts";

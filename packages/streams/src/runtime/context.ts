@@ -1,6 +1,6 @@
-import type { Clock, Rng, Timers } from "@sordini/base";
+import { type Clock, type Rng, sleep, type Timers } from "@sordini/base";
 import type { ClientLogger } from "@sordini/client";
-import { backoffMs, sleep, type Waiter } from "../waiting.ts";
+import { backoffMs, type Waiter } from "../waiting.ts";
 import { retryDelayMs } from "./limits.ts";
 
 /** What all parts of one instance share. */
@@ -20,14 +20,14 @@ export interface InstanceContext {
 /** Sleeps before retry number `attempt`, counted from 1. The delay doubles, and has jitter. */
 export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number): Promise<void> {
   const delayMs = backoffMs(attempt, retryDelayMs);
-  return sleep(context, delayMs * (0.75 + context.rng.uint32() / 2 ** 34));
+  return sleep(context.timers, delayMs * (0.75 + context.rng.uint32() / 2 ** 34), context.signal);
 }
 
 /** Calls `action` with a pause of `intervalMs` before each call. An error stops the instance. */
 export function repeat(context: InstanceContext, intervalMs: number, action: () => unknown): void {
   const run = async (): Promise<void> => {
     for (;;) {
-      await sleep(context, intervalMs);
+      await sleep(context.timers, intervalMs, context.signal);
       if (context.signal.aborted) return;
       await action();
     }

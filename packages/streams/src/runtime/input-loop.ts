@@ -1,4 +1,4 @@
-import { quickRetryMs } from "@sordini/base";
+import { quickRetryMs, sleep, within } from "@sordini/base";
 import {
   type Consumer,
   type OutOfRangePolicy,
@@ -8,7 +8,6 @@ import {
 } from "@sordini/client";
 import type { SourceNode } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
-import { resolvesWithin, sleep } from "../waiting.ts";
 import type { ActiveTask } from "./active-task.ts";
 import type { InstanceContext } from "./context.ts";
 import { consumerError, lostRecordsError } from "./failures.ts";
@@ -45,7 +44,7 @@ export class InputLoop {
     this.#run().catch((error: unknown) => fail(consumerError(app, error)));
     // No hook is called for a member that gets no partitions.
     while (this.#options.consumer.member === undefined && !signal.aborted) {
-      await sleep(this.#context, quickRetryMs);
+      await sleep(this.#context.timers, quickRetryMs, this.#context.signal);
     }
   }
 
@@ -119,7 +118,7 @@ export class InputLoop {
     while (task.isOwned && this.#isFull(task, topic)) {
       const waitMs = Math.ceil(untilMs - clock.monotonicMs());
       if (waitMs <= 0 || !scheduler.isReady(task)) return task.pause(topic);
-      await resolvesWithin(timers, scheduler.nextSlice(), waitMs);
+      await within({ timers }, scheduler.nextSlice(), waitMs);
     }
   }
 

@@ -1,44 +1,40 @@
 import { nearestNames, quoted } from "@sordini/base";
 import type { ClientLogger, LogMethod } from "@sordini/client";
+import * as v from "valibot";
 import { invalidOption } from "../errors.ts";
 import { formatValue } from "../operators/checks.ts";
 import { parseAdvertised } from "../queries/address.ts";
 import type { StartOptions, ViewOptions } from "../types/app.ts";
 
-interface Rule {
-  /** Completes the sentence "The option must be ...". */
-  readonly expected: string;
-  readonly accepts: (value: unknown) => boolean;
-  /** The rules for the fields of an object. */
-  readonly fields?: Rules;
-}
+// The message of each schema completes the sentence "The option must be ...".
 
-type Rules = Readonly<Record<string, Rule>>;
+const text = v.message(v.pipe(v.string(), v.nonEmpty()), "a string that is not empty");
 
-const text: Rule = {
-  expected: "a string that is not empty",
-  accepts: (value) => typeof value === "string" && value !== "",
+const sharedFields = {
+  stateDir: text,
+  cacheBytes: integer(0),
+  onRestore: v.function("a function"),
+  logger: whole(
+    v.object({ debug: v.function(), info: v.function(), warn: v.function() }),
+    "an object with debug, info and warn methods",
+  ),
 };
 
-const startRules: Readonly<Record<keyof StartOptions, Rule>> = {
-  stateDir: text,
+const startSchema = object<keyof StartOptions>({
+  ...sharedFields,
   from: oneOf(["earliest", "latest"]),
   commitIntervalMs: integer(1),
-  standby: oneOf([true, false]),
-  cacheBytes: integer(0),
+  standby: v.boolean("one of true, false"),
   replicationFactor: integer(1, 32_767),
   idleMs: integer(0),
-  deadLetter: {
-    expected: "a topic name or { name }",
-    accepts: (value) => text.accepts(isObject(value) ? value.name : value),
-  },
+  deadLetter: whole(v.union([text, v.object({ name: text })]), "a topic name or { name }"),
   queries: object({
     host: text,
     port: integer(0, 65_535),
-    advertised: {
-      expected: "the host:port at which other instances reach this one",
-      accepts: (value) => typeof value === "string" && parseAdvertised(value) !== null,
-    },
+    advertised: v.custom(
+      (value) => typeof value === "string" && parseAdvertised(value) !== null,
+      "the host:port at which other instances reach this one",
+    ),
     timeoutMs: integer(1, 2 ** 31 - 1),
   }),
   producer: object({
@@ -46,21 +42,12 @@ const startRules: Readonly<Record<keyof StartOptions, Rule>> = {
     batchBytes: integer(1, 32 << 20),
     bufferBytes: integer(1),
   }),
-  onRestore: { expected: "a function", accepts: (value) => typeof value === "function" },
-  logger: {
-    expected: "an object with debug, info and warn methods",
-    accepts: (value) =>
-      isObject(value) && ["debug", "info", "warn"].every((key) => typeof value[key] === "function"),
-  },
-};
+});
 
-const viewRules: Readonly<Record<keyof ViewOptions, Rule>> = {
-  stateDir: startRules.stateDir,
-  cacheBytes: startRules.cacheBytes,
-  signal: { expected: "an AbortSignal", accepts: (value) => value instanceof AbortSignal },
-  onRestore: startRules.onRestore,
-  logger: startRules.logger,
-};
+const viewSchema = object<keyof ViewOptions>({
+  ...sharedFields,
+  signal: v.instance(AbortSignal, "an AbortSignal"),
+});
 
 /** Throws INVALID_OPTION for an option that is missing, unknown or invalid. */
 export function checkStartArguments(client: unknown, options: StartOptions): void {
@@ -72,7 +59,7 @@ export function checkStartArguments(client: unknown, options: StartOptions): voi
   if (!isObject(options) || options.stateDir === undefined) {
     throw invalidOption('stateDir is required. Example: start(client, { stateDir: "state" })');
   }
-  checkFields(options, startRules, "");
+  checkFields(options, startSchema);
 }
 
 export function checkViewArguments(client: unknown, options: ViewOptions): void {
@@ -81,13 +68,13 @@ export function checkViewArguments(client: unknown, options: ViewOptions): void 
   }
   if (!isObject(options))
     throw invalidOption(`The options must be an object, got ${formatValue(options)}`);
-  checkFields(options, viewRules, "");
+  checkFields(options, viewSchema);
 }
 
 export function checkCloseOptions(options: unknown): void {
   if (!isObject(options))
     throw invalidOption(`close takes { timeoutMs }, got ${formatValue(options)}`);
-  checkFields(options, { timeoutMs: integer(0) }, "");
+  checkFields(options, object({ timeoutMs: integer(0) }));
 }
 
 /** Wraps a logger so that it cannot stop the app, as the client does with its own. */
@@ -104,41 +91,40 @@ export function guardedLogger(logger: ClientLogger): ClientLogger {
   return { debug: guarded("debug"), info: guarded("info"), warn: guarded("warn") };
 }
 
-function checkFields(options: object, rules: Rules, prefix: string): void {
-  for (const [name, value] of Object.entries(options)) {
-    const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
-    if (rule === undefined) {
-      const known = Object.keys(rules);
-      const [nearest] = nearestNames(name, known);
-      const hint = nearest === undefined ? "" : ` (did you mean ${nearest}?)`;
-      const subject = `Unknown option ${quoted(prefix + name)}${hint}`;
-      throw invalidOption(`${subject}. Valid options: ${known.join(", ")}`);
-    }
-    if (value === undefined) continue;
-    if (!rule.accepts(value)) {
-      throw invalidOption(`${prefix}${name} must be ${rule.expected}, got ${formatValue(value)}`);
-    }
-    if (rule.fields !== undefined) checkFields(value, rule.fields, `${prefix}${name}.`);
-  }
+function checkFields(options: object, schema: v.GenericSchema): void {
+  const [issue] = v.safeParse(schema, options, { abortEarly: true }).issues ?? [];
+  if (issue === undefined) return;
+  const name = v.getDotPath(issue) ?? "";
+  if (issue.expected === "never")
+    throw invalidOption(`Unknown option ${quoted(name)}${issue.message}`);
+  throw invalidOption(`${name} must be ${issue.message}, got ${formatValue(issue.input)}`);
 }
 
-function integer(min: number, max = Number.MAX_SAFE_INTEGER): Rule {
+function integer(min: number, max = Number.MAX_SAFE_INTEGER): v.GenericSchema {
   const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;
-  return {
-    expected: `an integer ${range}`,
-    accepts: (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max,
-  };
+  const schema = v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+  return v.message(schema, `an integer ${range}`);
 }
 
-function oneOf(choices: readonly unknown[]): Rule {
-  return {
-    expected: `one of ${choices.map(formatValue).join(", ")}`,
-    accepts: (value) => choices.includes(value),
-  };
+function oneOf(choices: readonly string[]): v.GenericSchema {
+  return v.picklist(choices, `one of ${choices.map(formatValue).join(", ")}`);
 }
 
-function object(fields: Rules): Rule {
-  return { expected: "an object", accepts: isObject, fields };
+/** Reports a problem with any part of a value as a problem with the whole value. */
+function whole(schema: v.GenericSchema, expected: string): v.GenericSchema {
+  return v.custom((value) => v.is(schema, value), expected);
+}
+
+/** Every field is optional. The message for an unknown field lists the valid ones. */
+function object<Name extends string>(fields: Record<Name, v.GenericSchema>): v.GenericSchema {
+  const known = Object.keys(fields);
+  const schema = v.strictObject(fields as v.ObjectEntries, ({ expected, input }) => {
+    if (expected !== "never") return "an object";
+    const [nearest] = nearestNames(String(input), known);
+    const hint = nearest === undefined ? "" : ` (did you mean ${nearest}?)`;
+    return `${hint}. Valid options: ${known.join(", ")}`;
+  });
+  return v.partial(schema);
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {

@@ -1,11 +1,11 @@
 import type { Admin, ClientApi, Consumer, TransactionalProducer } from "@sordini/client";
+import { within } from "@sordini/base";
 import { metadataTopicOf } from "../admin/metadata-topic.ts";
 import type { SourceStart } from "../admin/start-offsets.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
-import { resolvesWithin } from "../waiting.ts";
 import { Committer } from "./committer.ts";
 import { type InstanceContext, repeat } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
@@ -133,7 +133,7 @@ export class Worker {
   async drain(timeoutMs: number): Promise<void> {
     const { app, timers, logger } = this.#context;
     this.tasks.drain();
-    if (await resolvesWithin(timers, this.#committer.flush(), timeoutMs)) return;
+    if (await within({ timers }, this.#committer.flush(), timeoutMs)) return;
     logger?.warn({ app, timeoutMs }, "Closing a streams app without its last commit");
   }
 

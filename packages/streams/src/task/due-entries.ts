@@ -1,7 +1,7 @@
+import TinyQueue from "tinyqueue";
 import { parseScheduledKey, type ScheduledEntry, scheduledKeys } from "../contracts/operator.ts";
 import { compareKeys } from "../contracts/store.ts";
 import type { BufferedStore } from "./buffered-store.ts";
-import { Heap } from "./heap.ts";
 
 export interface DueEntriesOptions {
   readonly delayMs: number;
@@ -37,7 +37,7 @@ const end: Position = { key: scheduledKeys.to, atMs: Number.POSITIVE_INFINITY, i
 export class DueEntries {
   readonly #store: BufferedStore;
   readonly #options: DueEntriesOptions;
-  readonly #candidates = new Heap<Position>(comparePositions);
+  #candidates = new TinyQueue<Position>([], comparePositions);
   readonly #candidateKeys = new Set<string>();
   /** A scan resumes here, so it never iterates over LevelDB's tombstones for the earlier keys. */
   #scanFrom = start;
@@ -55,7 +55,7 @@ export class DueEntries {
 
   /** The number of keys in memory. */
   get size(): number {
-    return this.#candidates.size;
+    return this.#candidates.length;
   }
 
   /**
@@ -64,13 +64,13 @@ export class DueEntries {
    */
   next(): DueEntry | "scanning" | null {
     if (this.#isScanning) return "scanning";
-    if (this.#candidates.size > this.#trimAboveSize) this.#trim();
+    if (this.#candidates.length > this.#trimAboveSize) this.#trim();
     const dueUntilMs = this.#store.timeMs - this.#options.delayMs;
     for (;;) {
-      const first = this.#candidates.first;
+      const first = this.#candidates.peek();
       if (first === undefined || first.atMs > dueUntilMs) break;
       if (comparePositions(first, this.#scanFrom) >= 0) break;
-      this.#candidates.removeFirst();
+      this.#candidates.pop();
       this.#candidateKeys.delete(first.key);
       const value = this.#store.get(first.key);
       if (value !== undefined) return { key: first.key, atMs: first.atMs, id: first.id, value };
@@ -99,8 +99,10 @@ export class DueEntries {
   /** Forgets the later candidates that a scan can find again. */
   #trim(): void {
     const { scanLimit } = this.#options;
-    for (const candidate of this.#candidates.drain()) {
-      if (this.#candidates.size < scanLimit || this.#store.hasUncommittedValue(candidate.key)) {
+    const sorted = this.#candidates.data.sort(comparePositions);
+    this.#candidates = new TinyQueue([], comparePositions);
+    for (const candidate of sorted) {
+      if (this.#candidates.length < scanLimit || this.#store.hasUncommittedValue(candidate.key)) {
         this.#candidates.push(candidate);
         continue;
       }
@@ -108,7 +110,7 @@ export class DueEntries {
       if (comparePositions(candidate, this.#scanFrom) < 0) this.#scanFrom = candidate;
     }
     // Doubling keeps the cost of sorting proportional to the number of added keys.
-    this.#trimAboveSize = 2 * this.#candidates.size;
+    this.#trimAboveSize = 2 * this.#candidates.length;
   }
 }
 

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
+import { systemClock } from "@sordini/platform/system";
 import { LateRecordReporter } from "../../src/runtime/late-records.ts";
 import { lateWarningIntervalMs } from "../../src/runtime/limits.ts";
-import { systemClock } from "../../src/system.ts";
 
 test("late records are reported at once, and then at most once in each interval", () => {
   let nowMs = 0;

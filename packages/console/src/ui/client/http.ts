@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { sleep } from "@sordini/base/waiting";
 import type { ApiFailure } from "../../protocol.ts";
 
 /** A failed request. Its message is a sentence that can be shown to the user. */
@@ -69,13 +70,9 @@ async function failureOf(response: Response): Promise<ApiFailure> {
 
 /** Resolves after a delay, or at once when the signal aborts. */
 export function pause(delayMs: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const finish = () => {
-      clearTimeout(timer);
-      signal.removeEventListener("abort", finish);
-      resolve();
-    };
-    const timer = setTimeout(finish, delayMs);
-    signal.addEventListener("abort", finish);
-  });
+  const after = (ms: number, callback: () => void) => {
+    const timer = setTimeout(callback, ms);
+    return { cancel: () => clearTimeout(timer) };
+  };
+  return sleep({ after }, delayMs, signal);
 }

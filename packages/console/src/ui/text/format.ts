@@ -1,6 +1,7 @@
 // Every formatter shows a dash for a value that is unknown.
 
 import type { TopicPartition } from "@sordini/client";
+import { inBytes, inLongTime } from "@sordini/base/amounts";
 
 type Amount = number | null | undefined;
 
@@ -19,19 +20,13 @@ export const formatNumber = formatter((value) => exact.format(value));
 /** `1.23M` */
 export const formatCompact = formatter((value) => compact.format(roundSmall(value)));
 
-/** `1.18 MiB` */
-export const formatBytes = formatter((bytes) => {
-  const units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
-  let value = Math.round(bytes);
-  let unit = 0;
-  for (; Math.abs(value) >= 999.5 && unit < units.length - 1; unit++) value /= 1024;
-  return `${rounded.format(value)} ${units[unit]}`;
-});
+/** `1.18 MB` */
+export const formatBytes = formatter(inBytes);
 
 /** `1.23K/s` */
 export const formatRate = formatter((perSecond) => `${formatCompact(perSecond)}/s`);
 
-/** `1.18 MiB/s` */
+/** `1.18 MB/s` */
 export const formatByteRate = formatter((perSecond) => `${formatBytes(perSecond)}/s`);
 
 /** `42%` for 0.42 */
@@ -41,16 +36,7 @@ export const formatPercent = formatter((fraction) => `${Math.round(fraction * 10
 export const formatDuration = formatter((ms) => {
   if (ms < 999.5) return `${rounded.format(roundSmall(ms))} ms`;
   if (ms < 59_950) return `${Math.round(ms / 100) / 10} s`;
-  const seconds = Math.round(ms / 1000);
-  const parts = [
-    [Math.floor(seconds / 86_400), "d"],
-    [Math.floor(seconds / 3600) % 24, "h"],
-    [Math.floor(seconds / 60) % 60, "min"],
-    [seconds % 60, "s"],
-  ] as const;
-  const first = parts.findIndex(([amount]) => amount > 0);
-  const shown = parts.slice(first, first + 2).filter(([amount]) => amount > 0);
-  return shown.map(([amount, unit]) => `${formatNumber(amount)} ${unit}`).join(" ");
+  return inLongTime(Math.round(ms / 1000) * 1000);
 });
 
 /** `3 min 20 s ago`, from an age in milliseconds */

@@ -1,8 +1,8 @@
 import { anonymousPrincipal, assert, type LogSink } from "@sordini/base";
 import type { AuditSink } from "@sordini/model";
+import { systemClock } from "@sordini/platform/system";
 import type { HttpAuthentication, HttpConfig } from "../../config/http.ts";
 import type { ServerConfig } from "../../config/server-config.ts";
-import { systemClock } from "../../ports/time.ts";
 import { Access, type Identity } from "../access.ts";
 import { anonymousHostCheck, isLoopbackAddress } from "../host-check.ts";
 import type { HttpRequest } from "../http-server.ts";

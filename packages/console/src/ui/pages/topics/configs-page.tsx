@@ -178,7 +178,7 @@ function configValue(key: string, value: string | null) {
 
 const largestLong = "9223372036854775807";
 
-/** Returns `7 d` or `1 GiB` for a large number of milliseconds or bytes, and otherwise null. */
+/** Returns `7 d` or `1.07 GB` for a large number of milliseconds or bytes, and otherwise null. */
 function readableAmount(key: string, value: string): string | null {
   if (!/^\d{4,15}$/.test(value)) return null;
   if (key.endsWith(".ms")) return formatDuration(Number(value));

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { systemTimers } from "../../src/ports/time.ts";
+import { systemTimers } from "../src/system.ts";
 
 afterEach(() => void vi.useRealTimers());
 

@@ -1,10 +1,12 @@
 import { type Clock, type Rng, type Timers, withLongWaits } from "@sordini/base";
 
+/** The clocks of this process. */
 export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
 };
 
+/** Node's timers, extended to delays of any length. */
 export const systemTimers: Timers = withLongWaits({
   after: (delayMs, callback) => {
     const timer = setTimeout(callback, delayMs);

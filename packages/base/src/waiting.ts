@@ -1,0 +1,54 @@
+import type { Timer, Timers } from "./ports.ts";
+import type { Millis } from "./types.ts";
+
+/** Resolves after `delayMs`, or as soon as the signal is aborted. */
+export function sleep(
+  timers: Pick<Timers, "after">,
+  delayMs: Millis,
+  signal?: AbortSignal,
+): Promise<void> {
+  if (signal?.aborted) return Promise.resolve();
+  return new Promise((resolve) => {
+    const onAbort = (): void => {
+      timer.cancel();
+      resolve();
+    };
+    const timer = timers.after(delayMs, () => {
+      signal?.removeEventListener("abort", onAbort);
+      resolve();
+    });
+    signal?.addEventListener("abort", onAbort, { once: true });
+  });
+}
+
+/** Settles like `promise`, but rejects with `signal.reason` as soon as the signal is aborted. */
+export async function abortable<T>(promise: Promise<T>, signal?: AbortSignal): Promise<T> {
+  if (signal === undefined) return promise;
+  const aborted = Promise.withResolvers<never>();
+  const onAbort = (): void => aborted.reject(signal.reason as Error);
+  if (signal.aborted) onAbort();
+  signal.addEventListener("abort", onAbort, { once: true });
+  try {
+    return await Promise.race([promise, aborted.promise]);
+  } finally {
+    signal.removeEventListener("abort", onAbort);
+  }
+}
+
+/** Resolves to true once `promise` resolves, or to false after `ms`, whichever is first. */
+export async function within(
+  { timers }: { readonly timers: Timers },
+  promise: Promise<unknown>,
+  ms: number,
+): Promise<boolean> {
+  let timer: Timer | undefined;
+  // If `timers.after` throws, the race below still attaches a handler to `promise`.
+  const timeOut = new Promise<boolean>((resolve) => {
+    timer = timers.after(ms, () => resolve(false));
+  });
+  try {
+    return await Promise.race([promise.then(() => true), timeOut]);
+  } finally {
+    timer?.cancel();
+  }
+}
