@@ -139,6 +139,13 @@ export const instanceReleaseMs = 3_000;
 export const kafkaInstanceReleaseMs = 65_000;
 /** Kafka's default session timeout in both group protocols. */
 export const kafkaSessionTimeoutMs = 45_000;
+/**
+ * How long a classic group waits for a dead member. Kafka accepts 6 s or more, but heartbeats share
+ * the application's event loop, and must also outlast one `coordinatorCallMs`.
+ */
+export const classicSessionTimeoutMs = 10_000;
+/** A classic member learns of a rebalance only from a heartbeat, and its group waits for it. */
+export const classicHeartbeatMs = 500;
 /** Characters of offset metadata (up to 3 bytes each) after which a commit is split. */
 export const commitMetadataLengthMax = 200_000;
 export const autoCommitMsDefault = 1_000;

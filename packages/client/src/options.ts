@@ -120,6 +120,7 @@ export interface ConsumerSettings
 
 export const groupOptionNames: readonly (keyof GroupOptions)[] = [
   "group",
+  "groupProtocol",
   "instanceId",
   "assignor",
   "preferredPartitions",

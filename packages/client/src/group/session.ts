@@ -1,12 +1,14 @@
 import { formatEndpoint, type Millis } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
+import type { Capabilities } from "../connection/capabilities.ts";
 import { SordiniError } from "../errors.ts";
 import { instanceReleaseMs, kafkaInstanceReleaseMs, leaseMsMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait } from "../wait-reporter.ts";
+import { ClassicProtocol } from "./classic/classic-protocol.ts";
 import type { Commit, CommitQueue } from "./commit-queue.ts";
 import { sendCommit } from "./committed-offsets.ts";
 import { ConsumerProtocol } from "./consumer-protocol.ts";
@@ -156,7 +158,7 @@ export class Session {
     this.#channel = channel;
     try {
       const capabilities = await channel.ready();
-      this.#protocol ??= new ConsumerProtocol(this.#host, capabilities);
+      this.#protocol ??= this.#chooseProtocol(capabilities);
       await this.#protocol.open?.(channel);
     } catch (error) {
       channel.close(error as SordiniError);
@@ -165,6 +167,28 @@ export class Session {
     this.#address = address;
     const fields = { group: groupId, address: formatEndpoint(address) };
     this.#options.runtime.log?.info(fields, "Connected to the group coordinator");
+  }
+
+  /** Kafka 3.9 announces ConsumerGroupHeartbeat but refuses it, so the feature level decides. */
+  #chooseProtocol(capabilities: Capabilities): GroupProtocol {
+    const isSupported = capabilities.isSordini || capabilities.featureLevel("group.version") > 0;
+    const { groupProtocol = isSupported ? "consumer" : "classic" } = this.#options.group;
+    if (groupProtocol === "classic") return new ClassicProtocol(this.#host);
+    if (isSupported) return new ConsumerProtocol(this.#host, capabilities);
+    throw consumerProtocolUnsupported();
+  }
+
+  /** Switches to the classic protocol if the broker or the group has refused a KIP-848 member. */
+  #fallBack(error: SordiniError): boolean {
+    const { runtime, group } = this.#options;
+    const isRefused = error.code === "UNSUPPORTED_VERSION" || error.code === "GROUP_ID_NOT_FOUND";
+    const canSwitch = this.#protocol instanceof ConsumerProtocol && !group.groupProtocol;
+    if (!isRefused || !canSwitch) return false;
+    runtime.log?.info({ group: group.group, err: error }, "Using the classic group protocol");
+    // On Sordini, the connection is bound to the member that was refused.
+    this.#channel?.close(error);
+    this.#protocol = new ClassicProtocol(this.#host);
+    return true;
   }
 
   async #heartbeat(channel: CoordinatorChannel, protocol: GroupProtocol): Promise<void> {
@@ -191,6 +215,7 @@ export class Session {
     // The request may have taken effect without a response. A heartbeat resynchronizes the epoch.
     this.#isHeartbeatDue = true;
     const isMember = this.member !== undefined;
+    if (!isMember && this.#fallBack(error)) return;
     // A slow join can be fenced and retried, but a group of another type rejects every join.
     const isJoinRejected = !isMember && error.code === "GROUP_ID_NOT_FOUND";
     if (isFencing(error) && !isJoinRejected) return this.#fenced(error);
@@ -251,6 +276,14 @@ export class Session {
   get #nowMs(): Millis {
     return this.#options.runtime.clock.monotonicMs();
   }
+}
+
+function consumerProtocolUnsupported(): SordiniError {
+  return new SordiniError(
+    "UNSUPPORTED_VERSION",
+    "This cluster does not support the consumer group protocol (KIP-848). " +
+      'Omit groupProtocol, or set it to "classic".',
+  );
 }
 
 function isFencing(error: unknown): boolean {

@@ -20,6 +20,7 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
     return null;
   }
   checkTypes(options, { group: "string", instanceId: "string", preferredPartitions: "function" });
+  checkTypes(options, { groupProtocol: ["consumer", "classic"] });
   checkTypes(options, { assignor: ["uniform", "range", "copartitioned"] });
   if (options.preferredPartitions !== undefined && options.assignor !== "copartitioned") {
     throw invalid('preferredPartitions requires assignor: "copartitioned"');

@@ -12,6 +12,11 @@ export interface GroupOptions {
    */
   readonly group?: string | undefined;
   /**
+   * Like Kafka's `group.protocol`. By default, the consumer uses "consumer" (KIP-848), and falls
+   * back to "classic" if the cluster or the group does not support that, as on Kafka 3.
+   */
+  readonly groupProtocol?: "consumer" | "classic" | undefined;
+  /**
    * Makes the consumer a static member (KIP-345). When it stops, its partitions stay reserved for
    * the next consumer with this id, for up to `group.consumer.session.timeout.ms`.
    */
@@ -21,6 +26,9 @@ export interface GroupOptions {
    * as possible. "range" gives a member the same partition numbers of all topics with equal
    * partition counts. "copartitioned" does both, which suits consumers that keep state. Default:
    * "uniform".
+   *
+   * On Kafka and in a classic group, "copartitioned" means "range". In a classic group, "uniform"
+   * means cooperative-sticky, or else range or round robin if other members support only those.
    */
   readonly assignor?: "uniform" | "range" | "copartitioned";
   /**
@@ -68,7 +76,7 @@ export interface GroupOptions {
 /** A group member's identity at its coordinator. */
 export interface MemberIdentity {
   readonly id: string;
-  /** The member epoch, which increases with each rebalance. */
+  /** The member epoch or the classic generation, which increases with each rebalance. */
   readonly epoch: number;
 }
 

@@ -1,38 +1,17 @@
 import { MalformedError } from "@sordini/base";
 import { compareText } from "@sordini/metadata";
-import { array, bytes, type DataOf, data, int32, string } from "@sordini/wire/data";
+import {
+  consumerAssignment,
+  consumerSubscription,
+  type DataOf,
+  subscriptionPrefix,
+} from "@sordini/wire/data";
 
 // The subscriptions and assignments that classic members of protocol type "consumer" exchange
 // through the coordinator. The coordinator parses them to learn which topics a group subscribes to,
 // and to let classic members take part in a KIP-848 group.
 
-export const consumerSubscription = data({
-  name: "ConsumerProtocolSubscription",
-  versions: [0, 3],
-  flexibleSince: null,
-  isExtensible: true,
-  fields: {
-    topics: array(string),
-    userData: bytes({ nullable: true }),
-    ownedPartitions: array({ topic: string(), partitions: array(int32) }, { since: 1 }),
-    generationId: int32({ since: 2, default: -1 }),
-    rackId: string({ since: 3, nullable: true }),
-  },
-});
-
-/** The version 0 fields of a subscription. The schema is extensible, so it reads any version. */
-export const subscriptionPrefix = data({ ...consumerSubscription, versions: [0, 0] });
-
-export const consumerAssignment = data({
-  name: "ConsumerProtocolAssignment",
-  versions: [0, 3],
-  flexibleSince: null,
-  isExtensible: true,
-  fields: {
-    assignedPartitions: array({ topic: string(), partitions: array(int32) }),
-    userData: bytes({ nullable: true }),
-  },
-});
+export { consumerAssignment, consumerSubscription, subscriptionPrefix };
 
 /** Parses a subscription. Returns null if the member uses a custom format. */
 export function readSubscription(

@@ -75,8 +75,8 @@ export function consumerError(app: string, cause: unknown): unknown {
   if (cause.code === "UNSUPPORTED_ASSIGNOR") {
     return new SordiniError(
       cause.code,
-      `App "${app}" needs the "copartitioned" assignor, which its group's coordinator does not ` +
-        `offer. Upgrade all brokers. ${cause.message}`,
+      `App "${app}" needs the "range" assignor on Kafka. Add it to the brokers' ` +
+        `group.consumer.assignors. ${cause.message}`,
       { cause },
     );
   }
