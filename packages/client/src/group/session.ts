@@ -197,13 +197,18 @@ export class Session {
     this.#heartbeatAtMs = this.#nowMs + Math.min(intervalMs, this.#leaseMs / 2);
   }
 
-  async #commit(channel: CoordinatorChannel, member: MemberIdentity, { offsets, settle }: Commit) {
+  async #commit(channel: CoordinatorChannel, member: MemberIdentity, commit: Commit) {
+    const { byName } = this.#host.topics;
+    // Where commits name topics, the offsets of a deleted topic would apply to its successor.
+    const offsets = commit.offsets.filter(
+      ({ topic, topicId }) => (byName.get(topic)?.topicId ?? topicId) === topicId,
+    );
     try {
       await sendCommit(channel, { group: this.#options.group, member, offsets });
-      settle(null);
+      commit.settle(null);
     } catch (error) {
       if (isTransient(error) || isFencing(error) || !channel.isOpen) throw error;
-      settle(error as SordiniError);
+      commit.settle(error as SordiniError);
     }
     this.failures = null;
   }

@@ -97,6 +97,8 @@ export interface Shape extends MoveShape {
   readonly timeoutGraceMs: Millis;
   /** `sordini.transactions.strict.connection.check` */
   readonly checksConnectionsStrictly: boolean;
+  /** If true, the SDK clients that also work with Kafka see brokers that resemble Kafka 3. */
+  readonly looksLikeKafka3: boolean;
   /** True if idle transactional ids expire within the run. */
   readonly expiresTransactionalIds: boolean;
   /** True if the transactional producers start a few epochs before the last one. */
@@ -170,6 +172,7 @@ export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape
     hosts,
     checksConnectionsStrictly: chance.isHit(0.4),
     timeoutGraceMs: chance.pick([1, 1, 100]),
+    looksLikeKafka3: chance.isHit(0.25),
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
     controller: { ...random.controller, autoJoin, ...overrides.controller },
@@ -193,7 +196,7 @@ export function withValidReplication(shape: Shape): Shape {
 /** Most values are typical, and each is occasionally extreme. */
 function drawValues(
   chance: Chance,
-): Omit<Shape, "hosts" | "checksConnectionsStrictly" | "timeoutGraceMs"> {
+): Omit<Shape, "hosts" | "checksConnectionsStrictly" | "timeoutGraceMs" | "looksLikeKafka3"> {
   const controllers = chance.pick([1, 3, 3, 3, 3, 5]);
   const brokers = chance.pick([1, 2, 3, 3, 3, 3, 4, 5]);
   const replicationFactor = Math.min(brokers, chance.pick([1, 2, 3, 3, 3]));

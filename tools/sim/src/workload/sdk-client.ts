@@ -31,24 +31,31 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { listenerName } from "../cluster/sim-node.ts";
 import { inMemoryTransport, type Link } from "../network/in-memory-rpc.ts";
 import { InMemoryServer } from "../network/in-memory-server.ts";
+import { asKafka3 } from "../network/kafka3-view.ts";
 import { simulatedSockets } from "../network/sdk-sockets.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 
 /** The RPC server of each broker process. */
 const servers = new WeakMap<Broker, InMemoryServer>();
 
+interface SdkOptions extends Omit<ClientOptions, "bootstrap" | "clientId"> {
+  /** Set if the workload needs nothing that Kafka 3 lacks. See `Shape.looksLikeKafka3`. */
+  readonly worksWithKafka?: boolean;
+}
+
 /** Creates a real SDK client that runs in `process` and connects to the simulated brokers. */
 export function createSdk(
   cluster: SimCluster,
   process: SimProcess,
-  options: Omit<ClientOptions, "bootstrap" | "clientId"> = {},
+  { worksWithKafka, ...options }: SdkOptions = {},
 ): Sdk {
   const transport = createTransport(cluster, process);
-  const sockets = simulatedSockets({
+  const direct = simulatedSockets({
     network: cluster.network,
     process,
     endpointOf: (nodeId) => cluster.node(nodeId).kafkaEndpoint(),
   });
+  const sockets = worksWithKafka && cluster.shape.looksLikeKafka3 ? asKafka3(direct) : direct;
   const rng = cluster.world.stream(`sdk ${process.nodeId}`);
   const bootstrap = cluster.brokerIds.map((id) => `node-${id}:${id}`);
   return new Sdk(

@@ -49,7 +49,10 @@ export class SdkLoad {
     this.#options = options;
     this.#process = cluster.newClient();
     this.#chance = new Chance(cluster.world.stream(`sdk load ${this.#process.nodeId}`));
-    this.#sdk = createSdk(cluster, this.#process, { requestTimeoutMs: 1_000 });
+    this.#sdk = createSdk(cluster, this.#process, {
+      requestTimeoutMs: 1_000,
+      worksWithKafka: true,
+    });
     const idempotent = !this.#chance.isHit(0.2);
     this.#producer = {
       number: recorder.newProducer({ repeats: !idempotent }),

@@ -13,6 +13,7 @@ const defaults: Partial<Shape> = {
   spareControllers: 0,
   brokers: 3,
   hosts: 0,
+  looksLikeKafka3: false,
   combined: false,
   replicationFactor: 3,
   minInsync: 1,

@@ -52,6 +52,8 @@ export class ClassicProtocol implements GroupProtocol {
   /** True from the moment when a rebalance is needed until SyncGroup has succeeded. */
   #isRebalancing = true;
   #hasSynced = false;
+  /** The number of JoinGroup requests since the last one that succeeded. */
+  #joinCount = 0;
   /** The topics on which the current assignment is based, from `#describeTopics`. */
   #topicsAtJoin = "";
   #settledAtMs = Infinity;
@@ -146,6 +148,9 @@ export class ClassicProtocol implements GroupProtocol {
       owned: owned(),
       generation: this.#generation,
     };
+    // The member may keep only what it reports.
+    this.#assigned = own.owned.map(({ topic, partition }) => ({ topic, partition }));
+    this.#joinCount += 1;
     topics.ofOtherMembers = [];
     this.#topicsAtJoin = this.#describeTopics();
     const body = {
@@ -172,9 +177,13 @@ export class ClassicProtocol implements GroupProtocol {
     }
     throwIfError({ errorCode, errorMessage: this.#explain(code) });
     this.#isCooperative = protocolName === cooperativeSticky;
-    if (!this.#isCooperative && this.#host.owned().length > 0) {
-      // An eager assignor assumes that every member has released its partitions.
-      const message = `A new member has made the group switch to the assignor "${protocolName}"`;
+    const hasMissedGeneration = this.#joinCount > 1 && generationId > this.#generation + 1;
+    this.#joinCount = 0;
+    if ((!this.#isCooperative || hasMissedGeneration) && this.#host.owned().length > 0) {
+      // An eager assignor, which a missed generation may have had too, ignores what members own.
+      const message = hasMissedGeneration
+        ? "The member has missed a generation"
+        : `A new member has made the group switch to the assignor "${protocolName}"`;
       this.#assigned = [];
       this.#host.lose(new SordiniError("REBALANCE_IN_PROGRESS", message));
     }

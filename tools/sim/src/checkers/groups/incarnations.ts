@@ -2,7 +2,7 @@ import { decodeRecord } from "@sordini/coordinators";
 import type { CommittedLog } from "../committed-log.ts";
 
 /**
- * Counts how often a KIP-848 group has been deleted. An empty group without offsets expires, and
+ * Counts how often a group has been deleted. An empty group without offsets expires, and
  * the next member creates it again at epoch 1, so epochs are only ordered within one incarnation.
  */
 export class Incarnations {
@@ -27,6 +27,11 @@ export class Incarnations {
       const record = decodeRecord({ key, value });
       if (!("groupId" in record.key) || record.key.groupId !== this.#groupId) continue;
       if (record.kind === "consumerGroupMetadata" && value === null) this.#current += 1;
+      if (record.kind === "groupMetadata") {
+        if (value === null) this.#current += 1;
+        for (const each of record.value?.members ?? [])
+          this.#ofMembers.set(each.memberId, this.#current);
+      }
       if (record.kind === "consumerGroupMemberMetadata" && value !== null) {
         this.#ofMembers.set(record.key.memberId, this.#current);
       }

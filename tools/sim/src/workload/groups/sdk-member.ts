@@ -37,7 +37,10 @@ export class SdkMember {
     this.#options = options;
     this.#slowShare = chance.pick([0.02, 0.3]);
     this.process = cluster.newClient();
-    this.consumer = createSdk(cluster, this.process, { requestTimeoutMs: 2_000 }).consumer({
+    this.consumer = createSdk(cluster, this.process, {
+      requestTimeoutMs: 2_000,
+      worksWithKafka: true,
+    }).consumer({
       group: groupId,
       from: "earliest",
       autoCommitMs: chance.pick([30, 300, 1_000]),

@@ -122,7 +122,7 @@ export class AppInstance {
 
   #newClient(): ClientApi {
     const { cluster, transactionTimeoutMs, onTransaction, onDeletion } = this.#options;
-    const sdk = createSdk(cluster, this.process, { requestTimeoutMs: 2_000 });
+    const sdk = createSdk(cluster, this.process, { requestTimeoutMs: 2_000, worksWithKafka: true });
     const newProducer = sdk.producer.bind(sdk);
     sdk.producer = ((options?: TransactionalProducerOptions) => {
       if (options?.transactionalId === undefined) return newProducer(options);

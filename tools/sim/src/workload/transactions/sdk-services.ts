@@ -85,7 +85,7 @@ abstract class SdkService extends Service {
     const process = cluster.newClient();
     cluster.world.note(`client ${process.nodeId}: ${this.transactionalId}`);
     this.#processes.push(process);
-    const sdk = createSdk(cluster, process, { requestTimeoutMs: 2_000 });
+    const sdk = createSdk(cluster, process, { requestTimeoutMs: 2_000, worksWithKafka: true });
     void this.serve(sdk, process).catch((error: unknown) => {
       const cause = error instanceof SordiniError ? error.cause : undefined;
       const isFenced = [error, cause].some((each) => each instanceof ProducerFencedError);

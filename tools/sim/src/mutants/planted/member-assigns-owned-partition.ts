@@ -1,0 +1,15 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "member-assigns-owned-partition",
+  what: "The leader of a cooperative group reassigns a partition before its owner has released it.",
+  breaks: ["I39"],
+  focus: { shape: { looksLikeKafka3: true, groups: 2, partitions: 5, thinkMs: 20 } },
+  edits: [
+    {
+      file: "packages/client/src/group/classic/assignors.ts",
+      fragment: "if (isFree) shares",
+      replacement: "if (true) shares",
+    },
+  ],
+} satisfies Mutant;
