@@ -45,8 +45,8 @@ export interface GroupsApi {
    */
   submit<C extends GroupRequest>(command: C, call: Call): GroupCall<C>;
   /**
-   * Attaches a stream to a member of a consumer group (KIP-848) and ends the member's previous
-   * stream. The member still joins and commits through `submit`. If `memberId` is empty, the
+   * Attaches a session to a member of a consumer group (KIP-848) and ends the member's previous
+   * session. The member still joins and commits through `submit`. If `memberId` is empty, the
    * coordinator generates one.
    */
   openSession(member: MemberName, events: MemberEvents): Promise<MemberSession | Failure>;
@@ -83,7 +83,7 @@ export interface MemberName {
 export interface MemberEvents {
   /** Called when a heartbeat would return a new epoch, new partitions or an error to the member. */
   onUpdate(): void;
-  /** Called at most once. After it, no further request of this stream may be executed. */
+  /** Called at most once. After it, no further request of this session may be executed. */
   onEnded(reason: Failure): void;
 }
 
@@ -92,7 +92,7 @@ export interface MemberSession {
   /** Returns whether the member has exactly its target assignment for its epoch. */
   isSettled(): boolean;
   /**
-   * Reports that the stream closed. The member is removed unless it reconnects within
+   * Reports that the session closed. The member is removed unless it reconnects within
    * `memberGraceMs`.
    */
   close(): void;

@@ -18,9 +18,9 @@ import {
 import { memberGraceMs, memberTakeOverGraceMs } from "../limits.ts";
 import type { MemberName, MemberSession, MemberEvents } from "./api.ts";
 
-// A member that keeps a stream open to its coordinator does not need to poll for changes, and its
-// failure is noticed without waiting for a session timeout. Streams only speed things up: the group
-// still makes every decision through ordinary heartbeats (docs/adr/0026).
+// A member that keeps a session open to its coordinator does not need to poll for changes, and its
+// failure is noticed when its connection closes. Sessions only speed things up: the
+// group still makes every decision through ordinary heartbeats (docs/adr/0094).
 
 /** The prefix of these members' ids. It tells a new coordinator which members should reconnect. */
 export const sessionMemberPrefix = "sordini-session-";
@@ -36,10 +36,10 @@ type Presence =
   | { readonly kind: "connected"; readonly events: MemberEvents }
   | { readonly kind: "expected"; readonly timer: Timer };
 
-/** Tracks the members of one shard that are connected by a stream. */
+/** Tracks the members of one shard that are connected by a session. */
 export class MemberSessions {
   readonly #host: MemberSessionsHost;
-  /** The state of each stream, by group id and member id. */
+  /** The state of each session, by group id and member id. */
   readonly #groups = new Map<string, Map<string, Presence>>();
   /** The groups whose members will be checked for updates in the next tick. */
   readonly #changed = new Set<string>();
@@ -48,7 +48,7 @@ export class MemberSessions {
     this.#host = host;
   }
 
-  /** Starts a grace period for all stream members, as some may have died with the old leader. */
+  /** Starts a grace period for all session members, as some may have died with the old leader. */
   takeOver(): void {
     for (const [groupId, group] of this.#host.image().groups) {
       if (group.type !== "consumer") continue;
@@ -59,7 +59,7 @@ export class MemberSessions {
     }
   }
 
-  /** Registers a member's stream, and ends its previous one. */
+  /** Registers a member's session, and ends its previous one. */
   open(member: MemberName, events: MemberEvents): MemberSession {
     const { groupId, memberId } = member;
     const before = this.#presenceOf(member);
@@ -91,7 +91,7 @@ export class MemberSessions {
     });
   }
 
-  /** Ends every stream without removing any member. */
+  /** Ends every session without removing any member. */
   stop(reason: Failure): void {
     const all = [...this.#groups.values()].flatMap((members) => [...members.values()]);
     this.#groups.clear();
@@ -125,7 +125,7 @@ export class MemberSessions {
   }
 }
 
-const replaced = failure("NETWORK_EXCEPTION", "The member has opened another stream");
+const replaced = failure("NETWORK_EXCEPTION", "The member has opened another session");
 
 function end(presence: Presence, reason: Failure): void {
   if (presence.kind === "connected") presence.events.onEnded(reason);

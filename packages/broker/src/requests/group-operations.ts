@@ -89,7 +89,7 @@ export const deleteOffsets = groupCommand<"deleteOffsets">(
   auditDeletion,
 );
 
-/** Binds a member of a consumer group to a stream (`GroupsApi.openSession`). */
+/** Binds a member of a consumer group to a connection (`GroupsApi.openSession`). */
 export const openMemberSession = operation<
   MemberName & { readonly events: MemberEvents },
   MemberSession

@@ -13,7 +13,10 @@ test("cooperative-sticky balances in two rounds, and moves only released partiti
   const owners = fc.array(fc.nat(6), { maxLength: 40, size: "max" });
   const property = fc.property(owners, fc.integer({ min: 1, max: 9 }), (ownerIds, length) => {
     const members = Array.from({ length }, (_, id) =>
-      member(id, ownerIds.flatMap((owner, partition) => (owner === id ? [partition] : []))),
+      member(
+        id,
+        ownerIds.flatMap((owner, partition) => (owner === id ? [partition] : [])),
+      ),
     );
     const first = [...assign(cooperativeSticky, members, () => ownerIds.length).shares];
     for (const [id, [, share]] of first.entries()) {

@@ -31,7 +31,10 @@ test(
     await next(openMemberSession, member);
     const topicId = fixture.small.cluster.image.topicIds.get(orders.name) ?? "";
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: "" }];
-    const { errorMessage } = await old(apis.offsetCommit, { ...member, topics: [{ topicId, partitions }] });
+    const { errorMessage } = await old(apis.offsetCommit, {
+      ...member,
+      topics: [{ topicId, partitions }],
+    });
     expect(errorMessage).toBe("The member has opened another session");
   }),
 );
@@ -41,6 +44,8 @@ test(
   withCluster(1, async (fixture) => {
     const send = await connect(fixture);
     await send(openMemberSession, member);
-    expect((await send(awaitMemberUpdate, {})).errorMessage).toContain("stopped sending heartbeats");
+    expect((await send(awaitMemberUpdate, {})).errorMessage).toContain(
+      "stopped sending heartbeats",
+    );
   }),
 );

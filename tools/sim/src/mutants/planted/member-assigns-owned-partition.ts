@@ -4,7 +4,11 @@ export default {
   name: "member-assigns-owned-partition",
   what: "The leader of a cooperative group reassigns a partition before its owner has released it.",
   breaks: ["I39"],
-  focus: { shape: { looksLikeKafka3: true, groups: 2, partitions: 5, thinkMs: 20 } },
+  focus: {
+    shape: { looksLikeKafka3: true, groups: 2, partitions: 5, thinkMs: 20 },
+    faults: ["slow links"],
+    intervalMs: 500,
+  },
   edits: [
     {
       file: "packages/client/src/group/classic/assignors.ts",
