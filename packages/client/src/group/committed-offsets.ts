@@ -54,10 +54,11 @@ function fetchChunk(context: CoordinatorContext, query: CommittedQuery) {
   const request = { api: apis.offsetFetch, body, minVersion: 7, ...versionsFor(partitions) };
   return withCoordinator(context, { groupId }, async (address, timeoutMs) => {
     const response = await context.brokers.connections.request(address, { ...request, timeoutMs });
+    const errorMessage = response.groups[0]?.errorMessage;
     return throwIfError(response.groups[0] ?? response).topics.flatMap((received) => {
       const { name: topic, topicId } = requestedTopic(topics, received);
       return received.partitions
-        .filter((each) => isKnownPartition(topic, each))
+        .filter((each) => isKnownPartition(topic, { ...each, errorMessage }))
         .map((each) => ({
           topic,
           topicId,
@@ -96,9 +97,10 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
     topics,
   };
   const response = await channel.send(apis.offsetCommit, body, versionsFor(offsets));
+  const { errorMessage } = response;
   for (const received of response.topics) {
     const { name } = requestedTopic(topics, received);
-    for (const each of received.partitions) isKnownPartition(name, each);
+    for (const each of received.partitions) isKnownPartition(name, { ...each, errorMessage });
   }
 }
 

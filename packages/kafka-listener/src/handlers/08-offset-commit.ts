@@ -2,6 +2,7 @@ import { type ErrorName, errorCode, type Failure, isFailure } from "@sordini/bas
 import type { CommitOffsetsReply } from "@sordini/coordinators";
 import { apis } from "@sordini/wire";
 import { byTopic, nameOf, topicIdsSince } from "../translate/offset-topics.ts";
+import { outcomeOf } from "../translate/outcome.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
@@ -42,7 +43,11 @@ export const offsetCommit = handler({
       const error = failureOf(reply, index)?.error;
       return { name, topicId, partitionIndex, errorCode: codeOf(error, version) };
     });
-    return { topics: byTopic(results) };
+    const failed = isFailure(reply)
+      ? reply
+      : reply.offsets.find(({ failure }) => failure && failure.error !== "UNKNOWN_TOPIC_ID")
+          ?.failure;
+    return { topics: byTopic(results), errorMessage: outcomeOf(failed ?? reply).errorMessage };
   },
 });
 

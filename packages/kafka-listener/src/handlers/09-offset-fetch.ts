@@ -3,7 +3,7 @@ import type { GroupOffsetsRequest } from "@sordini/broker";
 import type { FetchedOffset } from "@sordini/coordinators";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { byTopic, nameOf, type OffsetTopic, topicIdsSince } from "../translate/offset-topics.ts";
-import { resultAt } from "../translate/outcome.ts";
+import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import type { Substitutes } from "../translate/partition-errors.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { type Context, handler } from "./handler.ts";
@@ -74,7 +74,7 @@ function toResponse(group: Group, offsets: readonly FetchedOffset[] | Failure, c
     // A v1 response has no error field for the group, so each partition carries the error.
     const failed = context.version > 1 ? [] : (requested ?? []);
     const partitions = failed.map((each) => toPartition(each, null, code));
-    return { groupId, errorCode: code, topics: byTopic(partitions) };
+    return { groupId, ...outcomeOf(offsets), errorCode: code, topics: byTopic(partitions) };
   }
   const usesTopicIds = requested !== null && context.version >= topicIdsSince;
   const partitions = offsets.map(({ topic, topicId, partition, committed, failure }, i) => {
@@ -86,7 +86,8 @@ function toResponse(group: Group, offsets: readonly FetchedOffset[] | Failure, c
     }
     return toPartition(each, committed, 0);
   });
-  return { groupId, errorCode: 0, topics: byTopic(partitions) };
+  const { errorMessage } = outcomeOf(offsets.find(({ failure }) => failure)?.failure ?? offsets);
+  return { groupId, errorCode: 0, errorMessage, topics: byTopic(partitions) };
 }
 
 function toPartition(each: Partition, committed: FetchedOffset["committed"], errorCode: number) {

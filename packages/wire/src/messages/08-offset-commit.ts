@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
 import { array, int16, int32, int64, string, uuid } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const offsetCommit = api({
   key: 8,
@@ -30,5 +31,7 @@ export const offsetCommit = api({
       topicId: uuid({ since: 10 }),
       partitions: array({ partitionIndex: int32(), errorCode: int16() }),
     }),
+    /** Explains the first error other than UNKNOWN_TOPIC_ID. */
+    errorMessage: privateErrorMessage,
   },
 });

@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
 import { array, bool, int16, int32, int64, string, uuid } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const offsetFetch = api({
   key: 9,
@@ -61,6 +62,8 @@ export const offsetFetch = api({
           }),
         }),
         errorCode: int16({ default: 0 }),
+        /** Explains the error of the group, or else of its first partition that has failed. */
+        errorMessage: privateErrorMessage,
       },
       { since: 8 },
     ),

@@ -111,6 +111,7 @@ type Simplify = (scenario: Scenario) => readonly Scenario[];
 const simplifications: readonly Simplify[] = [
   shorter,
   without("isSecure"),
+  without("looksLikeKafka3"),
   without("hasCopartitionedGroup"),
   disable("moveIntervalMs"),
   disable("spareBrokers"),
@@ -137,7 +138,7 @@ function shorter(scenario: Scenario): Scenario[] {
   return lessThan(faultsMs, Math.ceil(lastMs) + 1).map((less) => ({ ...scenario, faultsMs: less }));
 }
 
-function without(feature: "isSecure" | "hasCopartitionedGroup"): Simplify {
+function without(feature: "isSecure" | "looksLikeKafka3" | "hasCopartitionedGroup"): Simplify {
   return (scenario) => {
     const { shape } = scenario;
     return shape[feature] ? [{ ...scenario, shape: { ...shape, [feature]: false } }] : [];
