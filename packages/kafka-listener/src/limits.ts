@@ -29,6 +29,10 @@ export const requestsPerConnectionMax = 64;
  * them wait for days, and `max.connections` no longer counts them.
  */
 export const drainingConnectionsMax = 1_000;
+/** How long a ProducerSession request waits. It must be shorter than the SDK's timeout. */
+export const producerPollMs = 3_000;
+/** A producer loses its session if it sends no further request for this long. */
+export const producerSilenceMsMax = 10_000;
 /** The partitions in one page of DescribeTopicPartitions. */
 export const describedPartitionsMax = 2_000;
 /** The partitions or configs that one request may list under names too long for a topic. */

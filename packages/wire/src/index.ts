@@ -8,3 +8,4 @@ export type { Draft, FieldType, Message } from "./schema.ts";
 export * from "./stored-data.ts";
 export * from "./private/call.ts";
 export * from "./private/member-session.ts";
+export * from "./private/producer-session.ts";

@@ -220,6 +220,7 @@ export class Membership {
     return {
       groupId: this.#options.group.group,
       member: this.member,
+      instanceId: this.#options.group.instanceId,
       offsets: due.map(offsetOf),
       claims: due.map(({ claim }) => claim),
     };

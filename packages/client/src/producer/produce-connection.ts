@@ -8,6 +8,7 @@ import type { Response } from "../connection/request.ts";
 import { ConnectionError, errorOf, SordiniError } from "../errors.ts";
 import { concurrentProduceRequestsMax, serialProduceRequestsMax } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
+import type { TopicPartition } from "../types/topic.ts";
 import type { Attempt } from "./partition-queue.ts";
 
 type ProduceResponse = Response<typeof apis.produce>;
@@ -49,7 +50,9 @@ export interface ProduceConnectionOptions {
 /** The transaction that a request belongs to, and the version of its protocol (KIP-890). */
 export interface ProduceTransaction {
   readonly transactionalId: string;
-  readonly version: 1 | 2;
+  readonly version: () => 1 | 2;
+  /** Returns whether the partition may be written. If not, the sender is woken when it may. */
+  readonly include: (partition: TopicPartition) => boolean;
 }
 
 const transactionVersion2Since = 12;
@@ -131,7 +134,7 @@ export class ProduceConnection {
 
   #versionFor(attempts: readonly Attempt[], transaction: ProduceTransaction | undefined): number {
     const highest = this.#connection.capabilities?.versionOf(apis.produce) ?? 0;
-    if (transaction?.version === 1) return Math.min(highest, transactionVersion2Since - 1);
+    if (transaction?.version() === 1) return Math.min(highest, transactionVersion2Since - 1);
     const hasIds = attempts.every(({ topic }) => isRealTopicId(topic.topicId));
     return hasIds ? highest : Math.min(highest, topicIdsSince - 1);
   }

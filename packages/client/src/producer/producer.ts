@@ -35,6 +35,7 @@ import { BuilderPool } from "./builder-pool.ts";
 import { type AnyRecord, contentOf, copyOf, nameOf, timestampOf } from "./content.ts";
 import { waitingMany } from "./many-sends.ts";
 import type { QueueContext } from "./partition-queue.ts";
+import type { ProduceTransaction } from "./produce-connection.ts";
 import { ProducerIdManager } from "./producer-id-manager.ts";
 import { moveToRecreated } from "./recreated.ts";
 import { SendTrace } from "./send-trace.ts";
@@ -60,9 +61,7 @@ export interface ProducerContext {
   /** False for the producer of an exactly-once `run`, whose handlers publish their own sends. */
   readonly tracesSends: boolean;
   /** Set if every record belongs to a transaction. `producer` returns the open one's identity. */
-  readonly transactions?: {
-    readonly transactionalId: string;
-    readonly version: 2;
+  readonly transactions?: ProduceTransaction & {
     readonly producer: () => ProducerIdentity;
   };
   readonly onClosed: (producer: RecordProducer, reason: SordiniError) => void;
@@ -212,6 +211,11 @@ export class RecordProducer implements Producer {
   drain(): Promise<void> {
     this.#sender.closeBatches();
     return this.flush();
+  }
+
+  /** Sends the batches that were waiting for their partitions to join the transaction. */
+  wake(): void {
+    this.#sender.wake();
   }
 
   /** Fails every record that is not yet acknowledged. The producer stays open. */

@@ -207,6 +207,8 @@ export class Sender {
     const leader = this.#leaderOf(queue);
     if (leader === undefined) return this.#backOff(queue, noLeader(queue), now);
     if (!queue.hasProducerId) return this.#awaitProducerId(queue, now);
+    if (this.#options.transactions?.include(queue.topicPartition) === false)
+      return queue.markWaiting();
     const connection = this.#connectionTo(leader, queue, now);
     if (connection?.throttle && now < connection.throttle.untilMs) {
       queue.markWaiting(connection.throttle.error);

@@ -62,8 +62,8 @@ export class Sequence {
 
 /**
  * Assigns a transactional producer's sequence numbers for one partition. They start at 0 in each
- * transaction, and only the coordinator hands out epochs (KIP-890). A batch is never abandoned
- * without its transaction, so there are no gaps to close.
+ * epoch, which in version 1 can span many transactions (KIP-890). A batch is never abandoned
+ * without its epoch, so there are no gaps to close.
  */
 export class TransactionSequence {
   readonly isTransactional = true;

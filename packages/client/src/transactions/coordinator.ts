@@ -1,16 +1,18 @@
 import { formatEndpoint, type Millis } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/model";
-import { type ReceivedResponseOf, type RequestOf, transactionService } from "@sordini/rpc";
+import { type Api, apis, producerSession } from "@sordini/wire";
 import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
-import { type CoordinatorMethod, type Outcome, throwIfError } from "../cluster/coordinators.ts";
-import { openStream } from "../cluster/stream.ts";
-import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
-import { attemptTimeoutMsMax, coordinatorCallMs, silentBrokerMs } from "../limits.ts";
+import { findCoordinator, throwIfError } from "../cluster/coordinators.ts";
+import type { BrokerConnection } from "../connection/broker-connection.ts";
+import type { Request, Response } from "../connection/request.ts";
+import { ConnectionError, SordiniError } from "../errors.ts";
+import { coordinatorCallMs, silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
-import type { Guard } from "../runtime/guard.ts";
+import { faultOf, type Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { abortable, within } from "../waiting.ts";
+import { abortable } from "../waiting.ts";
+import { isRefusal } from "./failures.ts";
 
 export interface CoordinatorClientOptions {
   readonly runtime: Runtime;
@@ -30,8 +32,8 @@ export interface CoordinatorBroker {
 }
 
 /**
- * Finds the coordinator of one transactional id and sends requests to it. It also holds the session
- * stream, by which the coordinator knows that the producer is alive. It never retries.
+ * Finds the coordinator of one transactional id and sends requests to it. It also holds the session,
+ * by which Sordini's coordinator knows that the producer is alive. It never retries.
  */
 export class CoordinatorClient {
   readonly #options: CoordinatorClientOptions;
@@ -40,15 +42,15 @@ export class CoordinatorClient {
   /** Whether a request has failed, so that `#broker` may no longer be the coordinator. */
   #needsLookup = false;
   #heardAtMs: Millis = 0;
-  /** Ends the accepted session. It is null while there is none. */
-  #cancelSession: (() => void) | null = null;
+  /** The connection of the accepted session. It is null while there is none. */
+  #session: BrokerConnection | null = null;
 
   constructor(options: CoordinatorClientOptions) {
     this.#options = options;
   }
 
   get hasSession(): boolean {
-    return this.#cancelSession !== null;
+    return this.#session !== null;
   }
 
   /** Returns the coordinator. It is looked up on the first call and after a failure. */
@@ -56,56 +58,72 @@ export class CoordinatorClient {
     return this.#broker === null || this.#needsLookup ? this.#lookUp() : this.#broker;
   }
 
-  /** Sends one request, and rejects with the error in its response. */
-  call<M extends CoordinatorMethod>(
+  /** Sends one request. `read` returns its result, or throws the error in the response. */
+  call<A extends Api, Result>(
     broker: CoordinatorBroker,
-    method: M,
-    request: RequestOf<M>,
-  ): Promise<ReceivedResponseOf<M>> {
-    const { brokers } = this.#options;
-    const ms = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
-    const pending = brokers.callAtLeader<M>(broker.address, { method, request, ms });
-    return this.#awaitResponse(
-      broker,
-      pending.then((response) => throwIfError(response as ReceivedResponseOf<M> & Outcome)),
-    );
+    request: Omit<Request<A>, "timeoutMs">,
+    read: (response: Response<A>) => Result,
+  ): Promise<Result> {
+    const { brokers, connections } = this.#options;
+    const timeoutMs = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
+    const pending = connections.request(broker.address, { ...request, timeoutMs });
+    return this.#awaitResponse(broker, pending.then(read));
+  }
+
+  /**
+   * Returns the state of the transactional id, and by how many epochs it is ahead of `producer`.
+   * Returns null if it has another producer id, or if the coordinator refuses to describe it.
+   */
+  async describe(
+    producer: ProducerIdentity,
+  ): Promise<{ readonly state: string; readonly epochsAhead: number } | null> {
+    const body = { transactionalIds: [this.#options.transactionalId] };
+    const request = { api: apis.describeTransactions, body };
+    const found = await this.call(
+      await this.locate(),
+      request,
+      ({ transactionStates: [first] }) => first && throwIfError(first),
+    ).catch((error: SordiniError) => (isRefusal(error) ? undefined : Promise.reject(error)));
+    if (found?.producerId !== producer.producerId) return null;
+    return {
+      state: found.transactionState,
+      epochsAhead: found.producerEpoch - producer.producerEpoch,
+    };
   }
 
   /** Opens the session, and resolves once the coordinator has accepted it. */
   async openSession(producer: ProducerIdentity): Promise<void> {
-    const { runtime, transactionalId, onSessionClosed } = this.#options;
+    const { connections, guard, transactionalId, onSessionClosed } = this.#options;
     const broker = await this.locate();
-    const accepted = Promise.withResolvers<void>();
-    const cancel = (): void => stream.cancel();
-    const { address } = broker;
-    const target = { ...this.#options, timers: runtime.timers, address, kind: "session" } as const;
-    const stream = openStream(target, transactionService.session, {
-      onMessage: () => {
-        this.#cancelSession = cancel;
-        accepted.resolve();
-      },
-      onDrain: () => {},
-      onClosed: (error) => {
-        if (this.#cancelSession !== cancel) return accepted.reject(error);
-        // The next attempt goes to the same broker, because a lookup may outlast the grace period.
-        this.#cancelSession = null;
-        onSessionClosed();
-      },
-    });
-    stream.write({ transactionalId, producer });
+    const connection = connections.open(broker.address);
+    const request = {
+      api: producerSession,
+      body: { transactionalId, ...producer },
+      timeoutMs: coordinatorCallMs,
+    };
+    const poll = () => connection.request(request).then(throwIfError);
     try {
-      await this.#awaitResponse(broker, this.#awaitAccepted(address, accepted.promise));
+      await this.#awaitResponse(broker, poll());
+      broker.givenUp.signal.throwIfAborted();
     } catch (error) {
-      cancel();
-      this.#cancelSession = null;
-      accepted.reject(error);
+      connection.close(faultOf(error));
       throw error;
     }
+    this.#session = connection;
+    // The next attempt goes to the same broker, because a lookup may outlast the grace period. It
+    // also gets the error that has ended this session, if that still applies.
+    const onEnded = guard.wrap(() => {
+      if (this.#session !== connection) return;
+      this.closeSession();
+      onSessionClosed();
+    });
+    const keepPolling = (): void => void poll().then(keepPolling, onEnded);
+    keepPolling();
   }
 
   closeSession(): void {
-    this.#cancelSession?.();
-    this.#cancelSession = null;
+    this.#session?.close();
+    this.#session = null;
   }
 
   /**
@@ -128,15 +146,13 @@ export class CoordinatorClient {
 
   async #lookUp(): Promise<CoordinatorBroker> {
     const { brokers, transactionalId, onSessionClosed } = this.#options;
-    const pending = brokers.call(
-      transactionService.findCoordinator,
-      { transactionalId },
-      { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax },
-    );
-    const response = await abortable(pending, this.#closing.signal);
-    this.#closing.signal.throwIfAborted();
-    if (response.errorCode !== 0) brokers.rotate();
-    const { host, port } = throwIfError(response);
+    const { signal } = this.#closing;
+    const pending = findCoordinator({ ...this.#options, signal }, { transactionalId });
+    const { host, port } = await pending.catch((error: SordiniError) => {
+      if (error.code === "COORDINATOR_NOT_AVAILABLE") brokers.rotate();
+      throw error;
+    });
+    signal.throwIfAborted();
     const before = this.#broker;
     this.#needsLookup = false;
     if (before?.address.host === host && before.address.port === port) return before;
@@ -166,11 +182,5 @@ export class CoordinatorClient {
       }
       throw error;
     }
-  }
-
-  async #awaitAccepted(address: Address, accepted: Promise<void>): Promise<void> {
-    if (await within(this.#options.runtime, accepted, coordinatorCallMs)) return;
-    const target = formatEndpoint(address);
-    throw new TimeoutError(`The transaction coordinator at ${target} is not responding`);
   }
 }

@@ -31,7 +31,7 @@ export function isStaleEpoch({ code }: SordiniError): boolean {
 }
 
 /** Returns the error with which a fenced producer fails permanently. */
-export function fencedError(transactionalId: string, cause: SordiniError): ProducerFencedError {
+export function fencedError(transactionalId: string, cause?: SordiniError): ProducerFencedError {
   const message =
     `The producer has been fenced: a newer producer, or an operator, has taken over ` +
     `transactional id "${transactionalId}". Close it, and give each running instance its own id.`;
@@ -83,10 +83,10 @@ const transactionScopedErrors: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   "INVALID_TXN_STATE",
   "TRANSACTION_ABORTABLE",
   "OUT_OF_ORDER_SEQUENCE_NUMBER",
-  "DUPLICATE_SEQUENCE_NUMBER",
   "UNKNOWN_PRODUCER_ID",
   "UNKNOWN_MEMBER_ID",
   "ILLEGAL_GENERATION",
+  "REBALANCE_IN_PROGRESS",
   "FENCED_MEMBER_EPOCH",
   "STALE_MEMBER_EPOCH",
   "FENCED_INSTANCE_ID",

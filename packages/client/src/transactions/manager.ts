@@ -1,19 +1,28 @@
-import { assert, type Timer, unreachable } from "@sordini/base";
+import { type Timer, unreachable } from "@sordini/base";
 import type { ProducerIdentity, TransactionResult } from "@sordini/model";
-import { transactionService } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
+import { throwIfError } from "../cluster/coordinators.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { faultOf } from "../runtime/guard.ts";
 import { Wait, type WaitReporter } from "../wait-reporter.ts";
 import { abortable, inSeconds, pause, retryDelayMs, within } from "../waiting.ts";
-import { type CoordinatorClientOptions, CoordinatorClient } from "./coordinator.ts";
+import {
+  type CoordinatorBroker,
+  type CoordinatorClientOptions,
+  CoordinatorClient,
+} from "./coordinator.ts";
 import { fencedError, isRefusal, isStaleEpoch, mayHaveTakenEffect } from "./failures.ts";
+import { type Participant, Participants } from "./participants.ts";
 
 export interface TransactionManagerOptions
   extends Omit<CoordinatorClientOptions, "onSessionClosed"> {
   readonly transactionTimeoutMs: number;
+  readonly topicTimeoutMs: number;
   readonly waits: WaitReporter;
+  /** Called when the open transaction may write to more partitions. */
+  readonly onAdded: () => void;
 }
 
 /** A request to end a transaction. It is retried unchanged until its outcome is settled. */
@@ -29,13 +38,20 @@ export interface Ending {
 }
 
 type State =
-  /** The producer needs an epoch. `known` is its last one, which the coordinator has refused. */
-  | { readonly kind: "initializing"; readonly known: ProducerIdentity | null }
+  /** The producer needs an epoch. `known` is its last one. */
+  | {
+      readonly kind: "initializing";
+      readonly known: ProducerIdentity | null;
+      /** Whether a version 1 transaction was open beyond its timeout, and no EndTxn has ended it. */
+      readonly hasTimedOut?: boolean;
+    }
   | { readonly kind: "ready"; readonly producer: ProducerIdentity }
   | { readonly kind: "ending"; readonly ending: Ending }
   /** A commit was refused after an attempt that got no response. */
   | { readonly kind: "investigating"; readonly ending: Ending }
   | { readonly kind: "failed"; readonly error: SordiniError };
+
+const abortedStates: ReadonlySet<string> = new Set(["PrepareAbort", "CompleteAbort"]);
 
 /**
  * Sends a producer's requests to the transaction coordinator (docs/adr/0041). The state determines
@@ -51,6 +67,11 @@ export class TransactionManager {
   /** Reports to the open transaction that it cannot commit. It is null while none is open. */
   #onLost: ((cause: SordiniError) => void) | null = null;
   readonly #waiting = new Set<Wait>();
+  /** The version of the protocol (KIP-890). It changes only between transactions. */
+  version: 1 | 2 = 2;
+  #isSordini = false;
+  /** The participants of the latest transaction, or null in version 2. */
+  #participants: Participants | null = null;
   #isRunning = false;
   #watching: Timer | null = null;
 
@@ -79,8 +100,30 @@ export class TransactionManager {
 
   /** Keeps the session open until `end` or `release`. */
   begin(onLost: (cause: SordiniError) => void): void {
+    const { clock } = this.#options.runtime;
+    const options = { ...this.#options, clock, coordinator: this.#coordinator };
+    this.#participants = this.version === 1 ? new Participants(options) : null;
     this.#onLost = onLost;
     void this.#run();
+  }
+
+  /** Returns whether the open transaction may write to the participant. If not, it is added. */
+  include(participant: Participant): boolean {
+    if (this.#participants?.include(participant) ?? true) return true;
+    void this.#run();
+    return false;
+  }
+
+  /** Resolves once the open transaction may commit the group's offsets. */
+  async includeGroup(groupId: string, signal: AbortSignal | undefined): Promise<void> {
+    const timeout = await this.#until(() => signal?.aborted || this.include(groupId), signal);
+    signal?.throwIfAborted();
+    if (timeout !== null) throw timeout;
+  }
+
+  /** Reports that a request of the open transaction got no response, and may still arrive. */
+  onRequestLost(): void {
+    if (this.#participants !== null) this.#participants.hasLostRequest = true;
   }
 
   /** Ends a transaction that has written nothing. The next one reuses its epoch. */
@@ -122,7 +165,9 @@ export class TransactionManager {
   /** Whether there is no request to send. */
   get #isIdle(): boolean {
     const { kind } = this.#state;
-    return kind === "failed" || (kind === "ready" && this.#coordinator.hasSession);
+    if (kind !== "ready") return kind === "failed";
+    if (this.#isSordini) return this.#coordinator.hasSession;
+    return this.#onLost === null || this.#participants?.needsRequest !== true;
   }
 
   get #isNeeded(): boolean {
@@ -183,9 +228,9 @@ export class TransactionManager {
     const state = this.#state;
     switch (state.kind) {
       case "initializing":
-        return this.#initialize(state.known);
+        return this.#initialize(state);
       case "ready":
-        return this.#openSession(state);
+        return this.#isSordini ? this.#openSession(state) : this.#addParticipants(state.producer);
       case "ending":
         return this.#sendEnd(state.ending);
       case "investigating":
@@ -198,18 +243,62 @@ export class TransactionManager {
   }
 
   /** With `known`, the coordinator grants an epoch only if no newer producer exists (KIP-360). */
-  async #initialize(known: ProducerIdentity | null): Promise<void> {
-    const { transactionalId, transactionTimeoutMs } = this.#options;
+  async #initialize(state: State & { readonly kind: "initializing" }): Promise<void> {
+    const { transactionalId, transactionTimeoutMs, brokers } = this.#options;
     const broker = await this.#coordinator.locate();
-    const request = { transactionalId, transactionTimeoutMs, known };
-    const { producer } = await this.#coordinator
-      .call(broker, transactionService.initTransactions, request)
+    const capabilities = await brokers.capabilities();
+    const { isSordini } = capabilities;
+    if (!isSordini && !(await this.#prepareBump(broker, state))) return;
+    const body = { transactionalId, transactionTimeoutMs, ...state.known, hasSession: true };
+    const { producerId, producerEpoch } = await this.#coordinator
+      .call(broker, { api: apis.initProducerId, body, minVersion: 3 }, throwIfError)
       .catch((error: SordiniError) => {
         throw isStaleEpoch(error) ? fencedError(transactionalId, error) : error;
       });
-    assert(producer !== null, "A successful InitTransactions response has a producer");
+    this.#isSordini = isSordini;
+    // Sordini serves version 2 at every level of the feature.
+    this.version = isSordini || capabilities.featureLevel("transaction.version") >= 2 ? 2 : 1;
     this.#coordinator.closeSession();
-    this.#enter({ kind: "ready", producer });
+    this.#enter({ kind: "ready", producer: { producerId, producerEpoch } });
+  }
+
+  /**
+   * Kafka's InitProducerId aborts an open transaction and fences its producer before it checks the
+   * caller's epoch, so a fenced producer could fence its successor. Returns whether the request can
+   * be sent now, or false after a step towards that. Throws if the producer is fenced.
+   */
+  async #prepareBump(
+    broker: CoordinatorBroker,
+    { known, hasTimedOut }: State & { readonly kind: "initializing" },
+  ): Promise<boolean> {
+    const found = known && (await this.#coordinator.describe(known));
+    if (known === null || found === null) return true;
+    const { state, epochsAhead } = found;
+    if (epochsAhead > (state === "Ongoing" ? 0 : 1))
+      throw fencedError(this.#options.transactionalId);
+    if (state === "Ongoing") {
+      await this.#callEnd(broker, { producer: known, result: "abort" }).catch(
+        (error: SordiniError) => {
+          if (!isStaleEpoch(error)) throw error; // The next step sees the new epoch.
+        },
+      );
+      return false;
+    }
+    if (!hasTimedOut || epochsAhead !== 1 || !abortedStates.has(state)) return true;
+    // In version 1 a timeout fences the producer. The epoch of that abort is never given to another
+    // producer, so this one can continue from it.
+    this.#enter({
+      kind: "initializing",
+      known: { ...known, producerEpoch: known.producerEpoch + 1 },
+    });
+    return false;
+  }
+
+  async #addParticipants(producer: ProducerIdentity): Promise<void> {
+    const participants = this.#participants;
+    await participants?.addNext(producer);
+    if (participants?.refusal) this.#onLost?.(participants.refusal);
+    else this.#options.onAdded();
   }
 
   async #openSession(state: State & { readonly kind: "ready" }): Promise<void> {
@@ -225,20 +314,35 @@ export class TransactionManager {
     }
   }
 
-  async #sendEnd(ending: Ending): Promise<void> {
+  /** Sends EndTxn, and returns the identity that the producer has afterwards. */
+  async #callEnd(
+    broker: CoordinatorBroker,
+    { producer, result }: Pick<Ending, "producer" | "result">,
+  ): Promise<ProducerIdentity> {
     const { transactionalId } = this.#options;
+    const body = { transactionalId, ...producer, committed: result === "commit" };
+    const versions = this.version === 1 ? { maxVersion: 4 } : { minVersion: 5 };
+    const request = { api: apis.endTxn, body, ...versions };
+    const { producerId, producerEpoch } = await this.#coordinator.call(
+      broker,
+      request,
+      throwIfError,
+    );
+    return this.version === 1 ? producer : { producerId, producerEpoch };
+  }
+
+  async #sendEnd(ending: Ending): Promise<void> {
     const broker = await this.#coordinator.locate();
-    const request = {
-      transactionalId,
-      producer: ending.producer,
-      commit: ending.result === "commit",
-    };
     try {
-      const { endTransaction } = transactionService;
-      const { producer } = await this.#coordinator.call(broker, endTransaction, request);
-      assert(producer !== null, "A successful EndTransaction response has a producer");
+      const producer = await this.#callEnd(broker, ending);
       ending.outcome = ending.result;
-      this.#enter({ kind: "ready", producer });
+      // Version 1 keeps the epoch, so a late request would become part of the next transaction.
+      // An abort may also have left gaps in the sequence numbers.
+      const hasLostRequest = ending.isInDoubt || this.#participants?.hasLostRequest;
+      const needsEpoch = this.version === 1 && (ending.result === "abort" || hasLostRequest);
+      this.#enter(
+        needsEpoch ? { kind: "initializing", known: producer } : { kind: "ready", producer },
+      );
     } catch (caught) {
       const error = faultOf(caught);
       if (!isRefusal(error)) {
@@ -246,9 +350,12 @@ export class TransactionManager {
         throw error;
       }
       ending.refusal = error;
-      if (request.commit && ending.isInDoubt) return this.#enter({ kind: "investigating", ending });
+      if (ending.result === "commit" && ending.isInDoubt)
+        return this.#enter({ kind: "investigating", ending });
       ending.outcome = "abort";
-      this.#enter({ kind: "initializing", known: ending.producer });
+      const isOverdue = (this.#participants?.ageMs ?? 0) >= this.#options.transactionTimeoutMs;
+      const hasTimedOut = isOverdue && !ending.isInDoubt;
+      this.#enter({ kind: "initializing", known: ending.producer, hasTimedOut });
     }
   }
 
@@ -256,22 +363,11 @@ export class TransactionManager {
    * Finds out how a commit that is in doubt has ended. The refusal proves nothing, because an
    * earlier attempt may have committed before the epoch changed. The coordinator's state is proof
    * only while it shows the next epoch, because only the end of this transaction can have started
-   * that epoch.
+   * that epoch. In version 1 a successor can have started it, so there is no proof.
    */
   async #investigate(ending: Ending): Promise<void> {
-    const { transactionalId } = this.#options;
-    const broker = await this.#coordinator.locate();
-    const found = await this.#coordinator
-      .call(broker, transactionService.describeTransaction, { transactionalId })
-      .then(
-        ({ transaction }) => transaction,
-        (error: SordiniError) => (isRefusal(error) ? null : Promise.reject(error)),
-      );
-    const { producerId, producerEpoch } = ending.producer;
-    const isNextEpoch =
-      found?.producer?.producerId === producerId &&
-      found.producer.producerEpoch === producerEpoch + 1;
-    const isAborted = isNextEpoch && ["PrepareAbort", "CompleteAbort"].includes(found.state);
+    const found = this.version === 1 ? null : await this.#coordinator.describe(ending.producer);
+    const isAborted = found?.epochsAhead === 1 && abortedStates.has(found.state);
     ending.outcome = isAborted ? "abort" : "unknown";
     this.#enter({ kind: "initializing", known: ending.producer });
   }

@@ -1,24 +1,30 @@
 import { groupTextLengthMax, type Millis } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/model";
-import { transactionService } from "@sordini/rpc";
-import { callCoordinator } from "../cluster/coordinators.ts";
+import { apis } from "@sordini/wire";
+import { withCoordinator } from "../cluster/coordinators.ts";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
 import { splitIntoRequests, checkOffsetToCommit } from "../cluster/offset-commits.ts";
-import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
+import { isRealTopicId } from "../cluster/topic-ids.ts";
+import type { Response } from "../connection/request.ts";
+import { ConnectionError, errorOf, isUnknownTopic, SordiniError, TimeoutError } from "../errors.ts";
 import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 import { partitionsLost, throwIfReleased } from "./failures.ts";
+import type { TransactionManager } from "./manager.ts";
 
 /** Offsets for a transaction, with the member that owned their partitions when they were taken. */
 export interface GroupOffsets {
   readonly groupId: string;
   readonly member: MemberIdentity | undefined;
+  /** The `group.instance.id` of a static member (KIP-345). */
+  readonly instanceId?: string | null | undefined;
   /** The member's claims on the partitions. */
   readonly claims: readonly {
     readonly isReleased: boolean;
     readonly earlierClaimsEndedMs: Millis;
   }[];
   readonly offsets: readonly {
+    readonly topic: string;
     readonly topicId: string;
     readonly partition: number;
     readonly offset: number;
@@ -36,6 +42,7 @@ export interface OffsetSource {
 }
 
 export interface OffsetSenderOptions extends LeadersContext {
+  readonly manager: TransactionManager;
   readonly transactionalId: string;
   readonly producer: ProducerIdentity;
   /** When the transaction's first write began. */
@@ -85,23 +92,29 @@ export class OffsetSender {
     return this.#last;
   }
 
-  async #send({ groupId, member, claims, offsets: all }: GroupOffsets): Promise<void> {
-    const { transactionalId, producer } = this.#options;
+  async #send(group: GroupOffsets): Promise<void> {
+    const { groupId, claims, offsets: all } = group;
+    const { manager, brokers, signal } = this.#options;
     if (all.length === 0) return;
     // An unanswered request could arrive after this one, and overwrite the newer offsets.
     const unanswered = this.#unanswered.get(groupId);
     if (unanswered !== undefined) throw unanswered;
     const onRetry = (error: SordiniError): void => {
       const isLost = error instanceof TimeoutError || error instanceof ConnectionError;
-      if (isLost) this.#unanswered.set(groupId, error);
+      if (!isLost) return;
+      this.#unanswered.set(groupId, error);
+      manager.onRequestLost();
     };
-    const identity = { memberId: member?.id ?? "", memberEpoch: member?.epoch ?? -1 };
+    await manager.includeGroup(groupId, signal);
     for (const offsets of splitIntoRequests(all)) {
-      const request = { transactionalId, producer, groupId, ...identity, offsets };
-      await callCoordinator(
+      const request = this.#requestFor({ ...group, offsets });
+      await withCoordinator(
         { ...this.#options, onRetry },
-        transactionService.commitOffsets,
-        request,
+        { groupId },
+        async (address, timeoutMs) => {
+          const response = await brokers.connections.request(address, { ...request, timeoutMs });
+          await this.#check(response, group);
+        },
       );
     }
     // From now on, the next owner waits for these offsets. Until now, this member could rejoin with
@@ -109,12 +122,58 @@ export class OffsetSender {
     throwIfReleased(claims);
   }
 
+  #requestFor({ groupId, member, instanceId, offsets }: GroupOffsets) {
+    const { transactionalId, producer, manager } = this.#options;
+    const byTopic = Map.groupBy(offsets, ({ topicId }) => topicId);
+    const body = {
+      transactionalId,
+      ...producer,
+      groupId,
+      memberId: member?.id ?? "",
+      generationIdOrMemberEpoch: member?.epoch ?? -1,
+      groupInstanceId: instanceId || null,
+      topics: Array.from(byTopic, ([topicId, ofTopic]) => ({
+        name: ofTopic[0]?.topic ?? "",
+        topicId,
+        partitions: ofTopic.map(({ partition, offset, leaderEpoch, metadata }) => ({
+          partitionIndex: partition,
+          committedOffset: offset,
+          committedLeaderEpoch: leaderEpoch,
+          committedMetadata: metadata,
+        })),
+      })),
+    };
+    // Version 3 names the member, 5 adds the group to the transaction, and 6 has topic ids.
+    const api = apis.txnOffsetCommit;
+    if (manager.version === 1) return { api, body, minVersion: 3, maxVersion: 4 };
+    return { api, body, minVersion: 5, maxVersion: byTopic.keys().every(isRealTopicId) ? 6 : 5 };
+  }
+
+  /** Throws the first error, except that a member's offsets of a deleted topic are dropped. */
+  async #check(
+    { topics }: Response<typeof apis.txnOffsetCommit>,
+    { member, offsets }: GroupOffsets,
+  ): Promise<void> {
+    const { metadata } = this.#options;
+    for (const { name, topicId, partitions } of topics) {
+      const failed = partitions.find(({ errorCode }) => errorCode !== 0);
+      if (failed === undefined) continue;
+      const sent = offsets.find((offset) => offset.topic === name || offset.topicId === topicId);
+      const details = { topic: sent?.topic, partition: failed.partitionIndex };
+      const error = errorOf(failed.errorCode, failed.errorMessage, details);
+      if (member === undefined || sent === undefined || !isUnknownTopic(error)) throw error;
+      // The coordinator may merely not know the topic yet.
+      await metadata.refresh();
+      if (metadata.topic(sent.topic)?.topicId === sent.topicId) throw error;
+    }
+  }
+
   async #withTopicId({ topic, partition, offset, metadata }: Required<OffsetToCommit>) {
     const { metadata: cluster, brokers, topicTimeoutMs, signal } = this.#options;
     const search = { topicTimeoutMs, timeoutMs: brokers.requestTimeoutMs, signal };
     const { topicId, partitions } = await cluster.lookUp(topic, search);
     if (partitions[partition] === undefined) throw noPartition({ topic, partition });
-    return { topicId, partition, offset, metadata, leaderEpoch: -1 };
+    return { topic, topicId, partition, offset, metadata, leaderEpoch: -1 };
   }
 }
 

@@ -48,11 +48,18 @@ export class TransactionalRecordProducer implements TransactionalProducer {
       guard,
       transactionalId,
       transactionTimeoutMs,
+      topicTimeoutMs: context.settings.topicTimeoutMs,
+      onAdded: guard.wrap(() => this.#records.wake()),
       waits: new WaitReporter(runtime, onWaiting),
     });
     this.#records = new RecordProducer({
       ...context,
-      transactions: { transactionalId, version: 2, producer: () => this.#producer() },
+      transactions: {
+        transactionalId,
+        version: () => this.#manager.version,
+        include: (partition) => this.#manager.include(partition),
+        producer: () => this.#producer(),
+      },
       onClosed: (_, reason) => this.#manager.fail(reason),
     });
   }

@@ -238,10 +238,10 @@ export class ProducerTransaction implements Transaction {
   }
 
   get #offsetSender(): OffsetSender {
-    const { leaders, transactionalId, producer } = this.#context;
+    const { leaders, manager, transactionalId, producer } = this.#context;
     const { signal } = this.#failing;
     const transaction = { transactionalId, producer, firstWriteMs: this.#firstWriteMs };
-    this.#offsets ??= new OffsetSender({ ...leaders, ...transaction, signal });
+    this.#offsets ??= new OffsetSender({ ...leaders, ...transaction, manager, signal });
     return this.#offsets;
   }
 }

@@ -8,7 +8,6 @@ import {
   type Handlers,
   implementation,
   type ReceivedRequestOf,
-  transactionService,
   type Admission,
 } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
@@ -85,11 +84,6 @@ export class FakeBroker {
     this.#server.addService(
       adminService,
       implementation(adminService, this.#cluster.adminHandlers() as never, anonymously),
-    );
-    const transactions = this.#cluster.coordinator.handlers(() => this.listener.port);
-    this.#server.addService(
-      transactionService,
-      implementation(transactionService, transactions as never, anonymously),
     );
     const injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
     this.listener.onGrpc = (socket) => injector.injectConnection(socket);

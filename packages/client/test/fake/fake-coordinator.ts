@@ -1,8 +1,7 @@
+import type { Socket } from "node:net";
 import { errorCode, type ErrorName } from "@sordini/base";
-import { endWithFailure, type Handlers, type transactionService } from "@sordini/rpc";
-
-type TransactionHandlers = Handlers<typeof transactionService>;
-type SessionStream = Parameters<TransactionHandlers["session"]>[0];
+import { apis, producerSession, type RequestOf } from "@sordini/wire";
+import type { FakeListener } from "./fake-listener.ts";
 
 interface Identity {
   readonly producerId: number;
@@ -26,7 +25,7 @@ export class FakeCoordinator {
   onSession: () => ErrorName | null = () => null;
   /** The epoch after which the producer id changes. */
   lastEpoch = 32_766;
-  readonly sessions = new Set<SessionStream>();
+  readonly sessions = new Map<Socket, PromiseWithResolvers<ErrorName>>();
   #current: Identity = { producerId: 7, producerEpoch: -1 };
   /** The previous identity, as long as its producer still owns the id. */
   #previous: Identity | null = null;
@@ -38,48 +37,67 @@ export class FakeCoordinator {
   }
 
   /** Hands the id to another producer. */
-  fence(): void {
-    this.#advance("Empty");
+  fence(state = "Empty"): void {
+    this.#advance(state);
     this.#previous = null;
     this.endSessions("PRODUCER_FENCED");
   }
 
   endSessions(error: ErrorName): void {
-    for (const stream of this.sessions) end(stream, error);
+    for (const { resolve } of this.sessions.values()) resolve(error);
     this.sessions.clear();
   }
 
-  handlers(port: () => number): Partial<TransactionHandlers> {
-    return {
-      findCoordinator: () => ({ host: "127.0.0.1", port: port() }),
-      initTransactions: ({ known, transactionTimeoutMs }) => {
-        this.requests.push(known === null ? "init" : `init ${nameOf(known)}`);
-        if (transactionTimeoutMs > 900_000) return refusal("INVALID_TRANSACTION_TIMEOUT");
-        if (known !== null && !this.#isOwner(known)) return refusal("PRODUCER_FENCED");
-        if (known === null || isSame(known, this.#current)) this.#advance("Empty");
-        return { producer: this.#current };
-      },
-      session: (stream) => {
-        stream.on("error", () => {});
-        stream.on("cancelled", () => this.sessions.delete(stream));
-        stream.on("data", ({ producer }) => {
-          const error = this.#isOwner(producer) ? this.onSession() : "PRODUCER_FENCED";
-          if (error !== null) return end(stream, error);
-          this.sessions.add(stream);
-          stream.write({ graceMs: 200 });
-        });
-      },
-      endTransaction: ({ producer, commit }) => {
-        this.requests.push(`${commit ? "commit" : "abort"} ${nameOf(producer)}`);
-        const verdict = this.onEnd();
-        const state = commit ? "CompleteCommit" : "CompleteAbort";
-        if (verdict !== "loseRequest" && isSame(producer, this.#current)) this.#advance(state);
-        if (verdict !== "serve") return refusal("REQUEST_TIMED_OUT");
-        const isDone = isSame(producer, this.#previous) && this.#state === state;
-        return isDone ? { producer: this.#current } : refusal("PRODUCER_FENCED");
-      },
-      describeTransaction: () => ({ transaction: { state: this.#state, producer: this.#current } }),
-    };
+  init(request: RequestOf<typeof apis.initProducerId>) {
+    const known = request.producerId === -1 ? null : request;
+    this.requests.push(known === null ? "init" : `init ${nameOf(known)}`);
+    if (request.transactionTimeoutMs > 900_000) return refusal("INVALID_TRANSACTION_TIMEOUT");
+    if (known !== null && !this.#isOwner(known)) return refusal("PRODUCER_FENCED");
+    if (known === null || isSame(known, this.#current)) this.#advance("Empty");
+    return { errorCode: 0, ...this.#current };
+  }
+
+  serve(listener: FakeListener): void {
+    const endings = new WeakMap<Socket, Promise<ErrorName>>();
+    listener.serve(producerSession, (producer, { socket }) => {
+      const ending = endings.get(socket);
+      if (ending !== undefined) return ending.then(refusal);
+      const error = this.#isOwner(producer) ? this.onSession() : "PRODUCER_FENCED";
+      if (error !== null) return refusal(error);
+      const session = Promise.withResolvers<ErrorName>();
+      endings.set(socket, session.promise);
+      this.sessions.set(socket, session);
+      socket.on("close", () => this.sessions.delete(socket));
+      return { errorCode: 0 };
+    });
+    listener.serve(apis.addPartitionsToTxn, () => {
+      this.requests.push("add");
+      this.#state = "Ongoing";
+      return { resultsByTopicV3AndBelow: [] };
+    });
+    listener.serve(apis.endTxn, ({ committed, ...producer }, { version }) => {
+      this.requests.push(`${committed ? "commit" : "abort"} ${nameOf(producer)}`);
+      const verdict = this.onEnd();
+      const state = committed ? "CompleteCommit" : "CompleteAbort";
+      const keepsEpoch = version < 5;
+      if (verdict !== "loseRequest" && isSame(producer, this.#current)) {
+        if (keepsEpoch) this.#state = state;
+        else this.#advance(state);
+      }
+      if (verdict !== "serve") return refusal("REQUEST_TIMED_OUT");
+      const isDone =
+        isSame(producer, keepsEpoch ? this.#current : this.#previous) && this.#state === state;
+      return isDone ? { errorCode: 0, ...this.#current } : refusal("PRODUCER_FENCED");
+    });
+    listener.serve(apis.describeTransactions, ({ transactionalIds }) => {
+      const found = { errorCode: 0, transactionState: this.#state, ...this.#current, topics: [] };
+      return {
+        transactionStates: transactionalIds.map((transactionalId) => ({
+          transactionalId,
+          ...found,
+        })),
+      };
+    });
   }
 
   #advance(state: string): void {
@@ -106,9 +124,5 @@ function isSame(a: Identity | null, b: Identity | null): boolean {
 }
 
 function refusal(error: ErrorName) {
-  return { errorCode: errorCode(error), errorMessage: `fake ${error}` };
-}
-
-function end(stream: SessionStream, error: ErrorName): void {
-  endWithFailure(stream, { errorCode: errorCode(error), message: error, controllerId: -1 });
+  return { errorCode: errorCode(error), errorMessage: `fake ${error}`, producerEpoch: -1 };
 }

@@ -4,10 +4,12 @@ import type { FakeBroker } from "./fake-broker.ts";
 import type { FakeCluster, ProduceVerdict, SeenProduce } from "./fake-cluster.ts";
 import type { FakeLog } from "./fake-log.ts";
 
-/** Serves InitProducerId, and Produce up to `maxVersion`. */
+/** Serves producer ids, transactions, and Produce up to `maxVersion`. */
 export function serveProducers(cluster: FakeCluster, broker: FakeBroker, maxVersion = 13): void {
   const { listener, nodeId: brokerId } = broker;
-  listener.serve(apis.initProducerId, () => {
+  cluster.coordinator.serve(listener);
+  listener.serve(apis.initProducerId, (request) => {
+    if (request.transactionalId !== null) return cluster.coordinator.init(request);
     const { producersRefused } = cluster;
     if (producersRefused) return { ...broker.errorFields(producersRefused), producerEpoch: -1 };
     return { errorCode: 0, producerId: cluster.nextProducerId++, producerEpoch: 0 };

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { Client } from "../../src/index.ts";
 import { createTopic, read, readSettled, sorted } from "./support.ts";
@@ -38,7 +38,8 @@ function startWorker(mode: "hold" | "copy", ...names: string[]) {
   };
 }
 
-test("a killed producer does not block readers until its timeout (I33)", async () => {
+// Kafka has no producer sessions.
+test.skipIf(isKafka)("a killed producer does not block readers (I33)", async () => {
   const topic = await createTopic(client);
   const worker = startWorker("hold", topic.name, topic.name);
   await expect.poll(() => worker.lineCount).toBe(1);

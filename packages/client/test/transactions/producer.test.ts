@@ -278,6 +278,42 @@ describe("a producer", () => {
   });
 });
 
+describe("version 1", () => {
+  beforeEach(() => {
+    cluster.broker(0).listener.isSordini = false;
+  });
+
+  test("continues its sequence after a commit, and gets a new epoch after an abort", async () => {
+    await commit("a", "b");
+    await (await transactionWith("c")).abort();
+    await commit("d");
+    expect(stamps()).toEqual(["7/0#0", "7/0#1", "7/0#2", "7/1#0"]);
+    expect(coordinator.requests.join()).toBe(
+      "init,add,commit 7/0,add,abort 7/0,init 7/0,add,commit 7/1",
+    );
+  });
+
+  test("gets a new epoch if a late commit could end the next transaction", async () => {
+    interfereOnce("loseRequest");
+    await commit("a");
+    await commit("b");
+    expect(stamps()).toEqual(["7/0#0", "7/1#0"]);
+  });
+
+  test("does not mistake a successor's abort for the outcome of its commit", async () => {
+    interfereOnce("loseResponse", () => coordinator.fence("CompleteAbort"));
+    await expect(commit("a")).rejects.toThrow(TransactionOutcomeUnknownError);
+    await expect(producer.transaction()).rejects.toThrow(ProducerFencedError);
+  });
+
+  test("requests no epoch while a successor has a transaction, which Kafka would abort", async () => {
+    const tx = await transactionWith("a");
+    coordinator.fence("Ongoing");
+    await expect(tx.commit()).rejects.toHaveProperty("cause", expect.any(ProducerFencedError));
+    expect(coordinator.requests).toEqual(["init", "add", "commit 7/0"]);
+  });
+});
+
 describe("bad input changes nothing", () => {
   const invalidState = { code: "INVALID_TXN_STATE" };
 

@@ -1,9 +1,19 @@
-import type { Method } from "@sordini/rpc";
+import { errorCode, type ErrorName } from "@sordini/base";
+import { ConnectError } from "@sordini/security";
+import {
+  type Api,
+  apis,
+  decodeResponse,
+  encodeResponse,
+  openRequest,
+  type RequestHeader,
+} from "@sordini/wire";
 import { vi } from "vitest";
 import { ClusterClient } from "../../src/cluster-client.ts";
 import { type ClientApi, type ConsumerOptions, string } from "../../src/index.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
-import type { Transport } from "../../src/runtime/transport.ts";
+import type { Sockets } from "../../src/runtime/sockets.ts";
+import { ResponseFrames } from "../../src/connection/response-frames.ts";
 
 let topicCount = 0;
 
@@ -62,30 +72,62 @@ export function sorted(values: readonly (string | null)[]): (string | null)[] {
   return values.toSorted((a, b) => Number(a) - Number(b));
 }
 
-/** Replaces a unary call. `send` passes it on to the broker. */
-export type Interceptor = (method: Method, send: () => Promise<unknown>) => Promise<unknown>;
+/** Replaces a request. `send` passes it on to the broker. A rejection closes the connection. */
+export type Interceptor = (api: Api, send: () => Promise<object>) => Promise<object>;
 
-/** Creates a client that passes unary calls to `intercept` and stream messages to `edit`. */
-export function interceptedClient(
-  bootstrap: string,
-  intercept: Interceptor,
-  edit: <Message>(method: Method, message: Message) => Message = (_, message) => message,
-): ClientApi {
+const heartbeats: readonly Api[] = [apis.consumerGroupHeartbeat, apis.heartbeat];
+const intercepted: readonly Api[] = [apis.endTxn, apis.txnOffsetCommit, ...heartbeats];
+
+export function isHeartbeat(api: Api): boolean {
+  return heartbeats.includes(api);
+}
+
+/** Replaces the error code of a response. */
+export function withError(response: object, error: ErrorName): object {
+  return { ...response, errorCode: errorCode(error) };
+}
+
+/** Creates a client that passes EndTxn, TxnOffsetCommit and heartbeats to `intercept`. */
+export function interceptedClient(bootstrap: string, intercept: Interceptor): ClientApi {
   const real = systemRuntime({ clientId: "test", connectTimeoutMs: 3_000 });
-  const transport: Transport = {
-    connect(address) {
-      const connection = real.transport.connect(address);
-      return {
-        unary: (method, request, options) =>
-          intercept(method, () => connection.unary(method, request, options)) as never,
-        openStream: (method, handlers) =>
-          connection.openStream(method, {
-            ...handlers,
-            onMessage: (message) => handlers.onMessage(edit(method, message)),
-          }),
-        close: () => connection.close(),
-      };
-    },
+  const connect: Sockets["connect"] = (address, handlers) => {
+    const awaiting: ((frame: Uint8Array) => void)[] = [];
+    const frames = new ResponseFrames((frame) => awaiting.shift()?.(frame));
+    const socket = real.sockets.connect(address, {
+      ...handlers,
+      onData: (chunk) => frames.push(chunk),
+    });
+    let delivered = Promise.resolve();
+    const write = (parts: readonly Uint8Array[]): void => {
+      const { header } = openRequest(Buffer.concat(parts).subarray(4));
+      const send = () =>
+        new Promise<Uint8Array>((resolve) => {
+          awaiting.push(resolve);
+          socket.write(parts);
+        });
+      delivered = Promise.all([respond(header, send, intercept), delivered]).then(
+        ([response]) => handlers.onData(Buffer.concat(response)),
+        (error: Error) => handlers.onClosed(new ConnectError(null, error.message)),
+      );
+    };
+    return { write, close: () => socket.close() };
   };
-  return new ClusterClient({ bootstrap }, { ...real, transport });
+  return new ClusterClient({ bootstrap }, { ...real, sockets: { connect } });
+}
+
+async function respond(
+  header: RequestHeader,
+  send: () => Promise<Uint8Array>,
+  intercept: Interceptor,
+): Promise<Uint8Array[]> {
+  const api = intercepted.find(({ key }) => key === header.apiKey);
+  if (api === undefined) {
+    const frame = await send();
+    const size = Buffer.alloc(4);
+    size.writeInt32BE(frame.length);
+    return [size, frame];
+  }
+  const schema = api.withPrivateFields();
+  const decode = (frame: Uint8Array) => decodeResponse(schema, header.apiVersion, frame).response;
+  return encodeResponse(schema, header, { ...(await intercept(api, () => send().then(decode))) });
 }

@@ -1,6 +1,5 @@
-import { errorCode } from "@sordini/base";
-import { CallError, groupService, transactionService } from "@sordini/rpc";
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { apis } from "@sordini/wire";
+import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import {
   Client,
@@ -12,10 +11,12 @@ import {
   createInput,
   createTopic,
   interceptedClient,
+  isHeartbeat,
   read,
   readSettled,
   sorted,
   until,
+  withError,
 } from "./support.ts";
 
 let cluster: TestCluster;
@@ -160,16 +161,11 @@ describe.concurrent("a transaction that spans several iterations of a loop (I36)
       const output = await createTopic(client);
       let isLost = false;
       let mustFence = false;
-      await using faulty = interceptedClient(
-        cluster.bootstrap,
-        (_, send) => send(),
-        (method, message) => {
-          if (method !== groupService.session || !mustFence) return message;
-          mustFence = false;
-          const refusal = { assignmentChanged: false, errorCode: errorCode("UNKNOWN_MEMBER_ID") };
-          return { ...message, ...refusal };
-        },
-      );
+      await using faulty = interceptedClient(cluster.bootstrap, async (api, send) => {
+        if (!isHeartbeat(api) || !mustFence) return send();
+        mustFence = false;
+        return withError(await send(), "UNKNOWN_MEMBER_ID");
+      });
       const onLost = () => void (isLost = true);
       const options = { group: topic.name, ...toTheEnd, autoCommitMs: false, onLost } as const;
       const consumer = faulty.consumer(options);
@@ -269,8 +265,8 @@ describe.concurrent("run with a transactionalId (I36)", () => {
   test("survives aborts, lost responses and unknown outcomes", async () => {
     const { topic, values } = await createInput(client, 40, 2);
     const output = await createTopic(client, 2);
-    const lost = new CallError("timedOut", "lost");
-    const refused = { errorCode: errorCode("PRODUCER_FENCED"), errorMessage: "", producer: null };
+    const lost = new Error("lost");
+    const refused = withError({}, "PRODUCER_FENCED");
     const faults = [
       () => Promise.resolve(refused),
       (send: () => Promise<unknown>) => send().then(() => Promise.reject(lost)),
@@ -279,8 +275,8 @@ describe.concurrent("run with a transactionalId (I36)", () => {
       () => Promise.resolve(refused),
     ];
     let handled = 0;
-    await using faulty = interceptedClient(cluster.bootstrap, (method, send) => {
-      const isHit = method === transactionService.endTransaction && handled > 0;
+    await using faulty = interceptedClient(cluster.bootstrap, (api, send) => {
+      const isHit = api === apis.endTxn && handled > 0;
       return (isHit ? faults.shift()?.(send) : undefined) ?? send();
     });
     await faulty.consumer({ group: topic.name, ...toTheEnd }).run(
@@ -306,10 +302,10 @@ describe.concurrent("run with a transactionalId (I36)", () => {
     await first.sendOffsets(group, [{ ...partition, offset }]);
     await first.commit();
     await client.admin().deleteRecords([{ ...partition, beforeOffset: 3 }]);
-    const refused = { errorCode: errorCode("PRODUCER_FENCED"), errorMessage: "", producer: null };
+    const refused = withError({}, "PRODUCER_FENCED");
     const refusals: (typeof refused)[] = [];
-    await using faulty = interceptedClient(cluster.bootstrap, async (method, send) => {
-      return (method === transactionService.endTransaction && refusals.pop()) || send();
+    await using faulty = interceptedClient(cluster.bootstrap, async (api, send) => {
+      return (api === apis.endTxn && refusals.pop()) || send();
     });
     const consumer = faulty.consumer({ group, outOfRange: "latest" });
     const options = { transactionalId: group, commitIntervalMs: 50_000 };
@@ -330,21 +326,16 @@ describe.concurrent("run with a transactionalId (I36)", () => {
     let handled = 0;
     let assignments = 0;
     let mustFence = false;
-    await using faulty = interceptedClient(
-      cluster.bootstrap,
-      async (method, send) => {
-        if (method !== transactionService.commitOffsets || handled === 0) return send();
+    await using faulty = interceptedClient(cluster.bootstrap, async (api, send) => {
+      if (api === apis.txnOffsetCommit && handled > 0) {
         mustFence = assignments === 1;
         await until(() => assignments > 1);
-        return send();
-      },
+      }
+      if (!isHeartbeat(api) || !mustFence) return send();
       // The coordinator still knows the member, so it rejoins with the same epoch.
-      (method, message) => {
-        if (method !== groupService.session || !mustFence) return message;
-        mustFence = false;
-        return { ...message, assignmentChanged: false, errorCode: errorCode("UNKNOWN_MEMBER_ID") };
-      },
-    );
+      mustFence = false;
+      return withError(await send(), "UNKNOWN_MEMBER_ID");
+    });
     const onAssigned = () => void assignments++;
     await faulty.consumer({ group: topic.name, ...toTheEnd, onAssigned }).run(
       topic,
@@ -387,7 +378,8 @@ describe.concurrent("run with a transactionalId (I36)", () => {
     expect(handled).toBe(values.length);
   });
 
-  test("ends when it is fenced, even while it is idle (I35)", async () => {
+  // Only a session tells an idle producer that it is fenced.
+  test.skipIf(isKafka)("ends when it is fenced, even while it is idle (I35)", async () => {
     const topic = await createTopic(client);
     const options = { transactionalId: topic.name };
     await using consumer = client.consumer({ group: topic.name });

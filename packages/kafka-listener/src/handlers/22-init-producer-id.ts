@@ -49,7 +49,7 @@ async function init(
   }
   const known = producerId === -1 ? null : { producerId, producerEpoch };
   return context.broker.initTransactions(
-    { transactionalId, transactionTimeoutMs, known, hasSession: false },
+    { transactionalId, transactionTimeoutMs, known, hasSession: request.hasSession === true },
     context,
   );
 }

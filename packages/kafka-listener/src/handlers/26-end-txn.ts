@@ -17,7 +17,9 @@ export const endTxn = handler({
     const version = context.version >= transactionVersion2Since ? 2 : 1;
     const next = await context.broker.endTransaction({ ...producer, result, version }, context);
     const errorCode = transactionErrorCode(next, context.version, errorVersions);
-    return isFailure<ProducerIdentity>(next) ? { errorCode } : { errorCode, ...next };
+    return isFailure<ProducerIdentity>(next)
+      ? { errorCode, errorMessage: next.message }
+      : { errorCode, ...next };
   },
 });
 

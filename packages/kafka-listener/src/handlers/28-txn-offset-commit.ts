@@ -1,4 +1,4 @@
-import { errorCode, type Failure, isFailure } from "@sordini/base";
+import { errorCode, type Failure, failure, isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { byTopic, nameOf } from "../translate/offset-topics.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
@@ -47,14 +47,30 @@ export const txnOffsetCommit = handler({
       },
     } as const;
     const reply = await broker.commitOffsets(command, context);
-    const results = requested.map(({ name, topicId, partitionIndex }, index) => {
-      const failure = isFailure(reply) ? reply : (reply.offsets[index]?.failure ?? null);
-      return { name, topicId, partitionIndex, errorCode: codeOf(failure, version) };
+    const results = requested.map(({ name, topicId, topic, partitionIndex }, index) => {
+      const refusal = isFailure(reply) ? reply : (reply.offsets[index]?.failure ?? null);
+      // A client takes UNKNOWN_TOPIC_ID from its coordinator to mean that the topic was deleted.
+      const wasBehind =
+        refusal?.error === "UNKNOWN_TOPIC_ID" &&
+        topic === "" &&
+        nameOf(broker, { name, topicId }) !== "";
+      const error = wasBehind ? catchingUp : refusal;
+      return {
+        name,
+        topicId,
+        partitionIndex,
+        errorCode: codeOf(error, version),
+        errorMessage: error?.message,
+      };
     });
     return { topics: byTopic(results) };
   },
 });
 
+const catchingUp = failure(
+  "COORDINATOR_LOAD_IN_PROGRESS",
+  "The group coordinator has only just learned of this topic; retry",
+);
 const loadInProgressSince = 2;
 const transactionVersion2Since = 5;
 const topicIdsSince = 6;

@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { int16, int32, int64, string } from "../schema.ts";
+import { bool, int16, int32, int64, privateField, string } from "../schema.ts";
 import { privateErrorMessage } from "./shared.ts";
 
 export const initProducerId = api({
@@ -12,6 +12,8 @@ export const initProducerId = api({
     transactionTimeoutMs: int32(),
     producerId: int64({ since: 3, default: -1 }),
     producerEpoch: int16({ since: 3, default: -1 }),
+    /** Whether the producer will keep a ProducerSession while its transactions are open. */
+    hasSession: privateField(0, bool()),
   },
   response: {
     throttleTimeMs: int32({ default: 0 }),

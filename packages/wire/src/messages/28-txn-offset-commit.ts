@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
 import { array, int16, int32, int64, string, uuid } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const txnOffsetCommit = api({
   key: 28,
@@ -30,7 +31,11 @@ export const txnOffsetCommit = api({
     topics: array({
       name: string({ until: 5 }),
       topicId: uuid({ since: 6 }),
-      partitions: array({ partitionIndex: int32(), errorCode: int16() }),
+      partitions: array({
+        partitionIndex: int32(),
+        errorCode: int16(),
+        errorMessage: privateErrorMessage,
+      }),
     }),
   },
 });

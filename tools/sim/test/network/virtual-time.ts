@@ -12,6 +12,10 @@ export class VirtualTime implements Clock, Timers {
     onThrown: (_, error) => this.#world.fail(error),
   });
 
+  get process(): SimProcess {
+    return this.#process;
+  }
+
   monotonicMs(): Millis {
     return this.#process.monotonicMs();
   }

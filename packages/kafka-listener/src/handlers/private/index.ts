@@ -1,10 +1,12 @@
 import type { Handler } from "../handler.ts";
 import { call } from "./call.ts";
 import { awaitMemberUpdateHandler, openMemberSessionHandler } from "./member-session.ts";
+import { producerSessionHandler } from "./producer-session.ts";
 
 /** The handlers of the APIs that only Sordini has. */
 export const privateHandlers: readonly Handler[] = [
   openMemberSessionHandler,
   awaitMemberUpdateHandler,
   call,
+  producerSessionHandler,
 ];
