@@ -68,7 +68,7 @@ export class ProduceConnection {
   readonly #connection: BrokerConnection;
   /** The batches of each request that awaits its response, oldest first. */
   readonly #unanswered = new Set<readonly Attempt[]>();
-  /** The latest pause that a quota has imposed (KIP-219). */
+  /** The pause that the latest response has imposed because of a quota (KIP-219). */
   throttle: { readonly untilMs: Millis; readonly error: SordiniError } | null = null;
 
   constructor(options: ProduceConnectionOptions) {
@@ -90,7 +90,7 @@ export class ProduceConnection {
     const { capabilities } = this.#connection;
     if (capabilities === null) return false;
     const limit = capabilities.isSordini ? concurrentProduceRequestsMax : serialProduceRequestsMax;
-    return this.#unanswered.size < limit;
+    return this.#unanswered.size < (this.throttle === null ? limit : 1);
   }
 
   /**
@@ -150,10 +150,13 @@ export class ProduceConnection {
     if (!this.#unanswered.delete(attempts)) return;
     const { events, clock } = this.#options;
     const { throttleTimeMs } = response;
+    this.throttle = null;
     if (throttleTimeMs > 0) {
       const message = `Broker ${this.leader.nodeId} is throttling this client because of a quota`;
       const error = new SordiniError("THROTTLING_QUOTA_EXCEEDED", message);
-      this.throttle = { untilMs: clock.monotonicMs() + throttleTimeMs, error };
+      // Sordini delays the next request by itself, and serves it as soon as the quota is raised.
+      const pauseMs = this.#connection.capabilities?.isSordini ? 0 : throttleTimeMs;
+      this.throttle = { untilMs: clock.monotonicMs() + pauseMs, error };
     }
     const results = indexResults(response);
     for (const attempt of attempts) {

@@ -210,9 +210,9 @@ export class Sender {
     if (this.#options.transactions?.include(queue.topicPartition) === false)
       return queue.markWaiting();
     const connection = this.#connectionTo(leader, queue, now);
-    if (connection?.throttle && now < connection.throttle.untilMs) {
+    if (connection?.throttle) {
       queue.markWaiting(connection.throttle.error);
-      return this.#wakeAt(connection.throttle.untilMs);
+      if (now < connection.throttle.untilMs) return this.#wakeAt(connection.throttle.untilMs);
     }
     if (connection === null || !connection.isReady) return queue.markWaiting();
     const { requestBytes, topicOf } = this.#options;

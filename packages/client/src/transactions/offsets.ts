@@ -146,7 +146,12 @@ export class OffsetSender {
     // Version 3 names the member, 5 adds the group to the transaction, and 6 has topic ids.
     const api = apis.txnOffsetCommit;
     if (manager.version === 1) return { api, body, minVersion: 3, maxVersion: 4 };
-    return { api, body, minVersion: 5, maxVersion: byTopic.keys().every(isRealTopicId) ? 6 : 5 };
+    return {
+      api,
+      body,
+      minVersion: 5,
+      maxVersion: [...byTopic.keys()].every(isRealTopicId) ? 6 : 5,
+    };
   }
 
   /** Throws the first error, except that a member's offsets of a deleted topic are dropped. */

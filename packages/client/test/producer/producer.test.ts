@@ -414,6 +414,7 @@ describe("back pressure", () => {
 
   test("a throttled producer sends nothing, and a delivery timeout names the quota", async () => {
     await using w = await setUp({ deliveryTimeoutMs: 10_000 });
+    w.cluster.broker(0).listener.isSordini = false;
     w.cluster.produceThrottleMs = 60_000;
     await w.producer.send("t", { value: "a" });
     const sent = w.producer.send("t", { value: "b" });

@@ -6,7 +6,7 @@ import type { SimProcess } from "../world/sim-process.ts";
 export interface SimKafkaListenerOptions {
   readonly listener: string;
   readonly process: SimProcess;
-  readonly broker: Broker;
+  readonly broker: Pick<Broker, "api">;
   readonly log: LogSink;
 }
 

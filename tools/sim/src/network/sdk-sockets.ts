@@ -7,6 +7,7 @@ import {
 } from "@sordini/client/internal";
 import { ConnectError } from "@sordini/security";
 import type { SimProcess } from "../world/sim-process.ts";
+import type { Connection } from "./connection.ts";
 import { AcceptedSocket, type KafkaEndpoint } from "./kafka-socket.ts";
 import type { Network } from "./network.ts";
 
@@ -14,7 +15,11 @@ import type { Network } from "./network.ts";
 await loadAdmin();
 
 export interface SimulatedSocketsOptions {
-  readonly network: Network;
+  readonly network: {
+    connect(
+      options: Parameters<Network["connect"]>[0],
+    ): Pick<Connection, "id" | "deliver" | "break" | "close">;
+  };
   readonly process: SimProcess;
   /** Looks up a broker's listener at the moment when a connection arrives. */
   readonly endpointOf: (nodeId: NodeId) => KafkaEndpoint | undefined;

@@ -1,6 +1,6 @@
 import { Prng } from "@sordini/base";
 import { ClusterClient } from "@sordini/client/internal";
-import { inMemoryTransport } from "../../src/network/in-memory-rpc.ts";
+import { simulatedSockets } from "../../src/network/sdk-sockets.ts";
 import { withoutRealWorld } from "../../src/world/forbidden.ts";
 import { ScriptedBrokers } from "./scripted-brokers.ts";
 import { TestNetwork } from "./test-network.ts";
@@ -18,12 +18,18 @@ export async function inWorld(scenario: (world: ClientWorld) => Promise<void>): 
   const time = new VirtualTime();
   const network = new TestNetwork(time);
   const brokers = new ScriptedBrokers(network, [1, 2, 3]);
-  const transport = inMemoryTransport({
-    link: network.link(),
-    timers: time,
-    serverAt: ({ port }) => network.servers.get(port),
+  const sockets = simulatedSockets({
+    network,
+    process: time.process,
+    endpointOf: (nodeId) => brokers.endpoints.get(nodeId),
   });
-  const runtime = { clock: time, timers: time, rng: new Prng(1), transport };
+  const runtime = {
+    clock: time,
+    timers: time,
+    rng: new Prng(1),
+    sockets,
+    transport: null as never,
+  };
   const options = { bootstrap: "broker:1,broker:2,broker:3", requestTimeoutMs: 10_000 };
   const client = new ClusterClient(options, runtime);
   await withoutRealWorld(async () => {

@@ -19,13 +19,12 @@ import {
 } from "@sordini/broker";
 import { emptyImage, serverConfigValue } from "@sordini/metadata";
 import { iterateBatches, iterateRecords, recordBytesOf, stampBatch } from "@sordini/records";
-import { brokerAdminHandlers, clientHandlers } from "@sordini/grpc-listener";
-import { adminService, clientService } from "@sordini/rpc";
-import { InMemoryServer } from "../../src/network/in-memory-server.ts";
+import { openKafkaListener } from "../../src/cluster/sim-kafka-listener.ts";
+import type { KafkaEndpoint } from "../../src/network/kafka-socket.ts";
 import type { TestNetwork } from "./test-network.ts";
 
 const listener = "SIM";
-const topicId = "T".repeat(22);
+const topicId = "Q".repeat(22);
 
 /** A partition's log, which all brokers share. */
 class ScriptedLog {
@@ -57,7 +56,7 @@ class ScriptedLog {
   }
 }
 
-/** Fake brokers behind the real service handlers. Each listens on the port of its id. */
+/** Fake brokers behind the real Kafka listener. Each listens on the port of its id. */
 export class ScriptedBrokers {
   readonly network: TestNetwork;
   readonly brokerIds: readonly number[];
@@ -67,6 +66,7 @@ export class ScriptedBrokers {
   /** The outdated leader that a broker reports in its metadata, by broker id. */
   readonly stale = new Map<number, { readonly leaderId: number; readonly leaderEpoch: number }>();
   readonly fetches: { readonly brokerId: number; readonly offset: number }[] = [];
+  readonly endpoints = new Map<number, KafkaEndpoint>();
   #producers = 0;
   /** The waiting fetches, which are retried after every change. */
   readonly #parked = new Set<() => void>();
@@ -83,16 +83,16 @@ export class ScriptedBrokers {
   }
 
   listen(brokerId: number): void {
-    const broker = this.#brokerApi(brokerId);
-    const server = new InMemoryServer();
-    server.add(clientService, clientHandlers(broker, listener, this.network.time));
-    server.add(adminService, brokerAdminHandlers(broker, listener));
-    this.network.servers.set(brokerId, server);
+    const broker = { api: this.#brokerApi(brokerId) };
+    const { process } = this.network.time;
+    const log = { debug() {}, info() {}, warn() {}, error() {} };
+    const server = openKafkaListener({ listener, process, broker, log });
+    this.endpoints.set(brokerId, { server, process });
   }
 
   /** Kills a broker. Its connections break, and new ones are refused. */
   kill(brokerId: number): void {
-    this.network.servers.delete(brokerId);
+    this.endpoints.delete(brokerId);
     this.network.break(brokerId);
   }
 
@@ -123,14 +123,18 @@ export class ScriptedBrokers {
       clock: time,
       timers: time,
       view: this.#metadata(brokerId),
-      waits: { waitForAll: () => null },
+      waits: { waitForAll: () => null, awaitLeaders: () => null },
       produceBudget: new Budget({ total: 1 }),
       produce: { scheduler: new FairScheduler({ timers: time }), path: { produce } },
       producerIds: { init: () => ({ producerId: this.#producers++, producerEpoch: 0 }) },
       fetch: { openCursor: () => this.#openCursor(brokerId) },
       offsets: { list },
       quotas: { isEmpty: true, accountOf: () => null },
-      sync: { submit: () => new Promise(() => {}) },
+      sync: {
+        barrier: async () => null,
+        catchUp: async () => {},
+        submit: () => new Promise(() => {}),
+      },
     };
     return createBrokerApi(core as never, {});
   }
@@ -162,6 +166,7 @@ export class ScriptedBrokers {
   #openCursor<P extends FetchPartition>(brokerId: number): FetchCursor<P> {
     const positions = new Map<number, { readonly requested: P; offset: number }>();
     let end = (): void => {};
+    let endWait = (): void => {};
     const readAll = (): CursorResult<P>[] =>
       [...positions.values()].flatMap((position) => {
         const { requested, offset } = position;
@@ -183,6 +188,9 @@ export class ScriptedBrokers {
         if (this.#parked.has(retry)) attempt(false);
       };
       const timer = this.network.time.after(maxWaitMs, () => attempt(true));
+      endWait = () => {
+        if (this.#parked.has(retry)) attempt(true);
+      };
       end = () => {
         timer.cancel();
         this.#parked.delete(retry);
@@ -203,6 +211,7 @@ export class ScriptedBrokers {
       forget: ({ partition }) => void positions.delete(partition),
       describe: (requested) => this.#read(brokerId, requested),
       next,
+      endWait: () => endWait(),
       sent: () => {},
       close: () => end(),
     };
