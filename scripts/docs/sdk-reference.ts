@@ -1,7 +1,7 @@
 // Generates the API references of the published libraries from their exported declarations
 // and docstrings. TypeDoc needs the JavaScript compiler API, which TypeScript 7 does not have.
 
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "@babel/parser";
 import type { ExportNamedDeclaration, Node, Statement } from "@babel/types";
@@ -108,12 +108,26 @@ function referencePage(
   const blocks = Object.entries(sections).flatMap(([title, modules]) => [
     `## ${title}\n`,
     ...modules.flatMap((module) =>
-      (foreignSources[module] ?? [module]).flatMap((file) =>
-        describeModule(read(file), exported.get(module) ?? []),
-      ),
+      (foreignSources[module] ?? [module]).flatMap((file) => [
+        ...describeModule(read(file), exported.get(module) ?? []),
+        ...describeModelTypes(read(file)),
+      ]),
     ),
   ]);
   return [intro, generatedNote(directory), ...blocks].join("\n");
+}
+
+/** Returns the blocks for the types that a module re-exports from `model`. */
+function describeModelTypes(source: string): string[] {
+  const names = [...exportsByModule(source)].flatMap(([module, exported]) =>
+    module.startsWith("@sordini/model") ? exported : [],
+  );
+  if (names.length === 0) return [];
+  return globSync("packages/model/src/**/*.ts", { cwd: root })
+    .sort()
+    .map((file) => readFileSync(join(root, file), "utf8"))
+    .filter((text) => names.some((name) => text.includes(name)))
+    .flatMap((text) => describeModule(text, names));
 }
 
 type ExportedNames = readonly string[] | "all";

@@ -25,7 +25,8 @@ export function checkRegistryOptions(options: SchemaRegistryOptions): void {
     throw invalid("schemaRegistry.url must be a URL that starts with http:// or https://");
   }
   if (tls !== undefined) {
-    if (!/^https/.test(url)) throw invalid("schemaRegistry.tls needs a URL with https://");
+    if (new URL(url).protocol !== "https:")
+      throw invalid("schemaRegistry.tls needs a URL with https://");
     checkTls(tls);
   }
   if (auth === undefined) return;

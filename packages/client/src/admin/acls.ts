@@ -39,7 +39,7 @@ export async function checkAcl(calls: AdminCalls, check: AclCheck): Promise<AclD
   checkStrings(check, { subject: "checkAcl", known: checkFields, required });
   const { principal = null, host = null } = check;
   const request = { ...check, principal, host, resourceName: resourceNameOf(check) };
-  return (await calls.query("checkAcl", request)) as AclDecision;
+  return calls.query("checkAcl", request);
 }
 
 function withDefaults(acl: NewAcl): Acl {

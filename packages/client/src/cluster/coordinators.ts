@@ -7,7 +7,10 @@ import { abortable, pause, retryDelayMs } from "../waiting.ts";
 import type { Brokers } from "./brokers.ts";
 import type { LeadersContext } from "./leader-calls.ts";
 
-export type CoordinatorContext = Pick<LeadersContext, "runtime" | "brokers" | "signal" | "wait">;
+export type CoordinatorContext = Pick<
+  LeadersContext,
+  "runtime" | "brokers" | "signal" | "wait" | "retryMs"
+>;
 
 type RetryingContext = CoordinatorContext & { readonly onRetry?: (error: SordiniError) => void };
 
@@ -98,7 +101,8 @@ export async function withCoordinator<Result>(
   send: (address: Address, timeoutMs: number) => Promise<Result>,
 ): Promise<Result> {
   const { runtime, brokers, signal, wait } = context;
-  const deadlineMs = runtime.clock.monotonicMs() + brokers.requestTimeoutMs;
+  const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
+  const deadlineMs = runtime.clock.monotonicMs() + retryMs;
   const timeoutMs = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
   for (let attempt = 1; ; attempt++) {
     try {

@@ -19,7 +19,7 @@ export interface LeadersContext {
   readonly autoCreateTopics?: boolean;
   /** If true, offset lookups treat the last stable offset as the end of a partition. */
   readonly readsCommitted?: boolean;
-  /** How long `callLeaders` retries, if that should be less than the request timeout. */
+  /** How long a call is retried, if that should be less than the request timeout. */
   readonly retryMs?: number;
   readonly signal?: AbortSignal | undefined;
   /** Tracks what the call is waiting for, for `onWaiting`. */

@@ -4,6 +4,7 @@ import { type Admin, Client, type SordiniError } from "../../src/index.ts";
 
 const topic = "surveyed";
 const patiently = { timeout: 20_000 };
+const anyNumber: unknown = expect.any(Number);
 let cluster: TestCluster;
 let client: Client;
 let admin: Admin;
@@ -29,11 +30,11 @@ test("the lag of groups is described, and summarized by group and by topic", asy
   const [described] = await admin.describeGroupLag(["behind"]);
   expect(described?.partitions).toMatchObject([{ offset: 0, endOffset: 3, lag: 3 }]);
   expect((await admin.summarizeGroups({ topic })).groups).toMatchObject([
-    { group: "behind", members: 0, lag: 3, lagMs: isKafka ? null : expect.any(Number) },
+    { group: "behind", members: 0, lag: 3, lagMs: isKafka ? null : anyNumber },
     { group: "done", members: 0, lag: 0, lagMs: 0 },
   ]);
   const summary = (await admin.summarizeTopics()).topics.find(({ name }) => name === topic);
-  expect(summary).toMatchObject({ state: "online", lag: 3, sizeBytes: expect.any(Number) });
+  expect(summary).toMatchObject({ state: "online", lag: 3, sizeBytes: anyNumber });
 });
 
 test("the cluster is healthy, and the broker of an only replica cannot stop", async () => {

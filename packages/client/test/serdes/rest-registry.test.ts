@@ -34,7 +34,7 @@ test("a registry needs neither GUIDs nor any other optional field", async () => 
   await expect(registry.clearMode("")).rejects.toHaveProperty("code", "INVALID_SUBJECT");
 });
 
-test("an overloaded registry is retried with a fresh token, but a refused login is not", async () => {
+test("a busy registry is retried with a fresh token, but a refused login is not", async () => {
   const statuses = [503, 429, 200, 401];
   let count = 0;
   const respond: Respond = ({ headers }) => [statuses.shift() ?? 200, [headers.authorization]];
