@@ -33,6 +33,8 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
     { connections: readonly ConnectionDescription[]; omittedCount: number }
   >;
   checkAcl: Exchange<AccessQuery, AclDecision>;
+  /** Only the coordinator of the id serves it. Unlike fencing, it leaves the producer usable. */
+  abortTransaction: Exchange<{ transactionalId: string }, { wasOpen: boolean }>;
   alterReplicationFactor: Exchange<
     { topic: string; replicationFactor: number; validateOnly: boolean },
     readonly (ReplicaChange | (Failure & { topic: string; partition: number }))[]

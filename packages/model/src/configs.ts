@@ -27,3 +27,6 @@ export const configTypeCodes = {
 
 /** The operations of IncrementalAlterConfigs (KIP-339), at the index of their number. */
 export const configOperations = ["set", "delete", "append", "subtract"] as const;
+
+/** How a filter of DescribeClientQuotas matches the name of an entity (KIP-546). */
+export const quotaMatchTypes = { exact: 0, default: 1, any: 2 };

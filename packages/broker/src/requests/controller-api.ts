@@ -46,6 +46,7 @@ type NodeOperationName = {
 /** The rows of the operation table that need only the metadata and the active controller. */
 export const controllerOperations = [
   "describeCluster",
+  "countReplicas",
   "describeQuorum",
   "changeQuorum",
   "updateFeatures",

@@ -178,7 +178,7 @@ const countsByTopic = new WeakMap<TopicState, ReadonlyMap<NodeId, ReplicaCounts>
  * Counts the replicas and the leaders on each broker. Anyone may call it, since the counts name no
  * topic.
  */
-export const countReplicas = operation<null, ReadonlyMap<NodeId, ReplicaCounts>>({
+export const countReplicas = operation<null, ReadonlyMap<NodeId, ReplicaCounts>, NodeCore>({
   authorize: anyone,
   cost: (_, { view }) =>
     view

@@ -1,34 +1,55 @@
-import { aclService } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
+import {
+  aclOperationCodes,
+  aclPatternTypeCodes,
+  aclPermissionCodes,
+  aclResourceTypeCodes,
+  nameOfCode,
+} from "@sordini/model";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
 import type { AdminCalls } from "./calls.ts";
 import { outcomeOf, throwIfFailed, valuesOf } from "./items.ts";
+import { change, read, type RequestContext } from "./requests.ts";
+import { throwIfError } from "../cluster/coordinators.ts";
 
 const checkFields = ["principal", "operation", "resourceType", "resourceName", "host"];
 const aclFields = [...checkFields, "patternType", "permission"];
 
 /** See `Admin.createAcls`. The ACLs are sent in one request, so that they take effect together. */
-export async function createAcls(calls: AdminCalls, acls: readonly NewAcl[]): Promise<void> {
+export async function createAcls(context: RequestContext, acls: readonly NewAcl[]): Promise<void> {
   checkArray(acls, "ACLs to create");
-  const { results } = await calls.change(aclService.createAcls, { acls: acls.map(withDefaults) });
+  const creations = acls.map(withDefaults).map((acl) => {
+    const { patternType: resourcePatternType, ...codes } = toCodes(acl);
+    return { ...acl, ...codes, resourcePatternType };
+  });
+  const { results } = await change(context, { api: apis.createAcls, body: { creations } });
   throwIfFailed(results.map((result, index) => outcomeOf(`ACL ${index + 1}`, result)));
 }
 
 /** See `Admin.describeAcls`. */
-export async function describeAcls(calls: AdminCalls, filter: AclFilter): Promise<Acl[]> {
+export async function describeAcls(context: RequestContext, filter: AclFilter): Promise<Acl[]> {
   checkStrings(filter, { subject: "an ACL filter", known: aclFields });
-  const { acls } = await calls.read(aclService.describeAcls, { filter });
-  return acls.map(toAcl);
+  const { resources } = await read(context, { api: apis.describeAcls, body: toFilter(filter) });
+  return resources.flatMap(({ acls, ...pattern }) =>
+    acls.map((acl) => toAcl({ ...pattern, ...acl })),
+  );
 }
 
 /** See `Admin.deleteAcls`. */
-export async function deleteAcls(calls: AdminCalls, filters: readonly AclFilter[]): Promise<Acl[]> {
+export async function deleteAcls(
+  context: RequestContext,
+  filters: readonly AclFilter[],
+): Promise<Acl[]> {
   checkArray(filters, "ACL filters");
   for (const filter of filters) checkDeleteFilter(filter);
-  const { results } = await calls.change(aclService.deleteAcls, { filters: [...filters] });
+  const body = { filters: filters.map(toFilter) };
+  const { filterResults: results } = await change(context, { api: apis.deleteAcls, body });
   const outcomes = results.map((result, index) => outcomeOf(`filter ${index + 1}`, result));
-  const deleted = valuesOf(outcomes, ({ acls }) => acls.map(toAcl)).flat();
+  const deleted = valuesOf(outcomes, ({ matchingAcls }) =>
+    matchingAcls.map(throwIfError).map(toAcl),
+  ).flat();
   // An ACL is listed under every filter that selects it.
   return [...new Map(deleted.map((acl) => [JSON.stringify(acl), acl])).values()];
 }
@@ -72,14 +93,42 @@ function checkStrings(fields: object, names: Parameters<typeof checkOptionNames>
   checkTypes(fields, Object.fromEntries(names.known.map((name) => [name, "string"])));
 }
 
-function toAcl(message: Readonly<Record<keyof Acl, string>>): Acl {
+function toFilter(filter: AclFilter) {
+  const { resourceType, patternType, ...codes } = toCodes(filter);
+  return {
+    ...codes,
+    resourceTypeFilter: resourceType,
+    patternTypeFilter: patternType,
+    resourceNameFilter: filter.resourceName ?? null,
+    principalFilter: filter.principal ?? null,
+    hostFilter: filter.host ?? null,
+  };
+}
+
+function toCodes(acl: AclFilter) {
+  const codeOf = (field: keyof AclFilter, codes: Readonly<Record<string, number>>): number => {
+    // Kafka would respond to an unknown code by closing the connection.
+    checkTypes(acl, { [field]: Object.keys(codes) });
+    return codes[acl[field] ?? "any"] as number;
+  };
+  return {
+    resourceType: codeOf("resourceType", aclResourceTypeCodes),
+    patternType: codeOf("patternType", aclPatternTypeCodes),
+    operation: codeOf("operation", aclOperationCodes),
+    permissionType: codeOf("permission", aclPermissionCodes),
+  };
+}
+
+function toAcl(
+  message: ReturnType<typeof toCodes> & Pick<Acl, "principal" | "resourceName" | "host">,
+): Acl {
   return {
     principal: message.principal,
-    operation: message.operation,
-    resourceType: message.resourceType,
+    operation: nameOfCode(aclOperationCodes, message.operation) ?? "unknown",
+    resourceType: nameOfCode(aclResourceTypeCodes, message.resourceType) ?? "unknown",
     resourceName: message.resourceName,
-    patternType: message.patternType,
+    patternType: nameOfCode(aclPatternTypeCodes, message.patternType) ?? "unknown",
     host: message.host,
-    permission: message.permission,
+    permission: nameOfCode(aclPermissionCodes, message.permissionType) ?? "unknown",
   } as Acl;
 }

@@ -1,12 +1,10 @@
-import type { Endpoint } from "@sordini/base";
-import { adminService, type Method, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
-import type { Brokers, CallOptions } from "../cluster/brokers.ts";
+import type { Brokers } from "../cluster/brokers.ts";
 import { callAny } from "../cluster/calls.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
-import { errorOf, SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
+import { SordiniError } from "../errors.ts";
+import { adminReadMs } from "../limits.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
@@ -53,7 +51,7 @@ import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { checkArray, checkNodeId, checkTypes, checkOptionNames } from "../options.ts";
+import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { checkAcl, createAcls, deleteAcls, describeAcls } from "./acls.ts";
 import type { AdminCalls } from "./calls.ts";
@@ -76,14 +74,7 @@ import { checkHealth, checkStop } from "./health.ts";
 import { summarizeTopics } from "./topic-summaries.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 import { abortTransaction, describeTransaction, listTransactions } from "./transactions.ts";
-import {
-  brokerIn,
-  isValidateOnly,
-  type NewPartitions,
-  toCluster,
-  toEndpoint,
-  toQuorum,
-} from "./translate.ts";
+import { brokerIn, isValidateOnly, type NewPartitions } from "./translate.ts";
 import { deleteUser, describeUsers, setUser } from "./users.ts";
 import {
   createPartitions,
@@ -92,6 +83,9 @@ import {
   describeTopics,
   listTopics,
 } from "./topics.ts";
+import { describeCluster, finalizeMetadataVersion, unregisterBroker } from "./cluster.ts";
+import { addQuorumVoter, describeQuorum, removeQuorumVoter } from "./quorum.ts";
+import { isSordini } from "./requests.ts";
 
 export interface AdminContext {
   readonly runtime: Runtime;
@@ -102,7 +96,7 @@ export interface AdminContext {
 }
 
 /** Read-only calls can safely be retried on another broker when one is slow. */
-const readOnlyCall = { attemptMs: 5 * attemptTimeoutMsMax };
+const readOnlyCall = { attemptMs: adminReadMs };
 
 /** Implements `Admin` on top of the client's shared connections and metadata. */
 export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
@@ -113,9 +107,7 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
       this.#withRequestContext((context) => callAny(context, { name, request }, readOnlyCall)),
     command: (name, request) =>
       this.#withRequestContext((context) => callAny(context, { name, request })),
-    read: (method, request) => this.#call(method, request, readOnlyCall),
-    change: (method, request) =>
-      this.#call(method, { ...(request as object), timeoutMs: this.#timeoutMs } as typeof request),
+    run: (send) => this.#withRequestContext(send),
   };
 
   /** Returns an admin that also has the methods which are implemented outside this class. */
@@ -161,55 +153,31 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   }
 
   electLeaders(options: ElectionOptions = {}): Promise<ElectionResult[]> {
-    return electLeaders(this.#calls, options);
+    return this.#withRequestContext((context) => electLeaders(context, options));
   }
 
-  async unregisterBroker(nodeId: number): Promise<void> {
-    checkNodeId(nodeId);
-    const request = { brokerId: nodeId, timeoutMs: this.#timeoutMs };
-    await this.#call(adminService.unregisterBroker, request);
+  unregisterBroker(nodeId: number): Promise<void> {
+    return this.#withRequestContext((context) => unregisterBroker(context, nodeId));
   }
 
-  async finalizeMetadataVersion(level = 0): Promise<number> {
-    checkTypes({ level }, { level: "int32" });
-    const request = { level, timeoutMs: this.#timeoutMs };
-    return (await this.#call(adminService.finalizeMetadataVersion, request)).level;
+  finalizeMetadataVersion(level = 0): Promise<number> {
+    return this.#withRequestContext((context) => finalizeMetadataVersion(context, level));
   }
 
-  async describeCluster(): Promise<ClusterDescription> {
-    const cluster = toCluster(await this.#call(adminService.describeCluster, {}, readOnlyCall));
-    // The client needs the other addresses, because its bootstrap broker may be decommissioned.
-    this.#context.brokers.setBrokers(cluster.brokers.filter(({ host }) => host !== ""));
-    return cluster;
+  describeCluster(): Promise<ClusterDescription> {
+    return this.#withRequestContext(describeCluster);
   }
 
-  async describeQuorum(): Promise<QuorumDescription> {
-    const quorum = await this.#call(adminService.describeQuorum, {}, readOnlyCall);
-    if (quorum.errorCode !== 0) throw errorOf(quorum.errorCode, quorum.errorMessage);
-    return toQuorum(quorum);
+  describeQuorum(): Promise<QuorumDescription> {
+    return this.#withRequestContext(describeQuorum);
   }
 
-  async addQuorumVoter(voter: NewQuorumVoter): Promise<QuorumVoter[]> {
-    const expectedEndpoints = voter.endpoint === undefined ? [] : [toEndpoint(voter.endpoint)];
-    return this.#changeQuorum(adminService.addQuorumVoter, voter, { expectedEndpoints });
+  addQuorumVoter(voter: NewQuorumVoter): Promise<QuorumVoter[]> {
+    return this.#withRequestContext((context) => addQuorumVoter(context, voter));
   }
 
   removeQuorumVoter(voter: QuorumVoter): Promise<QuorumVoter[]> {
-    return this.#changeQuorum(adminService.removeQuorumVoter, voter);
-  }
-
-  async #changeQuorum(
-    method: typeof adminService.addQuorumVoter | typeof adminService.removeQuorumVoter,
-    { nodeId, directoryId }: QuorumVoter,
-    more: { readonly expectedEndpoints?: Endpoint[] } = {},
-  ): Promise<QuorumVoter[]> {
-    const named = { nodeId, directoryId };
-    const known = Object.keys(named);
-    checkOptionNames(named, { subject: "a voter", known, required: known });
-    checkTypes(named, { nodeId: "int32", directoryId: "string" });
-    const request = { voter: named, timeoutMs: this.#timeoutMs };
-    const { voters } = await this.#call(method, { ...request, ...more });
-    return voters.map((voter) => ({ nodeId: voter.nodeId, directoryId: voter.directoryId }));
+    return this.#withRequestContext((context) => removeQuorumVoter(context, voter));
   }
 
   async listOffsets(
@@ -282,9 +250,7 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   }
 
   isSordini(): Promise<boolean> {
-    return this.#waiting(async (wait) => {
-      return (await this.#context.brokers.capabilities(wait.failed.bind(wait))).isSordini;
-    });
+    return this.#withRequestContext(isSordini);
   }
 
   checkHealth(options: HealthOptions = {}) {
@@ -304,15 +270,15 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   }
 
   createAcls(acls: readonly NewAcl[]): Promise<void> {
-    return createAcls(this.#calls, acls);
+    return this.#withRequestContext((context) => createAcls(context, acls));
   }
 
   describeAcls(filter: AclFilter = {}): Promise<Acl[]> {
-    return describeAcls(this.#calls, filter);
+    return this.#withRequestContext((context) => describeAcls(context, filter));
   }
 
   deleteAcls(filters: readonly AclFilter[]): Promise<Acl[]> {
-    return deleteAcls(this.#calls, filters);
+    return this.#withRequestContext((context) => deleteAcls(context, filters));
   }
 
   checkAcl(check: AclCheck): Promise<AclDecision> {
@@ -364,23 +330,23 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   }
 
   describeUsers(names?: readonly string[]): Promise<UserDescription[]> {
-    return describeUsers(this.#calls, names);
+    return this.#withRequestContext((context) => describeUsers(context, names));
   }
 
   setUser(user: NewUser): Promise<void> {
-    return setUser(this.#calls, user);
+    return this.#withRequestContext((context) => setUser(context, user));
   }
 
   deleteUser(name: string): Promise<void> {
-    return deleteUser(this.#calls, name);
+    return this.#withRequestContext((context) => deleteUser(context, name));
   }
 
   describeQuotas(filter: QuotaEntity = {}): Promise<QuotaDescription[]> {
-    return describeQuotas(this.#calls, filter);
+    return this.#withRequestContext((context) => describeQuotas(context, filter));
   }
 
   alterQuotas(changes: readonly QuotaChange[], options: ChangeOptions = {}): Promise<void> {
-    return alterQuotas(this.#calls, changes, options);
+    return this.#withRequestContext((context) => alterQuotas(context, changes, options));
   }
 
   listTransactions(filter: TransactionFilter = {}): Promise<TransactionDescription[]> {
@@ -402,28 +368,9 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
     return this.close();
   }
 
-  get #timeoutMs(): number {
-    return this.#context.brokers.requestTimeoutMs;
-  }
-
-  #call<M extends Method>(
-    method: M,
-    request: RequestOf<M>,
-    options: CallOptions = {},
-  ): Promise<ReceivedResponseOf<M>> {
-    return this.#waiting((wait) => {
-      const onFailed = wait.failed.bind(wait);
-      return this.#context.brokers.call(method, request, { ...options, onFailed });
-    });
-  }
-
-  #waiting<T>(call: (wait: Wait) => Promise<T>): Promise<T> {
-    const wait = new Wait(this.#context.runtime.clock);
-    return this.#waits.during(wait, call(wait));
-  }
-
-  /** Runs a call to leaders or coordinators, and reports it to `onWaiting` if it is slow. */
+  /** Runs a call, and reports it to `onWaiting` if it is slow. */
   #withRequestContext<T>(call: (context: LeadersContext) => Promise<T>): Promise<T> {
-    return this.#waiting((wait) => call({ ...this.#context.leaders, wait }));
+    const wait = new Wait(this.#context.runtime.clock);
+    return this.#waits.during(wait, call({ ...this.#context.leaders, wait }));
   }
 }

@@ -1,5 +1,5 @@
 import type { CallName, CallRequest, CallResponse } from "@sordini/model/calls";
-import type { Method, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
+import type { RequestContext } from "./requests.ts";
 
 /** Sends admin requests that any broker can serve. */
 export interface AdminCalls {
@@ -10,8 +10,6 @@ export interface AdminCalls {
     name: Name,
     request: CallRequest<Name>,
   ): Promise<CallResponse<Name>>;
-  /** Sends a request that changes nothing, so it may be repeated on another broker. */
-  read<M extends Method>(method: M, request: RequestOf<M>): Promise<ReceivedResponseOf<M>>;
-  /** Sends a change, with the client's request timeout as its `timeoutMs`. */
-  change<M extends Method>(method: M, request: RequestOf<M>): Promise<ReceivedResponseOf<M>>;
+  /** Runs requests of Kafka's protocol, and reports them to `onWaiting` if they are slow. */
+  run<T>(send: (context: RequestContext) => Promise<T>): Promise<T>;
 }

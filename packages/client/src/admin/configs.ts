@@ -3,6 +3,7 @@ import {
   configResourceCodes,
   configSourceCodes,
   configTypeCodes,
+  nameOfCode,
 } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
@@ -123,7 +124,7 @@ function toNumbered({ type, name = "" }: ConfigResource): Numbered {
 }
 
 function toResource({ resourceType, resourceName: name }: Numbered): ConfigResource {
-  const type = nameIn(configResourceCodes, resourceType) as ConfigResource["type"];
+  const type = nameOfCode(configResourceCodes, resourceType) as ConfigResource["type"];
   return { type: type === "broker" && name === "" ? "cluster" : type, name };
 }
 
@@ -141,13 +142,13 @@ type Config = Response<typeof apis.describeConfigs>["results"][number]["configs"
 function toEntry(config: Config): ConfigEntry {
   const entry = {
     key: config.name,
-    source: nameIn(configSourceCodes, config.configSource),
+    source: nameOfCode(configSourceCodes, config.configSource) ?? "unknown",
     documentation: config.documentation ?? "",
-    type: nameIn(configTypeCodes, config.configType),
+    type: nameOfCode(configTypeCodes, config.configType) ?? "unknown",
     readOnly: config.readOnly,
     value: config.value,
     synonyms: config.synonyms.map(({ name: key, value, source }) => {
-      return { key, value, source: nameIn(configSourceCodes, source) };
+      return { key, value, source: nameOfCode(configSourceCodes, source) ?? "unknown" };
     }),
   };
   const { overriddenValue = overriddenSynonymOf(entry) } = config;
@@ -158,8 +159,4 @@ function toEntry(config: Config): ConfigEntry {
 function overriddenSynonymOf({ source, synonyms: [, next] }: ConfigEntry): string | null {
   if (next === undefined || (source !== "topic" && source !== "group")) return null;
   return /\.(hours|minutes)$/.test(next.key) ? null : next.value;
-}
-
-function nameIn(codes: Readonly<Record<string, number>>, code: number): string {
-  return Object.keys(codes).find((name) => codes[name] === code) ?? "unknown";
 }

@@ -1,10 +1,12 @@
-import { clientService } from "@sordini/rpc";
+import { errorName } from "@sordini/base";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
 import { type ItemResponse, settled } from "./items.ts";
+import { isSordini } from "./requests.ts";
+import { fetchMetadata } from "./cluster-metadata.ts";
 
 /** Describes how to list the items of one kind of coordinator: groups or transactional ids. */
 export interface ListRequest<Item> {
@@ -37,7 +39,7 @@ type ListResult<Item> = CoordinatorList<Item> | SordiniError;
 /**
  * Lists the items by querying the leader of each partition of the internal topic, which misses
  * none while coordinators move. A caller that may not describe the topic cannot find those leaders.
- * It queries each running broker instead, as Kafka's clients do.
+ * It queries each running broker instead, as Kafka's clients do, and so does every caller on Kafka.
  */
 export async function listFromCoordinators<Item>(
   context: LeadersContext,
@@ -47,25 +49,31 @@ export async function listFromCoordinators<Item>(
   const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
   const deadlineMs = runtime.clock.monotonicMs() + retryMs;
   for (let attempt = 1; ; attempt++) {
-    const { partitions, denial, running } = await describeInternalTopic(context, request.topic);
-    if (denial === null) return combine(await queryLeaders(context, request, partitions), request);
-    const results = running.map((broker) => queryBroker(broker, request, denial));
-    const listed = combine(await Promise.all(results), request);
+    const { partitions, isDenied, running } = await describeInternalTopic(context, request.topic);
+    if (!isDenied && (await isSordini(context))) {
+      const indexes = partitions.map(({ partition }) => partition);
+      return combine(await queryLeaders(context, request, indexes), request);
+    }
+    const results = await Promise.all(running.map((broker) => queryBroker(broker, request)));
+    if (partitions.some(({ leaderId }) => leaderId < 0)) {
+      const message = `A partition of ${request.topic} has no leader`;
+      results.push(new SordiniError("COORDINATOR_NOT_AVAILABLE", message));
+    }
+    const listed = combine(results, request);
     if (!listed.error?.retriable || runtime.clock.monotonicMs() >= deadlineMs) return listed;
     wait?.failed(listed.error);
     await pause(runtime, retryDelayMs(runtime.rng, attempt), signal);
   }
 }
 
-/** The topic has no partitions if it does not exist yet, or if `denial` is set. */
+/** The topic has no partitions if it does not exist yet, or if `isDenied` is true. */
 async function describeInternalTopic({ brokers, wait }: LeadersContext, topic: string) {
   const options = { attemptMs: attemptTimeoutMsMax, onFailed: wait?.failed.bind(wait) };
-  const metadata = await brokers.call(clientService.getMetadata, { topics: [topic] }, options);
-  const { errorCode = 0, errorMessage = "", partitions = [] } = metadata.topics[0] ?? {};
-  const error = errorCode === 0 ? null : errorOf(errorCode, errorMessage);
+  const metadata = await fetchMetadata(brokers, [topic], options);
+  const { errorCode = 0, partitions = [] } = metadata.topics[0] ?? {};
   return {
-    partitions: partitions.map(({ partition }) => partition),
-    denial: error?.code === "TOPIC_AUTHORIZATION_FAILED" ? error : null,
+    partitions,
+    isDenied: errorName(errorCode) === "TOPIC_AUTHORIZATION_FAILED",
     running: metadata.brokers.filter(({ fenced }) => !fenced),
   };
 }
@@ -90,15 +98,11 @@ function queryLeaders<Item>(
 async function queryBroker<Item>(
   { host, port }: Address,
   request: ListRequest<Item>,
-  denial: SordiniError,
 ): Promise<ListResult<Item>> {
   const coordinator = { host, port };
   const outcome = await settled(request.topic, request.send(coordinator, []));
   if (outcome.error !== null) return outcome.error;
-  const [response] = outcome.value;
-  // An older broker lists only the partitions that a request names.
-  if (response === undefined) return denial;
-  const { errorCode, errorMessage, items } = response;
+  const { errorCode, errorMessage, items } = outcome.value[0] as ListResponse<Item>;
   return errorCode === 0 ? { coordinator, items } : errorOf(errorCode, errorMessage);
 }
 

@@ -1,4 +1,5 @@
-import { clientService } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
+import { errorCode } from "@sordini/base";
 import { type RoutedQuery, callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
@@ -6,6 +7,14 @@ import { attemptTimeoutMsMax } from "../limits.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { DeletedRecords, RecordDeletion } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
+import { isSordini } from "./requests.ts";
+import type { Address } from "../runtime/address.ts";
+import {
+  flattenTopics,
+  groupByTopic,
+  indexByPartition,
+  partitionName,
+} from "../cluster/topic-partitions.ts";
 
 interface Deletion extends TopicPartition {
   readonly beforeOffset: number;
@@ -62,17 +71,8 @@ function deleteAtLeaders(
   deletions: readonly Deletion[],
 ): Promise<DeletedRecords[]> {
   return callLeaders(context, deletions, {
-    send: async (address, routed: readonly RoutedQuery<Deletion>[]) => {
-      const partitions = routed.map(({ query, topicId, leaderEpoch }) => {
-        const { partition, beforeOffset } = query;
-        query.topicId ??= topicId;
-        return { topicId: query.topicId, partition, leaderEpoch, beforeOffset };
-      });
-      const { deleteRecords: method } = clientService;
-      const request = { partitions, timeoutMs: replicasWaitMs };
-      const call = { method, request, ms: replicasWaitMs + attemptTimeoutMsMax };
-      return (await context.brokers.callAtLeader(address, call)).partitions;
-    },
+    send: (address, routed: readonly RoutedQuery<Deletion>[]) =>
+      sendDeletions(context, address, routed),
     toResult: ({ query: { topic, partition } }, { lowWatermark }) => {
       return { topic, partition, lowWatermark, error: null };
     },
@@ -80,11 +80,52 @@ function deleteAtLeaders(
   });
 }
 
+async function sendDeletions(
+  context: LeadersContext,
+  address: Address,
+  routed: readonly RoutedQuery<Deletion>[],
+) {
+  const { brokers, metadata } = context;
+  const pinned = routed.map(({ query, topicId, leaderEpoch }) => {
+    return { ...query, topicId: (query.topicId ??= topicId), leaderEpoch };
+  });
+  if (indexByPartition(pinned).size < pinned.length) {
+    throw new SordiniError(
+      "INVALID_REQUEST",
+      "The request names a partition twice; name each once",
+    );
+  }
+  // Kafka's request has no topic ids, so the client compares them just before it sends it.
+  const brokerChecksIds = await isSordini(context);
+  if (!brokerChecksIds) await metadata.refresh();
+  const current = pinned.filter(
+    ({ topic, topicId }) => brokerChecksIds || metadata.topic(topic)?.topicId === topicId,
+  );
+  const topics = groupByTopic(current, ({ beforeOffset: offset, topicId, leaderEpoch }) => {
+    return { offset, topicId, leaderEpoch };
+  });
+  const body = { topics, timeoutMs: replicasWaitMs };
+  const request = {
+    api: apis.deleteRecords,
+    body,
+    timeoutMs: replicasWaitMs + attemptTimeoutMsMax,
+  };
+  const response = await brokers.connections.request(address, request);
+  const results = indexByPartition(flattenTopics(response.topics));
+  return pinned.map((each) => results.get(partitionName(each)) ?? recreated);
+}
+
+const recreated = {
+  errorCode: errorCode("UNKNOWN_TOPIC_ID"),
+  errorMessage: "It was deleted, or has another id",
+  lowWatermark: -1,
+};
+
 function failed({ topic, partition }: TopicPartition, error: SordiniError): DeletedRecords {
   return { topic, partition, lowWatermark: null, error };
 }
 
-/** Rejects malformed input from untyped callers, and numbers that protobuf would coerce. */
+/** Rejects malformed input from untyped callers, and numbers that the encoder would coerce. */
 function checkDeletion(deletion: RecordDeletion): void {
   const required = ["topic", "partition", "beforeOffset"];
   checkOptionNames(deletion, { subject: "a deletion", known: [...required, "topicId"], required });

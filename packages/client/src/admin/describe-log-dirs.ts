@@ -1,9 +1,10 @@
-import { adminService } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
 import type { Brokers } from "../cluster/brokers.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
 import { settled } from "./items.ts";
-import { sortPartitions } from "../cluster/topic-partitions.ts";
+import { flattenTopics, sortPartitions } from "../cluster/topic-partitions.ts";
+import { throwIfError } from "../cluster/coordinators.ts";
 
 /** Describes one broker's log directories. Does not retry: a failure is part of the result. */
 export async function describeLogDirs(
@@ -12,17 +13,19 @@ export async function describeLogDirs(
   timeoutMs = 5 * attemptTimeoutMsMax,
 ): Promise<BrokerLogDirs> {
   const ms = Math.min(timeoutMs, brokers.requestTimeoutMs);
-  const call = { method: adminService.describeLogDirs, request: {}, ms };
-  const response = await settled(`broker ${nodeId}`, brokers.callAtLeader({ host, port }, call));
+  const request = { api: apis.describeLogDirs, body: { topics: null }, timeoutMs: ms };
+  const describe = async () =>
+    throwIfError(await brokers.connections.request({ host, port }, request));
+  const response = await settled(`broker ${nodeId}`, describe());
   if (response.error !== null) return { nodeId, logDirs: [], error: response.error };
-  const logDirs = response.value.logDirs.map(
-    ({ path, online, totalBytes, usableBytes, replicas }) => ({
-      path,
-      online,
+  const logDirs = response.value.results.map(
+    ({ logDir, errorCode, totalBytes, usableBytes, topics }) => ({
+      path: logDir,
+      online: errorCode === 0,
       totalBytes: totalBytes > 0 ? totalBytes : null,
       usableBytes: totalBytes > 0 ? usableBytes : null,
-      replicas: sortPartitions(replicas).map(({ topic, partition, sizeBytes }) => {
-        return { topic, partition, sizeBytes };
+      replicas: sortPartitions(flattenTopics(topics)).map(({ topic, partition, partitionSize }) => {
+        return { topic, partition, sizeBytes: partitionSize };
       }),
     }),
   );

@@ -1,17 +1,18 @@
-import { adminService } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
 import { inChunks } from "../cluster/chunks.ts";
-import { toTopicPartition } from "../cluster/topic-partitions.ts";
+import { indexByPartition, partitionName, toTopicPartition } from "../cluster/topic-partitions.ts";
 import { errorOf } from "../errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { Admin, ElectionResult } from "../types/admin.ts";
-import type { AdminCalls } from "./calls.ts";
+import { change, type RequestContext } from "./requests.ts";
+import { fetchPartitions } from "./topics.ts";
 
 export type ElectionOptions = NonNullable<Parameters<Admin["electLeaders"]>[0]>;
 
 /** See `Admin.electLeaders`. A long list of partitions is sent in several requests. */
 export async function electLeaders(
-  calls: AdminCalls,
+  context: RequestContext,
   options: ElectionOptions,
 ): Promise<ElectionResult[]> {
   checkOptionNames(options, { subject: "electLeaders", known: ["partitions", "unclean"] });
@@ -19,17 +20,27 @@ export async function electLeaders(
   const { partitions, unclean = false } = options;
   if (partitions !== undefined) checkArray(partitions, "partitions");
   const results = await inChunks(partitions ?? [], partitionsPerRequestMax, async (chunk) => {
-    const request = {
-      partitions: chunk.map(toTopicPartition),
-      allPartitions: partitions === undefined,
-      unclean,
-    };
-    return (await calls.change(adminService.electLeaders, request)).results;
+    const byTopic = Map.groupBy(chunk.map(toTopicPartition), ({ topic }) => topic);
+    const named = Array.from(byTopic, ([topic, ofTopic]) => ({
+      topic,
+      partitions: ofTopic.map(({ partition }) => partition),
+    }));
+    const body = { electionType: Number(unclean), topicPartitions: partitions ? named : null };
+    const response = await change(context, { api: apis.electLeaders, body, minVersion: 1 });
+    const elected = response.replicaElectionResults.flatMap(({ topic, partitionResult }) =>
+      partitionResult.map((each) => ({ topic, partition: each.partitionId, ...each })),
+    );
+    if (partitions === undefined) return elected;
+    const byName = indexByPartition(elected);
+    return chunk.flatMap((each) => byName.get(partitionName(each)) ?? []);
   });
+  // Kafka does not name the new leaders.
+  const unnamed = results.filter((each) => each.errorCode === 0 && each.leaderId === undefined);
+  const stateOf = await fetchPartitions(context, unnamed);
   return results.map(({ topic, partition, errorCode, errorMessage, leaderId }) => ({
     topic,
     partition,
-    leader: errorCode === 0 ? leaderId : null,
+    leader: errorCode === 0 ? (leaderId ?? stateOf({ topic, partition })?.leaderId ?? null) : null,
     error: errorCode === 0 ? null : errorOf(errorCode, errorMessage, { topic, partition }),
   }));
 }

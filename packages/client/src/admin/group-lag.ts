@@ -1,5 +1,3 @@
-import { groupService, type ReceivedResponseOf } from "@sordini/rpc";
-import { callCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import {
   indexByPartition,
@@ -12,8 +10,7 @@ import type { GroupDescription, GroupLag } from "../types/group-admin.ts";
 import { measureBacklogs, type Position } from "./backlogs.ts";
 import { describeGroup, settleEachGroup } from "./groups.ts";
 import { valuesOf } from "./items.ts";
-
-export type StoredOffset = ReceivedResponseOf<typeof groupService.fetchOffsets>["offsets"][number];
+import { fetchGroupOffsets } from "./group-offsets.ts";
 
 interface Progress {
   readonly description: GroupDescription;
@@ -42,9 +39,9 @@ export async function describeGroupLag(
 }
 
 async function readProgress(context: LeadersContext, groupId: string): Promise<Progress> {
-  const [description, { offsets }] = await Promise.all([
+  const [description, offsets] = await Promise.all([
     describeGroup(context, groupId),
-    callCoordinator(context, groupService.fetchOffsets, { groupId }),
+    fetchGroupOffsets(context, groupId),
   ]);
   const assigned = description.members.flatMap(({ memberId, assignment }) =>
     assignment.map((topicPartition) => ({ ...topicPartition, memberId })),

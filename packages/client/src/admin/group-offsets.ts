@@ -1,15 +1,25 @@
-import { adminService, groupService } from "@sordini/rpc";
-import { callCoordinator } from "../cluster/coordinators.ts";
+import { apis } from "@sordini/wire";
+import { errorCode, errorName, quoted } from "@sordini/base";
+import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
-import { SordiniError } from "../errors.ts";
+import { isUnknownTopic, SordiniError } from "../errors.ts";
 import { groupOffsetsPerRequestMax } from "../limits.ts";
 import { checkArray } from "../options.ts";
 import type { GroupOffset } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { checkGroup } from "./groups.ts";
-import { type ItemResponse, sendInChunks, outcomeOf, valuesOf } from "./items.ts";
-import { indexByPartition, partitionName, toTopicPartition } from "../cluster/topic-partitions.ts";
+import { checkGroup, errorOfGroup } from "./groups.ts";
+import { type ItemResponse, partitionOutcomes, sendInChunks, valuesOf } from "./items.ts";
+import {
+  flattenTopics,
+  groupByTopic,
+  indexByPartition,
+  partitionName,
+  sortPartitions,
+  type TopicEntry,
+  toTopicPartition,
+} from "../cluster/topic-partitions.ts";
+import type { Address } from "../runtime/address.ts";
 
 /** Returns all stored offsets, including the -2 and -1 that kafkajs commits for a reset. */
 export async function storedOffsets(
@@ -17,9 +27,28 @@ export async function storedOffsets(
   groupId: string,
 ): Promise<GroupOffset[]> {
   checkGroup(groupId);
-  const { offsets } = await callCoordinator(context, groupService.fetchOffsets, { groupId });
+  const offsets = await fetchGroupOffsets(context, groupId);
   return offsets.map(({ topic, partition, offset, metadata }) => {
     return { topic, partition, offset, metadata };
+  });
+}
+
+/** Like `storedOffsets`, with leader epochs and commit times. Kafka's commit times are all 0. */
+export function fetchGroupOffsets(context: LeadersContext, groupId: string) {
+  return withCoordinator(context, { groupId }, async (address, timeoutMs) => {
+    const body = { groups: [{ groupId, topics: null }] };
+    // Version 10 has no topic names.
+    const request = { api: apis.offsetFetch, body, timeoutMs, minVersion: 8, maxVersion: 9 };
+    const { groups } = await context.brokers.connections.request(address, request);
+    const topics = groups.flatMap((group) => throwIfError(group).topics);
+    return sortPartitions(flattenTopics(topics).map(throwIfError)).map((each) => ({
+      topic: each.topic,
+      partition: each.partition,
+      offset: each.committedOffset,
+      metadata: each.metadata ?? "",
+      leaderEpoch: each.committedLeaderEpoch,
+      committedAtMs: each.committedAtMs ?? 0,
+    }));
   });
 }
 
@@ -74,27 +103,63 @@ export async function deleteGroupOffsets(
   const named = stored.filter(
     (each) => topics.has(each.topic) || topicPartitions.has(partitionName(each)),
   );
-  return changeOffsets(named.map(toTopicPartition), (partitions) =>
-    callCoordinator(context, adminService.deleteGroupOffsets, { groupId, partitions }),
-  );
-}
-
-/** Sends `changes` in chunks and resolves to them. Rejects as `valuesOf` does. */
-export async function changeOffsets<Change extends TopicPartition>(
-  changes: readonly Change[],
-  send: (chunk: Change[]) => Promise<{ readonly results: readonly ItemResponse[] }>,
-): Promise<Change[]> {
-  const items = { countMax: groupOffsetsPerRequestMax, nameOf: partitionName };
-  const outcomes = await sendInChunks(changes, items, async (chunk) => {
-    const { results } = await send(chunk);
-    return chunk.map((change, index) => {
-      const { errorCode, errorMessage } = results[index] as ItemResponse;
-      return outcomeOf(
-        partitionName(change),
-        { errorCode, errorMessage, change },
-        toTopicPartition(change),
-      );
+  const changes = named.map(toTopicPartition);
+  return changeOffsets(context, { groupId, changes }, async (chunk, address, timeoutMs) => {
+    const body = { groupId, topics: groupByTopic(chunk, () => ({})) };
+    const response = await context.brokers.connections.request(address, {
+      api: apis.offsetDelete,
+      body,
+      timeoutMs,
+    });
+    if (response.errorCode !== 0) throw errorOfGroup(response.errorCode, groupId);
+    // This API has no tagged fields, and therefore no messages.
+    return groupByTopic(flattenTopics(response.topics), ({ topic, errorCode: code }) => {
+      const message = `Group ${quoted(groupId)} is subscribed to topic ${quoted(topic)}. Stop its members first.`;
+      const isSubscribed = errorName(code) === "GROUP_SUBSCRIBED_TO_TOPIC";
+      return { errorCode: code, errorMessage: isSubscribed ? message : null };
     });
   });
-  return valuesOf(outcomes, ({ change }) => change);
+}
+
+/** Commits offsets as a non-member, which is allowed only while the group has no members. */
+export function alterGroupOffsets<Change extends TopicPartition & { readonly offset: number }>(
+  context: LeadersContext,
+  groupId: string,
+  changes: readonly Change[],
+): Promise<Change[]> {
+  return changeOffsets(context, { groupId, changes }, async (chunk, address, timeoutMs) => {
+    const topics = groupByTopic(chunk, ({ offset }) => ({
+      committedOffset: offset,
+      committedMetadata: "",
+    }));
+    const body = { groupId, memberId: "", topics };
+    const request = { api: apis.offsetCommit, body, timeoutMs, maxVersion: 9 };
+    const response = await context.brokers.connections.request(address, request);
+    const results = flattenTopics(response.topics);
+    if (results.some((each) => errorName(each.errorCode) === "UNKNOWN_MEMBER_ID")) {
+      throw errorOfGroup(errorCode("NON_EMPTY_GROUP"), groupId);
+    }
+    return groupByTopic(results, (each) => ({ ...each, errorMessage: response.errorMessage }));
+  });
+}
+
+type Results = readonly TopicEntry<ItemResponse & { readonly partitionIndex: number }>[];
+
+/** Sends `changes` to the coordinator in chunks and resolves to them. Rejects as `valuesOf` does. */
+async function changeOffsets<Change extends TopicPartition>(
+  context: LeadersContext,
+  { groupId, changes }: { readonly groupId: string; readonly changes: readonly Change[] },
+  send: (chunk: Change[], address: Address, timeoutMs: number) => Promise<Results>,
+): Promise<Change[]> {
+  const items = { countMax: groupOffsetsPerRequestMax, nameOf: partitionName };
+  const outcomes = await sendInChunks(changes, items, (chunk) =>
+    withCoordinator(context, { groupId }, async (address, timeoutMs) => {
+      const ofChunk = partitionOutcomes(chunk, await send(chunk, address, timeoutMs));
+      // An error of the coordinator, such as NOT_COORDINATOR, is reported for each partition.
+      for (const { error } of ofChunk) if (error?.retriable && !isUnknownTopic(error)) throw error;
+      return ofChunk;
+    }),
+  );
+  const byName = indexByPartition(changes);
+  return valuesOf(outcomes, (result) => byName.get(partitionName(result)) as Change);
 }

@@ -1,8 +1,9 @@
-import { adminService } from "@sordini/rpc";
+import { apis, consumerAssignment } from "@sordini/wire";
+import { errorCode, errorName, type ErrorName, MalformedError, quoted } from "@sordini/base";
 import { inChunks } from "../cluster/chunks.ts";
-import { callCoordinator, exchangeWithCoordinator } from "../cluster/coordinators.ts";
+import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { SordiniError } from "../errors.ts";
+import { errorOf, SordiniError } from "../errors.ts";
 import { coordinatorCallMs, concurrentGroupsMax, surveyCallMs } from "../limits.ts";
 import { checkArray, checkTypes, checkOptionNames, formatValue } from "../options.ts";
 import type {
@@ -16,6 +17,7 @@ import type { TopicPartition } from "../types/topic.ts";
 import { type CoordinatorLists, listFromCoordinators } from "./coordinator-lists.ts";
 import { type Outcome, settled, valuesOf } from "./items.ts";
 import { sortPartitions } from "../cluster/topic-partitions.ts";
+import type { Address } from "../runtime/address.ts";
 
 const offsetsTopic = "__consumer_offsets";
 const groupTypes: readonly GroupType[] = ["classic", "consumer"];
@@ -48,11 +50,15 @@ export function listGroupsByCoordinator(
   return listFromCoordinators<GroupListing>(context, {
     topic: offsetsTopic,
     async send(broker, partitions) {
-      const call = { method: adminService.listGroups, request: { partitions }, ms };
-      const response = await context.brokers.callAtLeader(broker, call);
-      return response.partitions.map(({ errorCode, errorMessage, groups }) => {
-        const items = groups.map((each) => toListing(each.groupId, each)).filter(isWanted);
-        return { errorCode, errorMessage, items };
+      const request = { api: apis.listGroups, body: { partitions }, timeoutMs: ms, minVersion: 4 };
+      const response = throwIfError(await context.brokers.connections.request(broker, request));
+      return (response.partitions?.length ? response.partitions : [response]).map((list) => {
+        // Kafka also lists groups of other types, such as share groups, and those being deleted.
+        const items = list.groups
+          .filter(({ groupState }) => groupState !== "Dead")
+          .map(toListing)
+          .filter((each) => groupTypes.includes(each.type) && isWanted(each));
+        return { ...list, items };
       });
     },
     idOf: ({ group }) => group,
@@ -71,47 +77,133 @@ function matcherOf(filter: GroupFilter) {
 }
 
 function toListing(
-  group: string,
-  { type, state, protocolType }: Readonly<Record<"type" | "state" | "protocolType", string>>,
+  group: Readonly<Record<"groupId" | "groupType" | "groupState" | "protocolType", string>>,
 ): GroupListing {
   return {
-    group,
-    type: type as GroupType,
-    state: state as GroupState,
-    protocolType: protocolType || null,
+    group: group.groupId,
+    type: (group.groupType.toLowerCase() || "classic") as GroupType,
+    // Kafka has a state of its own for the time in which it computes the target assignment.
+    state: (group.groupState === "Assigning" ? "Reconciling" : group.groupState) as GroupState,
+    protocolType: group.protocolType || null,
   };
 }
 
 /** Describes one group. Rejects with GROUP_ID_NOT_FOUND if it does not exist. */
-export async function describeGroup(
-  context: LeadersContext,
-  group: string,
-): Promise<GroupDescription> {
-  const request = { groupId: group };
-  const { coordinator, response } = await exchangeWithCoordinator(
-    context,
-    adminService.describeGroup,
-    request,
-  );
-  const listing = toListing(group, response);
-  const members = response.members.map((member) => ({
-    memberId: member.memberId,
-    instanceId: member.instanceId || null,
-    clientId: member.clientId,
-    host: member.host,
-    assignment: toAssignment(member.assignment),
-    targetAssignment: toAssignment(member.targetAssignment),
-    epoch: member.epoch ?? null,
-    type: member.usesClassicProtocol ? "classic" : listing.type,
-  }));
+export function describeGroup(context: LeadersContext, groupId: string): Promise<GroupDescription> {
+  return withCoordinator(context, { groupId }, async (coordinator, timeoutMs) => {
+    // The third request finds a group that changed its type between the first two.
+    for (const describe of [describeConsumerGroup, describeClassicGroup, describeConsumerGroup]) {
+      const found = await describe(context, { groupId, coordinator, timeoutMs });
+      if (found !== null) return found;
+    }
+    throw errorOfGroup(errorCode("GROUP_ID_NOT_FOUND"), groupId);
+  });
+}
+
+interface GroupQuery {
+  readonly groupId: string;
+  readonly coordinator: Address;
+  readonly timeoutMs: number;
+}
+
+/** The errors with which a coordinator says that it has no such group of the requested type. */
+const absences = new Set(["GROUP_ID_NOT_FOUND", "UNSUPPORTED_VERSION", "INVALID_GROUP_ID"]);
+
+async function describeConsumerGroup(
+  { brokers }: LeadersContext,
+  { groupId, coordinator, timeoutMs }: GroupQuery,
+): Promise<GroupDescription | null> {
+  const api = apis.consumerGroupDescribe;
+  if ((await brokers.capabilities()).versionOf(api) === null) return null;
+  const body = { groupIds: [groupId], includeAuthorizedOperations: false };
+  const [group] = (await brokers.connections.request(coordinator, { api, body, timeoutMs })).groups;
+  if (group === undefined || absences.has(errorName(group.errorCode))) return null;
+  const { assignorName, members, groupEpoch: epoch, assignmentEpoch } = throwIfError(group);
+  const flatten = ({ topicPartitions }: (typeof members)[number]["assignment"]) =>
+    toAssignment(
+      topicPartitions.map(({ topicName: topic, partitions }) => ({ topic, partitions })),
+    );
   return {
-    ...listing,
-    assignor: response.assignor || null,
-    members,
+    ...toListing({ ...group, groupType: "consumer", protocolType: "consumer" }),
+    assignor: assignorName || null,
+    members: members.map((member) => ({
+      ...identityOf(member, member.instanceId),
+      assignment: flatten(member.assignment),
+      targetAssignment: flatten(member.targetAssignment),
+      epoch: member.memberEpoch,
+      type: member.memberType === 0 ? "classic" : "consumer",
+    })),
     coordinator,
-    epoch: response.epoch ?? null,
-    assignmentEpoch: response.assignmentEpoch ?? null,
+    epoch,
+    assignmentEpoch,
   };
+}
+
+async function describeClassicGroup(
+  { brokers }: LeadersContext,
+  { groupId, coordinator, timeoutMs }: GroupQuery,
+): Promise<GroupDescription | null> {
+  const request = { api: apis.describeGroups, body: { groups: [groupId] }, timeoutMs };
+  const [group] = (await brokers.connections.request(coordinator, request)).groups;
+  if (group === undefined || absences.has(errorName(group.errorCode))) return null;
+  if (throwIfError(group).groupState === "Dead") return null;
+  return {
+    ...toListing({ ...group, groupType: "classic" }),
+    assignor: group.protocolData || null,
+    members: group.members.map((member) => {
+      const assignment =
+        group.protocolType === "consumer" ? decodeAssignment(member.memberAssignment) : [];
+      const identity = identityOf(member, member.groupInstanceId);
+      return {
+        ...identity,
+        assignment,
+        targetAssignment: assignment,
+        epoch: null,
+        type: "classic",
+      };
+    }),
+    coordinator,
+    epoch: null,
+    assignmentEpoch: null,
+  };
+}
+
+function identityOf(
+  {
+    memberId,
+    clientId,
+    clientHost,
+  }: Readonly<Record<"memberId" | "clientId" | "clientHost", string>>,
+  instanceId: string | null,
+) {
+  // Brokers report an address as Java prints it: "/10.0.0.7".
+  return {
+    memberId,
+    instanceId: instanceId || null,
+    clientId,
+    host: clientHost.replace(/^\//, ""),
+  };
+}
+
+/** The bytes are empty during a rebalance, and a member may use a format of its own. */
+function decodeAssignment(bytes: Uint8Array): TopicPartition[] {
+  try {
+    return toAssignment(consumerAssignment.decode(bytes).assignedPartitions);
+  } catch (error) {
+    if (error instanceof MalformedError) return [];
+    throw error;
+  }
+}
+
+/** Explains the errors about a whole group for which a response may have no message. */
+export function errorOfGroup(code: number, groupId: string, message?: string | null): SordiniError {
+  const group = quoted(groupId);
+  const messages: Partial<Record<ErrorName, string>> = {
+    GROUP_ID_NOT_FOUND: `Group ${group} not found`,
+    NON_EMPTY_GROUP: `Group ${group} has active members. Stop them first.`,
+    GROUP_AUTHORIZATION_FAILED: `Not authorized to access group ${group}`,
+  };
+  return errorOf(code, message || messages[errorName(code)]);
 }
 
 function toAssignment(
@@ -125,7 +217,11 @@ function toAssignment(
 }
 
 export async function deleteGroup(context: LeadersContext, groupId: string): Promise<void> {
-  await callCoordinator(context, adminService.deleteGroup, { groupId });
+  await withCoordinator(context, { groupId }, async (address, timeoutMs) => {
+    const request = { api: apis.deleteGroups, body: { groupsNames: [groupId] }, timeoutMs };
+    const [result] = (await context.brokers.connections.request(address, request)).results;
+    if (result?.errorCode) throw errorOfGroup(result.errorCode, groupId, result.errorMessage);
+  });
 }
 
 /** Calls `send` for each group with bounded concurrency. Rejects as `valuesOf` does. */

@@ -1,6 +1,5 @@
 import type { BrokerSelection, CallResponse } from "@sordini/model/calls";
 import type { BrokerProbe, ClusterFacts, PartitionGroup } from "@sordini/model/health";
-import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
 import { callAt, needsSordini } from "../cluster/calls.ts";
 import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax, inspectionCallMs, surveyCallMs } from "../limits.ts";
@@ -8,8 +7,8 @@ import type { Address } from "../runtime/address.ts";
 import { type Outcome, settled } from "./items.ts";
 import { type InspectionContext, inspectKafka } from "./kafka-facts.ts";
 import { originalReplicas } from "./translate.ts";
+import { type ClusterMetadata, fetchMetadata } from "./cluster-metadata.ts";
 
-type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
 type Inspection = CallResponse<"inspectCluster">;
 type Report = CallResponse<"inspectBroker">;
 type Node = Address & { readonly nodeId: number };
@@ -47,11 +46,11 @@ export class Inspector {
     return this.#fromMetadata(visible.value, inspection.error);
   }
 
-  #getMetadata(request: { readonly allTopics: boolean }): Promise<Outcome<Metadata>> {
+  #getMetadata(request: { readonly allTopics: boolean }): Promise<Outcome<ClusterMetadata>> {
     const { brokers } = this.#context;
     const attemptMs = request.allTopics ? surveyCallMs : attemptTimeoutMsMax;
     const options = { attemptMs, timeoutMs: Math.min(2 * surveyCallMs, brokers.requestTimeoutMs) };
-    return settled("metadata", brokers.call(clientService.getMetadata, request, options));
+    return settled("metadata", fetchMetadata(brokers, request.allTopics ? null : [], options));
   }
 
   async #inspectKafka({ wholeHost }: BrokerSelection): Promise<ClusterFacts> {
@@ -136,7 +135,7 @@ export class Inspector {
     };
   }
 
-  async #fromMetadata(metadata: Metadata, { message }: SordiniError): Promise<ClusterFacts> {
+  async #fromMetadata(metadata: ClusterMetadata, { message }: SordiniError): Promise<ClusterFacts> {
     const brokers = metadata.brokers.map(async (broker) => ({
       nodeId: broker.nodeId,
       isFenced: broker.fenced,
@@ -151,7 +150,7 @@ export class Inspector {
   }
 }
 
-function toGroups({ name, partitions }: Metadata["topics"][number]): PartitionGroup[] {
+function toGroups({ name, partitions }: ClusterMetadata["topics"][number]): PartitionGroup[] {
   return partitions.map((each) => ({
     count: 1,
     examples: [`${name}-${each.partition}`],

@@ -9,6 +9,8 @@ import {
   TimeoutError,
 } from "../errors.ts";
 import { itemsInMessageMax } from "../limits.ts";
+import { flattenTopics, partitionName, type TopicEntry } from "../cluster/topic-partitions.ts";
+import type { TopicPartition } from "../types/topic.ts";
 
 // The items of an admin call succeed or fail individually. The call rejects if any item failed, so
 // that a caller cannot overlook a failure. The error lists the result of every item.
@@ -46,6 +48,19 @@ export function matchOutcomes<A extends ItemResponse>(
     const message = `The broker's response is missing ${name}`;
     return { name, error: new SordiniError("UNKNOWN_SERVER_ERROR", message, details) };
   });
+}
+
+/** Like `matchOutcomes`, for a response that lists partitions by topic. */
+export function partitionOutcomes<A extends ItemResponse & { readonly partitionIndex: number }>(
+  requested: readonly TopicPartition[],
+  topics: readonly TopicEntry<A>[],
+): Outcome<A & TopicPartition>[] {
+  const items = requested.map((each) => ({
+    name: partitionName(each),
+    topic: each.topic,
+    partition: each.partition,
+  }));
+  return matchOutcomes(items, flattenTopics(topics), partitionName);
 }
 
 /** Converts the promise of a single-item call into an `Outcome`. */

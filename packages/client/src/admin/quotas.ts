@@ -1,4 +1,5 @@
-import { quotaService, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
+import { apis } from "@sordini/wire";
+import { quotaMatchTypes } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 import { changesPerRequestMax } from "../limits.ts";
 import { checkArray, checkOptionNames, invalid } from "../options.ts";
@@ -9,12 +10,12 @@ import type {
   QuotaEntity,
   QuotaLimits,
 } from "../types/quota-admin.ts";
-import type { AdminCalls } from "./calls.ts";
-import { outcomeOf, sendInChunks, throwIfFailed } from "./items.ts";
+import { matchOutcomes, sendInChunks, throwIfFailed } from "./items.ts";
 import { isValidateOnly } from "./translate.ts";
+import { change, read, type RequestContext } from "./requests.ts";
+import type { Response } from "../connection/request.ts";
 
-type Described = ReceivedResponseOf<typeof quotaService.describeQuotas>["entities"][number];
-type Alteration = NonNullable<RequestOf<typeof quotaService.alterQuotas>["alterations"]>[number];
+type Described = NonNullable<Response<typeof apis.describeClientQuotas>["entries"]>[number];
 
 /** Kafka's names for the fields of `QuotaEntity`. */
 const entityTypes = { user: "user", clientId: "client-id", ip: "ip" } as const;
@@ -30,42 +31,52 @@ const quotaKeys: Readonly<Record<keyof QuotaLimits, string>> = {
 
 /** See `Admin.describeQuotas`. */
 export async function describeQuotas(
-  calls: AdminCalls,
+  context: RequestContext,
   filter: QuotaEntity,
 ): Promise<QuotaDescription[]> {
-  const { entities } = await calls.read(quotaService.describeQuotas, { filter: toParts(filter) });
-  return entities.map(toDescription);
+  const components = toParts(filter).map(({ entityType, entityName: match }) => {
+    return { entityType, match, matchType: quotaMatchTypes[match === null ? "default" : "exact"] };
+  });
+  const body = { components, strict: false };
+  const { entries } = await read(context, { api: apis.describeClientQuotas, body });
+  return (entries ?? []).toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1)).map(toDescription);
 }
 
 /** See `Admin.alterQuotas`. */
 export async function alterQuotas(
-  calls: AdminCalls,
+  context: RequestContext,
   changes: readonly QuotaChange[],
   options: ChangeOptions,
 ): Promise<void> {
   checkArray(changes, "quota changes");
   const validateOnly = isValidateOnly(options);
   const chunks = { countMax: changesPerRequestMax, nameOf };
-  const outcomes = await sendInChunks(changes.map(toAlteration), chunks, async (alterations) => {
-    const { results } = await calls.change(quotaService.alterQuotas, { alterations, validateOnly });
-    return results.map((result, index) => outcomeOf(nameOf(alterations[index] ?? {}), result));
+  const outcomes = await sendInChunks(changes.map(toAlteration), chunks, async (entries) => {
+    const response = await change(context, {
+      api: apis.alterClientQuotas,
+      body: { entries, validateOnly },
+    });
+    return matchOutcomes(
+      entries.map((each) => ({ name: nameOf(each) })),
+      response.entries,
+      nameOf,
+    );
   });
   throwIfFailed(outcomes);
 }
 
-function toAlteration(change: QuotaChange): Alteration {
+function toAlteration(change: QuotaChange) {
   checkOptionNames(change, { subject: "a quota change", known: ["entity", "limits"] });
   const { entity, limits } = change;
   checkOptionNames(limits, { subject: "quota limits", known: Object.keys(quotaKeys) });
-  const setValues: { key: string; value: number }[] = [];
-  const removedKeys: string[] = [];
+  const ops: { key: string; value: number; remove: boolean }[] = [];
   for (const [field, key] of Object.entries(quotaKeys)) {
     const value = limits[field as keyof QuotaLimits];
-    if (value === null) removedKeys.push(key);
-    else if (typeof value === "number") setValues.push({ key, value });
+    if (value === null) ops.push({ key, value: 0, remove: true });
+    else if (typeof value === "number") ops.push({ key, value, remove: false });
     else if (value !== undefined) throw wrongType(field, "a number");
   }
-  return { entity: toParts(entity), setValues, removedKeys };
+  return { entity: toParts(entity), ops };
 }
 
 function toParts(entity: QuotaEntity) {
@@ -74,7 +85,7 @@ function toParts(entity: QuotaEntity) {
     const name = entity[field as keyof QuotaEntity];
     if (name === undefined) return [];
     if (name !== null && typeof name !== "string") throw wrongType(field, "a string");
-    return [{ type, name: name ?? "", isDefault: name === null }];
+    return [{ entityType: type, entityName: name }];
   });
 }
 
@@ -82,17 +93,20 @@ function wrongType(field: string, expected: string): SordiniError {
   return invalid(`${field} must be ${expected} or null`);
 }
 
-function nameOf({ entity }: Alteration): string {
-  const parts = entity?.map(({ type, name, isDefault }) =>
-    isDefault === true ? `default ${type}` : `${type} ${name}`,
-  );
-  return parts?.join(", ") ?? "";
+/** A response may list the parts of an entity in another order. The name has the user first. */
+function nameOf({ entity }: Pick<Described, "entity">): string {
+  return entity
+    .toSorted((a, b) => (a.entityType < b.entityType ? 1 : -1))
+    .map(({ entityType: type, entityName: name }) =>
+      name === null ? `default ${type}` : `${type} ${name}`,
+    )
+    .join(", ");
 }
 
 function toDescription({ entity: parts, values }: Described): QuotaDescription {
   const entity = Object.entries(entityTypes).flatMap(([field, type]) => {
-    const part = parts.find((each) => each.type === type);
-    return part === undefined ? [] : [[field, part.isDefault ? null : part.name] as const];
+    const part = parts.find((each) => each.entityType === type);
+    return part === undefined ? [] : [[field, part.entityName] as const];
   });
   const limits = Object.entries(quotaKeys).flatMap(([field, key]) => {
     const found = values.find((each) => each.key === key);

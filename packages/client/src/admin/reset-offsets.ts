@@ -1,6 +1,4 @@
 import { quoted } from "@sordini/base";
-import { adminService } from "@sordini/rpc";
-import { callCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
@@ -8,8 +6,8 @@ import { checkArray, checkNumbers, checkOptionNames } from "../options.ts";
 import type { GroupReset, ResetOffset, ResetPosition } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import {
+  alterGroupOffsets,
   type Bounds,
-  changeOffsets,
   clamped,
   findBounds,
   isCommitted,
@@ -49,9 +47,7 @@ export async function resetOffsets(
   if (!validateOnly) await checkNoMembers(context, groupId);
   const planned = await plan(context, groupId, targets);
   if (validateOnly || planned.length === 0) return planned;
-  return changeOffsets(planned, (offsets) =>
-    callCoordinator(context, adminService.alterGroupOffsets, { groupId, offsets }),
-  );
+  return alterGroupOffsets(context, groupId, planned);
 }
 
 async function targetsOf(

@@ -1,4 +1,3 @@
-import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { surveyCallMs } from "../limits.ts";
@@ -8,15 +7,15 @@ import { surveyGroups, totalLag } from "./group-survey.ts";
 import { maxOf, sumOf } from "./totals.ts";
 import { originalReplicas, toListing } from "./translate.ts";
 import { Warnings } from "./warnings.ts";
+import { type ClusterMetadata, fetchMetadata } from "./cluster-metadata.ts";
 
-type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
-type Topic = Metadata["topics"][number];
+type Topic = ClusterMetadata["topics"][number];
 
 /** See `Admin.summarizeTopics`. */
 export async function summarizeTopics(context: LeadersContext): Promise<TopicSummaries> {
   const { brokers, wait } = context;
   const options = { attemptMs: surveyCallMs, onFailed: wait?.failed.bind(wait) };
-  const metadata = await brokers.call(clientService.getMetadata, { allTopics: true }, options);
+  const metadata = await fetchMetadata(brokers, null, options);
   const warnings = new Warnings();
   const [sizes, lags] = await Promise.all([
     sizesOfTopics(context, metadata, warnings),
@@ -55,7 +54,7 @@ function stateOf({ partitions }: Topic) {
 /** Takes the size of each partition from its largest replica, so that any broker may be down. */
 async function sizesOfTopics(
   { brokers }: LeadersContext,
-  metadata: Metadata,
+  metadata: ClusterMetadata,
   warnings: Warnings,
 ): Promise<Map<string, number | null>> {
   const live = metadata.brokers.filter(({ fenced }) => !fenced);

@@ -23,6 +23,7 @@ import {
   toNewTopic,
 } from "./translate.ts";
 import { waitForLeaders } from "./wait-for-leaders.ts";
+import type { TopicPartition } from "../types/topic.ts";
 
 const nameOf = ({ name }: { readonly name: string | null }) => name ?? "";
 const nameChunks = { countMax: namesPerRequestMax, nameOf: (name: string) => name };
@@ -116,6 +117,14 @@ export async function fetchTopics(
   names: readonly string[] | null,
 ): Promise<readonly TopicMetadata[]> {
   return (await fetchMetadata(brokers, names, { onFailed: wait?.failed.bind(wait) })).topics;
+}
+
+/** Returns a function that finds the current state of each of these partitions. */
+export async function fetchPartitions(context: RequestContext, wanted: readonly TopicPartition[]) {
+  const names = [...new Set(wanted.map(({ topic }) => topic))];
+  const topics = names.length === 0 ? [] : await fetchTopics(context, names);
+  const byName = new Map(topics.map(({ name, partitions }) => [name, partitions]));
+  return ({ topic, partition }: TopicPartition) => byName.get(topic)?.[partition];
 }
 
 function topicOutcomes<Result extends ItemResponse & { readonly name: string | null }>(

@@ -1,10 +1,10 @@
-import { assert } from "@sordini/base";
+import { errorName, quoted } from "@sordini/base";
 import { transactionStates } from "@sordini/model";
-import { type ReceivedResponseOf, transactionService } from "@sordini/rpc";
-import { callTransactionCoordinator } from "../cluster/coordinators.ts";
+import { apis } from "@sordini/wire";
+import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { sortPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
-import { coordinatorCallMs } from "../limits.ts";
+import { sortPartitions } from "../cluster/topic-partitions.ts";
+import { changesPerRequestMax, coordinatorCallMs } from "../limits.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
 import type {
@@ -13,6 +13,11 @@ import type {
   TransactionState,
 } from "../types/transaction-admin.ts";
 import { listFromCoordinators } from "./coordinator-lists.ts";
+import { isSordini } from "./requests.ts";
+import { callAt } from "../cluster/calls.ts";
+import { inChunks } from "../cluster/chunks.ts";
+import type { Response } from "../connection/request.ts";
+import { SordiniError } from "../errors.ts";
 
 const stateTopic = "__transaction_state";
 
@@ -22,12 +27,15 @@ export async function listTransactions(
   filter: TransactionFilter,
 ): Promise<TransactionDescription[]> {
   const states = statesOf(filter);
-  const { listTransactions: method } = transactionService;
+  const isWanted = ({ state }: TransactionDescription) =>
+    states.length === 0 || states.includes(state);
   const list = async (broker: Address, partitions: number[]) => {
-    const call = { method, request: { partitions, states }, ms: coordinatorCallMs };
-    const response = await context.brokers.callAtLeader(broker, call);
-    const { errorCode, errorMessage, transactions } = response;
-    return { errorCode, errorMessage, items: transactions.map(toDescription) };
+    const body = { stateFilters: states, producerIdFilters: [], partitions };
+    const request = { api: apis.listTransactions, body, timeoutMs: coordinatorCallMs };
+    const response = await context.brokers.connections.request(broker, request);
+    const ids = response.transactionStates.map(({ transactionalId }) => transactionalId);
+    // A transaction may have changed its state since it was listed.
+    return { ...response, items: (await describeAt(context, broker, ids)).filter(isWanted) };
   };
   const { lists, error } = await listFromCoordinators<TransactionDescription>(context, {
     topic: stateTopic,
@@ -49,10 +57,12 @@ export async function describeTransaction(
   transactionalId: string,
 ): Promise<TransactionDescription> {
   checkId(transactionalId);
-  const { describeTransaction: method } = transactionService;
-  const { transaction } = await callTransactionCoordinator(context, method, { transactionalId });
-  assert(transaction !== null, "A successful DescribeTransaction response has a transaction");
-  return toDescription(transaction);
+  const [found] = await withCoordinator(context, { transactionalId }, (address) =>
+    describeAt(context, address, [transactionalId]),
+  );
+  if (found !== undefined) return found;
+  const message = `Transactional id ${quoted(transactionalId)} not found`;
+  throw new SordiniError("TRANSACTIONAL_ID_NOT_FOUND", message);
 }
 
 /** See `Admin.abortTransaction`. */
@@ -61,9 +71,37 @@ export async function abortTransaction(
   transactionalId: string,
 ): Promise<{ readonly wasOpen: boolean }> {
   checkId(transactionalId);
-  const { abortTransaction: method } = transactionService;
-  const { wasOpen } = await callTransactionCoordinator(context, method, { transactionalId });
-  return { wasOpen };
+  const { brokers } = context;
+  const key = { transactionalId };
+  if (await isSordini(context)) {
+    return withCoordinator(context, key, (address, timeoutMs) =>
+      callAt(brokers, address, { name: "abortTransaction", request: key, timeoutMs }),
+    );
+  }
+  const { state, transactionTimeoutMs } = await describeTransaction(context, transactionalId);
+  if (state !== "Ongoing") return { wasOpen: false };
+  // Kafka can only fence the producer, as the Java client's forceTerminateTransaction does.
+  await withCoordinator(context, key, async (address, timeoutMs) => {
+    const request = { api: apis.initProducerId, body: { ...key, transactionTimeoutMs }, timeoutMs };
+    throwIfError(await brokers.connections.request(address, request));
+  });
+  return { wasOpen: true };
+}
+
+/** Describes ids at their coordinator, and omits those that it does not know. */
+async function describeAt(
+  { brokers }: LeadersContext,
+  coordinator: Address,
+  ids: readonly string[],
+): Promise<TransactionDescription[]> {
+  if (ids.length === 0) return [];
+  const timeoutMs = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
+  return inChunks(ids, changesPerRequestMax, async (transactionalIds) => {
+    const request = { api: apis.describeTransactions, body: { transactionalIds }, timeoutMs };
+    return (await brokers.connections.request(coordinator, request)).transactionStates
+      .filter(({ errorCode }) => errorName(errorCode) !== "TRANSACTIONAL_ID_NOT_FOUND")
+      .map((each) => toDescription(throwIfError(each)));
+  });
 }
 
 function statesOf(filter: TransactionFilter): TransactionState[] {
@@ -78,18 +116,20 @@ function checkId(transactionalId: unknown): void {
   checkTypes({ transactionalId: transactionalId ?? null }, { transactionalId: "string" });
 }
 
-type Listing = ReceivedResponseOf<typeof transactionService.listTransactions>;
+type Described = Response<typeof apis.describeTransactions>["transactionStates"][number];
 
-function toDescription(message: Listing["transactions"][number]): TransactionDescription {
-  const { transactionalId, state, producer, transactionTimeoutMs, startedAtMs } = message;
-  assert(producer !== null, "Every transactional id has a producer");
+function toDescription(described: Described): TransactionDescription {
+  const { transactionState: state, transactionStartTimeMs: startedAtMs } = described;
+  const written = described.topics.flatMap(({ topic, partitions }) =>
+    partitions.map((partition) => ({ topic, partition })),
+  );
   return {
-    transactionalId,
-    state: state as TransactionState,
-    producerId: producer.producerId,
-    producerEpoch: producer.producerEpoch,
-    transactionTimeoutMs,
+    transactionalId: described.transactionalId,
+    state: (state === "PrepareEpochFence" ? "PrepareAbort" : state) as TransactionState,
+    producerId: described.producerId,
+    producerEpoch: described.producerEpoch,
+    transactionTimeoutMs: described.transactionTimeoutMs,
     startedAtMs: startedAtMs < 0 ? null : startedAtMs,
-    partitions: sortPartitions(message.partitions.map(toTopicPartition)),
+    partitions: sortPartitions(written),
   };
 }

@@ -1,27 +1,18 @@
-import { type Endpoint, formatEndpoint, parseEndpoint } from "@sordini/base";
-import type { adminService, ReceivedResponseOf } from "@sordini/rpc";
+import { type Endpoint, parseEndpoint } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
 import type {
   Admin,
-  BrokerDescription,
-  BrokerMode,
-  ClusterDescription,
   ConfigChange,
   ConfigResource,
   NewTopic,
-  QuorumDescription,
-  QuorumReplica,
   ReplicaAssignment,
   TopicListing,
 } from "../types/admin.ts";
 import type { ChangeOptions } from "../types/change-options.ts";
 import type { PartitionMetadata, TopicMetadata } from "./cluster-metadata.ts";
 
-// Converts between the protobuf messages and the public types in types/admin.ts.
-
-type Cluster = ReceivedResponseOf<typeof adminService.describeCluster>;
-type Quorum = ReceivedResponseOf<typeof adminService.describeQuorum>;
+// Validates and converts the public types in types/admin.ts.
 
 export type NewPartitions = Parameters<Admin["createPartitions"]>[0][number];
 
@@ -93,25 +84,6 @@ export function toListing({ name, topicId, partitions }: TopicMetadata): TopicLi
   return { name, topicId, partitions: partitions.length, replicationFactor };
 }
 
-function toBroker(broker: Cluster["brokers"][number]): BrokerDescription {
-  const { nodeId, host, port, rack, fenced, partitions, leaders } = broker;
-  // An older broker does not report modes.
-  const mode = (broker.mode || "active") as BrokerMode;
-  const hostId = broker.hostId || null;
-  return { nodeId, host, port, rack: rack || null, hostId, fenced, mode, partitions, leaders };
-}
-
-export function toCluster(cluster: Cluster): ClusterDescription {
-  const { clusterId, controllerId, brokers, metadataVersion, offlinePartitions } = cluster;
-  return {
-    clusterId,
-    controllerId: controllerId < 0 ? null : controllerId,
-    brokers: brokers.map(toBroker),
-    metadataVersion: metadataVersion || 1,
-    offlinePartitions: offlinePartitions ?? null,
-  };
-}
-
 /** Returns the replicas that should be in sync. A move's new replicas need not be (KIP-352). */
 export function originalReplicas({ replicas, adding }: PartitionMetadata): number[] {
   return replicas.filter((nodeId) => !adding.includes(nodeId));
@@ -134,31 +106,6 @@ export function toEndpoint(text: string): Endpoint {
   const endpoint = parseEndpoint(text);
   if (endpoint !== null) return endpoint;
   throw new SordiniError("INVALID_REQUEST", `A voter's endpoint must be host:port, got "${text}"`);
-}
-
-export function toQuorum(quorum: Quorum): QuorumDescription {
-  const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
-  return {
-    leaderId,
-    leaderEpoch,
-    highWatermark,
-    voters: voters.map(toReplica),
-    observers: observers.map(toReplica),
-    configuredVoterCount: quorum.configuredVoterCount || null,
-  };
-}
-
-function toReplica(replica: Quorum["voters"][number]): QuorumReplica {
-  const { nodeId, directoryId, logEndOffset, lastContactMs, lastCaughtUpMs } = replica;
-  return {
-    nodeId,
-    directoryId,
-    endpoint: replica.endpoint ? formatEndpoint(replica.endpoint) : null,
-    logEndOffset,
-    lastContactMs: lastContactMs < 0 ? null : lastContactMs,
-    lastCaughtUpMs: lastCaughtUpMs < 0 ? null : lastCaughtUpMs,
-    ...(replica.hasDiverged && { hasDiverged: true }),
-  };
 }
 
 /** Formats a resource for messages, such as `topic orders`, `broker 1` or `cluster`. */

@@ -26,6 +26,35 @@ export async function expandPartitions(
   return (await Promise.all(listed)).flat();
 }
 
+/** A topic and some of its partitions, as most of Kafka's messages list them. */
+export interface TopicEntry<Partition> {
+  readonly name: string;
+  readonly partitions: readonly Partition[];
+}
+
+/** Builds the topics of a request. Each partition gets its index and the result of `fieldsOf`. */
+export function groupByTopic<P extends TopicPartition, Fields>(
+  items: readonly P[],
+  fieldsOf: (item: P) => Fields,
+): TopicEntry<Fields & { readonly partitionIndex: number }>[] {
+  return Array.from(
+    Map.groupBy(items, ({ topic }) => topic),
+    ([name, ofTopic]) => ({
+      name,
+      partitions: ofTopic.map((each) => ({ partitionIndex: each.partition, ...fieldsOf(each) })),
+    }),
+  );
+}
+
+/** Returns the partitions of a response as one list. */
+export function flattenTopics<P extends { readonly partitionIndex: number }>(
+  topics: readonly TopicEntry<P>[],
+): (P & TopicPartition)[] {
+  return topics.flatMap(({ name, partitions }) =>
+    partitions.map((each) => ({ ...each, topic: name, partition: each.partitionIndex })),
+  );
+}
+
 /** Formats a partition as `orders-0`. */
 export function partitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;

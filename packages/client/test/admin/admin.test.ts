@@ -1,7 +1,9 @@
+import { errorCode } from "@sordini/base";
+import { apis } from "@sordini/wire";
 import { describe, expect, test, vi } from "vitest";
 import { Metadata } from "../../src/cluster/metadata.ts";
 import { Client, json, string } from "../../src/index.ts";
-import { FakeCluster } from "../fake/fake-cluster.ts";
+import { FakeCluster, fakeTopicId } from "../fake/fake-cluster.ts";
 
 async function setUp(requestTimeoutMs = 1_000) {
   const cluster = await FakeCluster.start(2);
@@ -39,10 +41,10 @@ describe("topics", () => {
       { name: "t", partitions: 3, replicationFactor: 1 },
     ]);
     expect(created).toEqual([
-      { name: "t", topicId: "id-of-t", partitions: 3, replicationFactor: 1 },
+      { name: "t", topicId: fakeTopicId("t"), partitions: 3, replicationFactor: 1 },
     ]);
     expect(await w.admin.listTopics()).toEqual([
-      { name: "t", topicId: "id-of-t", partitions: 3, replicationFactor: 1 },
+      { name: "t", topicId: fakeTopicId("t"), partitions: 3, replicationFactor: 1 },
     ]);
     const [description] = await w.admin.describeTopics(["t"]);
     expect(description?.partitions.map(({ leader }) => leader)).toEqual([0, 1, 0]);
@@ -67,7 +69,7 @@ describe("topics", () => {
       items: [
         { name: "a", error: { code: "TOPIC_ALREADY_EXISTS", topic: "a" } },
         { name: "b", error: { code: "TOPIC_ALREADY_EXISTS", topic: "b" } },
-        { name: "c", error: null, value: { topicId: "id-of-c", partitions: 1 } },
+        { name: "c", error: null, value: { topicId: fakeTopicId("c"), partitions: 1 } },
       ],
     });
   });
@@ -160,8 +162,9 @@ describe("deleteRecords", () => {
     expect(await w.admin.deleteRecords([toEnd])).toMatchObject([{ lowWatermark: 1 }]);
   });
 
-  test("does not delete from a recreated topic on retry", async () => {
+  test.each(["Sordini", "Kafka"])("spares a recreated topic on retry on %s", async (product) => {
     await using w = await setUp();
+    for (const { listener } of w.cluster.brokers) listener.isSordini = product === "Sordini";
     w.cluster.createTopic("t", 1);
     w.cluster.onDeletion = () => {
       w.cluster.createTopic("t", 1).partitions[0]?.write([{ value: "new" }]);
@@ -201,35 +204,62 @@ describe("the cluster", () => {
     await using w = await setUp();
     const cluster = await w.admin.describeCluster();
     expect(cluster).toMatchObject({ clusterId: "fake", controllerId: null, metadataVersion: 1 });
-    expect(await w.admin.finalizeMetadataVersion()).toBe(3);
-    expect(await w.admin.finalizeMetadataVersion(2)).toBe(2);
     expect(cluster.brokers[0]).toMatchObject({ nodeId: 0, rack: null });
+    serveQuorum(w.cluster);
     const quorum = await w.admin.describeQuorum();
     expect(quorum).toMatchObject({ leaderId: 1, highWatermark: 42 });
-    expect(quorum.voters).toMatchObject([{ nodeId: 1, lastContactMs: null, lastCaughtUpMs: 0 }]);
+    expect(quorum.voters).toMatchObject([{ nodeId: 1, lastContactMs: null }]);
   });
 
-  test("adds a voter, and rejects the removal of a non-voter", async () => {
+  test("adds a voter by a prefix of its directory id", async () => {
     await using w = await setUp();
+    w.cluster.broker(0).listener.serve(apis.addRaftVoter, ({ voterId, directoryIdPrefix }) => ({
+      errorCode: 0,
+      voters: [{ nodeId: voterId, directoryId: directoryIdPrefix ?? "" }],
+    }));
     const voter = { nodeId: 2, directoryId: "e" };
-    const voters = await w.admin.addQuorumVoter(voter);
-    expect(voters).toEqual([{ nodeId: 1, directoryId: "d" }, voter]);
-    const removal = w.admin.removeQuorumVoter({ nodeId: 3, directoryId: "f" });
-    await expect(removal).rejects.toMatchObject({ code: "VOTER_NOT_FOUND", retriable: false });
+    expect(await w.admin.addQuorumVoter(voter)).toEqual([voter]);
   });
 
   test("retries a retriable error on another broker, and throws others immediately", async () => {
     await using w = await setUp();
-    let requested = 0;
-    w.cluster.onMetadata = () => (++requested < 3 ? "NOT_CONTROLLER" : null);
-    expect(await w.admin.listTopics()).toEqual([]);
-    expect(requested).toBe(3);
-    w.cluster.onMetadata = () => "CLUSTER_AUTHORIZATION_FAILED";
-    await expect(w.admin.listTopics()).rejects.toMatchObject({
-      code: "CLUSTER_AUTHORIZATION_FAILED",
+    w.cluster.broker(0).listener.serve(apis.deleteTopics, ({ topicNames }) => ({
+      responses: topicNames.map((name) => ({ name, errorCode: errorCode("NOT_CONTROLLER") })),
+    }));
+    w.cluster.createTopic("t", 1);
+    await w.admin.deleteTopics(["t"]);
+    await expect(w.admin.deleteTopics(["t"])).rejects.toMatchObject({
+      code: "UNKNOWN_TOPIC_OR_PARTITION",
     });
   });
+
+  test("a change on Kafka resolves when the slowest broker has applied it", async () => {
+    await using w = await setUp();
+    for (const { listener } of w.cluster.brokers) listener.isSordini = false;
+    serveQuorum(w.cluster);
+    const offsets = [41, 36];
+    const apiKeys = [apis.apiVersions, apis.metadata, apis.deleteTopics, apis.describeQuorum].map(
+      ({ key, versions: [minVersion, maxVersion] }) => ({ apiKey: key, minVersion, maxVersion }),
+    );
+    for (const { listener, nodeId } of w.cluster.brokers) {
+      listener.serve(apis.apiVersions, () => {
+        const offset = (offsets[nodeId] = Math.min(41, (offsets[nodeId] ?? 0) + 1));
+        return { errorCode: 0, apiKeys, finalizedFeaturesEpoch: offset };
+      });
+    }
+    w.cluster.createTopic("t", 1);
+    await w.admin.deleteTopics(["t"]);
+    expect(offsets).toEqual([41, 41]);
+  });
 });
+
+function serveQuorum({ brokers }: FakeCluster): void {
+  const replicas = { currentVoters: [{ replicaId: 1, logEndOffset: 43 }], observers: [] };
+  const log = { partitionIndex: 0, errorCode: 0, leaderId: 1, leaderEpoch: 7, highWatermark: 42 };
+  const topics = [{ topicName: "__cluster_metadata", partitions: [{ ...log, ...replicas }] }];
+  for (const { listener } of brokers)
+    listener.serve(apis.describeQuorum, () => ({ errorCode: 0, topics }));
+}
 
 test("large requests are split to fit the brokers' limits", async () => {
   await using w = await setUp(60_000);

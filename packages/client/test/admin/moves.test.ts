@@ -1,4 +1,3 @@
-import { type Method, moveService } from "@sordini/rpc";
 import { describe, expect, test } from "vitest";
 import type { MoveContext } from "../../src/admin/moves/context.ts";
 import { moveAdmin } from "../../src/admin/moves/move-admin.ts";
@@ -30,7 +29,7 @@ function adminOf({ leaders = [1], isr = [1, 2], waitingFor = "throttle", voters 
   const context = {
     runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
     calls: {
-      read: async (method: Method) => (method === moveService.listMoves ? { moves } : plan),
+      run: async () => ({ moves }),
       query: async () => plan,
       command: async () => ({}),
     },

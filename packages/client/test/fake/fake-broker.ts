@@ -1,29 +1,15 @@
-import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { errorCode, type ErrorName } from "@sordini/base";
-import {
-  adminService,
-  clientService,
-  type CurrentLeaderMessage,
-  endWithFailure,
-  type Handlers,
-  implementation,
-  type ReceivedRequestOf,
-  type Admission,
-} from "@sordini/rpc";
-import { plaintextIdentity } from "@sordini/security";
 import { apis } from "@sordini/wire";
 import { FakeListener } from "./fake-listener.ts";
 import { serveProducers } from "./fake-produce.ts";
 import type { FakeCluster } from "./fake-cluster.ts";
 import { FakeFetches } from "./fake-fetches.ts";
-
-type DeletionRequest = ReceivedRequestOf<typeof clientService.deleteRecords>["partitions"][number];
+import { serveAdmins } from "./fake-admin.ts";
 
 export class FakeBroker {
   readonly #cluster: FakeCluster;
   readonly #nodeId: number;
   readonly fetches: FakeFetches;
-  #server = new Server({ "grpc.max_receive_message_length": -1 });
   readonly listener = new FakeListener();
   /** The number of produce requests received. */
   requestCount = 0;
@@ -31,6 +17,7 @@ export class FakeBroker {
   constructor(cluster: FakeCluster, nodeId: number) {
     this.#cluster = cluster;
     this.#nodeId = nodeId;
+    serveAdmins(cluster, this);
     serveProducers(cluster, this);
     this.fetches = new FakeFetches(cluster, this);
     this.#serveLookups();
@@ -76,23 +63,11 @@ export class FakeBroker {
 
   /** Listens on a free port, or on the previous port after `close`. */
   async listen(): Promise<void> {
-    this.#server = new Server({ "grpc.max_receive_message_length": -1 });
-    this.#server.addService(
-      clientService,
-      implementation(clientService, this.#clientHandlers() as never, anonymously),
-    );
-    this.#server.addService(
-      adminService,
-      implementation(adminService, this.#cluster.adminHandlers() as never, anonymously),
-    );
-    const injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
-    this.listener.onGrpc = (socket) => injector.injectConnection(socket);
     await this.listener.listen();
   }
 
   /** Stops abruptly, like a killed process. */
   close(): void {
-    this.#server.forceShutdown();
     this.listener.close();
   }
 
@@ -101,7 +76,7 @@ export class FakeBroker {
     this.fetches.pump();
   }
 
-  currentLeader(topicId: string, partition: number): CurrentLeaderMessage | null {
+  currentLeader(topicId: string, partition: number) {
     const log = this.#cluster.find(topicId, partition);
     const leader = log && this.#cluster.brokers[log.leaderId];
     if (log === undefined || leader === undefined) return null;
@@ -109,40 +84,7 @@ export class FakeBroker {
     return { leaderId, leaderEpoch, host: "127.0.0.1", port: leader.port };
   }
 
-  #clientHandlers(): Partial<Handlers<typeof clientService>> {
-    return {
-      deleteRecords: async ({ partitions }) => ({
-        partitions: await Promise.all(
-          partitions.map((requested) => this.#deleteRecords(requested)),
-        ),
-      }),
-    };
-  }
-
-  async #deleteRecords({ topicId, partition, beforeOffset }: DeletionRequest) {
-    const topicPartition = { topicId, partition };
-    const log = this.#cluster.find(topicId, partition);
-    if (log === undefined) return { ...topicPartition, ...this.errorFields("UNKNOWN_TOPIC_ID") };
-    const currentLeader = this.currentLeader(topicId, partition);
-    const error = await this.#cluster.onDeletion(this.#nodeId, log);
-    if (error !== null) return { ...topicPartition, ...this.errorFields(error), currentLeader };
-    return { ...topicPartition, lowWatermark: log.delete(beforeOffset) };
-  }
-
   errorFields(error: ErrorName) {
     return { errorCode: errorCode(error), errorMessage: `fake ${error}` };
   }
-
-  drop(stream: Parameters<typeof endWithFailure>[0]): void {
-    endWithFailure(stream, {
-      errorCode: errorCode("NETWORK_EXCEPTION"),
-      message: "the fake broker dropped the stream",
-      controllerId: -1,
-    });
-  }
-}
-
-/** Admits every call as that of an anonymous client, and runs it immediately. */
-function anonymously(): Admission {
-  return { identity: plaintextIdentity, principal: "User:ANONYMOUS", schedule: (work) => work() };
 }

@@ -1,6 +1,5 @@
 import { hash } from "node:crypto";
 import { errorCode, type ErrorName } from "@sordini/base";
-import { type adminService, type Handlers, toServiceError } from "@sordini/rpc";
 import type { apis, RequestOf, ResponseOf } from "@sordini/wire";
 import { FakeBroker } from "./fake-broker.ts";
 import { FakeCoordinator } from "./fake-coordinator.ts";
@@ -169,45 +168,6 @@ export class FakeCluster {
     return entries;
   }
 
-  /** AdminService: topics are created and deleted for real, the rest is canned. */
-  adminHandlers(): Partial<Handlers<typeof adminService>> {
-    return {
-      createTopics: ({ topics }) => ({
-        topics: this.count(topics).map(({ name, partitions, replicationFactor }) => {
-          if (this.topics.has(name)) {
-            const code = errorCode("TOPIC_ALREADY_EXISTS");
-            return { name, errorCode: code, errorMessage: `topic "${name}" exists` };
-          }
-          const { topicId } = this.createTopic(name, partitions);
-          return { name, topicId, partitions, replicationFactor };
-        }),
-      }),
-      deleteTopics: ({ names }) => ({
-        topics: this.count(names).map((name) =>
-          this.deleteTopic(name)
-            ? { name }
-            : { name, errorCode: errorCode("UNKNOWN_TOPIC_OR_PARTITION") },
-        ),
-      }),
-      describeCluster: () => ({
-        clusterId: "fake",
-        controllerId: -1,
-        brokers: this.brokers.map(({ nodeId, port }) => ({ nodeId, host: "127.0.0.1", port })),
-      }),
-      finalizeMetadataVersion: ({ level }) => ({ level: level || 3 }),
-      describeQuorum: () => ({
-        leaderId: 1,
-        leaderEpoch: 7,
-        highWatermark: 42,
-        voters: [{ nodeId: 1, directoryId: "d", logEndOffset: 43, lastContactMs: -1 }],
-      }),
-      addQuorumVoter: ({ voter }) => ({ voters: [{ nodeId: 1, directoryId: "d" }, voter ?? {}] }),
-      removeQuorumVoter: () => {
-        throw this.failure("VOTER_NOT_FOUND");
-      },
-    };
-  }
-
   #describeTopic(name: string, brokerId: number) {
     const topic = (this.laggingTopics.get(brokerId) ?? this.topics).get(name);
     if (topic === undefined) {
@@ -230,10 +190,6 @@ export class FakeCluster {
         return { ...description, leaderId, leaderEpoch };
       }),
     };
-  }
-
-  failure(error: ErrorName): Error {
-    return toServiceError({ errorCode: errorCode(error), message: error, controllerId: -1 });
   }
 
   close(): void {

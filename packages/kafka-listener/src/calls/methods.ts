@@ -71,6 +71,8 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
       });
       return encode({ moves, omittedCount, bytes, obstacles, brokers }, pause);
     }),
+  abortTransaction: (request, { broker, context, encode }) =>
+    broker.abortTransaction(request, context, encode),
   setBalancing: ({ enabled }, { broker, context, encode }) =>
     broker.setBalancing({ kind: "setBalancing", enabled }, context, ({ wasEnabled }) =>
       encode({ wasRunning: wasEnabled }),

@@ -79,6 +79,7 @@ export const requestSchemas: {
   alterReplicationFactor: v.object({ topic: text, replicationFactor: int32, validateOnly: flag }),
   describeMoves: noFields,
   planBalance: v.object({ drain: list(int32, entriesPerRequestMax) }),
+  abortTransaction: v.object({ transactionalId: text }),
   setBalancing: v.object({ enabled: v.boolean() }),
   setBrokerMode: v.object({ brokerId: int32, mode: text, validateOnly: flag }),
 

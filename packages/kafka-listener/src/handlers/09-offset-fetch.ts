@@ -99,5 +99,6 @@ function toPartition(each: Partition, committed: FetchedOffset["committed"], err
     committedOffset: committed?.offset ?? -1,
     committedLeaderEpoch: committed?.leaderEpoch ?? -1,
     metadata: committed?.metadata ?? "",
+    committedAtMs: committed?.committedAt,
   };
 }

@@ -1,4 +1,4 @@
-import { isFailure } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
 import type { ListedGroup } from "@sordini/coordinators";
 import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
@@ -11,16 +11,19 @@ import { handler } from "./handler.ts";
 export const listGroups = handler({
   api: apis.listGroups,
   versions: [0, 5],
-  operations: ["listGroups"],
-  async handle({ statesFilter, typesFilter }, context) {
-    const listed = await context.broker.listGroups(null, context);
-    if (isFailure<readonly ListedGroup[]>(listed)) return { ...outcomeOf(listed), groups: [] };
+  operations: ["listGroups", "listGroupsByPartition"],
+  async handle({ statesFilter, typesFilter, partitions = [] }, context) {
     const [isInState, isOfType] = [oneOf(statesFilter), oneOf(typesFilter)];
-    const wanted = listed.filter(({ state, type }) => isInState(state) && isOfType(type));
-    const groups = wanted.map(({ state, type, ...group }) => {
-      return { ...group, groupState: state, groupType: type };
+    const toList = (listed: readonly ListedGroup[] | Failure) => ({
+      ...outcomeOf(listed),
+      groups: (isFailure<readonly ListedGroup[]>(listed) ? [] : listed)
+        .filter(({ state, type }) => isInState(state) && isOfType(type))
+        .map(({ state, type, ...group }) => ({ ...group, groupState: state, groupType: type })),
     });
-    return { errorCode: 0, groups };
+    if (partitions.length === 0) return toList(await context.broker.listGroups(null, context));
+    // A repeated partition would multiply the size of the response.
+    const lists = await context.broker.listGroupsByPartition([...new Set(partitions)], context);
+    return isFailure(lists) ? toList(lists) : { ...toList([]), partitions: lists.map(toList) };
   },
 });
 

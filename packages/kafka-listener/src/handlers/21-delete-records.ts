@@ -1,9 +1,10 @@
-import { errorCode, type Failure, isFailure } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
 import type { DeletedRecords, DeleteRecordsPartition } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { withTimeout } from "../translate/timeouts.ts";
 import { runForPartitions, topicIdOf } from "../translate/topic-ids.ts";
 import { type Context, handler } from "./handler.ts";
+import { outcomeOf } from "../translate/outcome.ts";
 
 type Topic = RequestOf<typeof apis.deleteRecords>["topics"][number];
 
@@ -39,16 +40,17 @@ export const deleteRecords = handler({
 });
 
 function toPartitions({ name, partitions }: Topic, context: Context) {
-  const topicId = topicIdOf(context, { name }, "delete");
-  return partitions.map(
-    ({ partitionIndex: partition, offset }): DeleteRecordsPartition | Failure =>
-      typeof topicId === "string"
-        ? { topicId, partition, leaderEpoch: -1, beforeOffset: offset }
-        : topicId,
-  );
+  const idOfName = topicIdOf(context, { name }, "delete");
+  return partitions.map((requested): DeleteRecordsPartition | Failure => {
+    const { partitionIndex: partition, offset: beforeOffset, leaderEpoch = -1 } = requested;
+    const topicId = requested.topicId || idOfName;
+    return typeof topicId === "string"
+      ? { topicId, partition, leaderEpoch, beforeOffset }
+      : topicId;
+  });
 }
 
 function resultFields(result: DeletedRecords) {
   if (!isFailure(result)) return { errorCode: 0, lowWatermark: result.lowWatermark };
-  return { errorCode: errorCode(result.error), lowWatermark: -1 };
+  return { ...outcomeOf(result), lowWatermark: -1 };
 }

@@ -5,6 +5,7 @@ import { apis, type RequestOf } from "@sordini/wire";
 import { toConfigEntry, topicResource, toResource } from "../translate/configs.ts";
 import { orClose, outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
+import { requireMetadata } from "../translate/brokers.ts";
 
 type Request = RequestOf<typeof apis.describeConfigs>;
 type Resource = Request["resources"][number];
@@ -19,6 +20,7 @@ export const describeConfigs = handler({
   versions: [1, 4],
   operations: ["describeConfigs"],
   async handle(request, context) {
+    requireMetadata(context);
     const { resources } = request;
     const results = await context.broker.describeConfigs(
       resources.map(toResource),

@@ -2,6 +2,8 @@ import { errorCode, isFailure } from "@sordini/base";
 import type { DirectoryDescription } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { type Context, handler } from "./handler.ts";
+import { outcomeOf } from "../translate/outcome.ts";
+import { requireMetadata } from "../translate/brokers.ts";
 
 type Topics = RequestOf<typeof apis.describeLogDirs>["topics"];
 
@@ -14,10 +16,11 @@ export const describeLogDirs = handler({
   versions: [1, 5],
   operations: ["describeLogDirs"],
   async handle({ topics }, context) {
+    requireMetadata(context);
     const { broker } = context;
     const directories = await broker.describeLogDirs(null, context);
     if (isFailure<readonly DirectoryDescription[]>(directories)) {
-      return { errorCode: errorCode(directories.error), results: [] };
+      return { ...outcomeOf(directories), results: [] };
     }
     const results = directories.map((directory) => ({
       errorCode: directory.isOnline ? 0 : errorCode("KAFKA_STORAGE_ERROR"),

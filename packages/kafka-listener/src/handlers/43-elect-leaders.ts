@@ -1,4 +1,4 @@
-import { errorCode, failure, isFailure } from "@sordini/base";
+import { failure, isFailure } from "@sordini/base";
 import type { TopicPartition } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";
@@ -34,7 +34,7 @@ export const electLeaders = handler({
           );
     if (isFailure(reply)) {
       const refused = (partitions ?? []).map((each) => ({ ...each, ...reply }));
-      return { errorCode: errorCode(reply.error), replicaElectionResults: byTopic(refused) };
+      return { ...outcomeOf(reply), replicaElectionResults: byTopic(refused) };
     }
     return { errorCode: 0, replicaElectionResults: byTopic(reply.results) };
   },
@@ -51,9 +51,13 @@ function partitionsOf(topics: Request["topicPartitions"]): readonly TopicPartiti
   );
 }
 
-function byTopic(results: readonly TopicPartition[]) {
+function byTopic(results: readonly (TopicPartition & { readonly leader?: number })[]) {
   return [...Map.groupBy(results, ({ topic }) => topic)].map(([topic, ofTopic]) => ({
     topic,
-    partitionResult: ofTopic.map((each) => ({ partitionId: each.partition, ...outcomeOf(each) })),
+    partitionResult: ofTopic.map((each) => ({
+      partitionId: each.partition,
+      leaderId: each.leader,
+      ...outcomeOf(each),
+    })),
   }));
 }

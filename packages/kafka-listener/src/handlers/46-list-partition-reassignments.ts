@@ -3,6 +3,7 @@ import type { ListedReassignment } from "@sordini/broker";
 import { apis } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
+import { requireMetadata } from "../translate/brokers.ts";
 
 /**
  * ListPartitionReassignments v0 lists the partitions that are moving, among the requested ones or,
@@ -13,6 +14,7 @@ export const listPartitionReassignments = handler({
   versions: [0, 0],
   operations: ["listReassignments"],
   async handle({ topics }, context) {
+    requireMetadata(context);
     const moves = await context.broker.listReassignments(null, context);
     if (isFailure<readonly ListedReassignment[]>(moves)) {
       // Kafka repeats the requested partitions in an error response.
@@ -34,10 +36,16 @@ export const listPartitionReassignments = handler({
     const byTopic = [...Map.groupBy(listed, ({ topic }) => topic)];
     return {
       errorCode: 0,
-      topics: byTopic.map(([name, ofTopic]) => ({ name, partitions: ofTopic.map(entryOf) })),
+      topics: byTopic.map(([name, ofTopic]) => ({ name, partitions: ofTopic.map(withDetails) })),
+      isBalancing: context.broker.metadata.isBalancing,
     };
   },
 });
+
+function withDetails(move: ListedReassignment) {
+  const { original: from, target: to, leader: leaderId, isr } = move;
+  return { ...entryOf(move), details: { from, to, leaderId, isr } };
+}
 
 const noReplicas = { replicas: [], adding: [], removing: [] };
 

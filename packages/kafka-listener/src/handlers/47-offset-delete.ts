@@ -14,7 +14,9 @@ export const offsetDelete = handler({
   operations: ["deleteOffsets"],
   async handle({ groupId, topics }, context) {
     const { broker, caller } = context;
-    if (groupId === "") return { ...outcomeOf(refuseEmptyGroupId(context, "delete")), topics: [] };
+    // Kafka refuses the empty id, but the SDK can delete what old clients committed under it.
+    if (groupId === "" && !context.login.isSdk)
+      return { ...outcomeOf(refuseEmptyGroupId(context, "delete")), topics: [] };
     checkTopicNameLengths(topics);
     const offsets = topics.flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition }) => ({ topic, partition })),

@@ -2,10 +2,12 @@ import { type Failure, failure, inHashMapOrder, isFailure, stringHash } from "@s
 import { type EntityQuotas, partsOfEntity, type QuotaFilterComponent } from "@sordini/metadata";
 import { mapInSlices } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
+import { quotaMatchTypes } from "@sordini/model";
 import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { inKafkaOrder } from "../translate/quota-order.ts";
 import { handler } from "./handler.ts";
+import { requireMetadata } from "../translate/brokers.ts";
 
 type Component = RequestOf<typeof apis.describeClientQuotas>["components"][number];
 
@@ -15,6 +17,7 @@ export const describeClientQuotas = handler({
   versions: [0, 1],
   operations: ["describeClientQuotas"],
   async handle({ components, strict }, context) {
+    requireMetadata(context);
     const invalid = components.map(checkMatchType).find((each) => each !== null);
     if (invalid !== undefined) {
       return { ...outcomeOf(denialOf(context, "describeConfigs") ?? invalid), entries: null };
@@ -30,18 +33,16 @@ export const describeClientQuotas = handler({
   },
 });
 
-const matchTypes = { exact: 0, default: 1, any: 2 };
-
 function checkMatchType({ matchType, match }: Component): Failure | null {
-  if (!Object.values(matchTypes).includes(matchType)) {
+  if (!Object.values(quotaMatchTypes).includes(matchType)) {
     return failure("INVALID_REQUEST", `Unknown match type ${matchType}`);
   }
-  if ((matchType === matchTypes.exact) === (match !== null)) return null;
+  if ((matchType === quotaMatchTypes.exact) === (match !== null)) return null;
   return failure("INVALID_REQUEST", "A filter must give a name if and only if its match is exact");
 }
 
 function toComponent({ entityType: type, matchType, match }: Component): QuotaFilterComponent {
-  return matchType === matchTypes.any ? { type } : { type, name: match };
+  return matchType === quotaMatchTypes.any ? { type } : { type, name: match };
 }
 
 function toEntry({ entity, values }: EntityQuotas) {

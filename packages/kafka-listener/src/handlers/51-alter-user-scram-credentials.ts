@@ -21,7 +21,7 @@ export const alterUserScramCredentials = handler({
   api: apis.alterUserScramCredentials,
   versions: [0, 0],
   operations: ["alterUsers"],
-  async handle({ deletions, upsertions }, context) {
+  async handle({ deletions, upsertions, replacements = [] }, context) {
     const scram = await import("@sordini/security/sasl-client");
     // The controller refuses a longer request as a whole, so hashing it would only waste time.
     const isTooLong = upsertions.length > userChangesPerRequestMax;
@@ -35,6 +35,13 @@ export const alterUserScramCredentials = handler({
         user: upsertion.name,
         set: isTooLong ? [] : [toCredential(upsertion, scram)],
         remove: [],
+      })),
+      ...replacements.map(({ name: user, credentials }) => ({
+        user,
+        set: credentials.map((each) =>
+          newCredential(nameOfCode(scramMechanismCodes, each.mechanism) ?? "UNKNOWN", each),
+        ),
+        remove: null,
       })),
     ];
     const reply = await context.broker.alterUsers({ kind: "alterUsers", changes }, context);

@@ -1,4 +1,4 @@
-import { failure, isFailure, abbreviateDirectoryId } from "@sordini/base";
+import { abbreviateDirectoryId, failure, formatEndpoint, isFailure } from "@sordini/base";
 import type { QuorumDescription } from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";
@@ -74,6 +74,9 @@ function describe(quorum: QuorumDescription, now: number) {
   const toReplica = (replica: QuorumDescription["voters"][number]) => ({
     replicaId: replica.nodeId,
     replicaDirectoryId: abbreviateDirectoryId(replica.directoryId).padEnd(zeroUuid.length, "A"),
+    directoryIdPrefix: abbreviateDirectoryId(replica.directoryId),
+    endpoint: replica.endpoint && formatEndpoint(replica.endpoint),
+    hasDiverged: replica.hasDiverged,
     logEndOffset: replica.logEnd,
     lastFetchTimestamp: timestampOf(replica.lastContactMs, now),
     lastCaughtUpTimestamp: timestampOf(replica.lastCaughtUpMs, now),
@@ -86,6 +89,7 @@ function describe(quorum: QuorumDescription, now: number) {
     highWatermark,
     currentVoters: voters.map(toReplica),
     observers: observers.map(toReplica),
+    configuredVoterCount: quorum.configuredVoterCount,
   };
 }
 

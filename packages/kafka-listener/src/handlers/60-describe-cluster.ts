@@ -1,9 +1,10 @@
-import { type Failure, failure } from "@sordini/base";
+import { type Endpoint, type Failure, failure } from "@sordini/base";
 import { clusterResource } from "@sordini/metadata";
 import { apis, operationsOmitted } from "@sordini/wire";
+import type { Caller, ClusterDescription } from "@sordini/broker";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { orClose, outcomeOf } from "../translate/outcome.ts";
-import { adminBroker, brokersOn } from "../translate/brokers.ts";
+import { adminBroker, brokersOn, requireMetadata } from "../translate/brokers.ts";
 import { denialOf } from "../translate/denials.ts";
 import { type Context, handler } from "./handler.ts";
 
@@ -14,13 +15,14 @@ import { type Context, handler } from "./handler.ts";
 export const describeCluster = handler({
   api: apis.describeCluster,
   versions: [0, 2],
-  operations: ["describeCluster"],
+  operations: ["describeCluster", "countReplicas"],
   async handle(request, context) {
     const { broker, controller, caller } = context;
     const { endpointType, includeFencedBrokers: withFenced } = request;
     const { clusterId, controllerId } = orClose(await broker.describeCluster(null, context));
     const refusal = checkRequest(endpointType, context);
     if (refusal !== null) return { ...outcomeOf(refusal), clusterId: "", brokers: [] };
+    if (request.includeDetails && controller === undefined) return describeInDetail(context);
     const nodes =
       controller?.controllers().map((each) => ({ ...each, rack: null, isFenced: false })) ??
       brokersOn(broker, caller.listener, { withFenced });
@@ -37,6 +39,39 @@ export const describeCluster = handler({
     };
   },
 });
+
+async function describeInDetail(context: Context<"describeCluster" | "countReplicas">) {
+  requireMetadata(context);
+  const counts = orClose(await context.broker.countReplicas(null, context));
+  const cluster = orClose(await context.broker.describeCluster(null, context));
+  return {
+    ...cluster,
+    errorCode: 0,
+    brokers: cluster.brokers.map(({ nodeId, rack, hostId, fenced: isFenced, mode, endpoints }) => {
+      const { host = "", port = 0 } = shownEndpoint(endpoints, cluster, context.caller) ?? {};
+      return { brokerId: nodeId, host, port, rack, hostId, isFenced, mode, ...counts.get(nodeId) };
+    }),
+    // A partition without a leader is counted under the id -1.
+    offlinePartitions: counts.get(-1)?.leaders ?? 0,
+  };
+}
+
+type Endpoints = ClusterDescription["brokers"][number]["endpoints"];
+
+/**
+ * Returns a broker's endpoint on the caller's listener. For a delegated call that is the one
+ * between brokers, so a listener for clients is preferred. Its address must identify the broker,
+ * because the SDK sends further calls there. Some deployments advertise `localhost` everywhere.
+ */
+function shownEndpoint(endpoints: Endpoints, { brokers }: ClusterDescription, caller: Caller) {
+  const called = endpoints.find(({ listener }) => listener === caller.listener);
+  if (caller.delegatedFrom === undefined) return called;
+  const isUnique = ({ host, port }: Endpoint): boolean =>
+    brokers.filter((broker) =>
+      broker.endpoints.some((each) => each.host === host && each.port === port),
+    ).length === 1;
+  return endpoints.find((endpoint) => endpoint !== called && isUnique(endpoint)) ?? called;
+}
 
 function checkRequest(endpointType: number, context: Context): Failure | null {
   const isController = context.controller !== undefined;

@@ -1,7 +1,7 @@
-import { errorCode, type Failure, isFailure } from "@sordini/base";
+import { type Failure, isFailure } from "@sordini/base";
 import type { TransactionDescription } from "@sordini/broker";
 import { apis } from "@sordini/wire";
-import { resultAt } from "../translate/outcome.ts";
+import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
 /** DescribeTransactions v0 returns the state of transactional ids that this broker coordinates. */
@@ -22,7 +22,7 @@ export const describeTransactions = handler({
 
 function fieldsOf(result: TransactionDescription | Failure) {
   if (isFailure<TransactionDescription>(result)) {
-    return { errorCode: errorCode(result.error), topics: [] };
+    return { ...outcomeOf(result), topics: [] };
   }
   const byTopic = Map.groupBy(result.partitions, ({ topic }) => topic);
   return {

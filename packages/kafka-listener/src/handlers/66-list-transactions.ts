@@ -1,8 +1,9 @@
-import { errorCode, isFailure } from "@sordini/base";
+import { isFailure } from "@sordini/base";
 import { transactionStates } from "@sordini/model";
 import type { TransactionDescription } from "@sordini/broker";
 import { apis } from "@sordini/wire";
 import { handler } from "./handler.ts";
+import { outcomeOf } from "../translate/outcome.ts";
 
 /**
  * ListTransactions v0-2 lists the transactional ids that this broker coordinates, so clients send
@@ -17,10 +18,11 @@ export const listTransactions = handler({
     const query = {
       idPattern: transactionalIdPattern || undefined,
       olderThanMs: durationFilter < 0 ? undefined : durationFilter,
+      ...(request.partitions?.length ? { partitions: [...new Set(request.partitions)] } : {}),
     };
     const listed = await context.broker.listTransactions(query, context);
     if (isFailure<readonly TransactionDescription[]>(listed)) {
-      return { errorCode: errorCode(listed.error), unknownStateFilters: [], transactionStates: [] };
+      return { ...outcomeOf(listed), unknownStateFilters: [], transactionStates: [] };
     }
     const isInState = oneOf(stateFilters);
     const isOfProducer = oneOf(producerIdFilters);

@@ -5,6 +5,7 @@ import { outcomeOf } from "../translate/outcome.ts";
 import { checkClusterId } from "../translate/brokers.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { handler } from "./handler.ts";
+import { toVotersResponse } from "../translate/voters.ts";
 
 /**
  * AddRaftVoter v0-1 promotes a running, caught-up controller to a voter (KIP-853). It always
@@ -27,9 +28,9 @@ export const addRaftVoter = handler({
     const directoryId = listeners.length > 0 ? "" : abbreviateDirectoryId(voterDirectoryId);
     const change = {
       kind: "addVoter",
-      peer: { nodeId, directoryId },
+      peer: { nodeId, directoryId: request.directoryIdPrefix ?? directoryId },
       expectedEndpoints: listeners.map(({ host, port }) => ({ host, port })),
     } as const;
-    return outcomeOf(await broker.changeQuorum(change, withTimeout(context, timeoutMs)));
+    return toVotersResponse(await broker.changeQuorum(change, withTimeout(context, timeoutMs)));
   },
 });

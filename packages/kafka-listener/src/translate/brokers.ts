@@ -1,5 +1,6 @@
 import { type Failure, failure, type NodeId } from "@sordini/base";
 import type { ListenerSupport } from "@sordini/broker";
+import { ClosingError } from "../connections/closing-error.ts";
 
 /** A broker with its endpoint on one listener. */
 export interface BrokerNode {
@@ -50,4 +51,9 @@ export function checkClusterId({ metadata }: Broker, clusterId: string | null): 
     "INCONSISTENT_CLUSTER_ID",
     `The request is for another cluster; this is cluster ${metadata.clusterId}`,
   );
+}
+
+/** Closes the connection of a starting broker, whose response would describe an empty cluster. */
+export function requireMetadata({ broker }: { readonly broker: Broker }): void {
+  if (broker.metadata.isEmpty) throw new ClosingError("This broker has no metadata yet");
 }

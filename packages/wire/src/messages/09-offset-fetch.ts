@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, bool, int16, int32, int64, string, uuid } from "../schema.ts";
+import { array, bool, int16, int32, int64, privateField, string, uuid } from "../schema.ts";
 import { privateErrorMessage } from "./shared.ts";
 
 export const offsetFetch = api({
@@ -57,6 +57,7 @@ export const offsetFetch = api({
             partitionIndex: int32(),
             committedOffset: int64(),
             committedLeaderEpoch: int32({ default: -1 }),
+            committedAtMs: privateField(1, int64()),
             metadata: string({ nullable: true }),
             errorCode: int16(),
           }),

@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
-import { array, int16, int32, int64, string } from "../schema.ts";
+import { array, int16, int32, int64, privateField, string } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const deleteRecords = api({
   key: 21,
@@ -9,7 +10,13 @@ export const deleteRecords = api({
   request: {
     topics: array({
       name: string(),
-      partitions: array({ partitionIndex: int32(), offset: int64() }),
+      partitions: array({
+        partitionIndex: int32(),
+        offset: int64(),
+        /** If this is set, nothing is deleted from a topic that has another id. */
+        topicId: privateField(1, string()),
+        leaderEpoch: privateField(2, int32({ default: -1 })),
+      }),
     }),
     timeoutMs: int32(),
   },
@@ -17,7 +24,12 @@ export const deleteRecords = api({
     throttleTimeMs: int32({ default: 0 }),
     topics: array({
       name: string(),
-      partitions: array({ partitionIndex: int32(), lowWatermark: int64(), errorCode: int16() }),
+      partitions: array({
+        partitionIndex: int32(),
+        lowWatermark: int64(),
+        errorCode: int16(),
+        errorMessage: privateErrorMessage,
+      }),
     }),
   },
 });

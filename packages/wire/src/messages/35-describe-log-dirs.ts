@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
 import { array, bool, int16, int32, int64, string } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const describeLogDirs = api({
   key: 35,
@@ -10,6 +11,7 @@ export const describeLogDirs = api({
   response: {
     throttleTimeMs: int32({ default: 0 }),
     errorCode: int16({ since: 3 }),
+    errorMessage: privateErrorMessage,
     results: array({
       errorCode: int16(),
       logDir: string(),

@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
-import { array, int16, int32, int8, string } from "../schema.ts";
+import { array, int8, int16, int32, privateField, string } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const electLeaders = api({
   key: 43,
@@ -14,12 +15,14 @@ export const electLeaders = api({
   response: {
     throttleTimeMs: int32({ default: 0 }),
     errorCode: int16({ since: 1 }),
+    errorMessage: privateErrorMessage,
     replicaElectionResults: array({
       topic: string(),
       partitionResult: array({
         partitionId: int32(),
         errorCode: int16(),
         errorMessage: string({ nullable: true, default: null }),
+        leaderId: privateField(1, int32({ default: -1 })),
       }),
     }),
   },

@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, bool, int16, int32, string } from "../schema.ts";
+import { array, bool, int16, int32, privateField, string } from "../schema.ts";
 
 export const alterPartitionReassignments = api({
   key: 45,
@@ -16,6 +16,7 @@ export const alterPartitionReassignments = api({
         replicas: array(int32, { nullable: true, default: null }),
       }),
     }),
+    validateOnly: privateField(1, bool()),
   },
   response: {
     throttleTimeMs: int32({ default: 0 }),
@@ -28,6 +29,9 @@ export const alterPartitionReassignments = api({
         partitionIndex: int32(),
         errorCode: int16(),
         errorMessage: string({ nullable: true, default: null }),
+        /** The replicas before and after the change. */
+        from: privateField(1, array(int32)),
+        to: privateField(2, array(int32)),
       }),
     }),
   },

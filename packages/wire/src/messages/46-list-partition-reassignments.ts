@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, int16, int32, string } from "../schema.ts";
+import { array, bool, int16, int32, privateField, string, struct } from "../schema.ts";
 
 export const listPartitionReassignments = api({
   key: 46,
@@ -24,7 +24,12 @@ export const listPartitionReassignments = api({
         replicas: array(int32),
         addingReplicas: array(int32),
         removingReplicas: array(int32),
+        details: privateField(
+          1,
+          struct({ from: array(int32), to: array(int32), leaderId: int32(), isr: array(int32) }),
+        ),
       }),
     }),
+    isBalancing: privateField(1, bool()),
   },
 });

@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, bytes, int8, int16, int32, string } from "../schema.ts";
+import { array, bytes, int8, int16, int32, privateField, string } from "../schema.ts";
 
 export const alterUserScramCredentials = api({
   key: 51,
@@ -15,6 +15,23 @@ export const alterUserScramCredentials = api({
       salt: bytes(),
       saltedPassword: bytes(),
     }),
+    /**
+     * Replaces all credentials of a user at once, or deletes the user if there are none. Unlike a
+     * salted password, the keys are not enough to log in.
+     */
+    replacements: privateField(
+      1,
+      array({
+        name: string(),
+        credentials: array({
+          mechanism: int8(),
+          iterations: int32(),
+          salt: bytes(),
+          storedKey: bytes(),
+          serverKey: bytes(),
+        }),
+      }),
+    ),
   },
   response: {
     throttleTimeMs: int32({ default: 0 }),

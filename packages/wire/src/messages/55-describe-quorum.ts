@@ -1,5 +1,5 @@
 import { api } from "../api.ts";
-import { array, int16, int32, int64, string, uint16, uuid } from "../schema.ts";
+import { array, bool, int16, int32, int64, privateField, string, uint16, uuid } from "../schema.ts";
 
 const replicaState = {
   replicaId: int32(),
@@ -7,6 +7,10 @@ const replicaState = {
   logEndOffset: int64(),
   lastFetchTimestamp: int64({ since: 1, default: -1 }),
   lastCaughtUpTimestamp: int64({ since: 1, default: -1 }),
+  directoryIdPrefix: privateField(1, string()),
+  /** `nodes` has only the endpoints of voters. */
+  endpoint: privateField(2, string({ nullable: true })),
+  hasDiverged: privateField(3, bool()),
 };
 
 export const describeQuorum = api({
@@ -31,6 +35,7 @@ export const describeQuorum = api({
         highWatermark: int64(),
         currentVoters: array(replicaState),
         observers: array(replicaState),
+        configuredVoterCount: privateField(1, int32()),
       }),
     }),
     nodes: array(

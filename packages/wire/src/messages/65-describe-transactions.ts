@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
 import { array, int16, int32, int64, string } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const describeTransactions = api({
   key: 65,
@@ -11,6 +12,7 @@ export const describeTransactions = api({
     throttleTimeMs: int32({ default: 0 }),
     transactionStates: array({
       errorCode: int16(),
+      errorMessage: privateErrorMessage,
       transactionalId: string(),
       transactionState: string({ default: "" }),
       transactionTimeoutMs: int32({ default: 0 }),

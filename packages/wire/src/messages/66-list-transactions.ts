@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
-import { array, int16, int32, int64, string } from "../schema.ts";
+import { array, int16, int32, int64, privateField, string } from "../schema.ts";
+import { privateErrorMessage } from "./shared.ts";
 
 export const listTransactions = api({
   key: 66,
@@ -11,10 +12,13 @@ export const listTransactions = api({
     producerIdFilters: array(int64),
     durationFilter: int64({ since: 1, default: -1 }),
     transactionalIdPattern: string({ since: 2, nullable: true, default: null }),
+    /** The partitions of `__transaction_state` to list, all of which the broker must lead. */
+    partitions: privateField(1, array(int32)),
   },
   response: {
     throttleTimeMs: int32({ default: 0 }),
     errorCode: int16(),
+    errorMessage: privateErrorMessage,
     unknownStateFilters: array(string),
     transactionStates: array({
       transactionalId: string(),

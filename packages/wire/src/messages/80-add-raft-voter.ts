@@ -1,5 +1,6 @@
 import { api } from "../api.ts";
-import { array, bool, int16, int32, string, uint16, uuid } from "../schema.ts";
+import { array, bool, int16, int32, privateField, string, uint16, uuid } from "../schema.ts";
+import { privateVoters } from "./shared.ts";
 
 export const addRaftVoter = api({
   key: 80,
@@ -11,6 +12,8 @@ export const addRaftVoter = api({
     timeoutMs: int32(),
     voterId: int32(),
     voterDirectoryId: uuid(),
+    /** Replaces `voterDirectoryId`. */
+    directoryIdPrefix: privateField(1, string({ nullable: true })),
     listeners: array({ name: string(), host: string(), port: uint16() }),
     ackWhenCommitted: bool({ since: 1, default: true }),
   },
@@ -18,5 +21,6 @@ export const addRaftVoter = api({
     throttleTimeMs: int32({ default: 0 }),
     errorCode: int16(),
     errorMessage: string({ nullable: true, default: null }),
+    voters: privateVoters,
   },
 });

@@ -1,4 +1,4 @@
-import { int32, privateField, string } from "../schema.ts";
+import { array, int32, privateField, string } from "../schema.ts";
 
 /** The current leader (KIP-951), which saves the client a Metadata request after an error. */
 export const leaderIdAndEpoch = {
@@ -19,3 +19,6 @@ export const operationsOmitted = -0x8000_0000;
 
 /** Explains an error code to the SDK where Kafka has no message. It is always private field 0. */
 export const privateErrorMessage = privateField(0, string({ nullable: true }));
+
+/** The voters after a change of the quorum, with the public prefixes of their directory ids. */
+export const privateVoters = privateField(1, array({ nodeId: int32(), directoryId: string() }));

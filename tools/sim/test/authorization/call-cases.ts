@@ -4,6 +4,7 @@ import {
   type Need,
   onCluster,
   onGroup,
+  onId,
   onTopic,
   reads,
   type Targets,
@@ -74,6 +75,7 @@ const methods: Record<CallName, Variant | Variant[]> = {
   })),
   describeMoves: describesCluster({}),
   planBalance: describesCluster({ drain: [1] }),
+  abortTransaction: writes([onId("write")], ({ transactionalId }) => ({ transactionalId })),
   setBalancing: reads([onCluster("alter")], () => ({ enabled: false })),
   setBrokerMode: reads([onCluster("alter")], () => ({ brokerId: 1, mode: "active" })),
 
@@ -107,11 +109,9 @@ const methods: Record<CallName, Variant | Variant[]> = {
 };
 
 export const callCases = Object.entries(methods).flatMap(([call, variants]) =>
-  [variants]
-    .flat()
-    .map(({ variant = "", ...each }) => ({
-      ...each,
-      name: `Call ${call} ${variant}`.trim(),
-      call,
-    })),
+  [variants].flat().map(({ variant = "", ...each }) => ({
+    ...each,
+    name: `Call ${call} ${variant}`.trim(),
+    call,
+  })),
 );

@@ -1,4 +1,3 @@
-import { clientService } from "@sordini/rpc";
 import { partitionName } from "../../cluster/topic-partitions.ts";
 import { requireSordini } from "../../cluster/calls.ts";
 import type { ChangeOptions } from "../../types/change-options.ts";
@@ -9,6 +8,7 @@ import type { MoveContext } from "./context.ts";
 import { checkWaitOptions, pollUntilDone } from "./poll.ts";
 import { waitingFor } from "./progress.ts";
 import { takeSnapshot } from "./snapshot.ts";
+import { fetchTopics } from "../topics.ts";
 
 const from = ["active", "maintenance"] as const;
 
@@ -56,7 +56,7 @@ async function replicatedPartitionsLedBy(
   { calls }: MoveContext,
   nodeId: number,
 ): Promise<string[]> {
-  const { topics } = await calls.read(clientService.getMetadata, { allTopics: true });
+  const topics = await calls.run((context) => fetchTopics(context, null));
   return topics.flatMap(({ name, partitions }) =>
     partitions
       .filter(({ leaderId, replicas }) => leaderId === nodeId && replicas.length > 1)

@@ -1,4 +1,3 @@
-import { moveService, type ReceivedResponseOf } from "@sordini/rpc";
 import { partitionName, toTopicPartition } from "../../cluster/topic-partitions.ts";
 import { errorOfFailure } from "../../cluster/calls.ts";
 import { movesPerRequestMax } from "../../limits.ts";
@@ -13,16 +12,14 @@ import type {
   ReplicaChange,
 } from "../../types/move-admin.ts";
 import type { TopicPartition } from "../../types/topic.ts";
-import { type Outcome, outcomeOf, sendInChunks, valuesOf } from "../items.ts";
+import { type Outcome, sendInChunks, valuesOf } from "../items.ts";
 import { isValidateOnly } from "../translate.ts";
 import type { MoveContext } from "./context.ts";
 import { describeMoves } from "./describe.ts";
 import { checkWaitOptions, pollUntilDone } from "./poll.ts";
 import { progressOf } from "./progress.ts";
-import { type Snapshot, takeSnapshot } from "./snapshot.ts";
-
-type ChangeMessage = ReceivedResponseOf<typeof moveService.alterMoves>["partitions"][number];
-type Target = TopicPartition & ({ replicas: number[] } | { cancel: true });
+import { fetchMoves, type Snapshot, takeSnapshot } from "./snapshot.ts";
+import { reassign, type Target } from "./reassign.ts";
 
 /** See `Admin.movePartitions`. */
 export async function movePartitions(
@@ -34,7 +31,7 @@ export async function movePartitions(
   const known = ["validateOnly", "allowReplicationFactorChange"];
   checkOptionNames(options, { subject: "movePartitions", known });
   checkTypes(options, { validateOnly: "boolean", allowReplicationFactorChange: "boolean" });
-  return valuesOf(await sendTargets(context, moves.map(toTarget), options), toChange);
+  return valuesOf(await sendTargets(context, moves.map(toTarget), options), (value) => value);
 }
 
 /** See `Admin.cancelMoves`. */
@@ -46,17 +43,17 @@ export async function cancelMoves(
   checkArray(partitions, "partitions");
   const validateOnly = isValidateOnly(options);
   const topics = new Set(partitions.filter((each) => typeof each === "string"));
-  const { moves } = await context.calls.read(moveService.listMoves, {});
+  const { moves } = await context.calls.run(fetchMoves);
   const ofTopics = moves.filter(({ topic }) => topics.has(topic));
   const named = partitions.filter((each) => typeof each !== "string");
   const targets = [...ofTopics, ...named].map((each): Target => {
-    return { ...toTopicPartition(each), cancel: true };
+    return { ...toTopicPartition(each), replicas: null };
   });
   const outcomes = await sendTargets(context, targets, { validateOnly });
   // A move that the caller did not name may have ended since it was listed.
-  const isRelevant = ({ error }: Outcome<ChangeMessage>, index: number) =>
+  const isRelevant = ({ error }: Outcome<ReplicaChange>, index: number) =>
     index >= ofTopics.length || error?.code !== "NO_REASSIGNMENT_IN_PROGRESS";
-  return valuesOf(outcomes.filter(isRelevant), toChange);
+  return valuesOf(outcomes.filter(isRelevant), (value) => value);
 }
 
 /** See `Admin.alterReplicationFactor`. */
@@ -125,19 +122,9 @@ function sendTargets(
   { calls }: MoveContext,
   targets: readonly Target[],
   options: MoveOptions,
-): Promise<Outcome<ChangeMessage>[]> {
+): Promise<Outcome<ReplicaChange>[]> {
   const chunks = { countMax: movesPerRequestMax, nameOf: partitionName };
-  return sendInChunks(targets, chunks, async (partitions) => {
-    const response = await calls.change(moveService.alterMoves, { ...options, partitions });
-    return response.partitions.map(toOutcome);
-  });
-}
-
-function toOutcome(change: ChangeMessage): Outcome<ChangeMessage> {
-  const { topic, partition } = change;
-  return outcomeOf(partitionName(change), change, { topic, partition });
-}
-
-function toChange({ topic, partition, from, to }: ChangeMessage): ReplicaChange {
-  return { topic, partition, from, to };
+  return calls.run((context) =>
+    sendInChunks(targets, chunks, (chunk) => reassign(context, chunk, options)),
+  );
 }
