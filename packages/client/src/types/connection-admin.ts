@@ -1,7 +1,7 @@
 import type { ConnectionDescription } from "@sordini/model/calls";
 import type { SordiniError } from "../errors.ts";
 
-export type { ConnectionDescription };
+export type { ConnectionDescription } from "@sordini/model/calls";
 
 /** Options for `listConnections`. */
 export interface ConnectionFilter {
