@@ -94,7 +94,7 @@ export class OffsetSender {
 
   async #send(group: GroupOffsets): Promise<void> {
     const { groupId, claims, offsets: all } = group;
-    const { manager, brokers, signal } = this.#options;
+    const { manager, brokers, metadata, signal } = this.#options;
     if (all.length === 0) return;
     // An unanswered request could arrive after this one, and overwrite the newer offsets.
     const unanswered = this.#unanswered.get(groupId);
@@ -106,6 +106,12 @@ export class OffsetSender {
       manager.onRequestLost();
     };
     await manager.includeGroup(groupId, signal);
+    // Where requests name topics, the offsets of a deleted topic would apply to its successor.
+    const isStale = all.some(
+      ({ topic, topicId }) => (metadata.topic(topic)?.topicId ?? topicId) !== topicId,
+    );
+    if (isStale && brokers.connections.latestCapabilities?.isSordini === false)
+      throw partitionsLost();
     for (const offsets of splitIntoRequests(all)) {
       const request = this.#requestFor({ ...group, offsets });
       await withCoordinator(
