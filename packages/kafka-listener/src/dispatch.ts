@@ -35,6 +35,7 @@ export type ConnectionContext = Pick<
   Context<OperationName>,
   | "broker"
   | "controller"
+  | "clock"
   | "timers"
   | "isClosed"
   | "login"

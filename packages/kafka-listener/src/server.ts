@@ -123,7 +123,7 @@ export class KafkaServer {
     const gate = new RequestGate(broker, login);
     const { throttle } = gate;
     const member = new BoundMember(timers, () => throttle.isActive);
-    const node = { broker, controller: this.#controller };
+    const node = { broker, clock, controller: this.#controller };
     const shared = { ...node, fetchSessions, member, pending, login, throttle, timers, isClosed };
     const connection: Connection = new Connection({
       transport,

@@ -28,7 +28,7 @@ export const describeQuorum = handler({
     const quorum = await broker.describeQuorum(null, context);
     if (isFailure<QuorumDescription>(quorum))
       return { ...outcomeOf(quorum), topics: [], nodes: [] };
-    const described = describe(quorum, Date.now());
+    const described = describe(quorum, context.clock.wallMs());
     const name = broker.metadata.controllerListenerName;
     return {
       errorCode: 0,

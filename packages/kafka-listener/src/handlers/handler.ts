@@ -1,4 +1,4 @@
-import type { Timers } from "@sordini/base";
+import type { Clock, Timers } from "@sordini/base";
 import type {
   BrokerApi,
   ControllerApi,
@@ -51,6 +51,7 @@ export interface Context<Name extends OperationName = never> extends RequestCont
   /** Set only on a controller listener, where `broker` is the same object. */
   readonly controller?: ControllerApi | undefined;
   readonly version: number;
+  readonly clock: Clock;
   readonly timers: Timers;
   /** Whether the connection has closed since the request started. */
   readonly isClosed: () => boolean;

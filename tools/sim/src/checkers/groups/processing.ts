@@ -30,6 +30,7 @@ export class Processing {
   readonly #finished = new Set<Offset>();
   /** Every record below this offset has been processed or deleted. */
   #processedEnd: Offset = 0;
+  readonly #holders = new Map<string, string>();
   #newest: Tenure | null = null;
   #committed = { offset: 0, incarnation: 0, epoch: 0 };
   #violation: InvariantViolation | null = null;
@@ -59,11 +60,17 @@ export class Processing {
     if (compare(tenure, this.#committed) > 0 && at.offset < this.#committed.offset) {
       this.#recordViolation("I41", `${what}, but ${this.#committed.offset} was committed`);
     }
-    const newest = this.#newest ?? tenure;
-    if (compare(tenure, newest) === 0 && tenure.name !== newest.name) {
-      this.#recordViolation("I39", `${what}, in which ${newest.name} had it`);
-    }
-    if (compare(tenure, newest) >= 0) this.#newest = tenure;
+    this.held(tenure);
+    if (compare(tenure, this.#newest ?? tenure) >= 0) this.#newest = tenure;
+  }
+
+  /** Records that a member has the partition in an epoch, in which no other member may have it. */
+  held({ name, incarnation, epoch }: Tenure): void {
+    const key = `${incarnation} ${epoch}`;
+    const other = this.#holders.get(key) ?? name;
+    this.#holders.set(key, name);
+    if (other === name) return;
+    this.#recordViolation("I39", `${name} has it in epoch ${epoch}, in which ${other} had it`);
   }
 
   /** Records the start of a commit. Call the returned function when it is acknowledged. */

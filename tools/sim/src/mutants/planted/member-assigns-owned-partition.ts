@@ -5,7 +5,15 @@ export default {
   what: "The leader of a cooperative group reassigns a partition before its owner has released it.",
   breaks: ["I39"],
   focus: {
-    shape: { looksLikeKafka3: true, groups: 2, partitions: 5, thinkMs: 20 },
+    shape: {
+      looksLikeKafka3: true,
+      groups: 2,
+      partitions: 5,
+      thinkMs: 80,
+      controllers: 1,
+      brokers: 1,
+      readers: 1,
+    },
     faults: ["slow links"],
     intervalMs: 500,
   },

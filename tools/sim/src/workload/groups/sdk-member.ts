@@ -86,14 +86,15 @@ export class SdkMember {
   }
 
   async #loop(): Promise<void> {
-    const { chance, processingOf } = this.#options;
+    const { cluster, chance, processingOf } = this.#options;
     for await (const record of this.consumer.subscribe(permanentTopic, {
       signal: this.#stop.signal,
     })) {
       const { partition, offset } = record;
       const tenure = this.#tenureOf(partition);
       await this.#work(record);
-      if (!chance.isHit(0.02)) continue;
+      // A classic group refuses commits during parts of a rebalance, so many should meet one.
+      if (!chance.isHit(cluster.shape.looksLikeKafka3 ? 0.5 : 0.02)) continue;
       const acknowledged = processingOf(partition).committing(tenure, offset + 1);
       await this.consumer.commit().then(acknowledged, (error: SordiniError) => {
         if (error.code !== "FENCED_MEMBER_EPOCH") throw error;
@@ -139,7 +140,9 @@ export class SdkMember {
 
   #onRevoked(partitions: readonly TopicPartition[]): void {
     for (const { partition } of partitions) {
-      const { name, busy } = this.#tenureOf(partition);
+      const { name, busy, incarnation } = this.#tenureOf(partition);
+      const epoch = this.consumer.member?.epoch ?? 0;
+      this.#options.processingOf(partition).held({ name, incarnation, epoch });
       if (busy > 0) this.#options.processingOf(partition).revokedTooEarly(name);
       this.#tenures.delete(partition);
     }

@@ -26,6 +26,8 @@ type Sdk = ReturnType<typeof createSdk>;
 
 /** This is the SDK's default. It exceeds the run's deadline, so only the session can abort. */
 const longTimeoutMs = 60_000;
+/** On Kafka 3, only the timeout aborts the transaction of a process that has no successor. */
+const longKafkaTimeoutMs = 10_000;
 const faults = ["kill", "freeze", "zombie", "reset", "cut", "cut", "none"] as const;
 
 /** A service that uses the real SDK, and whose processes are killed, frozen and replaced. */
@@ -35,6 +37,10 @@ abstract class SdkService extends Service {
 
   /** Runs until an error ends the process. */
   protected abstract serve(sdk: Sdk, process: SimProcess): Promise<void>;
+
+  protected get longTimeoutMs(): number {
+    return this.cluster.shape.looksLikeKafka3 ? longKafkaTimeoutMs : longTimeoutMs;
+  }
 
   override stop(): void {
     super.stop();
@@ -109,7 +115,7 @@ export class SdkWriter extends SdkService {
     const { transactionalId, cluster } = this;
     const { chance } = this.supervisor;
     for (;;) {
-      const transactionTimeoutMs = chance.pick([this.drawTimeoutMs(), longTimeoutMs]);
+      const transactionTimeoutMs = chance.pick([this.drawTimeoutMs(), this.longTimeoutMs]);
       await using producer = sdk.producer({ transactionalId, transactionTimeoutMs });
       // After the faults, a failure leads to a new producer with a longer timeout.
       while ((await this.#transact(producer, process)) === "committed" || !this.isChurnStopped) {
@@ -188,7 +194,7 @@ export class SdkCopier extends SdkService {
     const shortTimeoutMs = commitIntervalMs + chance.between(1, 20);
     const options = {
       transactionalId,
-      transactionTimeoutMs: this.#hasShortTimeout ? shortTimeoutMs : longTimeoutMs,
+      transactionTimeoutMs: this.#hasShortTimeout ? shortTimeoutMs : this.longTimeoutMs,
       commitIntervalMs,
       concurrency: chance.pick([1, 3]),
     };
