@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { functionsOf } from "./tidy/functions.ts";
 import { cyclesOf, reachableFrom } from "./tidy/graph.ts";
 import * as imports from "./tidy/imports.ts";
 import { repositoryOf, type Repository } from "./tidy/repository.ts";
@@ -114,13 +113,13 @@ describe("functionsOf", () => {
       "1 lines, 2 parameters",
     ],
   ])("%s", (_name, source, expected) => {
-    const [longest] = functionsOf(scan(source)).toSorted((a, b) => b.lines - a.lines);
+    const [longest] = scan(source).functions.toSorted((a, b) => b.lines - a.lines);
     expect(`${longest?.lines} lines, ${longest?.parameters} parameters`).toBe(expected);
   });
 
   test.each(["if (a) {\n}", "for (const a of b) {\n}", "a ? f(b) : c;", "f(a, b, c, d);"])(
     "%s is not a function",
-    (source) => expect(functionsOf(scan(source))).toEqual([]),
+    (source) => expect(scan(source).functions).toEqual([]),
   );
 });
 

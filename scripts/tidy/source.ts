@@ -1,7 +1,6 @@
-// This module scans TypeScript as text, because TypeScript 7 has no parser API. Finding imports and
-// measuring functions needs no syntax tree: once comments and the contents of strings are replaced
-// by spaces, brackets match and every word is code. Positions do not change, so the original text
-// can still be read at the same index.
+// This module reads TypeScript with Babel, because TypeScript 7 has no parser API. The rules match
+// words in copies of the text, in which everything irrelevant is replaced by spaces. Positions do
+// not change, so the original text can still be read at the same index.
 
 import { parse } from "@babel/parser";
 
@@ -10,6 +9,16 @@ export interface Source {
   readonly text: string;
   readonly code: string;
   readonly comments: string;
+  /** Every function that has a body: declarations, methods, accessors and arrow functions. */
+  readonly functions: readonly FunctionSpan[];
+}
+
+export interface FunctionSpan {
+  readonly line: number;
+  readonly lines: number;
+  readonly parameters: number;
+  /** True for the callback of a `describe` block, which may be longer than a function. */
+  readonly isDescribeBlock: boolean;
 }
 
 export interface Import {
@@ -27,110 +36,68 @@ export function lineAt(text: string, position: number): number {
 }
 
 /** Separates code from comments. The contents of strings and regular expressions are in neither. */
-export function scan(text: string): Source {
-  const code = blank(text);
-  const comments = blank(text);
-  // This stack counts the open braces inside each enclosing `${`.
-  const substitutions: number[] = [];
-  let i = 0;
+export function scan(text: string, { hasJsx } = { hasJsx: false }): Source {
+  const file = parse(text, {
+    sourceType: "module",
+    plugins: hasJsx ? ["typescript", "jsx"] : ["typescript"],
+    attachComment: false,
+    errorRecovery: true,
+  });
+  const comments = (file.comments ?? []) as Range[];
+  const literals: Range[] = [];
+  const functions: FunctionSpan[] = [];
+  visit(file.program as SyntaxNode, ({ type, start, end, loc, params, body }, { callee }) => {
+    if (quotedTypes.has(type)) literals.push({ start: start + 1, end: end - 1 });
+    if (textTypes.has(type)) literals.push({ start, end });
+    if (params === undefined || body === undefined) return;
+    functions.push({
+      line: loc.start.line,
+      lines: loc.end.line - loc.start.line + 1,
+      parameters: params.length,
+      isDescribeBlock:
+        callee !== undefined && /^describe(Console)?\b/.test(text.slice(callee.start, callee.end)),
+    });
+  });
+  // Each UTF-16 code unit becomes one space, which preserves positions.
+  const blank = text.replace(/[^\n]+/g, (line) => " ".repeat(line.length));
+  const code = overlay(text, blank, [...comments, ...literals]);
+  return { text, code, comments: overlay(blank, text, comments), functions };
+}
 
-  const copyTo = (target: string[], end: number): void => {
-    for (; i < end; i++) target[i] = text.charAt(i);
-  };
-  const skipQuoted = (start: number, end: number): void => {
-    code[start] = text.charAt(start);
-    code[end - 1] = text.charAt(end - 1);
-    i = end;
-  };
-  const template = (start: number): void => {
-    const end = templateChunkEnd(text, start + 1);
-    skipQuoted(start, end);
-    if (text.charAt(end - 1) === "{") substitutions.push(0);
-  };
+const quotedTypes = new Set(["StringLiteral", "DirectiveLiteral"]);
+const textTypes = new Set(["TemplateElement", "RegExpLiteral", "JSXText"]);
 
-  while (i < text.length) {
-    const char = text.charAt(i);
-    const depth = substitutions.at(-1);
-    if (text.startsWith("//", i)) copyTo(comments, endOf(text, "\n", i) - 1);
-    else if (text.startsWith("/*", i)) copyTo(comments, endOf(text, "*/", i + 2));
-    else if (char === '"' || char === "'") skipQuoted(i, quotedEnd(text, i));
-    else if (char === "`") template(i);
-    else if (char === "}" && depth === 0) {
-      substitutions.pop();
-      template(i);
-    } else if (char === "/" && startsRegex(code, i)) {
-      code[i] = "0"; // A regular expression counts as an operand.
-      i = regexEnd(text, i);
-    } else {
-      if (depth !== undefined && char === "{") substitutions[substitutions.length - 1] = depth + 1;
-      if (depth !== undefined && char === "}") substitutions[substitutions.length - 1] = depth - 1;
-      copyTo(code, i + 1);
+interface Range {
+  readonly start: number;
+  readonly end: number;
+}
+
+interface SyntaxNode extends Range {
+  readonly type: string;
+  readonly loc: Readonly<Record<"start" | "end", { readonly line: number }>>;
+  readonly params?: readonly unknown[];
+  readonly body?: unknown;
+  readonly callee?: Range;
+}
+
+function visit(parent: SyntaxNode, onNode: (node: SyntaxNode, parent: SyntaxNode) => void): void {
+  for (const value of Object.values(parent)) {
+    if (typeof value !== "object") continue;
+    for (const child of (Array.isArray(value) ? value : [value]) as (SyntaxNode | null)[]) {
+      if (child?.type === undefined) continue;
+      onNode(child, parent);
+      visit(child, onNode);
     }
   }
-  return { text, code: code.join(""), comments: comments.join("") };
 }
 
-/**
- * Scans a file with JSX. Only a parser can tell its text from code, and the slash of a closing tag
- * from the start of a regular expression, so these are blanked out first.
- */
-export function scanTsx(text: string): Source {
-  const file = parse(text, { sourceType: "module", plugins: ["typescript", "jsx"], tokens: true });
-  const tokens = file.tokens as { type: { label?: string }; start: number; end: number }[];
-  const characters = text.split("");
-  for (const { type, start, end } of tokens) {
-    if (type.label !== "jsxText" && type.label !== "/") continue;
-    characters.splice(start, end - start, ...blank(text.slice(start, end)));
+/** Returns `base`, with the text of `cover` in the given ranges. */
+function overlay(base: string, cover: string, ranges: readonly Range[]): string {
+  let result = "";
+  for (const { start, end } of ranges.toSorted((a, b) => a.start - b.start)) {
+    result += base.slice(result.length, start) + cover.slice(start, end);
   }
-  return { ...scan(characters.join("")), text };
-}
-
-// Each UTF-16 code unit becomes one space, which preserves positions.
-function blank(text: string): string[] {
-  return text.replace(/[^\n]/g, " ").split("");
-}
-
-function endOf(text: string, mark: string, from: number): number {
-  const found = text.indexOf(mark, from);
-  return found < 0 ? text.length + 1 : found + mark.length;
-}
-
-function quotedEnd(text: string, start: number): number {
-  let i = start + 1;
-  while (i < text.length && text[i] !== text[start] && text[i] !== "\n") {
-    i += text[i] === "\\" ? 2 : 1;
-  }
-  return i + 1;
-}
-
-// Returns the position after the closing backtick or after the `${` of the next substitution.
-function templateChunkEnd(text: string, start: number): number {
-  let i = start;
-  while (i < text.length && text[i] !== "`") {
-    if (text.startsWith("${", i)) return i + 2;
-    i += text[i] === "\\" ? 2 : 1;
-  }
-  return i + 1;
-}
-
-function startsRegex(code: readonly string[], slash: number): boolean {
-  const before = code
-    .slice(Math.max(0, slash - 20), slash)
-    .join("")
-    .trimEnd();
-  return before === "" || /[(,=:[!&|?{};+\-*%~^<>]$|\b(return|typeof|case|in|of)$/.test(before);
-}
-
-function regexEnd(text: string, start: number): number {
-  let inClass = false;
-  for (let i = start + 1; i < text.length; i++) {
-    if (text[i] === "\\") i++;
-    else if (text[i] === "[") inClass = true;
-    else if (text[i] === "]") inClass = false;
-    else if (text[i] === "/" && !inClass)
-      return i + 1 + (/^[a-z]*/.exec(text.slice(i + 1))?.[0].length ?? 0);
-  }
-  return text.length;
+  return result + base.slice(result.length);
 }
 
 const specifier = `(?<quote>["'])(?<blank> *)\\k<quote>`;

@@ -1,7 +1,6 @@
 // These rules restrict the size and content of files.
 
 import { matchesGlob } from "node:path";
-import { functionsOf } from "./functions.ts";
 import type { Repository, SourceFile } from "./repository.ts";
 import * as rules from "./rules.ts";
 import { lineAt } from "./source.ts";
@@ -37,7 +36,7 @@ export function linesAreShort(repository: Repository): string[] {
 /** Checks the number of lines and parameters of each function. */
 export function functionsAreSmall(repository: Repository): string[] {
   return writtenFiles(repository).flatMap((file) =>
-    functionsOf(file).flatMap(({ line, lines, parameters, isDescribeBlock }) => {
+    file.functions.flatMap(({ line, lines, parameters, isDescribeBlock }) => {
       const location = `${file.path}:${line}`;
       const { functionLines, parameters: parametersMax } = limits;
       const violations: string[] = [];

@@ -1,10 +1,11 @@
 import { readinessWaitMsMax } from "@sordini/base";
 import { apis, sdkSoftwareName } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { sdkSoftwareVersion } from "../connection/broker-connection.ts";
 import { attemptTimeoutMsMax, surveyCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
-import { pause, retryDelayMs } from "../waiting.ts";
+import { pause } from "../waiting.ts";
 import { settled } from "./items.ts";
 
 type Context = Pick<LeadersContext, "runtime" | "brokers" | "wait">;
@@ -28,14 +29,14 @@ export async function awaitPropagation(context: Context, live: readonly Address[
   const log = quorum.error === null ? quorum.value.topics[0]?.partitions[0] : undefined;
   // The caller may lack the permission, or the cluster may use ZooKeeper.
   if (log?.errorCode !== 0) return pause(runtime, metadataFetchWaitMs);
-  const deadlineMs = runtime.clock.monotonicMs() + readinessWaitMsMax;
   const awaitBroker = async (address: Address): Promise<void> => {
-    for (let attempt = 1; runtime.clock.monotonicMs() < deadlineMs; attempt++) {
+    const backoff = new Backoff({ runtime }, readinessWaitMsMax);
+    while (!backoff.isExpired) {
       const features = await settled("broker", fetchFeatures(context, address));
       if (features.error !== null) return;
       // The epoch of the features is the offset of the last metadata record that was applied.
       if (features.value.finalizedFeaturesEpoch >= log.highWatermark - 1) return;
-      await pause(runtime, retryDelayMs(runtime.rng, attempt));
+      await backoff.pause();
     }
   };
   await Promise.all(live.map(awaitBroker));

@@ -1,6 +1,6 @@
 import { readinessWaitMsMax } from "@sordini/base";
+import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { pause, retryDelayMs } from "../waiting.ts";
 import type { Outcome } from "./items.ts";
 
 /**
@@ -14,10 +14,9 @@ export async function waitForLeaders(
 ): Promise<void> {
   const names = topics.filter(({ error }) => error === null).map(({ name }) => name);
   if (names.length === 0) return;
-  const { clock, rng } = runtime;
-  const deadlineMs = clock.monotonicMs() + readinessWaitMsMax;
-  for (let attempt = 1; clock.monotonicMs() < deadlineMs; attempt++) {
+  const backoff = new Backoff({ runtime }, readinessWaitMsMax);
+  while (!backoff.isExpired) {
     if (await metadata.haveLeaders(names)) return;
-    await pause(runtime, retryDelayMs(rng, attempt));
+    await backoff.pause();
   }
 }

@@ -1,12 +1,12 @@
 import { formatEndpoint } from "@sordini/base";
 import type { Method, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
 import { type Api, apis } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
 import type { Body, Response, VersionRange } from "../connection/request.ts";
 import { AuthenticationError, SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { pause, retryDelayMs } from "../waiting.ts";
 import type { Address } from "../runtime/address.ts";
 import { retriesExhausted, type OnFailed } from "./attempts.ts";
 import { fromCallError } from "./call-errors.ts";
@@ -130,7 +130,7 @@ export class Brokers {
     options: CallOptions<Result> = {},
   ): Promise<Result> {
     const { requestTimeoutMs, runtime } = this.#options;
-    const { clock, rng } = runtime;
+    const { clock } = runtime;
     const { timeoutMs = requestTimeoutMs, onFailed } = options;
     const attemptMs =
       options.attemptMs === undefined ? timeoutMs : this.#capAttemptMs(options.attemptMs);
@@ -139,6 +139,7 @@ export class Brokers {
     // A write spends its whole timeout on one broker, so find a reachable broker first.
     if (!this.#hasConnected && !isReadOnly) await this.#connect(onFailed);
     const tried = new Map<string, SordiniError>();
+    const backoff = new Backoff({ runtime });
     for (let attempt = 1; ; attempt++) {
       const address = this.#current();
       const leftMs = startMs + timeoutMs - clock.monotonicMs();
@@ -168,7 +169,7 @@ export class Brokers {
       const hasUntriedAddress = isReadOnly && attempt < this.#addresses.length;
       if (afterMs >= timeoutMs && !hasUntriedAddress) throw retriesExhausted(tried, afterMs);
       if (attempt % this.#addresses.length === 0) {
-        await pause(runtime, retryDelayMs(rng, attempt / this.#addresses.length));
+        await backoff.pause();
       }
     }
   }

@@ -1,9 +1,10 @@
 import { formatEndpoint } from "@sordini/base";
+import { Backoff } from "../backoff.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { pause, retryDelayMs, bulkRetryDelayMs } from "../waiting.ts";
+import { bulkRetryDelayMs } from "../waiting.ts";
 import type { Wait } from "../wait-reporter.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Brokers } from "./brokers.ts";
@@ -63,26 +64,27 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
   leaderCall: LeaderCall<Query, Result, A>,
 ): Promise<A[]> {
   const { brokers, metadata, runtime, signal, wait } = context;
-  const { clock, rng } = runtime;
   const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
-  const deadlineMs = clock.monotonicMs() + retryMs;
+  const backoff = new Backoff({ runtime, signal }, retryMs);
   const found = new Map<Query, A>();
   const fail = (query: Query, error: SordiniError): void => {
     found.set(query, leaderCall.onError(query, error));
   };
   let lastError: SordiniError | null = null;
-  for (let attempt = 1; found.size < queries.length; attempt++) {
+  while (found.size < queries.length) {
     const open = queries.filter((query) => !found.has(query));
     if (lastError !== null) {
       const ignoresDeadline = leaderCall.onRound?.(found) ?? false;
-      if (!ignoresDeadline && clock.monotonicMs() >= deadlineMs) {
+      if (!ignoresDeadline && backoff.isExpired) {
         for (const query of open) fail(query, lastError);
         break;
       }
       wait?.failed(lastError);
-      runtime.log?.debug({ attempt, err: lastError }, "Retrying a request to partition leaders");
-      const delayMs = retryDelayMs(rng, attempt - 1, { minMs: bulkRetryDelayMs(open.length) });
-      await pause(runtime, delayMs, signal);
+      runtime.log?.debug(
+        { attempt: backoff.attempt, err: lastError },
+        "Retrying a request to partition leaders",
+      );
+      await backoff.pause({ minMs: bulkRetryDelayMs(open.length) });
       lastError = await metadata.tryRefresh();
     }
     if (wait !== undefined) wait.targets = uniquePartitions(open);

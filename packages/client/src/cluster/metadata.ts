@@ -1,5 +1,6 @@
 import type { Millis } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
 import type { Response } from "../connection/request.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, lagMsMax, namesPerRequestMax } from "../limits.ts";
@@ -7,7 +8,7 @@ import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { abortable, pause, retryDelayMs, bulkRetryDelayMs, within } from "../waiting.ts";
+import { abortable, bulkRetryDelayMs, within } from "../waiting.ts";
 import type { Address } from "../runtime/address.ts";
 import type { OnFailed } from "./attempts.ts";
 import type { Brokers } from "./brokers.ts";
@@ -138,14 +139,15 @@ export class Metadata {
     const search = new TopicSearch(this.#runtime.clock, options);
     this.#searches.add(search);
     try {
-      for (let attempt = 1; ; attempt++) {
+      const backoff = new Backoff({ runtime: this.#runtime, signal });
+      for (;;) {
         signal?.throwIfAborted();
         // Add it on every attempt, because a concurrent lookup that failed may have removed it.
         this.#interests.add(name);
         const topic = this.#topics.get(name) ?? (await this.#tryLookUp(name, search, signal));
         if (topic !== null) return topic;
         this.#brokers.rotate();
-        await pause(this.#runtime, retryDelayMs(this.#runtime.rng, attempt), signal);
+        await backoff.pause();
       }
     } finally {
       this.#searches.delete(search);

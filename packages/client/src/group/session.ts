@@ -1,4 +1,5 @@
 import { formatEndpoint, type Millis } from "@sordini/base";
+import { Backoff } from "../backoff.ts";
 import { Notifier } from "../notifier.ts";
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
@@ -6,7 +7,6 @@ import { SordiniError } from "../errors.ts";
 import { instanceReleaseMs, kafkaInstanceReleaseMs, leaseMsMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
-import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait } from "../wait-reporter.ts";
 import { ClassicProtocol } from "./classic/classic-protocol.ts";
 import type { Commit, CommitQueue } from "./commit-queue.ts";
@@ -88,15 +88,15 @@ export class Session {
   /** Joins the group and runs until the member leaves. Rejects with a fatal error. */
   async run(): Promise<void> {
     const { runtime, signal, group } = this.#options;
-    let failureCount = 0;
+    const backoff = new Backoff({ runtime, signal });
     while (this.#leaving === null) {
       try {
         await this.#step();
-        if (this.failures === null) failureCount = 0;
+        if (this.failures === null) backoff.reset();
       } catch (error) {
         this.#recover(error);
         runtime.log?.debug({ group: group.group, err: error }, "Retrying a group request");
-        await pause(runtime, retryDelayMs(runtime.rng, ++failureCount), signal);
+        await backoff.pause();
       }
     }
     if (this.#channel === null) return;

@@ -1,4 +1,5 @@
 import { apis } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
 import { isRetriableError } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { offsetKinds } from "../cluster/offsets.ts";
@@ -8,7 +9,7 @@ import { findStarts, partitionsOf } from "../consumer/start.ts";
 import { attemptTimeoutMsMax, startTogetherMs } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
-import { abortable, pause, retryDelayMs } from "../waiting.ts";
+import { abortable } from "../waiting.ts";
 import { Claim, type GroupPartition } from "./claim.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
 import type { Subscription } from "./subscription.ts";
@@ -49,10 +50,11 @@ export class Starts {
 
   /** Retries until all start offsets are found. A leaderless partition delays no other one. */
   async find(context: LeadersContext, { left, onFound }: StartSearch): Promise<void> {
-    const { runtime, metadata, signal, wait } = context;
+    const { metadata, wait } = context;
     // Use a short timeout and retry, because a missing topic may be revoked in the meantime.
     const topicTimeoutMs = Math.min(context.topicTimeoutMs, startTogetherMs);
-    for (let attempt = 1; left().length > 0; attempt++) {
+    const backoff = new Backoff(context);
+    while (left().length > 0) {
       try {
         // An assigned topic that is missing was deleted, and must not be created again.
         const lookup = { ...context, topicTimeoutMs, autoCreateTopics: false };
@@ -63,7 +65,7 @@ export class Starts {
       }
       if (left().length === 0) return;
       // The coordinator may learn of a topic or partition before this client does.
-      await pause(runtime, retryDelayMs(runtime.rng, attempt), signal);
+      await backoff.pause();
       await metadata.tryRefresh();
     }
   }

@@ -1,8 +1,9 @@
 import type { Millis } from "@sordini/base";
+import { Backoff } from "../backoff.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Wait } from "../wait-reporter.ts";
-import { abortable, inSeconds, pause, retryDelayMs, within } from "../waiting.ts";
+import { abortable, inSeconds, within } from "../waiting.ts";
 
 /** Describes one caller's wait for a preparation. */
 export interface PreparationWait {
@@ -36,10 +37,11 @@ export class Prepared<T extends object> {
    * signal's reason, or with a TimeoutError.
    */
   async get({ runtime, wait, signal, timeoutMs, sinceMs }: PreparationWait): Promise<T> {
-    const { clock, rng } = runtime;
+    const { clock } = runtime;
     this.#firstAttemptMs ??= clock.monotonicMs();
     const deadlineMs = Math.max(sinceMs, this.#firstAttemptMs) + timeoutMs;
-    for (let failures = 0; this.value === null; ) {
+    const backoff = new Backoff({ runtime, signal });
+    while (this.value === null) {
       signal.throwIfAborted();
       const leftMs = deadlineMs - clock.monotonicMs();
       if (leftMs <= 0) throw this.#timedOut(timeoutMs);
@@ -52,7 +54,7 @@ export class Prepared<T extends object> {
         this.#lastError = error;
         wait.failed(error);
         runtime.log?.debug({ err: error }, "Retrying a request for a schema");
-        await pause(runtime, retryDelayMs(rng, ++failures), signal);
+        await backoff.pause();
       }
     }
     return this.value;

@@ -1,3 +1,4 @@
+import { Backoff } from "../backoff.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
@@ -12,7 +13,7 @@ import { isTransient, throwIfReleased } from "../transactions/failures.ts";
 import type { TransactionalRecordProducer } from "../transactions/producer.ts";
 import type { ProducerTransaction } from "../transactions/transaction.ts";
 import type { HandlerContext, TransactionalHandler } from "../types/group.ts";
-import { pause, rejected, retryDelayMs } from "../waiting.ts";
+import { rejected } from "../waiting.ts";
 import type { DeadLetters, HandlerFailure } from "./dead-letters.ts";
 import { type HeldRecord, Outbox } from "./outbox.ts";
 import type { Processor } from "./processor.ts";
@@ -154,7 +155,8 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   async #run(): Promise<void> {
     const { producer, cluster } = this.#options;
     const { runtime } = cluster;
-    for (let failures = 0; ; ) {
+    const backoff = new Backoff({ runtime, signal: this.#closing.signal });
+    for (;;) {
       let tx: ProducerTransaction | null = null;
       try {
         // This settles the previous transaction, so that the offsets to rewind to are final.
@@ -162,13 +164,13 @@ export class ExactlyOnce implements Processor<Output>, Commits {
         if (this.#mustRewind) await this.#rewind();
         await this.#fill(tx);
         await this.#commit(tx);
-        failures = 0;
+        backoff.reset();
       } catch (error) {
         this.#mustRewind = true;
         await tx?.[Symbol.asyncDispose]();
         const isRefusal = error instanceof SordiniError && (await this.#refusals.examine(error));
         if (!isRefusal && !isRecoverable(error)) throw error;
-        await pause(runtime, retryDelayMs(runtime.rng, ++failures), this.#closing.signal);
+        await backoff.pause();
       }
     }
   }

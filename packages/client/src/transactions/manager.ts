@@ -1,13 +1,14 @@
 import { type Timer, unreachable } from "@sordini/base";
 import type { ProducerIdentity, TransactionResult } from "@sordini/model";
 import { apis } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { faultOf } from "../runtime/guard.ts";
 import { Wait, type WaitReporter } from "../wait-reporter.ts";
-import { abortable, inSeconds, pause, retryDelayMs, within } from "../waiting.ts";
+import { abortable, inSeconds, within } from "../waiting.ts";
 import {
   type CoordinatorBroker,
   type CoordinatorClientOptions,
@@ -204,15 +205,18 @@ export class TransactionManager {
     this.#isRunning = true;
     try {
       this.#watch();
-      for (let failures = 0; this.#isNeeded && !this.#isIdle; ) {
+      const backoff = new Backoff({ runtime, signal: this.#closing.signal });
+      while (this.#isNeeded && !this.#isIdle) {
         const error = await this.#step().then(() => null, faultOf);
         this.#changes.notify();
-        failures = error === null ? 0 : failures + 1;
-        if (error === null) continue;
+        if (error === null) {
+          backoff.reset();
+          continue;
+        }
         if (isRefusal(error) || error.code.startsWith("CLIENT_")) throw error;
         for (const wait of this.#waiting) wait.failed(error);
         runtime.log?.debug({ transactionalId, err: error }, "Retrying a transaction request");
-        await pause(runtime, retryDelayMs(runtime.rng, failures), this.#closing.signal);
+        await backoff.pause();
       }
     } catch (error) {
       // A lookup or the session can be refused before the commit is sent, and now it never will be.

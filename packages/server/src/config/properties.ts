@@ -27,7 +27,11 @@ export function parseProperties(text: string, file: string): Property[] {
     throw new PropertiesError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
   }
   try {
-    return new Properties(text).getProperties().map(({ key, value, startingLineNumber }) => ({
+    // A line that has only a backslash sets nothing.
+    const entries = new Properties(text)
+      .getProperties()
+      .filter(({ key, value }) => key + value !== "");
+    return entries.map(({ key, value, startingLineNumber }) => ({
       key,
       value: trimValue(value),
       origin: "file",
