@@ -21,11 +21,11 @@ describe("the dialect rule", () => {
 
   test.each(["frontDoor", "doorOf", "FRONT_DOOR", "Nobody reads.", "LogKeeper", "whyNotOpenable"])(
     "finds a dialect word in %s",
-    (text) => expect(violationsIn("a.ts", text)).toHaveLength(1),
+    (text) => expect(violationsIn("a.ts", `// ${text}`)).toHaveLength(1),
   );
 
   test.each(["an example", "recommended", "ZooKeeper", "it led to", "troubleshooting", "isFilled"])(
     "accepts %s",
-    (text) => expect(violationsIn("a.ts", text)).toEqual([]),
+    (text) => expect(violationsIn("a.ts", `// ${text}`)).toEqual([]),
   );
 });

@@ -28,11 +28,11 @@ describe("scan", () => {
     ["a comment", "a; // b 'c\nd", "a;\nd"],
     ["a block comment", "a /* b\n*/ c", "a\n   c"],
     ["a string", `f("x // y", 'it\\'s');`, `f("      ", '     ');`],
-    ["a template with code inside", "`a${ b({c}) }d` + e", "`  { b({c}) } ` + e"],
-    ["a template inside a template", "`${`x${y}`}z`", "` {`  {y}`} `"],
-    ["a regular expression", 'x = /["/]\\/{/g; y', "x = 0         ; y"],
+    ["a template with code inside", "`a${ b({c}) }d` + e", "` ${ b({c}) } ` + e"],
+    ["a template inside a template", "`${`x${y}`}z`", "`${` ${y}`} `"],
+    ["a regular expression", 'x = /["/]\\/{/g; y', "x =           ; y"],
     ["a division", "a / b / c", "a / b / c"],
-    ["a regular expression after return", "return /'/.test(a)", "return 0  .test(a)"],
+    ["a regular expression after return", "return /'/.test(a)", "return    .test(a)"],
   ])("%s", (_name, source, code) => {
     const trimmed = scan(source)
       .code.split("\n")

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { importsOf, scan, type Import, type Source } from "./source.ts";
+import { importsOf, scan, scanCss, type Import, type Source } from "./source.ts";
 
 /** The fields of a package.json that the rules use. */
 export interface Manifest {
@@ -64,7 +64,9 @@ function isSource(path: string): boolean {
 }
 
 function sourceFile([path, text]: [string, string]): SourceFile {
-  const source = scan(text, { hasJsx: path.endsWith(".tsx") });
+  const source = path.endsWith(".css")
+    ? scanCss(text)
+    : scan(text, { hasJsx: path.endsWith(".tsx") });
   const isTest = /(^|\/)test\//.test(path) || path.endsWith(".test.ts");
   const isGenerated = path.includes("/generated/");
   return { ...source, path, imports: importsOf(source), isTest, isGenerated };

@@ -58,10 +58,24 @@ export function scan(text: string, { hasJsx } = { hasJsx: false }): Source {
         callee !== undefined && /^describe(Console)?\b/.test(text.slice(callee.start, callee.end)),
     });
   });
+  return { ...separate(text, comments, literals), functions };
+}
+
+/** Separates a style sheet's rules from its comments. */
+export function scanCss(text: string): Source {
+  const matches = [...text.matchAll(/\/\*.*?\*\//gs)];
+  const comments = matches.map((match) => ({
+    start: match.index,
+    end: match.index + match[0].length,
+  }));
+  return { ...separate(text, comments, []), functions: [] };
+}
+
+function separate(text: string, comments: readonly Range[], literals: readonly Range[]) {
   // Each UTF-16 code unit becomes one space, which preserves positions.
   const blank = text.replace(/[^\n]+/g, (line) => " ".repeat(line.length));
   const code = overlay(text, blank, [...comments, ...literals]);
-  return { text, code, comments: overlay(blank, text, comments), functions };
+  return { text, code, comments: overlay(blank, text, comments) };
 }
 
 const quotedTypes = new Set(["StringLiteral", "DirectiveLiteral"]);

@@ -1,5 +1,6 @@
 import { quoted, recordBatchBytesMax } from "@sordini/base";
 import { compressionCodecs } from "@sordini/records";
+import * as v from "valibot";
 import { SordiniError } from "./errors.ts";
 import {
   batchBytesDefault,
@@ -14,6 +15,7 @@ import {
   topicTimeoutMsDefault,
 } from "./limits.ts";
 import { adviceOnOption, suggestOption } from "./option-hints.ts";
+import * as is from "./option-schemas.ts";
 import type { ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { OutOfRangePolicy, PartitionPosition, ConsumerOptions } from "./types/consumer.ts";
@@ -38,7 +40,7 @@ const clientOptionNames: readonly (keyof ClientOptions)[] = [
 
 export function checkClientOptions(options: ClientOptions): void {
   checkOptionNames(options, { subject: "a client", known: clientOptionNames });
-  checkTypes(options, { clientId: "string", onWaiting: "function" });
+  checkTypes(options, { clientId: is.string, onWaiting: is.callback });
   const length = options.clientId?.length ?? 0;
   if (length > clientIdLengthMax) {
     throw invalid(`clientId must have at most ${clientIdLengthMax} characters, got ${length}`);
@@ -82,8 +84,8 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     known: [...Object.keys(settings), "transactionalId", "transactionTimeoutMs"],
   });
   rejectTransactionOptions(options, ["transactionTimeoutMs"]);
-  checkTypes(settings, { idempotent: "boolean", autoCreateTopics: "boolean" });
-  checkTypes(settings, { partitioner: "function", onWaiting: "function" });
+  checkTypes(settings, { idempotent: is.boolean, autoCreateTopics: is.boolean });
+  checkTypes(settings, { partitioner: is.callback, onWaiting: is.callback });
   if (!compressionCodecs.includes(settings.compression)) {
     const allowed = compressionCodecs.join(", ");
     throw invalid(`compression must be one of ${allowed}, got "${settings.compression}"`);
@@ -153,12 +155,12 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
   checkNumbers(settings, { fetchBytes: 1, minBytes: 0, maxWaitMs: 1 });
   checkNumbers(settings, { decompressedBytesMax: 1, topicTimeoutMs: 0 });
   checkTypes(settings, {
-    rack: "string",
-    stopAtEnd: "boolean",
-    autoCreateTopics: "boolean",
-    onWaiting: "function",
+    rack: is.string,
+    stopAtEnd: is.boolean,
+    autoCreateTopics: is.boolean,
+    onWaiting: is.callback,
   });
-  checkTypes(settings, { isolation: ["read_committed", "read_uncommitted"] });
+  checkTypes(settings, { isolation: is.oneOf(["read_committed", "read_uncommitted"]) });
   if (typeof settings.outOfRange !== "function") checkOutOfRange(settings);
   return settings;
 }
@@ -175,7 +177,7 @@ export function outOfRangePolicyOf(
 }
 
 function checkOutOfRange(options: { readonly outOfRange: unknown }): void {
-  checkTypes(options, { outOfRange: ["earliest", "latest", "error"] });
+  checkTypes(options, { outOfRange: is.oneOf(["earliest", "latest", "error"]) });
 }
 
 export interface OptionNames {
@@ -212,44 +214,39 @@ export function checkOptionNames(
   if (missing !== undefined) throw invalid(`Missing option ${missing} for ${subject}`);
 }
 
-const optionTypes = {
-  string: { description: "a string", test: (value: unknown) => typeof value === "string" },
-  boolean: { description: "true or false", test: (value: unknown) => typeof value === "boolean" },
-  function: { description: "a function", test: (value: unknown) => typeof value === "function" },
-  signal: {
-    description: "an AbortSignal, such as an AbortController's .signal",
-    test: (value: unknown) => value === null || "aborted" in Object(value),
-  },
-  int32: {
-    description: "a 32-bit integer",
-    test: (value: unknown) => typeof value === "number" && value === (value | 0),
-  },
-} as const;
+/** The schema of each option, from `option-schemas.ts`. */
+type Fields = Readonly<Record<string, v.GenericSchema>>;
+
+/** Throws for an option that is unknown, missing or invalid. */
+export function checkOptions(
+  options: object,
+  { fields, ...names }: Omit<OptionNames, "known"> & { readonly fields: Fields },
+): void {
+  checkOptionNames(options, { ...names, known: Object.keys(fields) });
+  checkTypes(options, fields);
+}
 
 /**
- * Throws unless each option in `types` is absent, has the given type, or is in the given list.
- * Protobuf would otherwise coerce "false" to true and "first" to 0.
+ * Throws unless each option in `fields` is absent or matches its schema. Encoding a request would
+ * otherwise coerce "false" to true and "first" to 0.
  */
-export function checkTypes(
-  options: object,
-  types: Readonly<Record<string, keyof typeof optionTypes | readonly string[]>>,
-): void {
-  for (const [name, type] of Object.entries(types)) {
+export function checkTypes(options: object, fields: Fields): void {
+  for (const [name, schema] of Object.entries(fields)) {
     const value: unknown = Reflect.get(options, name);
-    if (value === undefined) continue;
-    if (typeof value === "string") checkWellFormed(value, name);
-    const isList = typeof type !== "string";
-    if (isList ? type.includes(value as string) : optionTypes[type].test(value)) continue;
-    const allowed = isList
-      ? `one of ${type.map(formatValue).join(", ")}`
-      : optionTypes[type].description;
-    throw invalid(`${name} must be ${allowed}, got ${formatValue(value)}`);
+    if (value !== undefined && schema !== is.anything) checkValue(value, name, schema);
   }
+}
+
+function checkValue(value: unknown, name: string, schema: v.GenericSchema): void {
+  if (typeof value === "string") checkWellFormed(value, name);
+  const { issues } = v.safeParse(schema, value);
+  if (issues === undefined) return;
+  throw invalid(`${name} must be ${issues[0].message}, got ${formatValue(value)}`);
 }
 
 /** Throws unless `nodeId` is a 32-bit integer. Unlike an option, it must not be absent. */
 export function checkNodeId(nodeId: number, name = "nodeId"): void {
-  checkTypes({ [name]: nodeId ?? null }, { [name]: "int32" });
+  checkValue(nodeId ?? null, name, is.int32);
 }
 
 /** Throws unless `names` is an array of strings. */
@@ -288,9 +285,7 @@ export function checkNumbers(
   minimums: Readonly<Record<string, number>>,
 ): void {
   for (const [name, minimum] of Object.entries(minimums)) {
-    const value = (options as Record<string, unknown>)[name];
-    if (Number.isSafeInteger(value) && (value as number) >= minimum) continue;
-    throw invalid(`${name} must be an integer of at least ${minimum}, got ${formatValue(value)}`);
+    checkValue(Reflect.get(options, name), name, is.atLeast(minimum));
   }
 }
 

@@ -1,4 +1,5 @@
 import type { ClientSecurity } from "@sordini/security";
+import * as is from "./option-schemas.ts";
 import { checkOptionNames, checkTypes, formatValue, invalid } from "./options.ts";
 import type { ClientOptions } from "./types/client.ts";
 import type { SchemaRegistryOptions } from "./types/schema-registry.ts";
@@ -35,7 +36,7 @@ export function checkRegistryOptions(options: SchemaRegistryOptions): void {
   const known = "token" in auth ? ["token"] : ["username", "password"];
   checkOptionNames(auth, { subject: "schemaRegistry.auth", known, required: known });
   if ("token" in auth) return checkSecret(auth.token, "schemaRegistry.auth.token");
-  checkTypes(auth, { username: "string" });
+  checkTypes(auth, { username: is.string });
   checkSecret(auth.password, "schemaRegistry.auth.password");
 }
 
@@ -54,7 +55,7 @@ function checkTls(tls: TlsOptions): TlsOptions {
     throw invalid(`tls must be ${allowed}, got ${isObject(tls) ? "a promise" : typeOf(tls)}`);
   }
   checkOptionNames(tls, { subject: "tls", known: tlsOptionNames });
-  checkTypes(tls, { servername: "string", verifyHostname: "boolean" });
+  checkTypes(tls, { servername: is.string, verifyHostname: is.boolean });
   const { ca, cert, key, passphrase } = tls;
   if (ca !== undefined) for (const each of [ca].flat()) checkPem(each, "ca");
   if (cert !== undefined) checkPem(cert, "cert");
@@ -103,7 +104,7 @@ function checkSasl(sasl: SaslOptions): void {
   }
   const known = ["mechanism", "username", "password"];
   checkOptionNames(sasl, { subject, known, required: known });
-  checkTypes(sasl, { username: "string" });
+  checkTypes(sasl, { username: is.string });
   if (sasl.username === "") throw invalid("sasl.username must not be empty");
   checkSecret(sasl.password, "sasl.password");
 }

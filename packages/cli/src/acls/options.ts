@@ -2,6 +2,7 @@ import { isIP } from "node:net";
 import { type Command, InvalidArgumentError } from "commander";
 import { operationsByType, type ResourceType, toPrincipal } from "@sordini/model/acls";
 import type { AclOperation } from "@sordini/client";
+import { clusterResourceName } from "@sordini/model";
 import { collected, oneOf } from "../arguments.ts";
 
 // The arguments that the `sordini acl` commands share.
@@ -42,7 +43,7 @@ export function withResources(command: Command): Command {
 /** Returns each resource that the options name. */
 export function resourcesOf(options: ResourceOptions): Resource[] {
   const { topic = [], group = [], transactionalId = [] } = options;
-  const cluster = options.cluster === true ? ["kafka-cluster"] : [];
+  const cluster = options.cluster === true ? [clusterResourceName] : [];
   return Object.entries({ topic, group, transactionalId, cluster }).flatMap(([type, names]) =>
     names.map((resourceName) => ({ resourceType: type as Resource["resourceType"], resourceName })),
   );

@@ -7,6 +7,7 @@ import {
   nameOfCode,
 } from "@sordini/model";
 import { SordiniError } from "../errors.ts";
+import * as is from "../option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
 import type { AdminCalls } from "./calls.ts";
@@ -90,7 +91,7 @@ function checkDeleteFilter(filter: AclFilter): void {
 /** Checks only the names and types. The broker validates the values. */
 function checkStrings(fields: object, names: Parameters<typeof checkOptionNames>[1]): void {
   checkOptionNames(fields, names);
-  checkTypes(fields, Object.fromEntries(names.known.map((name) => [name, "string"])));
+  checkTypes(fields, Object.fromEntries(names.known.map((name) => [name, is.string])));
 }
 
 function toFilter(filter: AclFilter) {
@@ -108,7 +109,7 @@ function toFilter(filter: AclFilter) {
 function toCodes(acl: AclFilter) {
   const codeOf = (field: keyof AclFilter, codes: Readonly<Record<string, number>>): number => {
     // Kafka would respond to an unknown code by closing the connection.
-    checkTypes(acl, { [field]: Object.keys(codes) });
+    checkTypes(acl, { [field]: is.oneOf(Object).keys(codes) });
     return codes[acl[field] ?? "any"] as number;
   };
   return {

@@ -51,7 +51,8 @@ import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkArray, checkOptions } from "../options.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { checkAcl, createAcls, deleteAcls, describeAcls } from "./acls.ts";
 import type { AdminCalls } from "./calls.ts";
@@ -185,8 +186,10 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
     at: StartPosition | "maxTimestamp",
     options: ListOffsetsOptions = {},
   ): Promise<ListedOffset[]> {
-    checkOptionNames(options, { subject: "listOffsets", known: ["isolation"] });
-    checkTypes(options, { isolation: ["read_committed", "read_uncommitted"] });
+    checkOptions(options, {
+      subject: "listOffsets",
+      fields: { isolation: is.oneOf(["read_committed", "read_uncommitted"]) },
+    });
     const readsCommitted = options.isolation === "read_committed";
     const timestampMs = timestampOf(at);
     if (timestampMs === undefined) {
@@ -225,8 +228,10 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   }
 
   async listConnections(filter: ConnectionFilter = {}): Promise<BrokerConnections[]> {
-    checkOptionNames(filter, { subject: "listConnections", known: ["nodeIds", "plaintextOnly"] });
-    checkTypes(filter, { plaintextOnly: "boolean" });
+    checkOptions(filter, {
+      subject: "listConnections",
+      fields: { nodeIds: is.anything, plaintextOnly: is.boolean },
+    });
     const { nodeIds, plaintextOnly = false } = filter;
     const { brokers } = this.#context;
     const requested = await this.#describeBrokers(nodeIds);
@@ -234,8 +239,10 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   }
 
   async describeTraffic(options: TrafficOptions = {}): Promise<BrokerTraffic[]> {
-    checkOptionNames(options, { subject: "describeTraffic", known: ["nodeIds", "includeTopics"] });
-    checkTypes(options, { includeTopics: "boolean" });
+    checkOptions(options, {
+      subject: "describeTraffic",
+      fields: { nodeIds: is.anything, includeTopics: is.boolean },
+    });
     const { nodeIds, includeTopics = false } = options;
     const { brokers } = this.#context;
     const requested = await this.#describeBrokers(nodeIds);

@@ -2,6 +2,7 @@ import { apis } from "@sordini/wire";
 import { throwIfError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
 import { surveyCallMs } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import { checkNodeId, checkTypes } from "../options.ts";
 import type { BrokerMode, ClusterDescription } from "../types/admin.ts";
 import { settled } from "./items.ts";
@@ -52,7 +53,7 @@ export async function finalizeMetadataVersion(
   context: RequestContext,
   level: number,
 ): Promise<number> {
-  checkTypes({ level }, { level: "int32" });
+  checkTypes({ level }, { level: is.int32 });
   const feature = (await isSordini(context)) ? "sordini.metadata.version" : kafkaFeature;
   const maxVersionLevel = level || (await newestLevelOf(context, feature));
   if (maxVersionLevel < 1 || maxVersionLevel > 0x7fff) {

@@ -1,9 +1,9 @@
 import { errorName } from "@sordini/base";
+import { Backoff } from "../backoff.ts";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
-import { pause, retryDelayMs } from "../waiting.ts";
 import { type ItemResponse, settled } from "./items.ts";
 import { isSordini } from "./requests.ts";
 import { fetchMetadata } from "./cluster-metadata.ts";
@@ -45,10 +45,10 @@ export async function listFromCoordinators<Item>(
   context: LeadersContext,
   request: ListRequest<Item>,
 ): Promise<CoordinatorLists<Item>> {
-  const { brokers, runtime, signal, wait } = context;
+  const { brokers, wait } = context;
   const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
-  const deadlineMs = runtime.clock.monotonicMs() + retryMs;
-  for (let attempt = 1; ; attempt++) {
+  const backoff = new Backoff(context, retryMs);
+  for (;;) {
     const { partitions, isDenied, running } = await describeInternalTopic(context, request.topic);
     if (!isDenied && (await isSordini(context))) {
       const indexes = partitions.map(({ partition }) => partition);
@@ -60,9 +60,9 @@ export async function listFromCoordinators<Item>(
       results.push(new SordiniError("COORDINATOR_NOT_AVAILABLE", message));
     }
     const listed = combine(results, request);
-    if (!listed.error?.retriable || runtime.clock.monotonicMs() >= deadlineMs) return listed;
+    if (!listed.error?.retriable || backoff.isExpired) return listed;
     wait?.failed(listed.error);
-    await pause(runtime, retryDelayMs(runtime.rng, attempt), signal);
+    await backoff.pause();
   }
 }
 

@@ -4,6 +4,7 @@ import { type RoutedQuery, callLeaders, type LeadersContext } from "../cluster/l
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { DeletedRecords, RecordDeletion } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -129,7 +130,7 @@ function failed({ topic, partition }: TopicPartition, error: SordiniError): Dele
 function checkDeletion(deletion: RecordDeletion): void {
   const required = ["topic", "partition", "beforeOffset"];
   checkOptionNames(deletion, { subject: "a deletion", known: [...required, "topicId"], required });
-  checkTypes(deletion, { topicId: "string" });
+  checkTypes(deletion, { topicId: is.string });
   const { topic, partition, beforeOffset } = deletion;
   if (beforeOffset === "latest") return;
   if (Number.isSafeInteger(beforeOffset) && beforeOffset >= 0) return;

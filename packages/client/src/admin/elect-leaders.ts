@@ -3,7 +3,8 @@ import { inChunks } from "../cluster/chunks.ts";
 import { indexByPartition, partitionName, toTopicPartition } from "../cluster/topic-partitions.ts";
 import { errorOf } from "../errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
-import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkArray, checkOptions } from "../options.ts";
 import type { Admin, ElectionResult } from "../types/admin.ts";
 import { change, type RequestContext } from "./requests.ts";
 import { fetchPartitions } from "./topics.ts";
@@ -15,8 +16,10 @@ export async function electLeaders(
   context: RequestContext,
   options: ElectionOptions,
 ): Promise<ElectionResult[]> {
-  checkOptionNames(options, { subject: "electLeaders", known: ["partitions", "unclean"] });
-  checkTypes(options, { unclean: "boolean" });
+  checkOptions(options, {
+    subject: "electLeaders",
+    fields: { partitions: is.anything, unclean: is.boolean },
+  });
   const { partitions, unclean = false } = options;
   if (partitions !== undefined) checkArray(partitions, "partitions");
   const results = await inChunks(partitions ?? [], partitionsPerRequestMax, async (chunk) => {

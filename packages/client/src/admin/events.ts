@@ -2,14 +2,8 @@ import type { RecordedEvent } from "@sordini/model";
 import type { EventPages } from "@sordini/model/calls";
 import { errorOfFailure } from "../cluster/calls.ts";
 import { SordiniError } from "../errors.ts";
-import {
-  checkArray,
-  checkNames,
-  checkNodeId,
-  checkOptionNames,
-  checkTypes,
-  formatValue,
-} from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkArray, checkNames, checkNodeId, checkOptions, formatValue } from "../options.ts";
 import type { ClusterEvent, EventFilter, EventListing } from "../types/event-admin.ts";
 import type { AdminCalls } from "./calls.ts";
 
@@ -45,9 +39,17 @@ export async function listEvents(calls: AdminCalls, filter: EventFilter): Promis
 }
 
 function checkFilter(filter: EventFilter): void {
-  const known = ["sinceMs", "topic", "group", "nodeIds", "types", "after"];
-  checkOptionNames(filter, { subject: "listEvents", known });
-  checkTypes(filter, { topic: "string", group: "string" });
+  checkOptions(filter, {
+    subject: "listEvents",
+    fields: {
+      sinceMs: is.anything,
+      topic: is.string,
+      group: is.string,
+      nodeIds: is.anything,
+      types: is.anything,
+      after: is.anything,
+    },
+  });
   const { sinceMs = 0, nodeIds = [], types = [], after = [] } = filter;
   if (!Number.isSafeInteger(sinceMs)) {
     const message = `sinceMs must be a whole number of milliseconds, got ${formatValue(sinceMs)}`;

@@ -5,7 +5,8 @@ import { isRetriableError } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
 import { concurrentGroupsMax, surveyCallMs, surveyRetryMs } from "../limits.ts";
-import { checkOptionNames, checkTypes } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkOptions } from "../options.ts";
 import type { GroupListing } from "../types/group-admin.ts";
 import type { GroupSummaries, GroupSummaryFilter, LagSummary } from "../types/health-admin.ts";
 import { type Backlog, measureBacklogs } from "./backlogs.ts";
@@ -64,8 +65,10 @@ export async function surveyGroups(
   callerContext: LeadersContext,
   filter: GroupSummaryFilter,
 ): Promise<GroupSurvey> {
-  checkOptionNames(filter, { subject: "a group filter", known: ["states", "types", "topic"] });
-  checkTypes(filter, { topic: "string" });
+  checkOptions(filter, {
+    subject: "a group filter",
+    fields: { states: is.anything, types: is.anything, topic: is.string },
+  });
   const { topic, ...listFilter } = filter;
   const context = { ...callerContext, retryMs: surveyRetryMs };
   const { lists, error } = await listGroupsByCoordinator(context, listFilter);

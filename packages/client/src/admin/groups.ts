@@ -5,7 +5,8 @@ import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { coordinatorCallMs, concurrentGroupsMax, surveyCallMs } from "../limits.ts";
-import { checkArray, checkTypes, checkOptionNames, formatValue } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkArray, checkOptionNames, checkTypes, formatValue } from "../options.ts";
 import type {
   GroupDescription,
   GroupFilter,
@@ -70,8 +71,8 @@ function matcherOf(filter: GroupFilter) {
   const { states = [], types = [] } = filter;
   checkArray(states, "states");
   checkArray(types, "types");
-  for (const state of states) checkTypes({ state }, { state: groupStates });
-  for (const type of types) checkTypes({ type }, { type: groupTypes });
+  for (const state of states) checkTypes({ state }, { state: is.oneOf(groupStates) });
+  for (const type of types) checkTypes({ type }, { type: is.oneOf(groupTypes) });
   return ({ state, type }: GroupListing): boolean =>
     (states.length === 0 || states.includes(state)) && (types.length === 0 || types.includes(type));
 }

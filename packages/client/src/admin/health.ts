@@ -1,6 +1,7 @@
 import { assessHealth, assessStop, type ClusterFacts } from "@sordini/model/health";
 import { SordiniError } from "../errors.ts";
-import { checkNodeId, checkOptionNames, checkTypes } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkNodeId, checkOptions } from "../options.ts";
 import type {
   ClusterHealth,
   HealthOptions,
@@ -15,8 +16,10 @@ export async function checkHealth(
   context: InspectionContext,
   options: HealthOptions,
 ): Promise<ClusterHealth> {
-  checkOptionNames(options, { subject: "checkHealth", known: ["diskUsedPercentMax", "voters"] });
-  checkTypes(options, { diskUsedPercentMax: "int32", voters: "int32" });
+  checkOptions(options, {
+    subject: "checkHealth",
+    fields: { diskUsedPercentMax: is.int32, voters: is.int32 },
+  });
   const facts = await new Inspector(context).inspect({ brokerId: null, wholeHost: false });
   const health = assessHealth(facts, options);
   if (context.brokers.connections.latestCapabilities?.isSordini !== false) return health;
@@ -32,8 +35,7 @@ export async function checkStop(
   options: StopOptions,
 ): Promise<StopCheck> {
   checkNodeId(nodeId);
-  checkOptionNames(options, { subject: "checkStop", known: ["wholeHost"] });
-  checkTypes(options, { wholeHost: "boolean" });
+  checkOptions(options, { subject: "checkStop", fields: { wholeHost: is.boolean } });
   const { wholeHost = false } = options;
   const inspector = new Inspector(context);
   const facts = await inspector.inspect({ brokerId: nodeId, wholeHost });

@@ -3,6 +3,7 @@ import { apis, zeroUuid } from "@sordini/wire";
 import { throwIfError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
 import { adminReadMs } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import { checkOptionNames, checkTypes, invalid } from "../options.ts";
 import type {
   NewQuorumVoter,
@@ -90,7 +91,7 @@ async function identify(context: RequestContext, voter: QuorumVoter) {
   const { nodeId, directoryId } = voter;
   const known = ["nodeId", "directoryId"];
   checkOptionNames(toVoter(voter), { subject: "a voter", known, required: known });
-  checkTypes(voter, { nodeId: "int32", directoryId: "string" });
+  checkTypes(voter, { nodeId: is.int32, directoryId: is.string });
   const fields = { clusterId: null, voterId: nodeId, directoryIdPrefix: directoryId };
   if (await isSordini(context)) return { ...fields, voterDirectoryId: zeroUuid, listenerName: "" };
   const { log, nodes } = await fetchQuorum(context);

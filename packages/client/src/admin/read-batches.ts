@@ -19,7 +19,8 @@ import {
 import { partitionName, sortPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
 import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
 import { batchReadMs, responseBytesMax, surveyCallMs, surveyRetryMs } from "../limits.ts";
-import { checkArray, checkNumbers, checkOptionNames, checkTypes } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkArray, checkNumbers, checkOptions } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
 import type { BatchPosition, ReadBatchesOptions, StoredBatches } from "../types/batch-admin.ts";
 
@@ -47,8 +48,10 @@ export async function readBatches(
   options: ReadBatchesOptions = {},
 ): Promise<StoredBatches[]> {
   checkPositions(positions);
-  checkOptionNames(options, { subject: "readBatches", known: ["bytesMax", "isolation"] });
-  checkTypes(options, { isolation: ["read_committed", "read_uncommitted"] });
+  checkOptions(options, {
+    subject: "readBatches",
+    fields: { bytesMax: is.anything, isolation: is.oneOf(["read_committed", "read_uncommitted"]) },
+  });
   const { bytesMax = chunkBytesMax, isolation } = options;
   checkNumbers({ bytesMax }, { bytesMax: 1 });
   const partitionMaxBytes = Math.min(Math.ceil(bytesMax / positions.length), chunkBytesMax);

@@ -5,6 +5,7 @@ import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { sortPartitions } from "../cluster/topic-partitions.ts";
 import { changesPerRequestMax, coordinatorCallMs } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
 import type {
@@ -108,12 +109,12 @@ function statesOf(filter: TransactionFilter): TransactionState[] {
   checkOptionNames(filter, { subject: "a transaction filter", known: ["states"] });
   const { states = [] } = filter;
   checkArray(states, "states");
-  for (const state of states) checkTypes({ state }, { state: transactionStates });
+  for (const state of states) checkTypes({ state }, { state: is.oneOf(transactionStates) });
   return [...states];
 }
 
 function checkId(transactionalId: unknown): void {
-  checkTypes({ transactionalId: transactionalId ?? null }, { transactionalId: "string" });
+  checkTypes({ transactionalId: transactionalId ?? null }, { transactionalId: is.string });
 }
 
 type Described = Response<typeof apis.describeTransactions>["transactionStates"][number];

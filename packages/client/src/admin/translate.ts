@@ -1,6 +1,7 @@
 import { type Endpoint, parseEndpoint } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
-import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkArray, checkOptionNames, checkOptions, checkTypes } from "../options.ts";
 import type {
   Admin,
   ConfigChange,
@@ -18,8 +19,7 @@ export type NewPartitions = Parameters<Admin["createPartitions"]>[0][number];
 
 /** Returns `validateOnly`. Rejects unknown options, so that a mistyped dry run changes nothing. */
 export function isValidateOnly(options: ChangeOptions): boolean {
-  checkOptionNames(options, { subject: "a change", known: ["validateOnly"] });
-  checkTypes(options, { validateOnly: "boolean" });
+  checkOptions(options, { subject: "a change", fields: { validateOnly: is.boolean } });
   return options.validateOnly ?? false;
 }
 
@@ -35,9 +35,9 @@ const newTopicKeys = [
 
 export function toNewTopic(topic: NewTopic) {
   checkOptionNames(topic, { subject: "a new topic", known: newTopicKeys, required: ["name"] });
-  checkTypes(topic, { name: "string", partitions: "int32", replicationFactor: "int32" });
+  checkTypes(topic, { name: is.string, partitions: is.int32, replicationFactor: is.int32 });
   const { name, partitions = -1, replicationFactor = -1, assignments = [], config = {} } = topic;
-  for (const key of Object.keys(config)) checkTypes(config, { [key]: "string" });
+  for (const key of Object.keys(config)) checkTypes(config, { [key]: is.string });
   return {
     name,
     partitions,
@@ -48,13 +48,11 @@ export function toNewTopic(topic: NewTopic) {
 }
 
 export function toNewPartitions(newPartitions: NewPartitions) {
-  const known = ["name", "count", "assignments"];
-  checkOptionNames(newPartitions, {
+  checkOptions(newPartitions, {
     subject: "a partition increase",
-    known,
+    fields: { name: is.string, count: is.int32, assignments: is.anything },
     required: ["name", "count"],
   });
-  checkTypes(newPartitions, { name: "string", count: "int32" });
   const { name, count, assignments = [] } = newPartitions;
   return { name, count, assignments: toAssignments(assignments) };
 }
@@ -74,8 +72,8 @@ export function checkChange(change: ConfigChange): void {
   checkOptionNames(change, { subject: "a config change", known: [...required, "items"], required });
   const { resource, value } = change;
   checkResource(resource);
-  checkTypes(change, { key: "string", items: ["append", "subtract"] });
-  if (value !== null) checkTypes(change, { value: "string" });
+  checkTypes(change, { key: is.string, items: is.oneOf(["append", "subtract"]) });
+  if (value !== null) checkTypes(change, { value: is.string });
 }
 
 export function toListing({ name, topicId, partitions }: TopicMetadata): TopicListing {
@@ -114,10 +112,9 @@ export function resourceName({ type, name }: ConfigResource): string {
 }
 
 export function checkResource(resource: ConfigResource): void {
-  checkOptionNames(resource, {
+  checkOptions(resource, {
     subject: "a resource",
-    known: ["type", "name"],
+    fields: { type: is.oneOf(["topic", "group", "broker", "cluster"]), name: is.string },
     required: ["type"],
   });
-  checkTypes(resource, { type: ["topic", "group", "broker", "cluster"], name: "string" });
 }

@@ -8,6 +8,7 @@ import {
 } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { namesPerRequestMax } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import { checkArray, checkNames, checkOptionNames, checkTypes, invalid } from "../options.ts";
 import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import { matchOutcomes, sendInChunks, settled, valuesOf } from "./items.ts";
@@ -112,12 +113,13 @@ function checkNewUser(user: NewUser): void {
   if (typeof password !== "string" || password === "") {
     throw invalid("password must be a string that is not empty");
   }
-  checkTypes(user, { iterations: "int32" });
+  checkTypes(user, { iterations: is.int32 });
   if (iterations < scramIterationsMin || iterations > scramIterationsMax) {
     const range = `from ${scramIterationsMin} to ${scramIterationsMax}`;
     throw invalid(`iterations must be ${range}, got ${iterations}`);
   }
   checkArray(mechanisms, "mechanisms");
   if (mechanisms.length === 0) throw invalid("mechanisms must not be empty");
-  for (const mechanism of mechanisms) checkTypes({ mechanism }, { mechanism: scramMechanisms });
+  for (const mechanism of mechanisms)
+    checkTypes({ mechanism }, { mechanism: is.oneOf(scramMechanisms) });
 }

@@ -1,9 +1,10 @@
 import type { Method, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
 import { apis } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, coordinatorCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
-import { abortable, pause, retryDelayMs } from "../waiting.ts";
+import { abortable } from "../waiting.ts";
 import type { Brokers } from "./brokers.ts";
 import type { LeadersContext } from "./leader-calls.ts";
 
@@ -102,19 +103,22 @@ export async function withCoordinator<Result>(
 ): Promise<Result> {
   const { runtime, brokers, signal, wait } = context;
   const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
-  const deadlineMs = runtime.clock.monotonicMs() + retryMs;
+  const backoff = new Backoff(context, retryMs);
   const timeoutMs = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
-  for (let attempt = 1; ; attempt++) {
+  for (;;) {
     try {
       return await abortable(send(await findCoordinator(context, key), timeoutMs), signal);
     } catch (error) {
-      if (!isRetriableError(error) || runtime.clock.monotonicMs() >= deadlineMs) throw error;
+      if (!isRetriableError(error) || backoff.isExpired) throw error;
       wait?.failed(error);
-      runtime.log?.debug({ attempt, err: error }, "Retrying a request to a coordinator");
+      runtime.log?.debug(
+        { attempt: backoff.attempt, err: error },
+        "Retrying a request to a coordinator",
+      );
       context.onRetry?.(error);
       brokers.rotate();
     }
-    await pause(runtime, retryDelayMs(runtime.rng, attempt), signal);
+    await backoff.pause();
   }
 }
 

@@ -1,6 +1,7 @@
 import { groupTextLengthMax } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import { commitMetadataLengthMax, groupOffsetsPerRequestMax } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import { checkNumbers, checkOptionNames, checkTypes } from "../options.ts";
 import type { OffsetToCommit } from "../types/group.ts";
 
@@ -15,7 +16,7 @@ export function checkOffsetToCommit(given: OffsetToCommit): Required<OffsetToCom
     required,
   });
   checkNumbers(given, { offset: 0 });
-  checkTypes(given, { topic: "string", metadata: "string" });
+  checkTypes(given, { topic: is.string, metadata: is.string });
   const { topic, partition, offset, metadata = "" } = given;
   if (metadata.length <= groupTextLengthMax) return { topic, partition, offset, metadata };
   const message = `Metadata of ${metadata.length} characters exceeds offset.metadata.max.bytes`;

@@ -1,5 +1,6 @@
 import type { LeadersContext } from "./leader-calls.ts";
-import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
 /** Validates and copies `topic` and `partition`. Extra fields are dropped, not rejected. */
@@ -7,7 +8,7 @@ export function toTopicPartition({ topic, partition }: TopicPartition): TopicPar
   const topicPartition = { topic, partition };
   const known = Object.keys(topicPartition);
   checkOptionNames(topicPartition, { subject: "a partition", known, required: known });
-  checkTypes(topicPartition, { topic: "string", partition: "int32" });
+  checkTypes(topicPartition, { topic: is.string, partition: is.int32 });
   return topicPartition;
 }
 

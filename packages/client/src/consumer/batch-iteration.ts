@@ -4,6 +4,7 @@ import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { SordiniError } from "../errors.ts";
+import * as is from "../option-schemas.ts";
 import { checkTypes, type ConsumerSettings, outOfRangePolicyOf } from "../options.ts";
 import type { Preparations } from "../preparation/preparations.ts";
 import { Guard } from "../runtime/guard.ts";
@@ -89,7 +90,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#context = context;
     this.#runtime = { ...runtime, timers: this.#guard.timers(runtime.timers) };
     this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
-    checkTypes(context, { signal: "signal", onProgress: "function" });
+    checkTypes(context, { signal: is.signal, onProgress: is.callback });
     const { timers } = this.#runtime;
     this.#progress = onProgress
       ? new ProgressReporter({ iteration: this, timers, onProgress })

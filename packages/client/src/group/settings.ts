@@ -1,6 +1,7 @@
 import { groupTextLengthMax } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import { autoCommitMsDefault, maxProcessingMsDefault } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import { checkNumbers, checkTypes, groupOptionNames, invalid } from "../options.ts";
 import type { GroupOptions } from "../types/group.ts";
 
@@ -19,13 +20,17 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
     if (orphaned !== undefined) throw needsGroup(orphaned);
     return null;
   }
-  checkTypes(options, { group: "string", instanceId: "string", preferredPartitions: "function" });
-  checkTypes(options, { groupProtocol: ["consumer", "classic"] });
-  checkTypes(options, { assignor: ["uniform", "range", "copartitioned"] });
+  checkTypes(options, {
+    group: is.string,
+    instanceId: is.string,
+    preferredPartitions: is.callback,
+  });
+  checkTypes(options, { groupProtocol: is.oneOf(["consumer", "classic"]) });
+  checkTypes(options, { assignor: is.oneOf(["uniform", "range", "copartitioned"]) });
   if (options.preferredPartitions !== undefined && options.assignor !== "copartitioned") {
     throw invalid('preferredPartitions requires assignor: "copartitioned"');
   }
-  checkTypes(options, { onAssigned: "function", onRevoked: "function", onLost: "function" });
+  checkTypes(options, { onAssigned: is.callback, onRevoked: is.callback, onLost: is.callback });
   checkNumbers({ maxProcessingMs }, { maxProcessingMs: 1 });
   if (autoCommitMs !== false) checkNumbers({ autoCommitMs }, { autoCommitMs: 1 });
   for (const name of ["group", "instanceId"] as const) {

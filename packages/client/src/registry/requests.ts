@@ -9,25 +9,33 @@ import {
   type SubjectOptionChanges,
 } from "@sordini/model/schemas";
 import { SordiniError } from "../errors.ts";
-import { checkArray, checkOptionNames, checkTypes, formatValue, invalid } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import {
+  checkArray,
+  checkOptionNames,
+  checkOptions,
+  checkTypes,
+  formatValue,
+  invalid,
+} from "../options.ts";
 import type { NewSchema, RegistryCallOptions } from "../types/schema-registry.ts";
 
 // Validates the arguments of calls to the schema registry.
 
 const fieldTypes = {
-  guid: "string",
-  prefix: "string",
-  normalize: "boolean",
-  deleted: "boolean",
-  permanent: "boolean",
-  latestOnly: "boolean",
-  defaultToGlobal: "boolean",
-  force: "boolean",
-  id: "int32",
-  offset: "int32",
-  limit: "int32",
-  level: compatibilityLevels,
-  mode: registryModes,
+  guid: is.string,
+  prefix: is.string,
+  normalize: is.boolean,
+  deleted: is.boolean,
+  permanent: is.boolean,
+  latestOnly: is.boolean,
+  defaultToGlobal: is.boolean,
+  force: is.boolean,
+  id: is.int32,
+  offset: is.int32,
+  limit: is.int32,
+  level: is.oneOf(compatibilityLevels),
+  mode: is.oneOf(registryModes),
 } as const;
 
 /** Throws if a field of an operation's request is invalid. */
@@ -43,7 +51,7 @@ export function fieldsOf<Options extends RegistryCallOptions>(
   known: readonly (keyof Options & string)[] = [],
 ): Omit<Options, "signal"> {
   checkOptionNames(options, { subject: "this registry call", known: [...known, "signal"] });
-  checkTypes(options, { signal: "signal" });
+  checkTypes(options, { signal: is.signal });
   const { signal: _, ...fields } = options;
   return fields;
 }
@@ -55,7 +63,7 @@ export function toSchema(given: NewSchema): Schema {
     throw invalid(`Expected an object ${shape} for a schema, got ${formatValue(given)}`);
   }
   const { schemaType = "AVRO", schema, references = [], metadata } = given;
-  checkTypes({ schemaType }, { schemaType: schemaTypes });
+  checkTypes({ schemaType }, { schemaType: is.oneOf(schemaTypes) });
   const bytes = Buffer.byteLength(requireString(schema, "schema"));
   if (bytes > schemaBytesMax) {
     const message = `The schema has ${bytes} bytes, but at most ${schemaBytesMax} are allowed`;
@@ -69,13 +77,13 @@ export function toSchema(given: NewSchema): Schema {
 }
 
 const configTypes = {
-  level: compatibilityLevels,
-  normalize: "boolean",
-  validateNewSchemas: "boolean",
-  validateFields: "boolean",
-  validateRules: "boolean",
-  compatibilityPolicy: ["STRICT", "LENIENT"],
-  compatibilityGroup: "string",
+  level: is.oneOf(compatibilityLevels),
+  normalize: is.boolean,
+  validateNewSchemas: is.boolean,
+  validateFields: is.boolean,
+  validateRules: is.boolean,
+  compatibilityPolicy: is.oneOf(["STRICT", "LENIENT"]),
+  compatibilityGroup: is.string,
 } as const;
 
 /** Throws for an unknown option or a value of the wrong type, which the registry would ignore. */
@@ -108,9 +116,11 @@ export function checkMinimums(values: object, minimums: Readonly<Record<string, 
 }
 
 function checkReference(reference: SchemaReference): void {
-  const known = ["name", "subject", "version"];
-  checkOptionNames(reference, { subject: "a reference", known, required: known });
-  checkTypes(reference, { name: "string", subject: "string", version: "int32" });
+  checkOptions(reference, {
+    subject: "a reference",
+    fields: { name: is.string, subject: is.string, version: is.int32 },
+    required: ["name", "subject", "version"],
+  });
 }
 
 function checkVersion(version: unknown): void {
@@ -121,6 +131,6 @@ function checkVersion(version: unknown): void {
 }
 
 function requireString(value: unknown, name: string): string {
-  checkTypes({ [name]: value ?? null }, { [name]: "string" });
+  checkTypes({ [name]: value ?? null }, { [name]: is.string });
   return value as string;
 }

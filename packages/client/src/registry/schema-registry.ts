@@ -4,6 +4,7 @@ import type {
   RegistryResponse,
 } from "@sordini/model/schemas";
 import { type ErrorCode, SordiniError } from "../errors.ts";
+import * as is from "../option-schemas.ts";
 import { checkTypes } from "../options.ts";
 import type { RegistryCallOptions, SchemaRegistry } from "../types/schema-registry.ts";
 import { RegistryCalls, type RegistryContext } from "./calls.ts";
@@ -107,7 +108,7 @@ function settingMethods(calls: RegistryCalls) {
       return (await calls.call("getCompatibility", request, options)).level;
     },
     async setCompatibility(subject, level, options = {}) {
-      checkTypes({ level: level ?? null }, { level: "string" });
+      checkTypes({ level: level ?? null }, { level: is.string });
       await calls.call("setCompatibility", { subject, level, ...fieldsOf(options) }, options);
     },
     async getConfig(subject = null, options = {}) {

@@ -1,12 +1,13 @@
 import { backoffMsDefault, commitIntervalMsDefault } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import {
-  rejectTransactionOptions,
   checkNumbers,
-  checkTypes,
   checkOptionNames,
+  checkTypes,
   type ConsumerSettings,
   formatValue,
   invalid,
+  rejectTransactionOptions,
 } from "../options.ts";
 import {
   isTransactional,
@@ -32,10 +33,14 @@ export function runSettings(options: RunOptions): RunSettings {
     known: [...known, "transactionalId", ...forTransactions],
   });
   if (!isTransactional(options)) rejectTransactionOptions(options, forTransactions);
-  checkTypes(options, { orderBy: ["partition", "key"], onError: "function", signal: "signal" });
+  checkTypes(options, {
+    orderBy: is.oneOf(["partition", "key"]),
+    onError: is.callback,
+    signal: is.signal,
+  });
   const { deadLetter: topic, onError } = options;
   const deadLetter = typeof topic === "string" ? topic : topic?.name;
-  checkTypes({ deadLetter: deadLetter ?? topic }, { deadLetter: "string" });
+  checkTypes({ deadLetter: deadLetter ?? topic }, { deadLetter: is.string });
   const { concurrency = 1, orderBy = "partition", retry = { attempts: 1 } } = options;
   checkOptionNames(retry, {
     subject: "retry",

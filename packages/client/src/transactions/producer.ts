@@ -1,7 +1,8 @@
 import { assert } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/model";
 import { SordiniError } from "../errors.ts";
-import { checkOptionNames, checkTypes, closeTimeoutMs } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkOptions, closeTimeoutMs } from "../options.ts";
 import { type ProducerContext, RecordProducer } from "../producer/producer.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -69,8 +70,7 @@ export class TransactionalRecordProducer implements TransactionalProducer {
   }
 
   async transaction(options: SendOptions = {}): Promise<ProducerTransaction> {
-    checkOptionNames(options, { subject: "a transaction", known: ["signal"] });
-    checkTypes(options, { signal: "signal" });
+    checkOptions(options, { subject: "a transaction", fields: { signal: is.signal } });
     options.signal?.throwIfAborted();
     this.#throwIfClosed();
     if (this.#isBeginning || this.#latest?.isOver === false) {

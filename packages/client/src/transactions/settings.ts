@@ -1,11 +1,12 @@
 import { transactionalIdLengthMax } from "@sordini/base";
 import { transactionTimeoutMsDefault } from "../limits.ts";
+import * as is from "../option-schemas.ts";
 import {
   checkNumbers,
   checkTypes,
   invalid,
-  type ProducerSettings,
   producerSettings,
+  type ProducerSettings,
 } from "../options.ts";
 import type {
   ProducerOptions,
@@ -25,7 +26,7 @@ export function transactionalSettings(
   options: TransactionalProducerOptions & ProducerOptions,
 ): TransactionalSettings {
   const { transactionalId, transactionTimeoutMs = transactionTimeoutMsDefault, ...rest } = options;
-  checkTypes(options, { transactionalId: "string", transactionTimeoutMs: "int32" });
+  checkTypes(options, { transactionalId: is.string, transactionTimeoutMs: is.int32 });
   checkNumbers({ transactionTimeoutMs }, { transactionTimeoutMs: 1 });
   const { length } = transactionalId;
   if (length < 1 || length > transactionalIdLengthMax) {

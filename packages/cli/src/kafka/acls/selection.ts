@@ -1,5 +1,6 @@
 import { operationsByType, type ResourceType, roles } from "@sordini/model/acls";
 import type { Acl, AclFilter, AclOperation } from "@sordini/client";
+import { clusterResourceName } from "@sordini/model";
 import { type Options, repeated, text, toggle, UsageError } from "../flags.ts";
 
 /** The flags of `kafka-acls.sh` that select resources and the entries for them. */
@@ -37,7 +38,7 @@ export function resourcesOf(options: Selection): Resource[] {
     names.map((name) => ({ resourceType, resourceName: name.trim(), ...pattern }));
   // As in Kafka, --cluster has no effect with another pattern type.
   const hasCluster = options.idempotent || (options.cluster && pattern.patternType === "literal");
-  const cluster = { resourceType: "cluster", resourceName: "kafka-cluster" } as const;
+  const cluster = { resourceType: "cluster", resourceName: clusterResourceName } as const;
   return [
     ...named("topic", options.topic),
     ...named("group", options.group),

@@ -1,6 +1,7 @@
 import { isDown } from "@sordini/model/health";
 import { requireSordini } from "../../cluster/calls.ts";
 import { SordiniError } from "../../errors.ts";
+import * as is from "../../option-schemas.ts";
 import { checkTypes } from "../../options.ts";
 import type { BrokerDescription, QuorumDescription, QuorumReplica } from "../../types/admin.ts";
 import type {
@@ -27,7 +28,7 @@ export async function decommissionBroker(
   options: DecommissionOptions,
 ): Promise<Decommission> {
   checkWaitOptions(options, ["validateOnly", "wait"]);
-  checkTypes(options, { validateOnly: "boolean", wait: "boolean" });
+  checkTypes(options, { validateOnly: is.boolean, wait: is.boolean });
   const { validateOnly = false, wait = true, signal } = options;
   signal?.throwIfAborted();
   await abortable(requireSordini(context.brokers, "setBrokerMode"), signal);

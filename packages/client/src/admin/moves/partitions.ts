@@ -1,7 +1,14 @@
 import { partitionName, toTopicPartition } from "../../cluster/topic-partitions.ts";
 import { errorOfFailure } from "../../cluster/calls.ts";
 import { movesPerRequestMax } from "../../limits.ts";
-import { checkArray, checkNodeId, checkOptionNames, checkTypes } from "../../options.ts";
+import * as is from "../../option-schemas.ts";
+import {
+  checkArray,
+  checkNodeId,
+  checkOptionNames,
+  checkOptions,
+  checkTypes,
+} from "../../options.ts";
 import type { ChangeOptions } from "../../types/change-options.ts";
 import type {
   MoveFilter,
@@ -28,9 +35,10 @@ export async function movePartitions(
   options: MoveOptions,
 ): Promise<ReplicaChange[]> {
   checkArray(moves, "moves");
-  const known = ["validateOnly", "allowReplicationFactorChange"];
-  checkOptionNames(options, { subject: "movePartitions", known });
-  checkTypes(options, { validateOnly: "boolean", allowReplicationFactorChange: "boolean" });
+  checkOptions(options, {
+    subject: "movePartitions",
+    fields: { validateOnly: is.boolean, allowReplicationFactorChange: is.boolean },
+  });
   return valuesOf(await sendTargets(context, moves.map(toTarget), options), (value) => value);
 }
 
@@ -64,7 +72,7 @@ export async function alterReplicationFactor(
 ): Promise<ReplicaChange[]> {
   const known = Object.keys(change);
   checkOptionNames(change, { subject: "alterReplicationFactor", known, required: known });
-  checkTypes(change, { topic: "string", replicationFactor: "int32" });
+  checkTypes(change, { topic: is.string, replicationFactor: is.int32 });
   const request = { ...change, validateOnly: isValidateOnly(options) };
   const results = await calls.command("alterReplicationFactor", request);
   const outcomes = results.map((result): Outcome<ReplicaChange> => {

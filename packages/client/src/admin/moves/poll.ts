@@ -1,4 +1,5 @@
 import { movePollMsMax, movePollMsMin, movePollMsDefault } from "../../limits.ts";
+import * as is from "../../option-schemas.ts";
 import { checkOptionNames, checkTypes } from "../../options.ts";
 import type { MoveProgress, MoveWaitOptions } from "../../types/move-admin.ts";
 import { abortable, pause } from "../../waiting.ts";
@@ -11,7 +12,7 @@ const pauseToCheckRatio = 4;
 /** Validates the options of a call that waits. `others` names its further options. */
 export function checkWaitOptions(options: MoveWaitOptions, others: readonly string[] = []): void {
   checkOptionNames(options, { subject: "a wait", known: ["onProgress", "signal", ...others] });
-  checkTypes(options, { onProgress: "function", signal: "signal" });
+  checkTypes(options, { onProgress: is.callback, signal: is.signal });
 }
 
 /** Repeats `check` until it returns null, which means that no work is left. */
