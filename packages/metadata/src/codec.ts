@@ -94,8 +94,8 @@ function kindOf(value: unknown, index: number): RecordKind {
   }
   if (!Object.hasOwn(layouts, kind) || version > currentVersion) {
     throw new NewerRecordError(
-      `Metadata record ${index} (${bounded(kind)}, version ${version}) was written by a newer Sordini: ` +
-        "upgrade this node",
+      `Metadata record ${index} (${bounded(kind)}, version ${version}) ` +
+        "was written by a newer Sordini: upgrade this node",
     );
   }
   return kind as RecordKind;

@@ -45,4 +45,4 @@ export interface SaslTokenOptions {
  * A password or a token. A function is called for each login: once per connection, and again before
  * that login expires. It should cache a token for as long as the token is fresh.
  */
-export type Secret = string | (() => string | Promise<string>);
+export type Secret = string | (() => string | PromiseLike<string>);

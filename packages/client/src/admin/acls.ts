@@ -4,6 +4,7 @@ import {
   aclPatternTypeCodes,
   aclPermissionCodes,
   aclResourceTypeCodes,
+  clusterResourceName,
   nameOfCode,
 } from "@sordini/model";
 import { SordiniError } from "../errors.ts";
@@ -73,7 +74,7 @@ function withDefaults(acl: NewAcl): Acl {
 
 function resourceNameOf({ resourceType, resourceName }: NewAcl | AclCheck): string {
   if (resourceName !== undefined) return resourceName;
-  if (resourceType === "cluster") return "kafka-cluster";
+  if (resourceType === "cluster") return clusterResourceName;
   throw new SordiniError("INVALID_REQUEST", `Missing option resourceName for a ${resourceType}`);
 }
 
@@ -109,7 +110,7 @@ function toFilter(filter: AclFilter) {
 function toCodes(acl: AclFilter) {
   const codeOf = (field: keyof AclFilter, codes: Readonly<Record<string, number>>): number => {
     // Kafka would respond to an unknown code by closing the connection.
-    checkTypes(acl, { [field]: is.oneOf(Object).keys(codes) });
+    checkTypes(acl, { [field]: is.oneOf(Object.keys(codes)) });
     return codes[acl[field] ?? "any"] as number;
   };
   return {

@@ -1,5 +1,6 @@
 import { apis, consumerAssignment } from "@sordini/wire";
 import { errorCode, errorName, type ErrorName, MalformedError, quoted } from "@sordini/base";
+import { groupStates, groupTypes } from "@sordini/model";
 import { inChunks } from "../cluster/chunks.ts";
 import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
@@ -21,14 +22,6 @@ import { sortPartitions } from "../cluster/topic-partitions.ts";
 import type { Address } from "../runtime/address.ts";
 
 const offsetsTopic = "__consumer_offsets";
-const groupTypes: readonly GroupType[] = ["classic", "consumer"];
-const groupStates: readonly GroupState[] = [
-  "Empty",
-  "Stable",
-  "PreparingRebalance",
-  "CompletingRebalance",
-  "Reconciling",
-];
 
 /** See `Admin.listGroups`. */
 export async function listGroups(

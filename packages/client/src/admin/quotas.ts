@@ -1,5 +1,5 @@
 import { apis } from "@sordini/wire";
-import { quotaMatchTypes } from "@sordini/model";
+import { quotaEntityTypesByName, quotaKeysByName, quotaMatchTypes } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 import { changesPerRequestMax } from "../limits.ts";
 import { checkArray, checkOptionNames, invalid } from "../options.ts";
@@ -16,18 +16,6 @@ import { change, read, type RequestContext } from "./requests.ts";
 import type { Response } from "../connection/request.ts";
 
 type Described = NonNullable<Response<typeof apis.describeClientQuotas>["entries"]>[number];
-
-/** Kafka's names for the fields of `QuotaEntity`. */
-const entityTypes = { user: "user", clientId: "client-id", ip: "ip" } as const;
-
-/** Kafka's names for the fields of `QuotaLimits`. */
-const quotaKeys: Readonly<Record<keyof QuotaLimits, string>> = {
-  producerByteRate: "producer_byte_rate",
-  consumerByteRate: "consumer_byte_rate",
-  requestPercentage: "request_percentage",
-  controllerMutationRate: "controller_mutation_rate",
-  connectionCreationRate: "connection_creation_rate",
-};
 
 /** See `Admin.describeQuotas`. */
 export async function describeQuotas(
@@ -68,9 +56,9 @@ export async function alterQuotas(
 function toAlteration(change: QuotaChange) {
   checkOptionNames(change, { subject: "a quota change", known: ["entity", "limits"] });
   const { entity, limits } = change;
-  checkOptionNames(limits, { subject: "quota limits", known: Object.keys(quotaKeys) });
+  checkOptionNames(limits, { subject: "quota limits", known: Object.keys(quotaKeysByName) });
   const ops: { key: string; value: number; remove: boolean }[] = [];
-  for (const [field, key] of Object.entries(quotaKeys)) {
+  for (const [field, key] of Object.entries(quotaKeysByName)) {
     const value = limits[field as keyof QuotaLimits];
     if (value === null) ops.push({ key, value: 0, remove: true });
     else if (typeof value === "number") ops.push({ key, value, remove: false });
@@ -80,8 +68,11 @@ function toAlteration(change: QuotaChange) {
 }
 
 function toParts(entity: QuotaEntity) {
-  checkOptionNames(entity, { subject: "a quota entity", known: Object.keys(entityTypes) });
-  return Object.entries(entityTypes).flatMap(([field, type]) => {
+  checkOptionNames(entity, {
+    subject: "a quota entity",
+    known: Object.keys(quotaEntityTypesByName),
+  });
+  return Object.entries(quotaEntityTypesByName).flatMap(([field, type]) => {
     const name = entity[field as keyof QuotaEntity];
     if (name === undefined) return [];
     if (name !== null && typeof name !== "string") throw wrongType(field, "a string");
@@ -104,11 +95,11 @@ function nameOf({ entity }: Pick<Described, "entity">): string {
 }
 
 function toDescription({ entity: parts, values }: Described): QuotaDescription {
-  const entity = Object.entries(entityTypes).flatMap(([field, type]) => {
+  const entity = Object.entries(quotaEntityTypesByName).flatMap(([field, type]) => {
     const part = parts.find((each) => each.entityType === type);
     return part === undefined ? [] : [[field, part.entityName] as const];
   });
-  const limits = Object.entries(quotaKeys).flatMap(([field, key]) => {
+  const limits = Object.entries(quotaKeysByName).flatMap(([field, key]) => {
     const found = values.find((each) => each.key === key);
     return found === undefined ? [] : [[field, found.value] as const];
   });
