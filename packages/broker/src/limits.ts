@@ -13,7 +13,7 @@ export const entryOverheadBytes = 256;
  * The most partitions or other entries in all fetch cursors. Large requests have the same limit.
  */
 export const trackedEntriesMax = 500_000;
-/** The partitions that one fetch session, consume stream or follower may name. */
+/** The partitions that one fetch session or follower may name. */
 export const partitionsPerReaderMax = 100_000;
 /** The size of each table of pending work: leader waits, deletions, commands, producers. */
 export const pendingEntriesMax = 100_000;

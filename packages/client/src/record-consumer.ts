@@ -210,15 +210,15 @@ export class RecordConsumer implements Consumer, OffsetSource {
     // Validate first, so that an invalid seek does not cancel a pending one.
     if (timestampOf(to) === undefined) checkOffset(to as number);
     const seek = ++assigned.seeks;
-    const offset =
+    const { offset, leaderEpoch } =
       typeof to === "number"
-        ? to
+        ? { offset: to, leaderEpoch: undefined }
         : await abortable(iteration.offsetOf({ topic, partition, from: to }), this.#closing.signal);
     if (seek !== assigned.seeks) return;
     // This also applies while a member is leaving, so that its final commit reflects the seek.
     if (iteration.find(target) !== assigned) return;
     this.#running?.membership?.throwIfNotSeekable(target);
-    iteration.moveTo(assigned, offset);
+    iteration.moveTo(assigned, offset, leaderEpoch);
   }
 
   pause(partitions: Iterable<TopicPartition>): void {

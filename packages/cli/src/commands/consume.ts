@@ -30,6 +30,7 @@ import { interruptible } from "../signals.ts";
 
 interface Options extends RangeOptions {
   readonly group?: string;
+  readonly rack?: string;
   readonly count?: number;
   readonly exitAtEnd?: boolean;
   readonly timeout?: number;
@@ -64,6 +65,7 @@ export function consume(context: Context): Command {
     )
     .addOption(groupOption())
     .addOption(isolationOption())
+    .option("--rack <id>", "Read from replicas in this rack, if the brokers allow it")
     .option("--until <position>", "Stop before this offset or @TIME", pastPosition(context))
     .option("-p, --partition <number>", "Read only this partition; repeatable", partitions)
     .option("-n, --count <number>", "Exit after this many records", wholeNumber(1))
@@ -94,6 +96,7 @@ export function consume(context: Context): Command {
         group: options.group,
         from: range.from,
         isolation: options.isolation,
+        rack: options.rack ?? "",
         stopAtEnd: options.exitAtEnd === true || options.until !== undefined,
         onWaiting: waitingUntil(context, { timeoutMs, givenUp }),
       });

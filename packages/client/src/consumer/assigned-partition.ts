@@ -51,7 +51,7 @@ export class AssignedPartition implements TopicPartition {
    */
   leaderEpoch = -1;
   /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
-  readonly endOffset: number;
+  endOffset: number;
   /** Increases with each seek or leader change. Batches with an older id are stale. */
   assignmentId = 0;
   /** Increases when the rest of the current batch must be discarded. */
@@ -124,8 +124,9 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /** Continues at `offset`, regardless of what was delivered before. */
-  moveTo(offset: number): void {
-    if (offset > this.nextOffset) this.leaderEpoch = -1;
+  moveTo(offset: number, leaderEpoch?: number): void {
+    if (leaderEpoch !== undefined) this.leaderEpoch = leaderEpoch;
+    else if (offset > this.nextOffset) this.leaderEpoch = -1;
     this.position = offset;
     this.nextOffset = offset;
     this.isAtStart = false;

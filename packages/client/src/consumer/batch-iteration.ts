@@ -1,5 +1,6 @@
 import { Notifier } from "../notifier.ts";
 import type { Connections } from "../cluster/connections.ts";
+import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
@@ -15,10 +16,10 @@ import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { AssignedPartition, PauseReason } from "./assigned-partition.ts";
 import { BatchDecoders, needsDecoders } from "./batch-decoders.ts";
 import type { Chunk } from "./chunk.ts";
-import { type EpochEnd, Fetcher } from "./fetcher.ts";
+import { Fetcher } from "./fetcher.ts";
 import { ProgressReporter } from "./progress-reporter.ts";
 import type { FetchedBatch } from "./record.ts";
-import { resolveOffset } from "./start.ts";
+import { type ResolvedOffset, resolveOffset } from "./start.ts";
 
 /** Decides which partitions an iteration reads: either an explicit list or a consumer group. */
 export interface PartitionProvider {
@@ -157,7 +158,9 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   /** Resolves a start position to an offset. */
-  offsetOf(topicPartition: TopicPartition & { readonly from: StartPosition }): Promise<number> {
+  offsetOf(
+    topicPartition: TopicPartition & { readonly from: StartPosition },
+  ): Promise<ResolvedOffset> {
     return this.withRequestContext((context) => resolveOffset(context, topicPartition));
   }
 
@@ -179,8 +182,9 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   /** Seeks to `offset` and discards the partition's buffered batches. */
-  moveTo(partition: AssignedPartition, offset: number): void {
-    this.#fetchFrom(partition, offset);
+  moveTo(partition: AssignedPartition, offset: number, leaderEpoch?: number): void {
+    partition.moveTo(offset, leaderEpoch);
+    this.#fetch(partition);
     this.#context.provider.onMoved?.(partition);
   }
 
@@ -376,7 +380,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
           this.wake();
         },
         onOutOfRange: (partition, error) => void this.#reset(partition, error),
-        onDiverged: (partition, end) => this.#rewind(partition, end),
+        onDiverged: (partition, result) => this.#rewind(partition, result),
         onFailed: (error) => this.fail(error),
         onMetadata: () => this.#context.provider.onMetadata?.(this),
       },
@@ -384,9 +388,13 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   /** Continues where the leader's log and the consumed records last agree (KIP-320). */
-  #rewind(assigned: AssignedPartition, { epoch, endOffset }: EpochEnd): void {
+  #rewind(assigned: AssignedPartition, { divergingEpoch, highWatermark }: FetchedPartition): void {
+    const { epoch, endOffset } = divergingEpoch;
     const { topic, partition, position } = assigned;
     assigned.leaderEpoch = Math.min(assigned.leaderEpoch, epoch);
+    if (this.#context.settings.stopAtEnd) {
+      assigned.endOffset = Math.min(assigned.endOffset, Math.max(endOffset, highWatermark));
+    }
     if (endOffset >= position) return this.#fetchFrom(assigned, position);
     this.#runtime.log?.warn(
       { topic, partition, position, offset: endOffset },
@@ -404,11 +412,10 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       const outOfRange = outOfRangePolicyOf(option, partition);
       if (outOfRange === "error") throw error;
       const topicPartition = { topic, partition: index, from: outOfRange };
-      const offset = await this.offsetOf(topicPartition);
+      const { offset, leaderEpoch } = await this.offsetOf(topicPartition);
       // A seek during the lookup takes precedence.
       if (partition.version !== version || this.#isEnded) return;
-      partition.leaderEpoch = -1;
-      this.moveTo(partition, offset);
+      this.moveTo(partition, offset, leaderEpoch);
       this.#context.provider.onReset?.(partition);
     } catch (failure) {
       // Ignore the failure if a seek or a recreated topic made the lookup obsolete.

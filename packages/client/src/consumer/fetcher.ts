@@ -20,15 +20,12 @@ import { Chunk } from "./chunk.ts";
 import { FetchLoop } from "./fetch-loop.ts";
 import type { ProgressReporter } from "./progress-reporter.ts";
 
-/** The leader's last epoch that is not newer than the consumer's, and where it ends. */
-export type EpochEnd = FetchedPartition["divergingEpoch"];
-
 export interface FetcherEvents {
   onChunk(chunk: Chunk): void;
   /** The fetch offset is outside the log. The partition has been unassigned. */
   onOutOfRange(partition: AssignedPartition, error: SordiniError): void;
   /** The leader's log differs from the fetched batches. The partition has been unassigned. */
-  onDiverged(partition: AssignedPartition, end: EpochEnd): void;
+  onDiverged(partition: AssignedPartition, result: FetchedPartition): void;
   /** A non-retriable error occurred. */
   onFailed(error: SordiniError): void;
   /** Topic metadata may have changed. Called before the fetcher reacts to the change. */
@@ -210,7 +207,7 @@ export class Fetcher {
       if (this.#followerOf(partition) === undefined) this.#avoidFollowers(partition);
       this.assign(partition);
     } else {
-      this.#options.events.onDiverged(partition, result.divergingEpoch);
+      this.#options.events.onDiverged(partition, result);
     }
   }
 

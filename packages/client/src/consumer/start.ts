@@ -71,7 +71,8 @@ export async function findStarts(
         definition: topicPartition.definition,
         endOffset,
       });
-      assigned.leaderEpoch = topicPartition.leaderEpoch ?? -1;
+      assigned.leaderEpoch =
+        search.start === null ? (topicPartition.leaderEpoch ?? -1) : start.leaderEpoch;
       const limit = search.limit && found.get(search.limit);
       if (limit && start.offset > limit.offset && limit.leaderEpoch >= assigned.leaderEpoch)
         resetBeyondEnd(assigned, outOfRange);
@@ -118,14 +119,17 @@ async function refreshForOffsets(
   }
 }
 
+/** An offset with its topic id, and with its leader epoch or -1. */
+export type ResolvedOffset = Pick<FoundOffset, "offset" | "topicId" | "leaderEpoch">;
+
 /** Resolves a position to an offset. A time after the last record resolves to the end. */
 export async function resolveOffset(
   context: LeadersContext,
   topicPartition: PartitionPosition,
-): Promise<number> {
+): Promise<ResolvedOffset> {
   const search = searchOf(context, topicPartition, { stopAtEnd: false });
   const found = await findOffsets(context, queriesOf(search));
-  return startIn(context, { topicPartition, search, found }).offset;
+  return startIn(context, { topicPartition, search, found });
 }
 
 export function isPartitionSource(source: Source): source is PartitionSource {
@@ -218,12 +222,16 @@ interface CompletedSearch {
 function startIn(
   { metadata }: LeadersContext,
   { topicPartition: { topic, from }, search: { start, end }, found }: CompletedSearch,
-): { readonly offset: number; readonly topicId: string } {
+): ResolvedOffset {
   if (start === null) {
-    return { offset: from as number, topicId: metadata.topic(topic)?.topicId ?? "" };
+    return {
+      offset: from as number,
+      topicId: metadata.topic(topic)?.topicId ?? "",
+      leaderEpoch: -1,
+    };
   }
-  const { offset, topicId } = found.get(start) as FoundOffset;
-  if (offset >= 0) return { offset, topicId };
+  const atStart = found.get(start) as FoundOffset;
+  if (atStart.offset >= 0) return atStart;
   return found.get(end as OffsetQuery) as FoundOffset;
 }
 

@@ -22,6 +22,8 @@ export interface Follower {
   onAdvanced(recordCount: number): void;
   /** Called when the reader has removed the follower, because the changelog may have changed. */
   onInterrupted(): void;
+  /** Called before `onInterrupted` if the copy has records that the changelog no longer has. */
+  onDiverged(): void;
 }
 
 /** While any follower is "urgent", the reader pauses the "background" ones (standbys). */
@@ -164,9 +166,10 @@ export class ChangelogReader {
 
   /** Returns whether the follower may move to `offset`, and interrupts it otherwise. */
   #admit(follower: Follower, offset: number): boolean {
-    // The consumer moves backwards only when it switches to a recreated topic.
+    // The consumer moves backwards only if the changelog was recreated or truncated.
     const isForward = offset >= (follower.writer.stamp?.nextOffset ?? 0);
     if (isForward && follower.mayContinue()) return true;
+    if (!isForward) follower.onDiverged();
     this.#interrupt(follower);
     return false;
   }

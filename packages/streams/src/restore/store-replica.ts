@@ -57,6 +57,7 @@ export class StoreReplica implements Follower {
    */
   #checked: Changelog | null = null;
   #nextCheck: Timer | "running" | null = null;
+  #hasDiverged = false;
 
   constructor(context: ReplicaContext, definition: StoreDefinition, partition: number) {
     this.#context = context;
@@ -141,6 +142,10 @@ export class StoreReplica implements Follower {
   onInterrupted(): void {
     this.#checked = null;
     this.#scheduleCheck(recheckDelayMs);
+  }
+
+  onDiverged(): void {
+    this.#hasDiverged = true;
   }
 
   get #stamp(): CopyStamp {
@@ -288,7 +293,9 @@ export class StoreReplica implements Follower {
     // A restore that takes longer than the retention would otherwise start over forever.
     const floorMs = this.#priority === null ? 0 : deleteRetentionMsMin;
     const deleteRetentionMs = Math.max(changelog.deleteRetentionMs, floorMs);
-    return checkStamp(stamp, this.#layout, { ...changelog, deleteRetentionMs });
+    const reason = checkStamp(stamp, this.#layout, { ...changelog, deleteRetentionMs });
+    if (reason !== null || !this.#hasDiverged) return reason;
+    return "it has records that were truncated from the changelog";
   }
 
   #reset(changelog: Changelog, reason: string | null): void {
@@ -298,6 +305,7 @@ export class StoreReplica implements Follower {
       logger?.warn({ ...this.#target, reason }, "A local store will be rebuilt from its changelog");
     }
     const isRecreated = this.writer.stamp?.topicId !== changelog.topicId;
+    this.#hasDiverged = false;
     reader.remove(this);
     this.writer.reset(changelog, this.#layout).catch(onError);
     const lease = this.#lease;

@@ -4,13 +4,15 @@ import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records"
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { RecordName } from "../checkers/history.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
+import { DisasterConsumer } from "./disaster-consumer.ts";
 import { DisasterRun } from "./disaster-run.ts";
 import { type Disaster, disasters } from "./disasters.ts";
 import { loseMetadata } from "./lost-metadata.ts";
 
 // These runs go beyond the fault model, so a partition may lose acknowledged records, and the other
 // checkers do not apply. No process may crash, all replicas must be in sync again, and every
-// acknowledged record must be in the partition or in a quarantine (I80).
+// acknowledged record must be in the partition or in a quarantine (I80). A consumer must receive
+// every acknowledged record that is in the partition (I24).
 
 const disastersPerRun = 3;
 /** Filling a longer snapshot interval with entries would make a run slow. */
@@ -33,6 +35,7 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
   }
   await run.startNodes();
   await run.createTopic();
+  const consumer = new DisasterConsumer(run);
   for (let round = 1; round <= disastersPerRun; round++) {
     await run.recover();
     await run.writeForAWhile();
@@ -48,6 +51,7 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     if (disaster.quarantines === "none" && quarantinedFiles(cluster).length > fileCount) {
       throw new InvariantViolation("I80", `records were quarantined after a ${disaster.name}`);
     }
+    await consumer.checkReceives(await run.complete("the leader's log", readLeader(run)));
     await checkRecords(run, disaster);
   }
 }

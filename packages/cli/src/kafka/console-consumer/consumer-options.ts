@@ -18,6 +18,7 @@ export function consumerOptionsOf(
     outOfRange: from === "latest" ? "latest" : "earliest",
     isolation: isolation ?? "read_uncommitted",
     autoCreateTopics: properties.boolean("allow.auto.create.topics") ?? true,
+    rack: properties.text("client.rack"),
     fetchBytes: properties.number("fetch.max.bytes"),
     minBytes: properties.number("fetch.min.bytes"),
     maxWaitMs: properties.number("fetch.max.wait.ms"),

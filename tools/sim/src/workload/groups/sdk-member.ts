@@ -7,6 +7,7 @@ import {
 import type { Chance } from "../../chance.ts";
 import type { Incarnations } from "../../checkers/groups/incarnations.ts";
 import type { Processing, Tenure } from "../../checkers/groups/processing.ts";
+import { rackOf } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { SimProcess } from "../../world/sim-process.ts";
 import { createSdk } from "../sdk-client.ts";
@@ -45,6 +46,7 @@ export class SdkMember {
       from: "earliest",
       autoCommitMs: chance.pick([30, 300, 1_000]),
       fetchBytes: chance.pick([1_000, 1 << 20]),
+      rack: rackOf(cluster.shape, this.process.nodeId) ?? "",
       onAssigned: (partitions) => this.#onAssigned(partitions),
       onRevoked: (partitions) => this.#onRevoked(partitions),
       onLost: () => cluster.counts.add("SDK members that lost their partitions"),

@@ -1,0 +1,84 @@
+import { errorCode } from "@sordini/base";
+import { magicAtByte } from "@sordini/records";
+import { expect, test } from "vitest";
+import { Client, type ConsumerOptions, string } from "../../src/index.ts";
+import { FakeCluster } from "../fake/fake-cluster.ts";
+
+const topic = { name: "t", value: string } as const;
+const values = ["0", "1", "2"];
+
+/** Broker 0 leads a partition with three batches. It redirects consumers with a rack to broker 1. */
+async function setUp() {
+  const cluster = await FakeCluster.start(2);
+  cluster.createTopic("t", 1);
+  for (const value of values) cluster.log("t").write([{ value }]);
+  const [leader, follower] = [cluster.broker(0), cluster.broker(1)];
+  leader.fetches.override = (_, { rackId }) => (rackId === "" ? null : { preferredReadReplica: 1 });
+  const client = new Client({ bootstrap: cluster.bootstrap });
+  const readAll = (options: ConsumerOptions = {}) => {
+    const consumer = client.consumer({ from: 0, stopAtEnd: true, ...options });
+    return Array.fromAsync(consumer.subscribe(topic), ({ value }) => value);
+  };
+  const dispose = () => client.close().then(() => cluster.close());
+  return { cluster, client, leader, follower, readAll, [Symbol.asyncDispose]: dispose };
+}
+
+test("a consumer with a rack reads from the follower that the leader names", async () => {
+  await using w = await setUp();
+  expect(await w.readAll({ rack: "b" })).toEqual(values);
+  expect(w.leader.fetches.requests).toHaveLength(1);
+});
+
+test.each([
+  { errorCode: errorCode("OFFSET_OUT_OF_RANGE") },
+  { divergingEpoch: { epoch: 0, endOffset: 0 } },
+])("a follower cannot move the position with %j", async (result) => {
+  await using w = await setUp();
+  w.follower.fetches.override = () => result;
+  expect(await w.readAll({ rack: "b", from: 1, outOfRange: "latest" })).toEqual(["1", "2"]);
+  expect(w.follower.fetches.requests).toHaveLength(1);
+});
+
+test("the leader serves a consumer that cannot reach its follower", async () => {
+  await using w = await setUp();
+  w.follower.close();
+  expect(await w.readAll({ rack: "b" })).toEqual(values);
+});
+
+test("topics are named for a broker that predates topic ids in Fetch", async () => {
+  await using w = await setUp();
+  w.leader.fetches.serve(12);
+  expect(await w.readAll()).toEqual(values);
+});
+
+test("an old message format fails the iteration after the records before it", async () => {
+  await using w = await setUp();
+  w.cluster.log("t").batches[1]!.bytes[magicAtByte] = 1;
+  const records = w.client.consumer({ from: 0 }).subscribe(topic);
+  expect((await records.next()).value?.value).toBe("0");
+  await expect(records.next()).rejects.toThrow("t-0 has records in message format v1");
+});
+
+test("stopAtEnd does not wait for records that were truncated", async () => {
+  await using w = await setUp();
+  const truncated = { divergingEpoch: { epoch: 0, endOffset: 1 }, highWatermark: 1 };
+  w.leader.fetches.override = ({ fetchOffset }) => (fetchOffset === 2 ? truncated : null);
+  expect(await w.readAll({ fetchBytes: 1 })).toEqual(["0", "1"]);
+});
+
+test.each([
+  ["Sordini", 1],
+  ["Kafka", 2],
+])("repeated seeks on %s take %i connections", async (product, count) => {
+  await using w = await setUp();
+  w.leader.listener.isSordini = product === "Sordini";
+  const consumer = w.client.consumer({ from: 2, maxWaitMs: 300_000 });
+  const records = consumer.subscribe(topic);
+  const sockets = new Set();
+  for (let seek = 0; seek < 5; seek++) {
+    expect((await records.next()).value?.value).toBe("2");
+    for (const socket of w.leader.fetches.connections.keys()) sockets.add(socket);
+    await consumer.seek({ topic: "t", partition: 0, to: 2 });
+  }
+  expect(sockets.size).toBe(count);
+});

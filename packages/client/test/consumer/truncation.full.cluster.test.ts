@@ -1,0 +1,78 @@
+import { startCluster } from "@sordini/compat/test-cluster";
+import { expect, test } from "vitest";
+import { Client, string } from "../../src/index.ts";
+
+const topic = { name: "truncated", value: string } as const;
+const copies = { name: "copies", value: string } as const;
+const partition = { topic: topic.name, partition: 0 };
+const eventually = { timeout: 60_000 };
+
+type Records = AsyncIterable<{ readonly value: string | null }>;
+
+const numbered = (prefix: string, length: number) =>
+  Array.from({ length }, (_, index) => `${prefix}${index}`);
+const valuesOf = (records: Records) => Array.fromAsync(records, ({ value }) => value);
+
+/** Reads to the end in one group with plain commits, and in one with transactions. */
+async function readInGroups(client: Client) {
+  const options = { from: "earliest", stopAtEnd: true } as const;
+  await using copier = client.consumer({ ...options, group: "copier" });
+  await copier.run(topic, ({ value }, { tx }) => void tx.send(copies, { value }), {
+    transactionalId: "copier",
+  });
+  await using reader = client.consumer({ ...options, group: "reader" });
+  return await valuesOf(reader.subscribe(topic));
+}
+
+test("consumers skip nothing after an unclean election (KIP-320)", async () => {
+  await using cluster = await startCluster();
+  await using client = new Client(cluster.clientOptions);
+  const admin = client.admin();
+  const [leader, follower] = cluster.nodes;
+  const assignments = [{ partition: 0, replicas: [leader!.nodeId, follower!.nodeId] }];
+  const config = { "min.insync.replicas": "1", "unclean.leader.election.enable": "true" };
+  await admin.createTopics([{ name: topic.name, assignments, config }]);
+  await admin.createTopics([{ name: copies.name, partitions: 1, replicationFactor: 3 }]);
+  const write = async (values: string[]) => {
+    await using producer = client.producer({ idempotent: false });
+    for (const value of values) await producer.send(topic, { value });
+  };
+  const [kept, lost, added] = [numbered("kept", 2), numbered("lost", 5), numbered("new", 8)];
+  await write(kept);
+  expect(await readInGroups(client)).toEqual(kept);
+  await follower!.kill();
+  await write(lost);
+  expect(await readInGroups(client)).toEqual(lost);
+
+  // The second consumer reads no batch before the election, so ListOffsets gives it its epoch.
+  const paused = (["earliest", "latest"] as const).map(async (from) => {
+    const consumer = client.consumer({ from });
+    const values: unknown[] = [];
+    const done = Array.fromAsync(consumer.subscribe(topic), ({ value }) => values.push(value));
+    await expect.poll(() => consumer.position(partition), eventually).toBe(7);
+    consumer.pause([partition]);
+    return { consumer, values, done, countBefore: values.length };
+  });
+  await Promise.all(paused);
+  await leader!.kill();
+  await follower!.start();
+  const elect = async () => {
+    await admin.electLeaders({ partitions: [partition], unclean: true }).catch(() => []);
+    return (await admin.describeTopics([topic.name]))[0]?.partitions[0]?.leader;
+  };
+  await expect.poll(elect, eventually).toBe(follower!.nodeId);
+  await leader!.start();
+  await write(added);
+
+  for (const { consumer, values, done, countBefore } of await Promise.all(paused)) {
+    consumer.resume([partition]);
+    await expect.poll(() => values.at(-1), eventually).toBe(added.at(-1));
+    expect(values.slice(countBefore)).toEqual(added);
+    await consumer.close();
+    await done;
+  }
+  expect(await readInGroups(client)).toEqual(added);
+  const copied = () =>
+    valuesOf(client.consumer({ from: "earliest", stopAtEnd: true }).subscribe(copies));
+  await expect.poll(copied, eventually).toEqual([...kept, ...lost, ...added]);
+}, 240_000);
