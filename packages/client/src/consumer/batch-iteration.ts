@@ -31,6 +31,8 @@ export interface PartitionProvider {
   start?(iteration: BatchIteration): Promise<void>;
   /** Called when topic metadata may have changed. */
   onMetadata?(iteration: BatchIteration): void;
+  /** Returns the offset of the first record that the application has not finished. */
+  firstUnfinished?(partition: AssignedPartition): number | undefined;
   /** Called after a seek or an offset reset. */
   onMoved?(partition: AssignedPartition): void;
   /** Called after `onMoved` if the move was an offset reset or followed a truncation. */
@@ -400,7 +402,9 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       { topic, partition, position, offset: endOffset },
       "Consumed records were truncated from the log; continuing at the first replaced offset",
     );
-    this.moveTo(assigned, endOffset);
+    // The move discards delivered records that are unfinished, including those that still exist.
+    const unfinished = this.#context.provider.firstUnfinished?.(assigned) ?? endOffset;
+    this.moveTo(assigned, Math.min(endOffset, unfinished));
     this.#progress?.onMoved(assigned);
     this.#context.provider.onReset?.(assigned);
   }

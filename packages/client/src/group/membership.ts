@@ -85,6 +85,7 @@ export class Membership {
       settings: { ...settings, topicTimeoutMs: Infinity },
       provider: {
         isComplete: () => settings.stopAtEnd && this.claims.isComplete && !this.hasBacklog(),
+        firstUnfinished: (assigned) => this.claims.find(assigned)?.offset,
         onMoved: (assigned) => {
           this.claims.find(assigned)?.moveTo(assigned.position);
           this.changes.notify();

@@ -1,26 +1,37 @@
 import { errorCode } from "@sordini/base";
 import { magicAtByte } from "@sordini/records";
 import { expect, test } from "vitest";
-import { Client, type ConsumerOptions, string } from "../../src/index.ts";
+import { followerChoiceMs } from "../../src/limits.ts";
+import { type ConsumerOptions, string } from "../../src/index.ts";
+import { clientWithClock } from "../fake/client-with-clock.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
 const topic = { name: "t", value: string } as const;
 const values = ["0", "1", "2"];
 
-/** Broker 0 leads a partition with three batches. It redirects consumers with a rack to broker 1. */
+/** Broker 0 leads a partition with three batches, and redirects any rack to broker 1. */
 async function setUp() {
   const cluster = await FakeCluster.start(2);
   cluster.createTopic("t", 1);
+  cluster.log("t").isr = [0, 1];
   for (const value of values) cluster.log("t").write([{ value }]);
   const [leader, follower] = [cluster.broker(0), cluster.broker(1)];
   leader.fetches.override = (_, { rackId }) => (rackId === "" ? null : { preferredReadReplica: 1 });
-  const client = new Client({ bootstrap: cluster.bootstrap });
+  const { client, advanceClock } = clientWithClock({ bootstrap: cluster.bootstrap });
   const readAll = (options: ConsumerOptions = {}) => {
     const consumer = client.consumer({ from: 0, stopAtEnd: true, ...options });
     return Array.fromAsync(consumer.subscribe(topic), ({ value }) => value);
   };
   const dispose = () => client.close().then(() => cluster.close());
-  return { cluster, client, leader, follower, readAll, [Symbol.asyncDispose]: dispose };
+  return {
+    cluster,
+    client,
+    leader,
+    follower,
+    readAll,
+    advanceClock,
+    [Symbol.asyncDispose]: dispose,
+  };
 }
 
 test("a consumer with a rack reads from the follower that the leader names", async () => {
@@ -44,6 +55,19 @@ test("the leader serves a consumer that cannot reach its follower", async () => 
   w.follower.close();
   expect(await w.readAll({ rack: "b" })).toEqual(values);
 });
+
+test.each(["expires", "leaves the ISR"])(
+  "the leader chooses again if its choice %s",
+  async (event) => {
+    await using w = await setUp();
+    await w.client.consumer({ from: 0, rack: "b" }).subscribe(topic).next();
+    if (event === "expires") w.advanceClock(followerChoiceMs);
+    else w.cluster.log("t").isr = [0];
+    w.cluster.createTopic("other", 1);
+    await w.client.producer().ready("other"); // Any lookup refreshes the metadata.
+    await expect.poll(() => w.leader.fetches.requests.length).toBeGreaterThan(1);
+  },
+);
 
 test("topics are named for a broker that predates topic ids in Fetch", async () => {
   await using w = await setUp();

@@ -1,4 +1,4 @@
-import { startCluster } from "@sordini/compat/test-cluster";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { expect, test } from "vitest";
 import { Client, string } from "../../src/index.ts";
 
@@ -22,6 +22,28 @@ async function readInGroups(client: Client) {
   });
   await using reader = client.consumer({ ...options, group: "reader" });
   return await valuesOf(reader.subscribe(topic));
+}
+
+/** Starts a `run` whose first handler blocks until the truncation, with the rest in its backlog. */
+async function startSlowRun({ clientOptions }: TestCluster) {
+  const truncated = Promise.withResolvers<void>();
+  const warn = (_: object, message: string) => {
+    if (message.includes("truncated")) truncated.resolve();
+  };
+  const logger = { debug: () => {}, info: () => {}, warn };
+  const client = new Client({ ...clientOptions, logger });
+  const handled: unknown[] = [];
+  const consumer = client.consumer({
+    group: "slow",
+    from: "earliest",
+    onLost: () => truncated.resolve(),
+  });
+  const running = consumer.run(topic, async ({ value }) => {
+    handled.push(value);
+    await truncated.promise;
+  });
+  await expect.poll(() => handled, eventually).toHaveLength(1);
+  return { handled, [Symbol.asyncDispose]: () => client.close().then(() => running) };
 }
 
 test("consumers skip nothing after an unclean election (KIP-320)", async () => {
@@ -54,6 +76,7 @@ test("consumers skip nothing after an unclean election (KIP-320)", async () => {
     return { consumer, values, done, countBefore: values.length };
   });
   await Promise.all(paused);
+  await using slow = await startSlowRun(cluster);
   await leader!.kill();
   await follower!.start();
   const elect = async () => {
@@ -72,6 +95,8 @@ test("consumers skip nothing after an unclean election (KIP-320)", async () => {
     await done;
   }
   expect(await readInGroups(client)).toEqual(added);
+  await expect.poll(() => slow.handled.at(-1), eventually).toBe(added.at(-1));
+  expect(slow.handled.slice(1)).toEqual([...kept, ...added]);
   const copied = () =>
     valuesOf(client.consumer({ from: "earliest", stopAtEnd: true }).subscribe(copies));
   await expect.poll(copied, eventually).toEqual([...kept, ...lost, ...added]);

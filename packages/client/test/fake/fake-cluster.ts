@@ -178,13 +178,13 @@ export class FakeCluster {
       name,
       errorCode: 0,
       topicId: topic.topicId,
-      partitions: topic.partitions.map(({ leaderId, leaderEpoch }, partition) => {
+      partitions: topic.partitions.map(({ leaderId, leaderEpoch, isr }, partition) => {
         const stale = this.staleLeaders.get(brokerId);
         const description = {
           errorCode: 0,
           partitionIndex: partition,
           replicaNodes: [0],
-          isrNodes: [0],
+          isrNodes: isr,
         };
         if (stale !== undefined) return { ...description, leaderId: stale, leaderEpoch: 0 };
         return { ...description, leaderId, leaderEpoch };

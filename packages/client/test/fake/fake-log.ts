@@ -21,6 +21,7 @@ import {
 export class FakeLog {
   leaderId: number;
   leaderEpoch = 0;
+  isr = [0];
   logStart = 0;
   logEnd = 0;
   readonly batches: {
