@@ -107,7 +107,7 @@ export const fetchWaitMsDefault = 500;
 /** The longest wait of one fetch, which is below the time after which idle connections close. */
 export const fetchWaitMsMax = 300_000;
 /** The bytes that one fetch requests in all, and from one partition. */
-export const fetchResponseBytesMax = 8 << 20;
+export const fetchResponseBytesMax = 2 << 20;
 export const partitionFetchBytesMax = 1 << 20;
 /** Kafka cannot end a waiting fetch, so fetches wait only briefly after a seek or a resume. */
 export const shortFetchWaitMs = 20;

@@ -5,12 +5,12 @@ const sizeBytes = 4;
 /** The first two bytes of the alert with which a TLS server rejects plaintext. */
 const tlsAlertPrefix = 0x1503;
 
-/** Splits received bytes into responses. A response within one chunk is not copied. */
+/** Splits received bytes into responses. Each response is copied into memory of its own. */
 export class ResponseFrames {
   readonly #onFrame: (frame: Uint8Array) => void;
   #size = 0;
   #sizeBytesRead = 0;
-  /** The response that is being assembled from several chunks. */
+  /** The response that is being assembled. */
   #partial: Uint8Array | null = null;
   #filled = 0;
 
@@ -29,12 +29,9 @@ export class ResponseFrames {
       }
       const part = chunk.subarray(position, position + this.#size - this.#filled);
       position += part.length;
-      if (part.length < this.#size) {
-        (this.#partial ??= Buffer.allocUnsafe(this.#size)).set(part, this.#filled);
-        this.#filled += part.length;
-        if (this.#filled < this.#size) return;
-      }
-      this.#complete(this.#partial ?? part);
+      (this.#partial ??= Buffer.allocUnsafe(this.#size)).set(part, this.#filled);
+      this.#filled += part.length;
+      if (this.#filled === this.#size) this.#complete(this.#partial);
     }
   }
 

@@ -1,4 +1,4 @@
-import { connect, type Socket as NetSocket } from "node:net";
+import { connect, type OnReadOpts, type Socket as NetSocket } from "node:net";
 import { type ClientSecurity, ConnectError } from "@sordini/security";
 import { keepAliveMs, requestTimeoutMsMax } from "../limits.ts";
 import type { Address } from "./address.ts";
@@ -8,6 +8,10 @@ export interface NodeSocketsOptions extends Pick<ClientSecurity, "tls"> {
   /** The time limit of the TCP handshake, for an address whose packets are dropped. */
   readonly connectTimeoutMs: number;
 }
+
+const readBufferBytes = 256 << 10;
+/** All sockets share it, because Node fills it and calls back in one synchronous step. */
+let readBuffer: Uint8Array | undefined;
 
 /** Implements `Sockets` with TCP, and with TLS if `options` asks for it. */
 export function nodeSockets(options: NodeSocketsOptions): Sockets {
@@ -19,7 +23,11 @@ function open(
   handlers: SocketHandlers,
   { tls = false, connectTimeoutMs }: NodeSocketsOptions,
 ): Socket {
-  const tcpSocket = connect({ host, port }).unref();
+  const tcpSocket = connect({
+    host,
+    port,
+    onread: tls === false ? readsOf(handlers) : undefined,
+  }).unref();
   let socket = tcpSocket;
   const onClosed = (cause?: unknown): void => handlers.onClosed(reasonOf(cause));
   const timer = setTimeout(
@@ -51,6 +59,17 @@ function open(
     close() {
       clearTimeout(timer);
       socket.destroy();
+    },
+  };
+}
+
+/** Replaces "data" events, for which Node allocates 64 KiB in each read. */
+function readsOf(handlers: SocketHandlers): OnReadOpts {
+  return {
+    buffer: (readBuffer ??= new Uint8Array(readBufferBytes)),
+    callback(length, buffer) {
+      handlers.onData(buffer.subarray(0, length));
+      return true;
     },
   };
 }

@@ -14,7 +14,7 @@ export interface Sockets {
 export interface SocketHandlers {
   /** Called when bytes may be written, which is after any TLS handshake. */
   onConnected(): void;
-  /** The handler may keep `chunk`, so its memory must not be reused. */
+  /** The memory of `chunk` may be reused after this call. */
   onData(chunk: Uint8Array): void;
   /** Reports that the socket has failed or that the peer has closed it. `close` follows. */
   onClosed(reason: ConnectError): void;

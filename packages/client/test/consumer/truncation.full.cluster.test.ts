@@ -1,11 +1,11 @@
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { expect, test } from "vitest";
 import { Client, string } from "../../src/index.ts";
 
 const topic = { name: "truncated", value: string } as const;
 const copies = { name: "copies", value: string } as const;
 const partition = { topic: topic.name, partition: 0 };
-const eventually = { timeout: 60_000 };
+const eventually = { timeout: isKafka ? 60_000 : 15_000 };
 
 type Records = AsyncIterable<{ readonly value: string | null }>;
 
@@ -38,12 +38,21 @@ async function startSlowRun({ clientOptions }: TestCluster) {
     from: "earliest",
     onLost: () => truncated.resolve(),
   });
-  const running = consumer.run(topic, async ({ value }) => {
-    handled.push(value);
-    await truncated.promise;
-  });
+  const running = consumer.run(
+    topic,
+    async ({ value }) => {
+      handled.push(value);
+      await truncated.promise;
+    },
+    { concurrency: 2 },
+  );
   await expect.poll(() => handled, eventually).toHaveLength(1);
-  return { handled, [Symbol.asyncDispose]: () => client.close().then(() => running) };
+  const close = async () => {
+    truncated.resolve();
+    await client.close();
+    await running;
+  };
+  return { handled, [Symbol.asyncDispose]: close };
 }
 
 test("consumers skip nothing after an unclean election (KIP-320)", async () => {
