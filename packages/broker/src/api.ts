@@ -168,7 +168,7 @@ export interface ProducePartition extends PartitionRef {
   /** With -1 the epoch is not checked. */
   readonly leaderEpoch: Epoch;
   /**
-   * Whole record batches. The broker keeps these bytes and writes the offset and epoch into them.
+   * One record batch. The broker keeps these bytes and writes the offset and epoch into them.
    */
   readonly batches: Uint8Array;
 }

@@ -66,9 +66,6 @@ export const produceCallerShare = 0.5;
 export const produceInFlightOverrunMax = 2;
 /** Small requests share buffers of up to this size, so each is charged only for its batches. */
 export const pooledBufferBytesMax = 64 << 10;
-/** The batches in one produce request, per partition and in total. */
-export const produceBatchCountMax = 1024;
-export const produceRequestBatchCountMax = 16 * produceBatchCountMax;
 /** The records of one partition in a produce request. A segment's index counts in 32 bits. */
 export const produceRecordsMax = 1_000_000_000;
 

@@ -202,27 +202,6 @@ describe("idempotent producers", () => {
     expect(await send(7, 0, now)).toMatchObject({ baseOffset: 0 });
   });
 
-  test("a retry of batches that are partly stored or not consecutive is refused", async () => {
-    const cluster = await TestCluster.start([1]);
-    const flights = await cluster.topic("flights");
-    const send = async (id: number, ...sequences: number[]) => {
-      const batches = sequences.map((baseSequence) =>
-        batchOf([`${id}/${baseSequence}`], { id, epoch: 0, baseSequence }),
-      );
-      const sent = cluster.at(1).sendBatches(flights, Buffer.concat(batches));
-      await cluster.time.until(() => sent.responses.length > 0);
-      return sent.responses[0];
-    };
-    expect(await send(7, 0, 1)).toMatchObject({ baseOffset: 0 });
-    expect(await send(8, 0)).toMatchObject({ baseOffset: 2 });
-    expect(await send(7, 0, 1)).toMatchObject({ baseOffset: 0 });
-    const refused = { error: "DUPLICATE_SEQUENCE_NUMBER" };
-    expect(await send(7, 1, 2)).toMatchObject(refused);
-    expect(await send(7, 2)).toMatchObject({ baseOffset: 3 });
-    expect(await send(7, 1, 2)).toMatchObject(refused);
-    expect(await cluster.at(1).read(flights)).toEqual(["7/0", "7/1", "8/0", "7/2"]);
-  });
-
   test("a retry is acknowledged even if the topic no longer allows the batch", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");

@@ -14,7 +14,6 @@ import {
 import { describe, expect, test } from "vitest";
 import { batchOf, callerAt, type Idempotence } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
-import { produceRequestBatchCountMax } from "../src/limits.ts";
 
 /** Applies a change to a valid batch, by default of "a" and "b", and recomputes its CRC. */
 function changed(change: (bytes: Uint8Array, view: DataView) => void, batch = batchOf(["a", "b"])) {
@@ -90,38 +89,12 @@ describe("nothing is stored that a consumer could not parse", () => {
     expect(sent.responses).toMatchObject([{ recordErrors: [{ index: 1, message }] }]);
   });
 
-  test("the record index counts across all batches for the partition", async () => {
+  test("a second batch for one partition", async () => {
     const { cluster, flights, client } = await oneBroker();
-    const parts = [batchOf(["a", "b", "c"]), changed((bytes) => (bytes[61 + 8 + 3] = 0))];
+    const parts = [batchOf(["a", "b", "c"]), batchOf(["d"])];
     const sent = client.sendBatches(flights, Uint8Array.from(Buffer.concat(parts)));
     await cluster.time.settle();
-    expect(sent.responses).toMatchObject([{ recordErrors: [{ index: 4 }] }]);
-    expect(await client.produce(flights, ["c"])).toMatchObject({ baseOffset: 0 });
-  });
-
-  test("a request with too many batches", async () => {
-    const { cluster, flights, client } = await oneBroker();
-    const { topicId } = await cluster.topic("wide", { partitions: 20 });
-    const one = batchOf(["a"]);
-    const batches = new Uint8Array(one.length * 1024);
-    for (let i = 0; i < 1024; i++) batches.set(one, i * one.length);
-    const responses: (string | undefined)[] = [];
-    const partitions = Array.from({ length: 17 }, (_, partition) => {
-      return { topicId, partition, leaderEpoch: -1, batches: batches.slice() };
-    });
-    void cluster.broker(1).api.produce(
-      {
-        acks: -1,
-        partitions,
-        onResult: (index, result) => {
-          responses[index] = "error" in result ? result.error : undefined;
-        },
-      },
-      { caller: callerAt("test"), timeoutMs: 5000 },
-    );
-    await cluster.time.until(() => responses.length === 17);
-    expect(produceRequestBatchCountMax).toBe(16 * 1024);
-    expect(responses).toEqual([...Array.from({ length: 16 }), "INVALID_RECORD"]);
+    expect(sent.responses).toMatchObject([{ error: "INVALID_RECORD" }]);
     expect(await client.produce(flights, ["c"])).toMatchObject({ baseOffset: 0 });
   });
 

@@ -2,7 +2,7 @@ import { crc32c, type NodeId } from "@sordini/base";
 import { BatchBuilder, iterateBatches } from "@sordini/records";
 import { expect, test } from "vitest";
 import type { FetchedPartition } from "../src/api.ts";
-import { checkSequences } from "../src/replicas/sequence-check.ts";
+import { checkSequence } from "../src/replicas/sequence-check.ts";
 import { callFrom } from "./client.ts";
 import {
   abortedInMemory,
@@ -140,8 +140,10 @@ test("a replica that copies a compacted log has the same view and producer state
   builder.append({ key: "a", value: "commit" }, 1000);
   const producer = { id: 7, epoch: 0, baseSequence: 2, isTransactional: true };
   const retry = [...iterateBatches(builder.build({ crc32c, producer }))];
-  const duplicate = { kind: "duplicate", baseOffset: 4, toCompare: [] };
-  expect(checkSequences(topic.leader.producers, retry)).toMatchObject(duplicate);
+  const duplicate = { kind: "duplicate", baseOffset: 4, crcDiffers: false };
+  expect(retry.map(({ header }) => checkSequence(topic.leader.producers, header))).toMatchObject([
+    duplicate,
+  ]);
 });
 
 test("a replica that copies from two leaders hides what only the first has cleaned", async () => {

@@ -9,22 +9,23 @@ import {
 import {
   type BatchHeader,
   type LocatedBatch,
+  opaqueBatch,
   readBatchHeader,
   validateProduced,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
-import { entryOverheadBytes, produceBatchCountMax, produceRecordsMax } from "../limits.ts";
+import { entryOverheadBytes, produceRecordsMax } from "../limits.ts";
 import type { BrokerMeter } from "../meter.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PendingAppend } from "../replicas/produce-waiters.ts";
 import type { ProducerBudget } from "../replicas/producer-budget.ts";
 import {
-  checkSequences,
-  type DuplicateBatches,
+  checkSequence,
+  type DuplicateBatch,
   isDuplicate,
-  type NewBatches,
+  type NewBatch,
 } from "../replicas/sequence-check.ts";
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 import {
@@ -73,11 +74,11 @@ export class Appender {
     let isNewProducer = false;
     if (isIdempotent(entry.batches)) {
       // Retries are recognized by the batches as they were sent, before any recompression.
-      const sequence = checkSequences(leader.producers, entry.batches);
+      const sequence = checkSequence(leader.producers, firstHeaderOf(entry.batches));
       if (isDuplicate(sequence)) return this.#acknowledgeRetry(entry, sequence, leader);
       const refusal = this.#checkProducer(entry, sequence, leader);
       if (refusal !== null) return unlessInFlight(leader, entry.batches, refusal);
-      isNewProducer = !isFailure<NewBatches>(sequence) && sequence.isNewProducer;
+      isNewProducer = !isFailure<NewBatch>(sequence) && sequence.isNewProducer;
     }
     const count = validated.batches.reduce((sum, { header }) => sum + header.recordCount, 0);
     const countMax = Math.min(produceRecordsMax, Number.MAX_SAFE_INTEGER - leader.logEnd);
@@ -105,11 +106,11 @@ export class Appender {
   refuse(entry: PartitionRequest, error: Failure, leader: LeaderReplica): Failure | null {
     const limits = {
       batchBytesMax: entry.partition.batches.length,
-      batchCountMax: produceBatchCountMax,
+      batchCountMax: 1,
     };
     const batches = validateProduced(entry.partition.batches, this.#options.crc32c, limits);
     if (isFailure<readonly LocatedBatch[]>(batches) || !isIdempotent(batches)) return error;
-    const sequence = checkSequences(leader.producers, batches);
+    const sequence = checkSequence(leader.producers, firstHeaderOf(batches));
     if (!isDuplicate(sequence)) return unlessInFlight(leader, batches, error);
     return this.#acknowledgeRetry({ ...entry, batches, verification: null }, sequence, leader);
   }
@@ -128,13 +129,13 @@ export class Appender {
   /** Returns null if the producer may append these batches, which are not a retry. */
   #checkProducer(
     entry: ParsedRequest,
-    sequence: NewBatches | Failure,
+    sequence: NewBatch | Failure,
     leader: LeaderReplica,
   ): Failure | null {
     const { transaction, verification, batches } = entry;
     const unverified = verificationFailure(verification);
     if (unverified !== null) return unverified;
-    if (isFailure<NewBatches>(sequence)) return sequence;
+    if (isFailure<NewBatch>(sequence)) return sequence;
     const first = firstHeaderOf(batches);
     const { producers, name } = leader;
     const misplaced = checkTransaction(first, { producers, transaction, verification });
@@ -145,8 +146,8 @@ export class Appender {
   }
 
   /** Responds to a retry with the offset of its first copy, unless its records are different. */
-  #acknowledgeRetry(entry: ParsedRequest, sequence: DuplicateBatches, leader: LeaderReplica): null {
-    if (sequence.toCompare.length === 0) respondAfterAcks(entry, locationOf(sequence), leader);
+  #acknowledgeRetry(entry: ParsedRequest, sequence: DuplicateBatch, leader: LeaderReplica): null {
+    if (!sequence.crcDiffers) respondAfterAcks(entry, locationOf(sequence), leader);
     else void this.#compareRetry(entry, sequence, leader);
     return null;
   }
@@ -154,13 +155,14 @@ export class Appender {
   /** A retry is never appended, so later requests of its connection need not wait for this. */
   async #compareRetry(
     entry: ParsedRequest,
-    sequence: DuplicateBatches,
+    sequence: DuplicateBatch,
     leader: LeaderReplica,
   ): Promise<void> {
     const { partition, batches, caller } = entry;
     const heldBytes = partition.batches.length + entryOverheadBytes;
     this.#options.budget.acquire(caller, heldBytes);
-    const retry = { bytes: partition.batches, batches, caller, toCompare: sequence.toCompare };
+    const sent = opaqueBatch(partition.batches, batches[0] as LocatedBatch);
+    const retry = { sent, baseOffset: sequence.baseOffset, caller };
     const isWanted = () => recheckLeader(this.#options, entry, leader) === null;
     const mismatch = await this.#comparer.compare(retry, { log: leader, isWanted });
     this.#options.budget.release(caller, heldBytes);
@@ -198,7 +200,7 @@ function unlessInFlight(
 }
 
 /** Returns the location of the stored copy of a retry. */
-function locationOf({ baseOffset, nextOffset }: DuplicateBatches): LogLocation {
+function locationOf({ baseOffset, nextOffset }: DuplicateBatch): LogLocation {
   return { baseOffset, end: nextOffset, sizeBytes: 0, appendTimeMs: -1 };
 }
 

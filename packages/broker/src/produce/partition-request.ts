@@ -26,13 +26,13 @@ export interface PartitionRequest {
 
 /** A partition whose batch headers and CRCs are valid. */
 export interface ParsedRequest extends PartitionRequest {
-  /** The batches as the producer sent them. There is at least one. */
+  /** The batch as the producer sent it. There is exactly one. */
   readonly batches: readonly LocatedBatch[];
   /** Null unless the batches would have opened a transaction when they arrived. */
   readonly verification: Verification | null;
 }
 
-/** Returns the header of the first batch, which identifies the producer of them all. */
+/** Returns the header of a request's only batch. */
 export function firstHeaderOf(batches: readonly LocatedBatch[]): BatchHeader {
   return (batches[0] as LocatedBatch).header;
 }

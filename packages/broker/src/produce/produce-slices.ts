@@ -2,7 +2,7 @@ import { type FairScheduler, int32At } from "@sordini/base";
 import { batchLengthAtByte, batchLengthEndsAtByte } from "@sordini/records";
 import type { ProduceDone, ProducePartition, ProduceRequest } from "../api.ts";
 import { bytesPerCost, entriesPerStepMax } from "../limits.ts";
-import { newBatchAllowance, type ProducePath } from "./produce.ts";
+import type { ProducePath } from "./produce.ts";
 import { callerIdOf } from "../admission/caller.ts";
 
 export interface ProduceTarget {
@@ -27,12 +27,11 @@ export function scheduleProduce(
     path.produce(request, done);
     return;
   }
-  const allowance = newBatchAllowance();
   for (const { start, end, cost } of slicesOf(partitions)) {
     scheduler.enqueue(callerIdOf(caller), () => {
       scheduler.charge(cost);
       const slice = { ...request, partitions: partitions.slice(start, end) };
-      path.produce(slice, (index, result) => done(start + index, result), allowance);
+      path.produce(slice, (index, result) => done(start + index, result));
     });
   }
 }

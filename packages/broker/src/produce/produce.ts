@@ -12,14 +12,12 @@ import type {
 import {
   entryOverheadBytes,
   internalTimeoutMs,
-  produceBatchCountMax,
   produceInFlightOverrunMax,
-  produceRequestBatchCountMax,
   requestTimeoutMsMax,
 } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
-import { checkSequences, isDuplicate } from "../replicas/sequence-check.ts";
+import { checkSequence, isDuplicate } from "../replicas/sequence-check.ts";
 import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
 import type { Verification } from "../replicas/verifications.ts";
 import type { TransactionVerifier } from "../transaction-ports.ts";
@@ -38,15 +36,6 @@ export interface ProducePathOptions extends AppenderOptions {
   readonly waits: LeaderWaits;
   readonly wheel: DeadlineWheel;
   readonly verifier: TransactionVerifier;
-}
-
-/** The number of batches that a request may still contain. All of its slices share one object. */
-export interface BatchAllowance {
-  batches: number;
-}
-
-export function newBatchAllowance(): BatchAllowance {
-  return { batches: produceRequestBatchCountMax };
 }
 
 /**
@@ -70,7 +59,7 @@ export class ProducePath {
   }
 
   /** Calls `done` once for each partition of the request, possibly before this method returns. */
-  produce(request: ProduceRequest, done: ProduceDone, allowance = newBatchAllowance()): void {
+  produce(request: ProduceRequest, done: ProduceDone): void {
     const { partitions, transaction } = request;
     const caller = callerIdOf(request.caller);
     const refusal = checkAcks(request) ?? this.#checkMemory(caller);
@@ -80,16 +69,16 @@ export class ProducePath {
       const partition = partitions[index] as ProducePartition;
       const entry = { caller, acks, timeoutMs, transaction, done, partition, index };
       if (refusal === null && this.#options.waits.mustWait(partition, caller)) {
-        this.#appendAfterWait(entry, allowance);
+        this.#appendAfterWait(entry);
         continue;
       }
-      const error = refusal ?? this.#append(entry, allowance);
+      const error = refusal ?? this.#append(entry);
       if (error !== null) this.#fail(entry, error);
     }
   }
 
   /** Appends the batches when the leader is ready. Until then they count towards the budget. */
-  #appendAfterWait(request: PartitionRequest, allowance: BatchAllowance): void {
+  #appendAfterWait(request: PartitionRequest): void {
     const { budget, clock, waits } = this.#options;
     const { partition, caller, acks } = request;
     const heldBytes = partition.batches.length + entryOverheadBytes;
@@ -99,7 +88,7 @@ export class ProducePath {
     const deadlineMs = clock.monotonicMs() + timeoutMs;
     waits.wait(partition, { caller, timeoutMs }, () => {
       const remainingMs = Math.max(0, deadlineMs - clock.monotonicMs());
-      const error = this.#append({ ...request, timeoutMs: remainingMs }, allowance);
+      const error = this.#append({ ...request, timeoutMs: remainingMs });
       budget.release(caller, heldBytes);
       if (error !== null) this.#fail(request, error);
     });
@@ -112,7 +101,7 @@ export class ProducePath {
   }
 
   /** Returns an error, or null if `done` has been or will be called with the outcome. */
-  #append(request: PartitionRequest, allowance: BatchAllowance): PartitionFailure | null {
+  #append(request: PartitionRequest): PartitionFailure | null {
     const { crc32c, clock } = this.#options;
     const { partition, caller, transaction } = request;
     const leader = findWritableLeader(this.#options, request);
@@ -120,12 +109,11 @@ export class ProducePath {
     const { config, validationQueue } = leader;
     const batches = validateProduced(partition.batches, crc32c, {
       batchBytesMax: config.maxMessageBytes,
-      batchCountMax: Math.min(produceBatchCountMax, allowance.batches),
+      batchCountMax: 1,
     });
     if (isFailure<readonly LocatedBatch[]>(batches)) {
       return this.#appender.refuse(request, batches, leader);
     }
-    allowance.batches -= batches.length;
     const mismatch = checkTransactionalFlags(batches, transaction);
     if (mismatch !== null) return this.#appender.refuse(request, mismatch, leader);
     const verification = this.#verifyIfOpening(request, batches, leader);
@@ -153,7 +141,7 @@ export class ProducePath {
     if (transaction === undefined) return null;
     const first = firstHeaderOf(batches);
     if (continuesTransaction(first, leader.producers)) return null;
-    if (isDuplicate(checkSequences(leader.producers, batches))) return null;
+    if (isDuplicate(checkSequence(leader.producers, first))) return null;
     const { producerId, producerEpoch } = first;
     const request = { ...transaction, producerId, producerEpoch, partition: leader.ref };
     const verify = () => this.#options.verifier.verify(request, internalTimeoutMs);

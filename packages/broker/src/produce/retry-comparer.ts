@@ -5,18 +5,16 @@ import {
   opaqueBatch,
   type ContentCrc,
   iterateBatches,
-  type LocatedBatch,
 } from "@sordini/records";
 import { type RecordInspector, runWithin } from "@sordini/storage";
 import type { CallerId } from "../admission/caller.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
-import type { StoredCopy } from "../replicas/sequence-check.ts";
 
-/** Batches whose sequence numbers the log already has. */
+/** A batch whose sequence numbers the log already has. */
 export interface Retry {
-  readonly bytes: Uint8Array;
-  readonly batches: readonly LocatedBatch[];
-  readonly toCompare: readonly StoredCopy[];
+  readonly sent: OpaqueBatch;
+  /** The offset of the stored copy. */
+  readonly baseOffset: Offset;
   readonly caller: CallerId;
 }
 
@@ -46,17 +44,11 @@ export class RetryComparer {
    * errors are retriable, except for malformed records.
    */
   async compare(retry: Retry, source: ComparisonSource): Promise<Failure | null> {
-    for (const { index, baseOffset } of retry.toCompare) {
-      const sent = opaqueBatch(retry.bytes, retry.batches[index] as LocatedBatch);
-      const pair = { sent, baseOffset, caller: retry.caller };
-      const mismatch = await runWithin(this.#limiter, () => this.#compareBatch(pair, source));
-      if (mismatch !== null) return mismatch;
-    }
-    return null;
+    return runWithin(this.#limiter, () => this.#compareBatch(retry, source));
   }
 
-  async #compareBatch(pair: BatchPair, source: ComparisonSource): Promise<Failure | null> {
-    const { sent, baseOffset, caller } = pair;
+  async #compareBatch(retry: Retry, source: ComparisonSource): Promise<Failure | null> {
+    const { sent, baseOffset, caller } = retry;
     const stored = source.isWanted() ? await readBatch(source.log, baseOffset) : null;
     if (stored !== null && isFailure<OpaqueBatch>(stored)) return stored;
     if (stored?.header.recordCount !== sent.header.recordCount) {
@@ -70,13 +62,6 @@ export class RetryComparer {
     }
     return crcs[0] === crcs[1] ? null : reusedSequence(sent.header, baseOffset);
   }
-}
-
-interface BatchPair {
-  readonly sent: OpaqueBatch;
-  /** The offset of the stored copy. */
-  readonly baseOffset: Offset;
-  readonly caller: CallerId;
 }
 
 /** Resolves to null if the batch has been deleted or compacted away. */
