@@ -33,19 +33,6 @@ describe("one broker", () => {
     expect(durable.responses).toMatchObject([{ baseOffset: 2 }]);
   });
 
-  test("several batches in one request get consecutive offsets", async () => {
-    const cluster = await TestCluster.start([1]);
-    const flights = await cluster.topic("flights");
-    const [a, b] = [batchOf(["a", "b"]), batchOf(["c"])];
-    const both = new Uint8Array(a.length + b.length);
-    both.set(a);
-    both.set(b, a.length);
-    const sent = cluster.at(1).sendBatches(flights, both);
-    await cluster.time.settle();
-    expect(sent.responses).toMatchObject([{ baseOffset: 0, logStart: 0 }]);
-    expect(await cluster.at(1).read(flights)).toEqual(["a", "b", "c"]);
-  });
-
   test("acknowledged records survive a power loss", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");

@@ -7,9 +7,9 @@ export default {
   edits: [
     {
       file: "packages/broker/src/produce/appender.ts",
-      fragment: "=== 0) respondAfterAcks(entry, locationOf(sequence)",
+      fragment: "crcDiffers) respondAfterAcks(entry, locationOf(sequence)",
       replacement:
-        "=== 0) respondAfterAcks(entry, locationOf({ ...sequence, baseOffset: leader.logEnd })",
+        "crcDiffers) respondAfterAcks(entry, locationOf({ ...sequence, baseOffset: leader.logEnd })",
     },
   ],
 } satisfies Mutant;
