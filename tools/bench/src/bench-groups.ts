@@ -1,7 +1,7 @@
 import { errorName, isRetriable } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { type ExactConnectionOptions as Address, ExactConnection } from "@sordini/client/internal";
 import { type BenchCluster, createTopic } from "./bench-cluster.ts";
-import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { until } from "./until.ts";
 
 export interface Coordinator extends Address {
@@ -14,7 +14,7 @@ export interface BenchGroup {
   readonly topic: string;
   readonly partitions: number;
   readonly coordinator: Coordinator;
-  readonly connection: KafkaConnection;
+  readonly connection: ExactConnection;
 }
 
 /**
@@ -31,12 +31,12 @@ export async function openGroups(
     durability: "fsync",
   });
   const { brokers } = await client.admin().describeCluster();
-  using seed = new KafkaConnection(brokers[0] as Address);
+  using seed = new ExactConnection(brokers[0] as Address);
   const groups: BenchGroup[] = [];
   while (groups.length < count) {
     const groupId = `group-${groups.length}`;
     const coordinator = await findCoordinator(seed, groupId);
-    const connection = new KafkaConnection(coordinator);
+    const connection = new ExactConnection(coordinator);
     const group = { groupId, topic, partitions, coordinator, connection };
     await fetchOffsets(group);
     groups.push(group);
@@ -46,7 +46,7 @@ export async function openGroups(
 
 /** Waits until the group has a coordinator other than the node `deadId`, and returns it. */
 export async function findCoordinator(
-  seed: KafkaConnection,
+  seed: ExactConnection,
   groupId: string,
   deadId = -1,
 ): Promise<Coordinator> {

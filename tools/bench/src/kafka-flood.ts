@@ -3,8 +3,8 @@ import type { Client } from "@sordini/client";
 import { BatchBuilder } from "@sordini/records";
 import { systemCrc32c as crc32c } from "@sordini/server";
 import { apis } from "@sordini/wire";
+import { ExactConnection } from "@sordini/client/internal";
 import { type Flood, floodBatchBytes, makeRecords } from "./flood.ts";
-import { KafkaConnection } from "@sordini/compat/kafka-connection";
 
 /** The default of Kafka's producer and of the SDK. */
 const requestsInFlightMax = 5;
@@ -13,7 +13,7 @@ const produceVersion = 12;
 
 interface PartitionLeader {
   readonly partition: number;
-  readonly connection: KafkaConnection;
+  readonly connection: ExactConnection;
 }
 
 /**
@@ -60,7 +60,7 @@ async function connectToLeaders(
   return partitions.map(({ partition, leader }) => {
     const broker = brokers.find(({ nodeId }) => nodeId === leader);
     assert(broker !== undefined, "every partition of a new topic has a leader");
-    return { partition, connection: connections.use(new KafkaConnection(broker)) };
+    return { partition, connection: connections.use(new ExactConnection(broker)) };
   });
 }
 

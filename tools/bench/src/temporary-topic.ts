@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { errorName } from "@sordini/base";
-import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { apis } from "@sordini/wire";
+import { type ExactConnectionOptions as Address, ExactConnection } from "@sordini/client/internal";
 
 export interface TemporaryTopicOptions {
   readonly address: Address;
@@ -18,11 +18,11 @@ export async function createTemporaryTopic(options: TemporaryTopicOptions) {
   const timeoutMs = 60_000;
   const configs = Object.entries(topicConfig).map(([key, value]) => ({ name: key, value }));
   const topics = [{ name, numPartitions: partitions, replicationFactor, assignments: [], configs }];
-  using connection = new KafkaConnection(address);
+  using connection = new ExactConnection(address);
   const created = await connection.request(apis.createTopics, 7, { topics, timeoutMs });
   throwOnError(name, created.topics);
   const remove = async (): Promise<void> => {
-    using cleanupConnection = new KafkaConnection(address);
+    using cleanupConnection = new ExactConnection(address);
     const deleted = await cleanupConnection.request(apis.deleteTopics, 5, {
       topicNames: [name],
       timeoutMs,

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { freePorts } from "@sordini/testing";
 import { apis } from "@sordini/wire";
-import { type Address, KafkaConnection } from "./kafka-connection.ts";
+import { type ExactConnectionOptions as Address, ExactConnection } from "@sordini/client/internal";
 
 const host = "127.0.0.1";
 const startMsMax = 600_000;
@@ -229,7 +229,7 @@ function dataDirectoryOf(directory: string, nodeId: number): string {
 
 /** Returns the ids of the brokers, or none while the node is starting and refuses connections. */
 async function listBrokers(address: Address): Promise<readonly number[]> {
-  using connection = new KafkaConnection(address);
+  using connection = new ExactConnection(address);
   return await connection.request(apis.metadata, 12, { topics: [] }).then(
     ({ brokers }) => brokers.map(({ nodeId }) => nodeId),
     () => [],

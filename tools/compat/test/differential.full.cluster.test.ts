@@ -1,4 +1,5 @@
 import { apiByKey, apis } from "@sordini/wire";
+import { ExactConnection } from "@sordini/client/internal";
 import { expect, test } from "vitest";
 import { acceptedDifferences } from "../src/diff/accepted-differences.ts";
 import { classify, findDifferences } from "../src/diff/compare.ts";
@@ -6,7 +7,6 @@ import { startSordini } from "../src/diff/nodes.ts";
 import { readRecording } from "../src/diff/recordings.ts";
 import { runScenarios } from "../src/diff/run.ts";
 import { scenarios } from "../src/diff/scenarios.ts";
-import { KafkaConnection } from "../src/kafka-connection.ts";
 
 test("responses equal Kafka's recorded ones in every API and version that is served", async () => {
   const differences: string[] = [];
@@ -19,7 +19,7 @@ test("responses equal Kafka's recorded ones in every API and version that is ser
   expect({ unexpected, stale }).toEqual({ unexpected: [], stale: [] });
 
   await using node = await startSordini();
-  using connection = new KafkaConnection(node.plaintext);
+  using connection = new ExactConnection(node.plaintext);
   const { apiKeys } = await connection.request(apis.apiVersions, 0, {});
   const served = apiKeys.flatMap(({ apiKey, minVersion, maxVersion }) => {
     const api = apiByKey.get(apiKey);

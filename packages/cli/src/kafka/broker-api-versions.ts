@@ -9,7 +9,7 @@ import {
   type ToolConnection,
 } from "./connection.ts";
 import { errorMessage } from "./errors.ts";
-import { BrokerConnection, requestAnyBroker, throwIfFailed } from "./protocol/broker-connection.ts";
+import { NodeConnection, requestAnyBroker, throwIfFailed } from "./protocol/requests.ts";
 import { defineTool, printLines } from "./tool.ts";
 
 interface Broker extends Endpoint {
@@ -81,7 +81,7 @@ async function reportOf(broker: Broker, connection: ToolConnection): Promise<str
   const { host, port, nodeId, rack } = broker;
   const heading = `${host}:${port} (id: ${nodeId} rack: ${rack} isFenced: false)`;
   try {
-    using opened = await BrokerConnection.open({ host, port }, connection);
+    using opened = new NodeConnection({ host, port }, connection);
     const software = { clientSoftwareName: "", clientSoftwareVersion: "" }; // Only sent since v3.
     const response = await opened.request(apis.apiVersions, 2, software);
     throwIfFailed(response);

@@ -13,7 +13,7 @@ import {
   UsageError,
 } from "./flags.ts";
 import { type AdminNode, withAdminNode } from "./protocol/admin-node.ts";
-import { throwIfFailed } from "./protocol/broker-connection.ts";
+import { throwIfFailed } from "./protocol/requests.ts";
 import { defineSubcommands, defineTool, printLines } from "./tool.ts";
 
 const commonFlags = {

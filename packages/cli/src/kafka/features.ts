@@ -2,7 +2,7 @@ import { apis } from "@sordini/wire";
 import { connectionFlags, controllerFlag } from "./connection.ts";
 import { integer } from "./flags.ts";
 import { type AdminNode, withAdminNode } from "./protocol/admin-node.ts";
-import { throwIfFailed } from "./protocol/broker-connection.ts";
+import { throwIfFailed } from "./protocol/requests.ts";
 import { defineSubcommands, defineTool, printLines } from "./tool.ts";
 
 const describe = defineTool({

@@ -3,7 +3,7 @@ import { apis, type Message, zeroUuid } from "@sordini/wire";
 import { connectionFlags, controllerFlag } from "./connection.ts";
 import { toggle, UsageError } from "./flags.ts";
 import { type AdminNode, withAdminNode } from "./protocol/admin-node.ts";
-import { throwIfFailed } from "./protocol/broker-connection.ts";
+import { throwIfFailed } from "./protocol/requests.ts";
 import { defineSubcommands, defineTool, printLines } from "./tool.ts";
 
 type Response = Message<typeof apis.describeQuorum.response>;

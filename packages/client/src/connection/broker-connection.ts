@@ -23,6 +23,11 @@ export interface BrokerConnectionOptions {
   readonly sasl?: SaslOptions | undefined;
   /** If true, a client without `sasl` first asks whether the listener requires a login. */
   readonly suspectsLogin?: boolean;
+  /**
+   * If true, the connection neither negotiates nor obeys throttling, and has no private fields.
+   * Each request has its `maxVersion`, or else the newest version.
+   */
+  readonly isExact?: boolean;
   /** Converts the reason why no connection came about. The result must keep it as its `cause`. */
   readonly explain?: (reason: ConnectError) => SordiniError;
   /** Called once the versions are known and the client has logged in. */
@@ -148,7 +153,17 @@ export class BrokerConnection {
     this.#start({ api, body, timeoutMs: secureStepMsMax }, "setup");
 
   async #setUp(): Promise<void> {
-    const { sasl, suspectsLogin, onReady } = this.#options;
+    const { sasl, suspectsLogin, isExact, onReady } = this.#options;
+    if (!isExact) await this.#negotiate();
+    if (sasl !== undefined) await this.#logIn(sasl);
+    else if (suspectsLogin) await checkLoginNotRequired(this.#exchange);
+    if (this.isClosed) return;
+    this.#state = "ready";
+    if (this.#capabilities !== null) onReady?.(this.#capabilities);
+    this.#flush();
+  }
+
+  async #negotiate(): Promise<void> {
     const software = {
       clientSoftwareName: sdkSoftwareName,
       clientSoftwareVersion: sdkSoftwareVersion,
@@ -162,12 +177,6 @@ export class BrokerConnection {
       );
     }
     this.#capabilities = new Capabilities(announced);
-    if (sasl !== undefined) await this.#logIn(sasl);
-    else if (suspectsLogin) await checkLoginNotRequired(this.#exchange);
-    if (this.isClosed) return;
-    this.#state = "ready";
-    onReady?.(this.#capabilities);
-    this.#flush();
   }
 
   /** Requests continue under the old login, if any, while the application gets its secret. */
@@ -223,9 +232,7 @@ export class BrokerConnection {
   #write(pending: Pending): void {
     const { request } = pending;
     const { api, body, minVersion } = request;
-    const apiVersion = this.#capabilities
-      ? this.#capabilities.versionOf(api, request)
-      : negotiationVersion;
+    const apiVersion = this.#versionOf(request);
     if (apiVersion === null) {
       const needed = minVersion === undefined ? api.name : `${api.name} v${minVersion}`;
       const message = `${this.#target} does not support ${needed}. It may be older, or not a broker.`;
@@ -249,7 +256,14 @@ export class BrokerConnection {
     this.#failOnError(() => this.#socket?.write(parts, onWritten));
   }
 
+  #versionOf(request: Request<Api>): number | null {
+    if (this.#options.isExact) return request.maxVersion ?? request.api.versions[1];
+    if (this.#capabilities === null) return negotiationVersion;
+    return this.#capabilities.versionOf(request.api, request);
+  }
+
   #schemaOf(api: Api): Api {
+    if (this.#options.isExact) return api;
     return this.#capabilities?.isSordini === false ? api : api.withPrivateFields();
   }
 
@@ -263,7 +277,7 @@ export class BrokerConnection {
     if (correlationId !== expectedId) throw new Error("it sent a response to another request");
     this.#sent.delete(correlationId);
     const { throttleTimeMs = 0 } = response as { readonly throttleTimeMs?: number };
-    if (throttleTimeMs > 0) {
+    if (throttleTimeMs > 0 && !this.#options.isExact) {
       this.#throttledUntilMs = this.#options.runtime.clock.monotonicMs() + throttleTimeMs;
     } else if (this.#capabilities?.isSordini) this.#throttledUntilMs = -Infinity;
     this.#settle(pending).resolve(response as never);

@@ -130,7 +130,7 @@ test("a group is described, and its offsets are reset and deleted", async () => 
   ]);
   {
     await using consumer = client.consumer({ group });
-    await consumer.records(topic)[Symbol.asyncIterator]().next();
+    await consumer.subscribe(topic)[Symbol.asyncIterator]().next();
     const [described] = await admin.describeGroups([group]);
     expect(described).toMatchObject({
       state: "Stable",
@@ -159,9 +159,7 @@ test("an open transaction is listed and aborted", async () => {
   expect(described.partitions).toEqual([{ topic, partition: 0 }]);
   expect(await admin.listTransactions({ states: ["Ongoing"] })).toContainEqual(described);
   expect(await admin.abortTransaction(topic)).toEqual({ wasOpen: true });
-  expect(await codeOf(transaction.commit())).toBe(
-    isKafka ? "PRODUCER_FENCED" : "TRANSACTION_ABORTED",
-  );
+  expect(await codeOf(transaction.commit())).toBe("TRANSACTION_ABORTED");
   expect(await admin.abortTransaction(topic)).toEqual({ wasOpen: false });
   expect(await codeOf(admin.abortTransaction("unknown"))).toBe("TRANSACTIONAL_ID_NOT_FOUND");
 });

@@ -3,11 +3,11 @@
 
 import { errorName } from "@sordini/base";
 import { Client } from "@sordini/client";
-import { KafkaConnection } from "@sordini/compat/kafka-connection";
 import { BatchBuilder } from "@sordini/records";
 import { systemCrc32c as crc32c } from "@sordini/server";
 import type { ClusterUser } from "@sordini/testing";
 import { apis } from "@sordini/wire";
+import { ExactConnection } from "@sordini/client/internal";
 
 export interface LoadOptions {
   readonly user: ClusterUser;
@@ -38,7 +38,7 @@ async function overKafkaProtocol({ user, topics, signal }: LoadOptions): Promise
   const records = builder.build({ crc32c });
   let produced = 0;
   const runConnection = async (): Promise<void> => {
-    using connection = new KafkaConnection({ host, port: Number(port), tls });
+    using connection = new ExactConnection({ host, port: Number(port), tls });
     while (!signal.aborted) {
       await produceAndFetch(connection, topics[produced++ % topics.length] as string, records);
     }
@@ -48,7 +48,7 @@ async function overKafkaProtocol({ user, topics, signal }: LoadOptions): Promise
 }
 
 async function produceAndFetch(
-  connection: KafkaConnection,
+  connection: ExactConnection,
   topic: string,
   records: Uint8Array,
 ): Promise<void> {

@@ -2,9 +2,9 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { errorName } from "@sordini/base";
 import { apis, type RequestOf } from "@sordini/wire";
+import { ExactConnection } from "@sordini/client/internal";
 import { withCluster } from "../bench-cluster.ts";
 import { type BenchGroup, openGroups } from "../bench-groups.ts";
-import { KafkaConnection } from "@sordini/compat/kafka-connection";
 import { Latency } from "../latency.ts";
 import { coresOf, rssMbOf, sum } from "../processes.ts";
 import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
@@ -76,7 +76,7 @@ type Heartbeat = RequestOf<typeof apis.consumerGroupHeartbeat>;
 class Member {
   readonly #group: BenchGroup;
   readonly #memberId = randomUUID();
-  #connection: KafkaConnection | undefined;
+  #connection: ExactConnection | undefined;
   #epoch = 0;
   #assignment: NonNullable<Heartbeat["topicPartitions"]> = [];
 
@@ -100,7 +100,7 @@ class Member {
   /** Sends one request and returns whether the response had an assignment. */
   async #send(changes: Partial<Heartbeat>): Promise<boolean> {
     const { groupId, coordinator } = this.#group;
-    this.#connection ??= new KafkaConnection(coordinator);
+    this.#connection ??= new ExactConnection(coordinator);
     const request = { groupId, memberId: this.#memberId, memberEpoch: this.#epoch, ...changes };
     const response = await this.#connection.request(apis.consumerGroupHeartbeat, 1, request);
     if (response.errorCode !== 0) throw new Error(`${groupId}: ${errorName(response.errorCode)}`);

@@ -1,3 +1,4 @@
+import { type ExactConnectionOptions as Address, ExactConnection } from "@sordini/client/internal";
 import { globSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -9,7 +10,6 @@ import {
   findCoordinator,
   openGroups,
 } from "../bench-groups.ts";
-import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { Latency, median } from "../latency.ts";
 import { coresOf } from "../processes.ts";
 import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
@@ -60,10 +60,10 @@ async function failOver({ client, cluster }: BenchCluster, group: BenchGroup): P
   await until("every replica is in sync", async () => (await describe())?.isr.length === 3);
   const node = cluster.node((await describe())?.leader ?? -1);
   const { brokers } = await admin.describeCluster();
-  using seed = new KafkaConnection(brokers.find(({ nodeId }) => nodeId !== node.nodeId) as Address);
+  using seed = new ExactConnection(brokers.find(({ nodeId }) => nodeId !== node.nodeId) as Address);
   const killedMs = performance.now();
   await node.kill();
-  using connection = new KafkaConnection(await findCoordinator(seed, group.groupId, node.nodeId));
+  using connection = new ExactConnection(await findCoordinator(seed, group.groupId, node.nodeId));
   const { length } = await fetchOffsets({ ...group, connection });
   const tookMs = performance.now() - killedMs;
   if (length !== partitions) throw new Error(`Only ${length} of ${partitions} offsets survived`);

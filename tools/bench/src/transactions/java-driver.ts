@@ -1,7 +1,7 @@
+import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import type { Address } from "@sordini/compat/kafka-connection";
 import { floodBatchBytes } from "../flood.ts";
 import {
   bufferBytes,

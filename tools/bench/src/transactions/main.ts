@@ -3,8 +3,8 @@
 
 import { type ApacheKafka, startApacheKafka } from "@sordini/compat/apache-kafka";
 import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
-import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { apis } from "@sordini/wire";
+import { type ExactConnectionOptions as Address, ExactConnection } from "@sordini/client/internal";
 import { withCluster } from "../bench-cluster.ts";
 import { calibrate, describeCalibration } from "../calibration.ts";
 import { chooseByName, parseFlags, scaleOf, UsageError } from "../options.ts";
@@ -132,7 +132,7 @@ function withContenders(
 
 /** The Java client silently uses version 1 of the protocol unless the cluster enables version 2. */
 async function requireVersion2(address: Address): Promise<void> {
-  using connection = new KafkaConnection(address);
+  using connection = new ExactConnection(address);
   const request = { clientSoftwareName: "bench", clientSoftwareVersion: "1" };
   const { finalizedFeatures } = await connection.request(apis.apiVersions, 3, request);
   const level = finalizedFeatures.find(({ name }) => name === "transaction.version");

@@ -6,9 +6,9 @@ import { EventEmitter, once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { ApacheKafka } from "@sordini/compat/apache-kafka";
-import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import type { ClusterOptions } from "@sordini/testing";
 import { apis } from "@sordini/wire";
+import { type ExactConnectionOptions as Address, ExactConnection } from "@sordini/client/internal";
 import { withCluster } from "../bench-cluster.ts";
 import { type Coordinator, isSuccess } from "../bench-groups.ts";
 import { rssMbOf } from "../processes.ts";
@@ -96,14 +96,14 @@ async function measure(subject: Subject, scale: number): Promise<readonly Detail
 /** Kills the coordinator, and waits until its successor gives a known id its next epoch. */
 async function failOver(subject: Subject, coordinator: Coordinator): Promise<readonly Detail[]> {
   const transactionalId = idOf("id", 0);
-  using connection = new KafkaConnection(coordinator);
+  using connection = new ExactConnection(coordinator);
   const producerId = await initProducer(connection, transactionalId);
   const { brokers } = await connection.request(apis.metadata, 12, { topics: [] });
   const survivor = brokers.find(({ nodeId }) => nodeId !== coordinator.nodeId) as Address;
   subject.takeStallMs();
   const killedMs = performance.now();
   await subject.kill(coordinator.nodeId);
-  using successor = new KafkaConnection(await findCoordinator(survivor, coordinator.nodeId));
+  using successor = new ExactConnection(await findCoordinator(survivor, coordinator.nodeId));
   const electedMs = performance.now();
   const loadedId = await initProducer(successor, transactionalId);
   const servedMs = performance.now();
@@ -121,7 +121,7 @@ async function createIds(
 ): Promise<void> {
   let next = 0;
   const work = async (): Promise<void> => {
-    using connection = new KafkaConnection(coordinator);
+    using connection = new ExactConnection(coordinator);
     while (next < count) await initProducer(connection, idOf(prefix, next++));
   };
   await Promise.all(Array.from({ length: Math.min(count, connectionCount) }, work));
@@ -133,7 +133,7 @@ function idOf(prefix: string, index: number): string {
 }
 
 /** Returns the producer id of a transactional id. Retries while the coordinator is loading. */
-async function initProducer(connection: KafkaConnection, transactionalId: string): Promise<number> {
+async function initProducer(connection: ExactConnection, transactionalId: string): Promise<number> {
   let producerId = -1;
   await until(`${transactionalId} has a producer id`, async () => {
     const request = { transactionalId, transactionTimeoutMs: 60_000 };
@@ -146,7 +146,7 @@ async function initProducer(connection: KafkaConnection, transactionalId: string
 
 /** Waits until the ids have a coordinator other than the node `deadId`, and returns it. */
 async function findCoordinator(seed: Address, deadId = -1): Promise<Coordinator> {
-  using connection = new KafkaConnection(seed);
+  using connection = new ExactConnection(seed);
   let found = { nodeId: -1, host: "", port: 0, errorCode: 0 };
   await until("the transactional ids have a coordinator", async () => {
     found = await connection.request(apis.findCoordinator, 3, { key: "any", keyType: 1 });

@@ -1,7 +1,7 @@
+import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
 // Measures commit latency and throughput. The contenders take turns, so that a change in the
 // machine's speed affects them all.
 
-import type { Address } from "@sordini/compat/kafka-connection";
 import { Latency, median } from "../latency.ts";
 import type { Detail } from "../row.ts";
 import { createTemporaryTopic } from "../temporary-topic.ts";

@@ -2,8 +2,8 @@
 
 import { startApacheKafka } from "@sordini/compat/apache-kafka";
 import { kafkaClassPath } from "@sordini/compat/java";
-import type { Address } from "@sordini/compat/kafka-connection";
 import { type Cluster, createCluster, type TlsContents } from "@sordini/testing";
+import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
 import { nodeExitError } from "../bench-cluster.ts";
 import { kafkaSecuredLike } from "./tls.ts";
 import type { System } from "./workloads.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { KafkaConnection } from "@sordini/compat/kafka-connection";
 import { apis } from "@sordini/wire";
+import { ExactConnection } from "@sordini/client/internal";
 import { rssMbOf } from "../processes.ts";
 import { createTemporaryTopic } from "../temporary-topic.ts";
 import type { MeasuredCluster, MeasuredNode } from "./clusters.ts";
@@ -82,7 +82,7 @@ async function createTopics(cluster: MeasuredCluster, total: number): Promise<re
 
 /** Kafka's Metadata response names a random broker as the controller, so this asks the quorum. */
 async function activeControllerOf({ address }: MeasuredNode): Promise<number> {
-  using connection = new KafkaConnection(address);
+  using connection = new ExactConnection(address);
   const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
   const response = await connection.request(apis.describeQuorum, 1, { topics });
   const leaderId = response.topics[0]?.partitions[0]?.leaderId ?? -1;

@@ -2,10 +2,10 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { errorName, isRetriable } from "@sordini/base";
-import { KafkaConnection } from "@sordini/compat/kafka-connection";
 import { BatchBuilder } from "@sordini/records";
 import { systemCrc32c as crc32c } from "@sordini/server";
 import { apis, zeroUuid } from "@sordini/wire";
+import { ExactConnection } from "@sordini/client/internal";
 import { until } from "../until.ts";
 import type { MeasuredCluster, MeasuredNode } from "./clusters.ts";
 
@@ -37,7 +37,7 @@ export async function untilPartitions(
   description: string,
   condition: Condition,
 ): Promise<void> {
-  using connection = new KafkaConnection(node.address);
+  using connection = new ExactConnection(node.address);
   for (const topic of topics) {
     await poll(description, async () => {
       const partitions = await describe(connection, topic);
@@ -53,7 +53,7 @@ export async function untilPartitions(
 export async function untilWritable({ nodes }: MeasuredCluster, topic: Topic): Promise<void> {
   const pending = new Set(Array.from({ length: topic.partitions }, (_, index) => index));
   const writeOnNode = async ({ nodeId, address }: MeasuredNode): Promise<void> => {
-    using connection = new KafkaConnection(address);
+    using connection = new ExactConnection(address);
     await poll(`all partitions of ${topic.name} accept records`, async () => {
       const partitions = await describe(connection, topic);
       if (partitions.length < topic.partitions) return false;
@@ -81,7 +81,7 @@ async function poll(description: string, condition: () => Promise<boolean>): Pro
 
 /** Returns the topic's partitions, or an empty list if the node does not know the topic yet. */
 async function describe(
-  connection: KafkaConnection,
+  connection: ExactConnection,
   { name }: Topic,
 ): Promise<readonly PartitionState[]> {
   const topics = [{ name, topicId: zeroUuid }];
@@ -92,7 +92,7 @@ async function describe(
 
 /** Sends a record to each partition, and returns the indexes of those that acknowledged it. */
 async function writeTo(
-  connection: KafkaConnection,
+  connection: ExactConnection,
   { name }: Topic,
   partitions: readonly PartitionState[],
 ): Promise<readonly number[]> {

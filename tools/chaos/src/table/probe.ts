@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { crc32c, errorName } from "@sordini/base";
-import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { BatchBuilder, iterateBatches } from "@sordini/records";
 import { apis, zeroUuid } from "@sordini/wire";
+import { type ExactConnectionOptions as Address, ExactConnection } from "@sordini/client/internal";
 
 const topic = "faults";
 const timeoutMs = 30_000;
@@ -20,7 +20,7 @@ export class Probe implements Disposable {
   /** The state with the highest leader epoch that any broker has reported. */
   partition = { leaderId: -1, leaderEpoch: -1, isrNodes: [] as readonly number[] };
   readonly #addresses: ReadonlyMap<number, Address>;
-  readonly #connections = new Map<string, KafkaConnection>();
+  readonly #connections = new Map<string, ExactConnection>();
   #isClosed = false;
 
   constructor(addresses: ReadonlyMap<number, Address>) {
@@ -124,13 +124,13 @@ export class Probe implements Disposable {
     }
   }
 
-  #to(nodeId: number, purpose: "admin" | "metadata" | "produce"): KafkaConnection {
+  #to(nodeId: number, purpose: "admin" | "metadata" | "produce"): ExactConnection {
     const key = `${purpose} ${nodeId}`;
     const known = this.#connections.get(key);
     if (known?.isClosed === false) return known;
     const address = this.#addresses.get(nodeId);
     if (address === undefined) throw new Error("The partition has no leader");
-    const connection = new KafkaConnection(address);
+    const connection = new ExactConnection(address);
     this.#connections.set(key, connection);
     return connection;
   }

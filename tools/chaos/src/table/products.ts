@@ -1,7 +1,7 @@
 import { startApacheKafka } from "@sordini/compat/apache-kafka";
 import { kafkaClassPath } from "@sordini/compat/java";
-import type { Address } from "@sordini/compat/kafka-connection";
 import { createCluster, freePorts } from "@sordini/testing";
+import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
 import type { Machine } from "../disks/machine.ts";
 import type { Network } from "../network/network.ts";
 

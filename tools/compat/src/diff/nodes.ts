@@ -1,7 +1,7 @@
 import { freePorts, startCluster } from "@sordini/testing";
+import type { ExactConnectionOptions as Address } from "@sordini/client/internal";
 import { type ApacheKafkaNode, startApacheKafka } from "../apache-kafka.ts";
 import { kafkaClassPath } from "../clients/java.ts";
-import type { Address } from "../kafka-connection.ts";
 
 /** The listeners of a node under test, which has the id 1. */
 export interface Listeners {

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Api, type Draft, decodeResponse, encodeRequest, type Message } from "@sordini/wire";
-import { KafkaConnection } from "../kafka-connection.ts";
+import type { Api, Draft, Message } from "@sordini/wire";
+import { ExactConnection } from "@sordini/client/internal";
+import { ConnectionError } from "@sordini/client";
 import { Names } from "./names.ts";
 import type { Listeners, Target, TargetOptions } from "./nodes.ts";
 import { type Json, Normalizer } from "./normalize.ts";
@@ -57,7 +58,7 @@ export class Session implements Disposable {
   readonly target: Target;
   /** The node that gets the requests that name no listener. */
   nodeId = 1;
-  readonly #connections = new Map<string, KafkaConnection>();
+  readonly #connections = new Map<string, ExactConnection>();
 
   constructor(target: Target) {
     this.target = target;
@@ -115,7 +116,7 @@ export class Session implements Disposable {
 
   /** Sends a request that has no response. */
   sendOneWay<A extends Api>(api: A, request: Request<A>): void {
-    this.#connection().write(encode(api, api.versions[1], request));
+    void this.#connection().sendOneWay(api, request).catch(nullIfClosed);
   }
 
   /** Returns whether the connection with this name is open. */
@@ -138,37 +139,41 @@ export class Session implements Disposable {
 
   async #exchange<A extends Api>(api: A, request: Request<A>, options: SendOptions) {
     const { version = api.versions[1] } = options;
-    const pending = this.#connection(options).exchange(encode(api, version, request));
-    const { promise, resolve, reject } = Promise.withResolvers<Uint8Array | null>();
-    const onTimeout = () => reject(new Error(`No response to ${api.name} v${version}`));
-    const timer = setTimeout(onTimeout, waitMsMax);
-    pending.then(resolve, () => resolve(null));
-    const frame = await promise.finally(() => clearTimeout(timer));
-    if (frame === null) return null;
-    return decodeResponse(api, version, frame).response;
+    try {
+      return await this.#connection(options).request(withJavaMax(api), version, request);
+    } catch (error) {
+      return nullIfClosed(error);
+    }
   }
 
-  #connection(options: SendOptions = {}): KafkaConnection {
+  #connection(options: SendOptions = {}): ExactConnection {
     const { listener = this.nodeId === 1 ? "plaintext" : "secondNode" } = options;
     const { connection: name = listener === "secondNode" ? listener : "main" } = options;
     const open = this.#connections.get(name);
     if (open !== undefined && !open.isClosed) return open;
     const address = this.target[listener];
     if (address === undefined) throw new Error(`The node has no ${listener} listener`);
-    const connection = new KafkaConnection(address);
+    const connection = new ExactConnection({ ...address, clientId: "diff", timeoutMs: waitMsMax });
     this.#connections.set(name, connection);
     return connection;
   }
 }
 
-const placeholder = Buffer.from(int64Max.toString(16).padStart(16, "0"), "hex");
-const javaMax = Buffer.from("7fffffffffffffff", "hex");
+function nullIfClosed(error: unknown): null {
+  if (error instanceof ConnectionError) return null;
+  throw error;
+}
 
-function encode<A extends Api>(api: A, apiVersion: number, request: Request<A>): Uint8Array {
-  const header = { apiVersion, correlationId: 0, clientId: "diff" };
-  const frame = Buffer.concat(encodeRequest(api, header, request));
-  for (let at = frame.indexOf(placeholder); at >= 0; at = frame.indexOf(placeholder, at)) {
-    frame.set(javaMax, at);
-  }
-  return frame;
+/** Returns the API with a request encoder that replaces `int64Max`. */
+function withJavaMax<A extends Api>(api: A): A {
+  const codec: Api["codec"] = (version) => ({
+    ...api.codec(version),
+    encodeRequest(writer, request) {
+      const int64 = writer.int64.bind(writer);
+      writer.int64 = (value) =>
+        value === int64Max ? writer.int32(0x7fff_ffff).int32(-1) : int64(value);
+      api.codec(version).encodeRequest(writer, request);
+    },
+  });
+  return { ...api, codec };
 }

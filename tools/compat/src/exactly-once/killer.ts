@@ -3,8 +3,8 @@ import type { Client } from "@sordini/client";
 import type { Chance } from "@sordini/sim";
 import type { Cluster } from "@sordini/testing";
 import { apis } from "@sordini/wire";
+import { ExactConnection } from "@sordini/client/internal";
 import { until } from "../until.ts";
-import { KafkaConnection } from "../kafka-connection.ts";
 import type { Worker } from "./workers.ts";
 
 /** The targets of the kills, in the order in which they take turns. */
@@ -106,7 +106,7 @@ export class Killer {
     const { hostname: host, port } = new URL(
       `tcp://${this.#parts.cluster.bootstrap.split(",")[0]}`,
     );
-    using connection = new KafkaConnection({ host, port: Number(port) });
+    using connection = new ExactConnection({ host, port: Number(port) });
     const request = { key, keyType: keyTypes[type], coordinatorKeys: [] };
     let nodeId = -1;
     await until(

@@ -12,7 +12,7 @@ import { randomSalt, saltPassword } from "@sordini/security/sasl-client";
 import { apis } from "@sordini/wire";
 import { isSdkError } from "../../errors.ts";
 import { UsageError } from "../flags.ts";
-import { requestAnyBroker, throwIfFailed } from "../protocol/broker-connection.ts";
+import { requestAnyBroker, throwIfFailed } from "../protocol/requests.ts";
 import type { Changes } from "./changes.ts";
 import type { Cluster } from "./resources.ts";
 

@@ -4,7 +4,7 @@ import { inHashMapOrder, stringHash } from "@sordini/base";
 import type { Admin, ConfigEntry, ConfigResource } from "@sordini/client";
 import { apis } from "@sordini/wire";
 import type { ToolConnection } from "../connection.ts";
-import { requestAnyBroker } from "../protocol/broker-connection.ts";
+import { requestAnyBroker } from "../protocol/requests.ts";
 import type { Changes } from "./changes.ts";
 import { type Entity, type ResourceType, singular } from "./entities.ts";
 

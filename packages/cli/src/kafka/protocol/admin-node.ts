@@ -17,7 +17,7 @@ import {
 } from "../connection.ts";
 import { BrokerError } from "../errors.ts";
 import { UsageError } from "../flags.ts";
-import { BrokerConnection, requestAnyBroker, throwIfFailed } from "./broker-connection.ts";
+import { NodeConnection, requestAnyBroker, throwIfFailed } from "./requests.ts";
 
 export interface AdminNodeOptions extends ConnectionOptions {
   readonly "bootstrap-controller": string | undefined;
@@ -29,7 +29,7 @@ export interface AdminNodeOptions extends ConnectionOptions {
 export interface AdminNode {
   /** With `--bootstrap-controller`, its `brokers` are the controllers. */
   readonly cluster: Message<typeof apis.describeCluster.response>;
-  readonly connection: BrokerConnection;
+  readonly connection: NodeConnection;
 }
 
 const endpointTypes = { broker: 1, controller: 2 };
@@ -54,7 +54,7 @@ export async function withAdminNode<T>(
     const timeoutMs = Math.max(1, Math.min(attemptMs, Math.ceil(deadlineMs - performance.now())));
     try {
       const { cluster, endpoint } = await findNode({ ...settings, timeoutMs }, options);
-      using connection = await BrokerConnection.open(endpoint, { ...settings, timeoutMs });
+      using connection = new NodeConnection(endpoint, { ...settings, timeoutMs });
       // A health check must fail if the node that the others still name is down.
       await connection.request(apis.apiVersions, 0, {});
       return await action({ cluster, connection });
