@@ -1,7 +1,8 @@
 import { assert } from "@sordini/base";
 import { type Decode, structDecoder } from "./decoder.ts";
-import { type Encode, structEncoder } from "./encoder.ts";
+import { type Encode, encoding, structEncoder } from "./encoder.ts";
 import { type Draft, type Fields, type Message, withoutPrivateFields } from "./schema.ts";
+import { joined, MessageWriter } from "./message-writer.ts";
 
 /** The contents of a file in messages/: an API key and the schemas of its request and response. */
 export interface ApiDefinition<Request extends Fields = Fields, Response extends Fields = Fields> {
@@ -77,4 +78,29 @@ export function supportsVersion(
   version: number,
 ): boolean {
   return version >= first && version <= last;
+}
+
+/**
+ * Returns a function that encodes an entry of a response's `list` in advance, so that many responses
+ * can share the work. Its results are valid only in this API and version.
+ */
+export function withEncoding<A extends Api>(
+  of: A,
+  version: number,
+  list: keyof A["response"] & string,
+) {
+  const type = of.response[list]?.type;
+  assert(
+    type?.kind === "array" && type.entry.kind === "struct",
+    `${list} is not a list of structs`,
+  );
+  const encode = structEncoder(type.entry.fields, {
+    version,
+    isFlexible: of.codec(version).isFlexible,
+  });
+  return <Entry extends object>(entry: Entry): Entry => {
+    const writer = new MessageWriter();
+    encode(writer, entry);
+    return { ...entry, [encoding]: joined(writer) };
+  };
 }

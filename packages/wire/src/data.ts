@@ -2,7 +2,7 @@ import { assert, ByteReader, MalformedError } from "@sordini/base";
 import { type Decode, structDecoder } from "./decoder.ts";
 import { type Encode, structEncoder } from "./encoder.ts";
 import { MessageReader } from "./message-reader.ts";
-import { MessageWriter } from "./message-writer.ts";
+import { joined, MessageWriter } from "./message-writer.ts";
 import type { Draft, Fields, Message } from "./schema.ts";
 
 // Data that Kafka stores in records or embeds in messages uses the same schemas as requests.
@@ -77,14 +77,4 @@ function readableVersion(definition: DataDefinition, version: number): number {
   if (version > last && isExtensible === true) return last;
   const known = first === last ? `version ${first} is` : `versions ${first} to ${last} are`;
   throw new MalformedError(`${name} has version ${version}; only ${known} supported`);
-}
-
-function joined(writer: MessageWriter): Uint8Array {
-  const bytes = new Uint8Array(writer.size);
-  let position = 0;
-  for (const piece of writer.pieces()) {
-    bytes.set(piece, position);
-    position += piece.length;
-  }
-  return bytes;
 }

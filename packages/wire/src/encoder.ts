@@ -9,6 +9,9 @@ export type Encode = (writer: MessageWriter, value: unknown) => void;
 
 type Struct = Readonly<Record<string, unknown>>;
 
+/** The property of a struct whose bytes are written instead of its fields (`withEncoding`). */
+export const encoding = Symbol("encoding");
+
 /**
  * Compiles the encoder of a struct in one version. As in Kafka, fields that the version lacks are
  * silently omitted.
@@ -22,7 +25,9 @@ export function structEncoder(fields: Fields, format: Format): Encode {
   }));
   const encodeTagged = format.isFlexible ? taggedEncoder(tagged, format) : () => {};
   return (writer, value) => {
-    const struct = value as Struct;
+    const struct = value as Struct & { readonly [encoding]?: Uint8Array };
+    const encoded = struct[encoding];
+    if (encoded !== undefined) return writer.append(encoded);
     for (const field of encoders) {
       const given = struct[field.name];
       field.encode(writer, given === undefined ? field.default : given);

@@ -1,4 +1,4 @@
-export { type Api, type RequestOf, type ResponseOf, supportsVersion } from "./api.ts";
+export { type Api, type RequestOf, type ResponseOf, supportsVersion, withEncoding } from "./api.ts";
 export * from "./apis.ts";
 export * from "./frames.ts";
 export { layoutOf } from "./layout.ts";

@@ -43,3 +43,14 @@ export class MessageWriter extends ByteWriter {
     return pieces;
   }
 }
+
+/** Copies the pieces of a message into one array. */
+export function joined(writer: MessageWriter): Uint8Array {
+  const bytes = new Uint8Array(writer.size);
+  let position = 0;
+  for (const piece of writer.pieces()) {
+    bytes.set(piece, position);
+    position += piece.length;
+  }
+  return bytes;
+}

@@ -16,6 +16,7 @@ import { adminBroker, brokersOn, liveBrokersOn } from "../translate/brokers.ts";
 import { orClose, outcomeOf, resultAt } from "../translate/outcome.ts";
 import { toPartition } from "../translate/partitions.ts";
 import { type Context, handler } from "./handler.ts";
+import { type MetadataTopic, TopicEncodings } from "../translate/topic-encodings.ts";
 
 type Request = RequestOf<typeof apis.metadata>;
 type MetadataContext = Context<"describeTopics" | "autoCreateTopics">;
@@ -88,11 +89,17 @@ async function describeTopics(request: Request, context: MetadataContext) {
       : operationsOmitted,
   });
   const topics = selectorsOf(request, version);
-  const described = await broker.describeTopics({ topics }, context, (found, pause) => {
+  const isCacheable = context.login.isSdk && !request.includeTopicAuthorizedOperations;
+  const encodingCost = (found: readonly TopicState[]) =>
+    new TopicEncodings(version, liveBrokersOn(broker, caller.listener)).costOf(found);
+  const query = isCacheable ? { topics, encodingCost } : { topics };
+  const described = await broker.describeTopics(query, context, (found, pause) => {
     const live = liveBrokersOn(broker, caller.listener);
-    return mapInSlices(found, pause, (topic) =>
-      isFailure<TopicState>(topic) ? toMissingTopic(topic) : toTopic(topic, live),
-    );
+    const encodings = isCacheable ? new TopicEncodings(version, live) : null;
+    return mapInSlices(found, pause, (topic): MetadataTopic => {
+      if (isFailure<TopicState>(topic)) return toMissingTopic(topic);
+      return encodings?.entryOf(topic, () => toTopic(topic, live)) ?? toTopic(topic, live);
+    });
   });
   return orClose(described);
 }
