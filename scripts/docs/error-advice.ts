@@ -1,4 +1,5 @@
 import type { ErrorCode } from "@sordini/client";
+import { kafkaErrorAdvice } from "./kafka-error-advice.ts";
 
 type Advice = readonly [meaning: string, whatToDo: string];
 
@@ -11,6 +12,7 @@ const fixProblem = "Fix the problem that the message describes.";
 
 /** The meaning of each error code and what to do about it. A missing code is a type error. */
 export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> = {
+  ...kafkaErrorAdvice,
   UNKNOWN_SERVER_ERROR: [
     "The broker failed in a way that has no specific error code.",
     "Read the message and the broker's log.",

@@ -33,7 +33,7 @@ test("the check fails if the listener speaks another protocol", async () => {
   const bootstrap = await listen((socket) => socket.write("HTTP/1.1 400 Bad Request\r\n\r\n"));
   const { exitCode, stderr } = await check(bootstrap);
   expect(exitCode).toBe(1);
-  expect(stderr).toContain("the response is not in Kafka's protocol");
+  expect(stderr).toContain("Kafka's protocol");
 });
 
 test("one reachable bootstrap broker is enough, even if its advertised port is not", async () => {

@@ -126,7 +126,7 @@ export interface ConfigEntry {
   readonly source: string;
   /** A description of the setting. */
   readonly documentation: string;
-  /** "boolean", "int", "long", "double", "string", "list" or "password". */
+  /** "boolean", "int", "long", "double", "string", "list" or "password". Kafka has more. */
   readonly type: string;
   /** Whether changing the setting requires a server restart. */
   readonly readOnly: boolean;
@@ -240,6 +240,7 @@ export interface RecordDeletion extends TopicPartition {
   /**
    * The id that the topic must have. If it was deleted and created again, nothing is deleted, and
    * the error is `UNKNOWN_TOPIC_ID`. Default: the topic that has the name at the time of the call.
+   * Kafka cannot check the id, so there the client checks it just before it sends the request.
    */
   readonly topicId?: string;
 }
@@ -284,6 +285,9 @@ export interface LogDirDescription {
  * The items of a call succeed or fail individually. If any item fails, the call rejects with the
  * first error, whose `items` lists every result. The exceptions are calls whose results have their
  * own `error` field: those resolve.
+ *
+ * On Kafka, a change waits up to 5 s until every running broker has applied it. That needs Describe
+ * on the cluster; without it, the call waits for half a second instead.
  */
 export interface Admin
   extends AclAdmin,
@@ -431,6 +435,7 @@ export interface Admin
    * Aborts the id's open transaction, so that its producer can neither add to it nor commit it.
    * `wasOpen` is false if none was open, which includes the case that an earlier attempt aborted it
    * and its response was lost. Rejects with `TRANSACTIONAL_ID_NOT_FOUND` for an unknown id.
+   * On Kafka, this also fences the producer.
    */
   abortTransaction(transactionalId: string): Promise<{ readonly wasOpen: boolean }>;
 

@@ -39,6 +39,7 @@ export interface UserAdmin {
   /**
    * Creates a user or changes its password. The old password stops working for every mechanism,
    * but connections that used it stay open unless their mechanism is removed.
+   * On Kafka, the mechanisms change one after another instead of atomically.
    */
   setUser(user: NewUser): Promise<void>;
   /**

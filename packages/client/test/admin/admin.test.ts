@@ -202,10 +202,10 @@ describe("deleteRecords", () => {
 describe("the cluster", () => {
   test("unknown numbers are null", async () => {
     await using w = await setUp();
+    serveQuorum(w.cluster);
     const cluster = await w.admin.describeCluster();
     expect(cluster).toMatchObject({ clusterId: "fake", controllerId: null, metadataVersion: 1 });
     expect(cluster.brokers[0]).toMatchObject({ nodeId: 0, rack: null });
-    serveQuorum(w.cluster);
     const quorum = await w.admin.describeQuorum();
     expect(quorum).toMatchObject({ leaderId: 1, highWatermark: 42 });
     expect(quorum.voters).toMatchObject([{ nodeId: 1, lastContactMs: null }]);

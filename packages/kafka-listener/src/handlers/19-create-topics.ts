@@ -47,7 +47,8 @@ export const createTopics = handler({
         const result = toResult(each, configsByTopic.get(each.name) ?? [], defaults);
         const topic = { type: "topic", name: each.name } as const;
         if (isFailure(each) || broker.isAllowed(caller, "describeConfigs", topic)) return result;
-        return { ...result, ...hiddenConfigs };
+        // The SDK always reports the numbers of partitions and replicas.
+        return { ...result, ...(context.login.isSdk ? { configs: [] } : hiddenConfigs) };
       }),
     };
   },

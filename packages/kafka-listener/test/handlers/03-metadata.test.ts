@@ -28,7 +28,12 @@ test("many names are looked up in time slices, and only a few become topics", as
     },
   };
   const broker = createBrokerApi(core as never, {});
-  const context = { broker, version: 5, caller: { address: "a:1", listener: "OUTSIDE" } };
+  const context = {
+    broker,
+    login: {},
+    version: 5,
+    caller: { address: "a:1", listener: "OUTSIDE" },
+  };
   const header = { apiVersion: 5, correlationId: 1, clientId: null };
   const body = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: true };
   const frame = Buffer.concat(encodeRequest(apis.metadata, header, body)).subarray(4);

@@ -31,7 +31,9 @@ export class NodeConnection extends ExactConnection {
       if (error.code !== "NETWORK_EXCEPTION") throw error;
       const { cause } = error;
       if (!(cause instanceof ConnectError)) {
-        throw new UserError("the broker closed the connection; check security.protocol", {
+        // The caller names the address.
+        const reason = error.message.replace(/^\S+: /, "");
+        throw new UserError(`${reason}; check security.protocol`, {
           cause: error,
         });
       }
