@@ -49,6 +49,8 @@ export interface BrokerConfig {
 }
 
 export interface BrokerOptions extends PipelineOptions {
+  /** The highest metadata.version to register with. Only tests of upgrades override it. */
+  readonly supportedLevel?: number;
   readonly config: BrokerConfig;
   readonly directories: readonly OpenLogDirectory[];
   readonly peers: Peers;

@@ -161,7 +161,7 @@ export class Broker {
 
   #createSession(logs: ReplicaLogs, manager: PartitionManager): ControllerSession {
     const { config, peers, timers, rng, log, onReplaced, onSettings } = this.#options;
-    const { active, view, sync, groups, exchange, receivers, producerIds } = this.#components;
+    const { active, view, sync, coordinators, receivers, producerIds } = this.#components;
     let isNew = logs.brokerEpoch === 0 && [...logs.all()].length === 0;
     const { clusterId, nodeId, incarnationId, endpoints, rack, hostId } = config;
     return new ControllerSession({
@@ -174,7 +174,7 @@ export class Broker {
         hostId,
         replicaDefaults: replicaDefaultsOf(config.staticConfigs),
         directoryIds: logs.directoryIds,
-        supportedLevel: newestMetadataVersion,
+        supportedLevel: this.#options.supportedLevel ?? newestMetadataVersion,
         wasCleanShutdown: logs.wasCleanShutdown,
       },
       peers,
@@ -185,9 +185,7 @@ export class Broker {
           manager.apply(change);
           if (changesAcls) view.publishAclChange();
           this.#components.credentials.onMetadata(change.image);
-          groups.onMetadata(change);
-          exchange.onMetadata();
-          this.#components.schemas.onMetadata();
+          for (const coordinator of coordinators) coordinator.onMetadata(change);
           this.#components.quotas.onMetadata();
           this.#options.meter?.onMetadata(change.delta, { isReplay: !view.isCaughtUp });
           const { configs } = change.delta;
@@ -273,7 +271,7 @@ export class Broker {
     this.#manager?.stop();
     this.#components.receivers.stop();
     this.#components.isr.stop();
-    this.#components.exchange.stop();
+    for (const coordinator of this.#components.coordinators) coordinator.stop?.();
     const reason = failure("NOT_LEADER_OR_FOLLOWER", "This broker is shutting down");
     this.#components.senders.closeAll(reason);
     for (const partition of this.#components.partitions) partition.goOffline(reason);
@@ -361,7 +359,7 @@ export class Broker {
   #createHosts(): ReplicaHosts {
     const { clock, timers, crc32c, log } = this.#options;
     const replays = new Budget<null>({ total: diskReadsMax });
-    const { isr, receivers, senders, groups, transactions, wheel, produceBudget, producerBudget } =
+    const { isr, receivers, senders, coordinators, wheel, produceBudget, producerBudget } =
       this.#components;
     return {
       partition: {
@@ -369,7 +367,6 @@ export class Broker {
           clock,
           timers,
           replays,
-          view: this.#components.view,
           budget: producerBudget,
         },
         onIdle: (partition) => this.#manager?.onPartitionIdle(partition),
@@ -387,9 +384,7 @@ export class Broker {
         onEpochStarted: (leader) => {
           isr.watch(leader);
           senders.onLeadershipStarted(leader);
-          groups.onLeader(leader);
-          transactions.onLeader(leader);
-          this.#components.schemas.onLeader(leader);
+          for (const coordinator of coordinators) coordinator.onLeader(leader);
         },
         isCutOffFrom: ({ nodeId, attached }) =>
           this.#session?.isEstablished !== true &&

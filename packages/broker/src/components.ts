@@ -9,6 +9,7 @@ import { ControllerClient } from "./controller/controller-client.ts";
 import { CredentialStore } from "./controller/credential-store.ts";
 import { EventCollector } from "./controller/event-collector.ts";
 import { MetadataSync } from "./controller/metadata-sync.ts";
+import type { CoordinatorLifecycle } from "./coordinator/lifecycle.ts";
 import { BacklogReader } from "./fetch/backlogs.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
@@ -55,7 +56,8 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
   const shared = createShared(options, state);
   const paths = createRequestPaths(options, shared, state);
   shared.view.onAclsChanged(() => paths.fetch.recheckPermissions());
-  return { ...shared, ...paths, ...createReplication(options, shared, state) };
+  const coordinators: CoordinatorLifecycle[] = [paths.groups, paths.exchange, paths.schemas];
+  return { ...shared, ...paths, coordinators, ...createReplication(options, shared, state) };
 }
 
 function createShared(options: BrokerOptions, { hasSession }: StartedState) {

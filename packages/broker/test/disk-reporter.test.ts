@@ -1,4 +1,4 @@
-import { type DiskReport, emptyImage, type Image, newestMetadataVersion } from "@sordini/metadata";
+import { type DiskReport, emptyImage, type Image } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { DiskReporter } from "../src/maintenance/disk-reporter.ts";
 import { VirtualTime } from "./virtual-time.ts";
@@ -15,7 +15,6 @@ async function reporterAmong(brokerCount: number) {
   const space = { totalBytes: 1e9, usableBytes: 1e8 };
   const image = {
     ...emptyImage,
-    features: emptyImage.features.set("metadata.version", newestMetadataVersion),
     brokers: { size: brokerCount },
   } as Image;
   const ignore = () => undefined;

@@ -404,7 +404,6 @@ test("a member that expires while its assignment commits does not receive it", a
 test("a group's own session timeout and heartbeat interval apply to it alone", async () => {
   const cluster = await TestCluster.start([1]);
   await configure(cluster, "offsets.topic.replication.factor", 1);
-  cluster.controller.run({ kind: "finalizeMetadataVersion", level: 2 });
   const resource = { type: "group", name: "patient" } as const;
   const changes = [
     { resource, key: "consumer.session.timeout.ms", value: "60000" },

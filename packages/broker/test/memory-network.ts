@@ -106,7 +106,7 @@ export class MemoryNetwork {
       readEvents: async ({ nodeId }, query) =>
         this.brokers.get(nodeId)?.events.read(query) ??
         failure("BROKER_NOT_AVAILABLE", "connection refused"),
-      reportLogs: () => Promise.resolve(null),
+      reportLogs: async (_, report) => this.controller.reportLogs(report),
       ping: () => Promise.resolve(true),
       canConnect: () => Promise.resolve(true),
       reportDiskUsage: () => Promise.resolve(null),

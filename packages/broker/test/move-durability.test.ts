@@ -43,10 +43,7 @@ describe("a quorum recovery that forgets a move", () => {
     for (const id of [3, 2, 1]) await cluster.startBroker(id);
     await cluster.time.advance(500);
     expect([2, 3].map((id) => mover.logOn(id, ref)?.logEnd)).toEqual([1, 1]);
-    expect(await cluster.at(1).produce(ref, ["b"])).toMatchObject({
-      error: "KAFKA_STORAGE_ERROR",
-      message: expect.stringContaining("elect-leaders --unclean"),
-    });
+    expect(cluster.state(ref).leader).not.toBe(1);
 
     cluster.kill(1);
     controller.fence(1);

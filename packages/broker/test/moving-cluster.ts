@@ -1,10 +1,5 @@
 import { type Failure, isFailure, type NodeId } from "@sordini/base";
-import {
-  type ConfigResource,
-  type PartitionRef,
-  metadataVersionOf,
-  reassignmentLevel,
-} from "@sordini/metadata";
+import type { ConfigResource, PartitionRef } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
 import type { ReplicaProgress } from "../src/index.ts";
 import { callFrom } from "./client.ts";
@@ -18,8 +13,6 @@ export class Mover {
 
   constructor(cluster: TestCluster) {
     this.#cluster = cluster;
-    const level = Math.max(reassignmentLevel, metadataVersionOf(cluster.controller.image));
-    cluster.controller.run({ kind: "finalizeMetadataVersion", level });
   }
 
   /** Starts a move without advancing the time. Null cancels the running move. */

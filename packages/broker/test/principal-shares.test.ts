@@ -1,5 +1,4 @@
 import { anonymousPrincipal, crc32c, isFailure, type NodeId } from "@sordini/base";
-import { transactionsLevel } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
 import { expect, test } from "vitest";
 import type { Call } from "../src/admission/caller.ts";
@@ -19,7 +18,6 @@ const settings = {
 
 async function start() {
   const cluster = await RegistryCluster.withTopic();
-  cluster.controller.run({ kind: "finalizeMetadataVersion", level: transactionsLevel });
   const resource = { type: "cluster", name: "" } as const;
   const changes = Object.entries(settings).map(([key, n]) => ({ resource, key, value: `${n}` }));
   const { results } = cluster.controller.run({

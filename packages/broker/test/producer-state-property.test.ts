@@ -1,5 +1,4 @@
 import { Budget, crc32c, isFailure, Prng, randomBelow, type Timers } from "@sordini/base";
-import { newestMetadataVersion } from "@sordini/metadata";
 import { BatchBuilder, type BatchHeader, iterateBatches, stampBatch } from "@sordini/records";
 import type { ProducerCheckResult } from "@sordini/replication";
 import {
@@ -91,7 +90,6 @@ class LogUnderTest {
     this.#producers = new ProducerStateManager(this.#log as PartitionLog, this, {
       clock: this.#time,
       timers: { soon, after: never },
-      view: { metadataVersion: newestMetadataVersion },
       budget: { update: () => undefined },
       replays: new Budget<null>({ total: 1 }),
     });

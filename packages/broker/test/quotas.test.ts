@@ -1,13 +1,5 @@
 import { Prng, isFailure } from "@sordini/base";
-import {
-  emptyImage,
-  metadataVersionRecord,
-  plan,
-  type QuotaEntity,
-  partsOfEntity,
-  replay,
-  securityLevel,
-} from "@sordini/metadata";
+import { emptyImage, plan, type QuotaEntity, partsOfEntity } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import type { Caller } from "../src/admission/caller.ts";
 import { BucketTable, limitOf } from "../src/quotas/bucket-table.ts";
@@ -70,7 +62,7 @@ class TestQuotas {
   readonly time = new VirtualTime();
   connectionRate = 2 ** 31 - 1;
   readonly #view = {
-    image: replay(emptyImage, metadataVersionRecord(securityLevel)),
+    image: emptyImage,
     setting: () => this.connectionRate as never,
   };
   readonly quotas = new ClientQuotas({ view: this.#view, clock: this.time, timers: this.time });

@@ -7,11 +7,15 @@ import {
   emptyImage,
   encodeRecords,
   type Image,
+  isLive,
+  type LeaderlessPartition,
+  type LogReport,
   type MetadataRecord,
   partitionOf,
   plan,
   type Registration,
   type ReplyTo,
+  type ReportedLog,
   type SessionHeartbeat,
 } from "@sordini/metadata";
 import type { SessionEvents } from "../src/ports.ts";
@@ -21,6 +25,15 @@ interface Session {
   readonly registration: Registration;
   readonly events: SessionEvents;
   next: number;
+}
+
+interface Election {
+  readonly partition: LeaderlessPartition;
+  readonly logs: Map<NodeId, ReportedLog>;
+}
+
+function keyOf({ topicId, partition, leaderEpoch }: LeaderlessPartition): string {
+  return `${topicId} ${partition} ${leaderEpoch}`;
 }
 
 /**
@@ -44,6 +57,7 @@ export class ScriptedController {
   readonly #lagging = new Set<NodeId>();
   readonly #sessions = new Map<NodeId, Session>();
   readonly #rng = new Prng(7);
+  readonly #elections = new Map<string, Election>();
 
   /** Runs a command for the test, and throws if it fails. */
   run<C extends Command>(command: C): ReplyTo<C> {
@@ -57,6 +71,7 @@ export class ScriptedController {
     const planned = plan(this.image, command, {
       rng: this.#rng,
       staticConfigs: new Map(),
+      reportedLogs: (partition) => this.#elections.get(keyOf(partition))?.logs,
     });
     if (isFailure(planned)) return planned;
     if (planned.records.length > 0) this.commit(planned.records);
@@ -69,6 +84,28 @@ export class ScriptedController {
     this.entries.push({ offset, epoch: 1, records: encodeRecords(records) });
     if (this.alterPartitions === "contradict") return;
     for (const session of this.#sessions.values()) this.#pump(session);
+  }
+
+  reportLogs({ brokerId, brokerEpoch, partitions }: LogReport): null {
+    for (const { log, ...partition } of partitions) {
+      const election: Election = this.#elections.get(keyOf(partition)) ?? {
+        partition,
+        logs: new Map(),
+      };
+      election.logs.set(brokerId, { brokerEpoch, log: log && { ...log, brokerId } });
+      this.#elections.set(keyOf(partition), election);
+    }
+    this.#electByLogs();
+    return null;
+  }
+
+  /** Unlike the real controller, this one does not wait for brokers that are down. */
+  #electByLogs(): void {
+    for (const { partition, logs } of this.#elections.values()) {
+      const { replicas = [] } = partitionOf(this.image, partition) ?? {};
+      if (replicas.some((id) => isLive(this.image.brokers.get(id)) && !logs.has(id))) continue;
+      this.run({ kind: "electByLogs", partitions: [partition] });
+    }
   }
 
   /** Handles a broker's new session. */
@@ -117,6 +154,7 @@ export class ScriptedController {
     } else if (fenced && heartbeat.wantsUnfenced) {
       this.run({ kind: "unfenceBroker", brokerId, brokerEpoch });
     }
+    this.#electByLogs();
     events.onHeartbeatReply({
       fenced: this.image.brokers.get(brokerId)?.fenced ?? true,
       mayShutDown: heartbeat.wantsShutdown && leadershipsLeft === 0,

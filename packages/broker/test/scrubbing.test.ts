@@ -1,5 +1,4 @@
 import type { NodeId } from "@sordini/base";
-import { faultToleranceLevel } from "@sordini/metadata";
 import { FileError } from "@sordini/storage";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
@@ -20,10 +19,6 @@ function flip(cluster: TestCluster, id: NodeId, position: number): void {
 
 function countsOn(cluster: TestCluster, id: NodeId) {
   return cluster.broker(id).statistics.scrubCounts;
-}
-
-function finalize({ controller }: TestCluster): void {
-  controller.run({ kind: "finalizeMetadataVersion", level: faultToleranceLevel });
 }
 
 async function start(replicas: readonly NodeId[]) {
@@ -200,7 +195,6 @@ test.each([
   [[1, 2], "abcde"],
 ])("a salvaged log is used only as a last resort, with replicas %j", async (replicas, expected) => {
   const { cluster, ref, mover, corrupt } = await start(replicas);
-  finalize(cluster);
   await cluster.shutdown(1, 100);
   corrupt(1, 2);
   await cluster.change(1, ref, (_, directory) => directory.repair(ref));
@@ -300,7 +294,6 @@ async function startCorrupt() {
 
 test("a move keeps the records that a salvage has dropped from the leader (I80)", async () => {
   const { cluster, ref, mover, salvage, elect, pathsOn } = await startCorrupt();
-  finalize(cluster);
   await salvage();
   await elect();
   await mover.move(ref, [1, 3]);
@@ -311,7 +304,6 @@ test("a move keeps the records that a salvage has dropped from the leader (I80)"
 
 test("a removed follower of a salvaged leader keeps the dropped records (I80)", async () => {
   const { cluster, ref, mover, salvage, elect, pathsOn } = await startCorrupt();
-  finalize(cluster);
   await salvage();
   await elect();
   await cluster.startBroker(2);
@@ -324,20 +316,6 @@ test("a removed follower of a salvaged leader keeps the dropped records (I80)", 
   await mover.move(ref, [1]);
   await cluster.time.advance(10_000);
   expect(pathsOn(3)).not.toMatch(/\.log/);
-});
-
-test("a salvaged log does not lead until the upgrade is finalized (I80)", async () => {
-  const { cluster, ref, salvage, elect } = await startCorrupt();
-  await salvage();
-  expect(await cluster.at(1).fetch(ref)).toMatchObject({
-    error: "KAFKA_STORAGE_ERROR",
-    message: expect.stringContaining("sordini cluster finalize"),
-  });
-  finalize(cluster);
-  await cluster.shutdown(1, 100);
-  await salvage();
-  await elect();
-  expect((await cluster.at(1).read(ref)).join("")).toBe("abde");
 });
 
 test("a move keeps a removed log that is corrupt (I80)", async () => {

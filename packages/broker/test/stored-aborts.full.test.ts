@@ -1,9 +1,7 @@
 import { crc32c, type NodeId } from "@sordini/base";
-import { faultToleranceLevel } from "@sordini/metadata";
 import { BatchBuilder, buildMarkerBatch, iterateBatches } from "@sordini/records";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { FetchedPartition } from "../src/api.ts";
-import { ClusterView } from "../src/controller/cluster-view.ts";
 import { abortedInMemoryMax, abortedPerStore } from "../src/limits.ts";
 import { abortedInMemory, committedRecordsOf, TransactionalTopic } from "./transactional-topic.ts";
 
@@ -157,19 +155,4 @@ test("a read is repeated if the cleaner removes its batches and their index file
   disk.resolve();
   await cluster.time.until(() => poll.response !== undefined);
   expect(committedRecordsOf(poll.response?.[0] as FetchedPartition)).toEqual(committed.slice(1));
-});
-
-test("snapshots keep their old format and every abort until the upgrade is finalized", async () => {
-  const version = vi.spyOn(ClusterView.prototype, "metadataVersion", "get");
-  onTestFinished(() => version.mockRestore());
-  version.mockReturnValue(faultToleranceLevel - 1);
-  const topic = await TransactionalTopic.start([1], tinySegments);
-  await writeHistory(topic);
-  expect((await topic.logOn(1).loadSnapshot())?.content[0]).toBe(3);
-  expect(indexFiles(topic)).toEqual([]);
-  await topic.cluster.shutdown(1);
-  version.mockReturnValue(faultToleranceLevel);
-  await topic.rejoin(1);
-  expect(abortedInMemory(topic.partitionOn(1))).toEqual([]);
-  expect(await topic.readCommitted(1)).toEqual(committed);
 });

@@ -1,6 +1,6 @@
 import { type Failure, isFailure, isRetriable, type NodeId } from "@sordini/base";
 import type { TransactionalIdentity, TransactionResult, TransactionVersion } from "@sordini/model";
-import { type PartitionRef, transactionsLevel } from "@sordini/metadata";
+import type { PartitionRef } from "@sordini/metadata";
 import { iterateBatches, readMarker } from "@sordini/records";
 import type { PartitionFailure, ProduceSuccess } from "../src/api.ts";
 import type { TransactionsApi } from "../src/transactions/api.ts";
@@ -25,16 +25,11 @@ export class TransactionCluster extends TestCluster {
   static async create({ minIsr = 2 } = {}): Promise<TransactionCluster> {
     const cluster = new TransactionCluster();
     for (const id of [1, 2, 3]) await cluster.startBroker(id);
-    cluster.enableTransactions();
     const configs = { "cleanup.policy": "compact", "min.insync.replicas": String(minIsr) };
     cluster.stateLog = await cluster.topic(transactionStateTopic, { replicas: [1, 2, 3], configs });
     cluster.a = await cluster.named("a", [2, 3, 1]);
     cluster.b = await cluster.named("b", [3, 1, 2]);
     return cluster;
-  }
-
-  enableTransactions(): void {
-    this.controller.run({ kind: "finalizeMetadataVersion", level: transactionsLevel });
   }
 
   deleteTopic(name: string): void {

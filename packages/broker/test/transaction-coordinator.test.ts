@@ -11,7 +11,6 @@ test("the first lookup creates the internal topic, which clients cannot change",
   const cluster = new TransactionCluster();
   for (const id of [1, 2, 3]) await cluster.startBroker(id);
   // Broker 1 has not replayed this yet when the lookup arrives.
-  cluster.enableTransactions();
   const found = await cluster.run(cluster.broker(1).transactions.coordinatorOf("t", call));
   expect(typeof found).toBe("number");
   const topic = topicByName(cluster.controller.image, transactionStateTopic)!;
@@ -21,14 +20,6 @@ test("the first lookup creates the internal topic, which clients cannot change",
   const ref = { topicId: topic.topicId, partition: 0 };
   const produced = await cluster.at(cluster.state(ref).leader).produce(ref, ["x"]);
   expect(produced).toMatchObject({ error: "INVALID_TOPIC_EXCEPTION" });
-});
-
-test("transactions are refused until the cluster has enabled them", async () => {
-  const cluster = new TransactionCluster();
-  const { transactions } = await cluster.startBroker(1);
-  const refused = await cluster.run(transactions.coordinatorOf("t", call));
-  expect(refused).toMatchObject({ error: "UNSUPPORTED_VERSION" });
-  expect(topicByName(cluster.controller.image, transactionStateTopic)).toBeUndefined();
 });
 
 test.each(versions)("back-to-back transactions are never refused (version %i)", async (version) => {

@@ -284,7 +284,6 @@ test.each([1, 2] as const)(
   async (version) => {
     const s = await Scenario.start();
     s.verify.mockRestore();
-    s.cluster.controller.run({ kind: "finalizeMetadataVersion", level: 3 });
     await s.cluster.time.advance(20);
     const call = callFrom("worker", 5_000);
     const transactionalId = "worker";

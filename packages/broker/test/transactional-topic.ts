@@ -1,6 +1,6 @@
 import { crc32c, type NodeId } from "@sordini/base";
 import type { TransactionResult } from "@sordini/model";
-import { faultToleranceLevel, type PartitionRef } from "@sordini/metadata";
+import type { PartitionRef } from "@sordini/metadata";
 import {
   BatchBuilder,
   buildMarkerBatch,
@@ -31,14 +31,9 @@ export class TransactionalTopic {
   }
 
   /** Starts one broker for each replica, each in a rack that is named after its id. */
-  static async start(
-    replicas: readonly NodeId[],
-    configs: Readonly<Record<string, string>> = {},
-    level = faultToleranceLevel,
-  ) {
+  static async start(replicas: readonly NodeId[], configs: Readonly<Record<string, string>> = {}) {
     const racks = Object.fromEntries(replicas.map((id) => [id, `${id}`]));
     const cluster = await TestCluster.start(replicas, racks);
-    cluster.controller.run({ kind: "finalizeMetadataVersion", level });
     const resource = { type: "cluster", name: "" } as const;
     const changes = [{ resource, key: "log.cleaner.backoff.ms", value: `${cleanerBackoffMs}` }];
     cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });

@@ -17,7 +17,7 @@ export interface ConfigType<T> {
 
 /**
  * Returns the canonical notation of a valid value, as Kafka reports it: `+05` becomes `5`, and
- * `TRUE` becomes `true`. Values are stored in this form, which older nodes and all tools can read.
+ * `TRUE` becomes `true`. Values are stored in this form, which all tools can read.
  */
 export function canonicalText({ type }: ConfigType<unknown>, text: string): string {
   const trimmed = trimValue(text);

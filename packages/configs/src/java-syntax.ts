@@ -11,29 +11,16 @@ export function trimValue(text: string): string {
 }
 
 /**
- * Parses an integer as `Long.parseLong` does: an optional sign and decimal digits of any script.
+ * Parses an integer as `Long.parseLong` does: an optional sign and ASCII digits.
  * Returns null for any other text, and for more than 64 characters. The caller checks the range.
  */
 export function parseInteger(text: string): bigint | null {
   const trimmed = trimValue(text);
   if (trimmed.length > integerLengthMax) return null;
-  const match = /^([+-]?)(\p{Nd}+)$/u.exec(trimmed);
-  if (match === null) return null;
-  const digits = (match[2] as string).replace(/[^0-9]/gu, toAsciiDigit).replace(/^0+(?=.)/, "");
-  return digits.length > longDigitsMax ? null : BigInt(`${match[1]}${digits}`);
+  return /^[+-]?0*\d{1,19}$/.test(trimmed) ? BigInt(trimmed) : null;
 }
 
-const longDigitsMax = 19;
-/** Digits of other scripts are slow to convert, and one request may hold thousands of values. */
 const integerLengthMax = 64;
-
-/** Unicode encodes the digits of each script as ten consecutive code points, from 0 to 9. */
-function toAsciiDigit(digit: string): string {
-  const codePoint = digit.codePointAt(0) as number;
-  let first = codePoint;
-  while (/\p{Nd}/u.test(String.fromCodePoint(first - 1))) first--;
-  return String((codePoint - first) % 10);
-}
 
 const decimalDouble = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?)[fd]?$/i;
 const hexDouble = /^([+-]?)0x(?=\.?[\da-f])([\da-f]*)(?:\.([\da-f]*))?p([+-]?\d+)[fd]?$/i;

@@ -23,7 +23,6 @@ import {
   type LogReport,
   type Image,
   type InitialCredential,
-  metadataVersionOf,
   newestMetadataVersion,
   type PlanBalance,
   type PlanBalanceReply,
@@ -34,7 +33,6 @@ import {
   type Redirect,
   type Registration,
   supportedLevelOf,
-  voterEndpointsLevel,
 } from "@sordini/metadata";
 import {
   currentVoters,
@@ -71,7 +69,7 @@ export interface RaftTransport {
   send(to: ControllerAddress, message: Uint8Array, wallMs: Millis): void;
 }
 
-/** What the sender of a Raft message reports about itself. An older release reports less. */
+/** What the sender of a Raft message reports about itself. */
 export interface SenderReport {
   readonly advertised?: Endpoint | undefined;
   readonly wallMs?: Millis | undefined;
@@ -352,8 +350,7 @@ export class Controller {
     const { nodeId, clock, timers, config } = this.#options;
     const { autoJoin } = config;
     const quorum = { nodeId, node: this.#node, addresses: this.#addresses, autoJoin };
-    const canRecordEndpoints = metadataVersionOf(this.image) >= voterEndpointsLevel;
-    return changeVoters({ ...quorum, canRecordEndpoints, clock, timers, timeoutMs }, change);
+    return changeVoters({ ...quorum, clock, timers, timeoutMs }, change);
   }
 
   addVoter(peer: Peer): Promise<QuorumVoters | Redirect> {
@@ -404,7 +401,6 @@ export class Controller {
   #recordEndpoints(): void {
     const { core } = this.#node;
     if (this.#active === null || isChanging(core)) return;
-    if (metadataVersionOf(this.image) < voterEndpointsLevel) return;
     const voters = movedVoters(core, { own: this.#options.endpoint, addresses: this.#addresses });
     if (voters.length === 0) return;
     this.#node.changeVoters({ kind: "updateEndpoints", voters }, () => undefined);

@@ -1,13 +1,5 @@
 import { isFailure, type LogSink, type Timers } from "@sordini/base";
-import {
-  type Command,
-  type CommandReply,
-  type Image,
-  type InitialCredential,
-  metadataVersionOf,
-  type Redirect,
-  securityLevel,
-} from "@sordini/metadata";
+import type { Command, CommandReply, Image, InitialCredential, Redirect } from "@sordini/metadata";
 
 export interface InitialUsersOptions {
   readonly credentials: readonly InitialCredential[];
@@ -37,10 +29,10 @@ export class InitialUsers {
     void this.#submit();
   }
 
-  /** Tries again after a commit, which may have finalized the metadata.version that users need. */
+  /** Tries again after a commit, in case the first attempt failed. */
   onCommitted(): void {
-    const { image, timers } = this.#options;
-    if (!this.#isDue || metadataVersionOf(image()) < securityLevel) return;
+    const { timers } = this.#options;
+    if (!this.#isDue) return;
     this.#isSubmitting = true;
     timers.soon(() => void this.#submit());
   }

@@ -13,7 +13,6 @@ import {
 import {
   automaticElection,
   changesPerPlanMax,
-  comparesLogs,
   type ElectByLogs,
   type Image,
   isLive,
@@ -84,7 +83,6 @@ export class LogElections {
     }
     const sender = registeredProcess(image, report);
     if (isFailure(sender)) return sender;
-    if (!comparesLogs(image)) return null;
     const { brokerId, brokerEpoch } = report;
     for (const { topicId, partition: index, leaderEpoch, log } of report.partitions) {
       const partition = { topicId, partition: index, leaderEpoch };
@@ -129,7 +127,7 @@ export class LogElections {
 
   #lacksLiveReport(): boolean {
     const image = this.#options.image();
-    if (this.#stopped || !comparesLogs(image)) return false;
+    if (this.#stopped) return false;
     return partitionsIn(image, image.imbalancedPartitions)
       .filter(({ leader }) => leader === -1)
       .flatMap((state) => unreportedReplicas(image, state, this.#context))

@@ -1,4 +1,4 @@
-import { securityLevel, userNamesOf } from "@sordini/metadata";
+import { userNamesOf } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { TestBroker } from "./test-broker.ts";
 import { type Node, resolved, World } from "./world.ts";
@@ -10,11 +10,11 @@ const initialUsers = [{ user: "admin", mechanism: "SCRAM-SHA-256", ...keys }];
 const usersOn = ({ controller }: Node) => userNamesOf(controller.image.scram);
 
 test("S18: the users exist when the first broker is accepted, and are created once", async () => {
-  const world = new World({ supportedLevel: securityLevel, initialUsers });
+  const world = new World({ initialUsers });
   for (const node of world.nodes) await node.start();
   const first = await world.active();
   const broker = new TestBroker(1);
-  broker.connect(first, { supportedLevel: securityLevel });
+  broker.connect(first);
   await world.time.runUntil(() => broker.accepts > 0);
   expect(usersOn(first)).toEqual(["admin"]);
 
@@ -24,23 +24,4 @@ test("S18: the users exist when the first broker is accepted, and are created on
   const second = await world.active();
   await world.time.runFor(1_000);
   expect(usersOn(second)).toEqual([]);
-});
-
-test("S18: an upgraded cluster gets its users when it is finalized", async () => {
-  const world = await World.started({ supportedLevel: securityLevel - 1, initialUsers });
-  await world.time.runFor(1_000);
-  for (const node of world.nodes) {
-    node.crash();
-    node.supportedLevel = securityLevel;
-    await node.start();
-    await world.time.runFor(1_000);
-  }
-  const active = await world.active();
-  expect(usersOn(active)).toEqual([]);
-  expect(active.warnings.join()).toContain("Cannot create the initial users yet");
-  await resolved(
-    world.time,
-    active.controller.submit({ kind: "finalizeMetadataVersion", level: 0 }),
-  );
-  await world.time.runUntil(() => world.nodes.every((node) => usersOn(node).includes("admin")));
 });

@@ -70,7 +70,7 @@ describe("registration", () => {
       fenced: true,
       mayShutDown: false,
       leadershipsLeft: 0,
-      voters: [],
+      voters: world.nodes.map(({ address }) => address),
     });
     broker.drain();
     await world.time.runUntil(() => broker.image.brokers.has(1));

@@ -2,7 +2,6 @@ import type { NodeId } from "@sordini/base";
 import { currentVoters } from "@sordini/raft";
 import { describe, expect, test } from "vitest";
 import { encodeMessage } from "../src/raft-node/raft-codec.ts";
-import { TestBroker } from "./test-broker.ts";
 import { type Node, resolved, World, type WorldOptions } from "./world.ts";
 
 /** Each voter's id and host, as this node's log has them. */
@@ -50,27 +49,6 @@ async function elect(world: World, nodeId: NodeId): Promise<void> {
 }
 
 describe("voter endpoints", () => {
-  test("stay out of the log until metadata.version is 2", async () => {
-    const world = await World.started({ supportedLevel: 1 });
-    // A cluster without any metadata would begin at the newest level.
-    new TestBroker(7).connect(await world.active(), { supportedLevel: 2 });
-    await world.time.runFor(50);
-    for (const node of world.nodes) {
-      await world.kill(node);
-      node.supportedLevel = 2;
-      await node.start();
-      await world.time.runFor(500);
-    }
-    const active = await world.active();
-    expect(loggedHosts(active)).toEqual(["1@undefined", "2@undefined", "3@undefined"]);
-    const finalize = { kind: "finalizeMetadataVersion", level: 2 } as const;
-    await resolved(world.time, active.controller.submit({ ...finalize, validateOnly: true }));
-    await world.time.runFor(100);
-    expect(loggedHosts(active)).toContain("1@undefined");
-    await resolved(world.time, active.controller.submit(finalize));
-    await untilLogged(world, ["1@host-1", "2@host-2", "3@host-3"]);
-  });
-
   test("follow a voter that restarts elsewhere with its disk", async () => {
     const world = await started();
     await world.kill(world.node(3));
@@ -194,21 +172,6 @@ describe("adding a voter", () => {
     await startAt(four, "behind-a-firewall");
     expect(await change(world, { kind: "addVoter", peer: four.controller.self })).toMatchObject({
       message: expect.stringContaining("cannot reach it at behind-a-firewall:9093"),
-    });
-  });
-
-  test("at a new address requires metadata.version 2", async () => {
-    const world = await World.started({ supportedLevel: 1 });
-    await elect(world, 1);
-    const three = world.node(3);
-    const dead = three.controller.self;
-    await world.kill(three);
-    await change(world, { kind: "removeVoter", peer: dead });
-    three.replaceDisk();
-    await startAt(three, "elsewhere");
-    expect(await change(world, { kind: "addVoter", peer: three.controller.self })).toMatchObject({
-      error: "UNSUPPORTED_VERSION",
-      message: expect.stringContaining("`sordini cluster finalize`"),
     });
   });
 });

@@ -4,7 +4,7 @@ import type { NodeId } from "@sordini/base";
 
 export interface HostedBroker {
   readonly brokerId: NodeId;
-  /** An older broker reports no host id, and is treated as the only broker on its host. */
+  /** A broker without a host id is treated as the only broker on its host. */
   readonly hostId?: string | undefined;
 }
 

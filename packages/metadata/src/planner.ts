@@ -15,7 +15,7 @@ import {
   type ReplyTo,
 } from "./commands.ts";
 import type { Image } from "./image.ts";
-import { checkConfigLevel, checkRecordLevel } from "./metadata-version.ts";
+import { checkRecordLevel } from "./metadata-version.ts";
 import {
   planFenceBroker,
   planRegisterBroker,
@@ -70,7 +70,7 @@ function* checkReadable(
 ): Steps<Failure | null> {
   for (const [index, record] of records.entries()) {
     if (index % itemsPerTickMax === 0 && index > 0) yield;
-    const unsupported = checkRecordLevel(record.kind, image) ?? checkConfigLevel(record, image);
+    const unsupported = checkRecordLevel(record.kind, image);
     if (unsupported !== null) return failure("UNSUPPORTED_VERSION", unsupported);
     const problem = checkRecord(record);
     if (problem === null) continue;

@@ -55,9 +55,8 @@ export interface BrokerRegistered {
   readonly directoryIds: readonly DirectoryId[];
   readonly endpoints: readonly BrokerEndpoint[];
   readonly rack: string | null;
-  /** `sordini.host.id`. It is absent if the broker or the active controller predates the field. */
+  /** `sordini.host.id`. */
   readonly hostId?: string;
-  /** Like `hostId`, it is absent if the broker or the active controller predates the field. */
   readonly replicaDefaults?: ReplicaDefaults;
   /** A fenced broker cannot lead partitions or join an ISR. Every broker registers as fenced. */
   readonly fenced: boolean;
@@ -106,9 +105,6 @@ export interface BrokerChanged {
   readonly brokerEpoch: BrokerEpoch;
   readonly fenced?: boolean;
   readonly inControlledShutdown?: boolean;
-  readonly supportedLevel?: number;
-  readonly hostId?: string;
-  readonly replicaDefaults?: ReplicaDefaults;
 }
 
 export interface BrokerUnregistered {
@@ -268,7 +264,7 @@ export interface ProducerIdsGiven {
   readonly nextProducerId: number;
 }
 
-/** Finalizes `feature` at `level`. Level 0 removes the feature. */
+/** Finalizes `feature` at `level`. */
 export interface FeatureLevel {
   readonly kind: "featureLevel";
   readonly v: 1;

@@ -75,7 +75,7 @@ export function replay(image: Image, record: MetadataRecord): Image {
       );
       return { ...image, nextProducerId: record.nextProducerId };
     case "featureLevel":
-      return { ...image, features: withFeature(image, record) };
+      return { ...image, features: image.features.set(record.feature, record.level) };
     default:
       return unreachable(record);
   }
@@ -143,9 +143,6 @@ function replayBrokerChanged(image: Image, record: BrokerChanged): Image {
     ...before,
     fenced: record.fenced ?? before.fenced,
     inControlledShutdown: record.inControlledShutdown ?? before.inControlledShutdown,
-    ...(record.supportedLevel === undefined ? {} : { supportedLevel: record.supportedLevel }),
-    ...(record.hostId === undefined ? {} : { hostId: record.hostId }),
-    ...(record.replicaDefaults && { replicaDefaults: record.replicaDefaults }),
   };
   return { ...image, brokers: image.brokers.set(record.brokerId, broker) };
 }
@@ -232,11 +229,4 @@ function replayConfigSet(image: Image, { resource, key, value }: ConfigSet): Ima
   const configs =
     values.size > 0 ? image.configs.set(name, { resource, values }) : image.configs.delete(name);
   return { ...image, configs };
-}
-
-function withFeature(
-  image: Image,
-  { feature, level }: { feature: string; level: number },
-): Image["features"] {
-  return level === 0 ? image.features.delete(feature) : image.features.set(feature, level);
 }

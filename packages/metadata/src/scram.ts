@@ -26,7 +26,7 @@ export interface ScramCredentialSet extends EncodedCredential {
    * from one image to a much later one can therefore tell that a user was deleted and recreated.
    */
   readonly credentialId: number;
-  /** See `ScramCredential.isSuperseded`. Earlier releases ignore it. */
+  /** See `ScramCredential.isSuperseded`. */
   readonly isSuperseded?: boolean;
 }
 

@@ -34,9 +34,8 @@ export interface Registration {
     readonly port: number;
   }[];
   readonly rack: string | null;
-  /** `sordini.host.id`. An older broker does not report it. */
+  /** `sordini.host.id`. */
   readonly hostId?: string | undefined;
-  /** An older broker does not report them. */
   readonly replicaDefaults?: ReplicaDefaults | undefined;
   readonly wasCleanShutdown: boolean;
   readonly metadataOffset: Offset;
@@ -62,13 +61,12 @@ export interface ClusterTime {
 }
 
 export interface SessionHeartbeat {
-  /** The broker's uncorrected wall clock. An older broker does not report it. */
+  /** The broker's uncorrected wall clock. */
   readonly wallMs?: Millis | undefined;
   readonly metadataOffset: Offset;
   readonly wantsUnfenced: boolean;
   readonly wantsShutdown: boolean;
   readonly offlineDirectoryIds: readonly DirectoryId[];
-  /** An older broker does not report it. */
   readonly progress?: ProgressReport | undefined;
 }
 
@@ -99,7 +97,7 @@ export interface CommittedEntry {
 }
 
 export interface HeartbeatReply {
-  /** It is absent in a cluster of one node, and from an older controller. */
+  /** It is absent in a cluster of one node. */
   readonly time?: ClusterTime | undefined;
   readonly fenced: boolean;
   readonly mayShutDown: boolean;
@@ -108,7 +106,7 @@ export interface HeartbeatReply {
    * it is 0.
    */
   readonly leadershipsLeft: number;
-  /** The voters whose endpoints are in the Raft log; absent or empty before metadata.version 2. */
+  /** The voters whose endpoints are in the Raft log. */
   readonly voters?: readonly ControllerAddress[];
 }
 

@@ -18,17 +18,13 @@ import {
   formatRule,
   type Image,
   imageToRecords,
-  metadataVersionRecord,
   parseAddress,
   plan,
   type Plan,
-  replay,
   replayAll,
   type RequestedAcl,
-  securityLevel,
 } from "../src/index.ts";
 
-const upgraded = replay(emptyImage, metadataVersionRecord(securityLevel));
 const context = { rng: new Prng(1), staticConfigs: new Map<string, string>() };
 const closed: AclPolicy = { superUsers: new Set(["User:root"]), allowsEveryoneIfNoAclFound: false };
 const open: AclPolicy = { ...closed, allowsEveryoneIfNoAclFound: true };
@@ -53,7 +49,7 @@ const everything: AclFilter = {
 };
 
 const acl = (fields: Partial<Acl>): Acl => ({ ...aliceReads, ...fields });
-const planCreate = (acls: readonly RequestedAcl[], image = upgraded) =>
+const planCreate = (acls: readonly RequestedAcl[], image = emptyImage) =>
   plan(image, { kind: "createAcls", acls }, context);
 const planDelete = (image: Image, filters: readonly AclFilter[]) =>
   plan(image, { kind: "deleteAcls", filters }, context);
@@ -78,8 +74,8 @@ describe("decisions", () => {
     expect(ruleOf(imageWith(aliceReads))).toBe("allow User:alice to read topic:orders from host *");
     expect(ruleOf(imageWith(aliceReads, denial))).toBe("deny User:* to read topic:* from host *");
     expect(ruleOf(imageWith(denial), { principal: "User:root" })).toBe("super.users");
-    expect(ruleOf(upgraded)).toBe("no ACL allows it");
-    expect(ruleOf(upgraded, {}, open)).toBe("allow.everyone.if.no.acl.found");
+    expect(ruleOf(emptyImage)).toBe("no ACL allows it");
+    expect(ruleOf(emptyImage, {}, open)).toBe("allow.everyone.if.no.acl.found");
   });
 
   test("only an allow ACL implies another operation", () => {
@@ -184,10 +180,6 @@ describe("createAcls", () => {
     expect(new Set(findAcls(fromSnapshot(imageWith(...acls)).acls, everything))).toEqual(
       new Set(acls),
     );
-  });
-
-  test("is refused until metadata.version allows its records", () => {
-    expect(planCreate([aliceReads], emptyImage)).toMatchObject({ error: "UNSUPPORTED_VERSION" });
   });
 
   test("fails as a whole if its records would be too large", () => {

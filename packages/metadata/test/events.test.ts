@@ -1,12 +1,6 @@
 import { isFailure } from "@sordini/base";
 import { expect, test } from "vitest";
-import {
-  type Command,
-  type CommandOrigin,
-  describeChange,
-  newestMetadataVersion,
-  plan,
-} from "../src/index.ts";
+import { type Command, type CommandOrigin, describeChange, plan } from "../src/index.ts";
 import { renderScript } from "./script.ts";
 import { World } from "./world.ts";
 
@@ -15,9 +9,7 @@ class WatchedWorld extends World {
   origin: CommandOrigin = {};
   #lines: string[] = [];
 
-  override submit(given: Command): string {
-    const supportedLevel = newestMetadataVersion;
-    const command = given.kind === "registerBroker" ? { ...given, supportedLevel } : given;
+  override submit(command: Command): string {
     const { image: before, origin } = this;
     const planned = plan(before, command, this.context);
     if (isFailure(planned)) throw new Error(planned.message);
@@ -53,7 +45,7 @@ class WatchedWorld extends World {
 /** Three brokers, and the partition orders-0 on the first two. */
 function newWorld(): WatchedWorld {
   const world = new WatchedWorld();
-  world.play("finalize 5", "brokers 1 2 3", "create orders assign=0:1,2");
+  world.play("brokers 1 2 3", "create orders assign=0:1,2");
   return world;
 }
 
@@ -92,7 +84,7 @@ test("a partition's way offline and back has a cause at each step", async () => 
   await expectEvents(
     [
       ...world.eventsOf(fence),
-      ...world.play("fence 2", "register 2 process=second", "unfence 2", "unfence 1"),
+      ...world.play("fence 2", "register 2 process=second", "unfence 2", "report", "unfence 1"),
       ...world.play("alter 2 orders-0 isr=1,2", "elect preferred", "alter 1 orders-0 isr=1"),
     ],
     "offline",
@@ -103,7 +95,7 @@ test("a controlled shutdown, a corrupt log and an unclean election are told apar
   await expectEvents(
     [
       ...newWorld().play("shutdown 1", "fence 1", "unregister 1"),
-      ...newWorld().play("alter 1 orders-0 isr=2", "fence 2", "elect unclean orders-0"),
+      ...newWorld().play("alter 1 orders-0 isr=2", "fence 2", "report", "elect unclean orders-0"),
     ],
     "shutdown",
   );

@@ -7,7 +7,6 @@ import {
   emptyImage,
   type Image,
   type MetadataRecord,
-  metadataVersionRecord,
   newestMetadataVersion,
   plan,
   type PlanContext,
@@ -64,8 +63,7 @@ function runHistory(moves: readonly Move[], rng: Prng): readonly Step[] {
   const context = contextWith(rng);
   const steps: Step[] = [];
   // Start with three live brokers, because most commands would fail in an empty cluster.
-  const upgraded = replay(emptyImage, metadataVersionRecord(newestMetadataVersion));
-  let image = [1, 2, 3].reduce(joinCluster, upgraded);
+  let image = [1, 2, 3].reduce(joinCluster, emptyImage);
   for (const next of moves) {
     const before = image;
     const command = next(image, rng);

@@ -1,7 +1,6 @@
 import { assert } from "@sordini/base";
 import {
   brokerModeOf,
-  comparesLogs,
   completeReplicas,
   type Image,
   isLive,
@@ -46,9 +45,8 @@ export function checkImage(image: Image): void {
 
 function checkPartition(image: Image, state: PartitionState): void {
   const { replicas, isr, leader, topicId, partition } = state;
-  assert(isr.length > 0 || comparesLogs(image), "an older node never sees an empty ISR");
   assert(
-    !comparesLogs(image) || completeReplicas(state).every((id) => image.brokers.has(id)),
+    completeReplicas(state).every((id) => image.brokers.has(id)),
     "an unregistered broker is neither in sync nor eligible (I72)",
   );
   assert(

@@ -6,15 +6,12 @@ import {
   emptyImage,
   groupConfigValue,
   type Image,
-  metadataVersionRecord,
   plan,
-  replay,
   replayAll,
   topicConfig,
 } from "../src/index.ts";
 import { contextWith } from "./histories.ts";
 
-const upgraded = replay(emptyImage, metadataVersionRecord(2));
 const group: ConfigResource = { type: "group", name: "billing" };
 
 /** Returns the image after the change, or the error message if it was rejected. */
@@ -47,12 +44,12 @@ describe("group configs", () => {
       const entries = describeConfigs(image, group, { staticConfigs: new Map() });
       return entries.find((entry) => entry.key === key)?.overriddenValue;
     };
-    expect(overriddenIn(upgraded)).toBeUndefined();
-    expect(overriddenIn(alter(upgraded, group, { [key]: "50000" }) as Image)).toBe("45000");
+    expect(overriddenIn(emptyImage)).toBeUndefined();
+    expect(overriddenIn(alter(emptyImage, group, { [key]: "50000" }) as Image)).toBe("45000");
   });
 
   test("apply to their own group and inherit from the broker", () => {
-    const image = alter(upgraded, group, { [key]: "+50000" }) as Image;
+    const image = alter(emptyImage, group, { [key]: "+50000" }) as Image;
     expect(groupConfigValue(image, { groupId: "billing", key })).toBe(50_000);
     expect(groupConfigValue(image, { groupId: "other", key })).toBeNull();
     expect(summarize(image, group)).toMatchObject({
@@ -66,27 +63,23 @@ describe("group configs", () => {
     [{ "consumer.heartbeat.interval.ms": "15001" }, "to 15000"],
     [{ "consumer.session.timeout": "50000" }, `Did you mean ${key}?`],
   ])("refuse %j", (values, message) => {
-    expect(alter(upgraded, group, values)).toContain(message);
+    expect(alter(emptyImage, group, values)).toContain(message);
   });
 
   test("need a session that is longer than the heartbeat interval", () => {
     const cluster = { type: "cluster", name: "" } as const;
-    const image = alter(upgraded, cluster, { "group.consumer.min.session.timeout.ms": "1" });
+    const image = alter(emptyImage, cluster, { "group.consumer.min.session.timeout.ms": "1" });
     expect(alter(image as Image, group, { [key]: "5000" })).toContain("must be greater than");
   });
 
   test("need a group name", () => {
-    expect(alter(upgraded, { ...group, name: "" }, { [key]: "50000" })).toContain("group name");
-  });
-
-  test("are not written while an older node may read them", () => {
-    expect(alter(emptyImage, group, { [key]: "50000" })).toContain("needs metadata.version 2");
+    expect(alter(emptyImage, { ...group, name: "" }, { [key]: "50000" })).toContain("group name");
   });
 });
 
 test("a broker describes each alias of a setting separately, as Kafka does", () => {
   const file = { "node.id": "1", "broker.id": "1", "log.retention.minutes": "5" };
-  expect(summarize(upgraded, { type: "broker", name: "1" }, file)).toMatchObject({
+  expect(summarize(emptyImage, { type: "broker", name: "1" }, file)).toMatchObject({
     "broker.id": "1 static broker.id=1",
     "log.retention.ms": "null default",
     "log.retention.minutes": "5 static log.retention.minutes=5",
@@ -94,7 +87,7 @@ test("a broker describes each alias of a setting separately, as Kafka does", () 
     "num.io.threads": "8 default num.io.threads=8",
     "delete.topic.enable": "true default delete.topic.enable=true",
   });
-  expect(summarize(upgraded, { type: "topic", name: "t" }, file)).toMatchObject({
+  expect(summarize(emptyImage, { type: "topic", name: "t" }, file)).toMatchObject({
     "retention.ms": "300000 static log.retention.minutes=5",
     "segment.ms": "604800000 default",
   });
@@ -103,7 +96,7 @@ test("a broker describes each alias of a setting separately, as Kafka does", () 
 test("a flush limit is honoured by syncing every batch", () => {
   const durabilityWith = (file: Record<string, string>) => {
     const all = { "sordini.log.durability": "page-cache", ...file };
-    return topicConfig(upgraded, "t", { staticConfigs: new Map(Object.entries(all)) }).durability;
+    return topicConfig(emptyImage, "t", { staticConfigs: new Map(Object.entries(all)) }).durability;
   };
   expect(durabilityWith({})).toBe("page-cache");
   expect(durabilityWith({ "log.flush.interval.messages": "1000" })).toBe("fsync");
@@ -112,6 +105,6 @@ test("a flush limit is honoured by syncing every batch", () => {
 test("delete.topic.enable=false refuses to delete topics", () => {
   const staticConfigs = new Map([["delete.topic.enable", "false"]]);
   const context = { ...contextWith(new Prng(1)), staticConfigs };
-  const planned = plan(upgraded, { kind: "deleteTopics", names: ["t"], topicIds: [] }, context);
+  const planned = plan(emptyImage, { kind: "deleteTopics", names: ["t"], topicIds: [] }, context);
   expect(planned).toMatchObject({ error: "TOPIC_DELETION_DISABLED" });
 });

@@ -8,20 +8,16 @@ import {
   type EntityQuotas,
   type Image,
   imageToRecords,
-  metadataVersionRecord,
   plan,
   type QuotaAlteration,
   type QuotaEntity,
   type QuotaFilterComponent,
-  replay,
   replayAll,
   resolveClientQuota,
   resolveIpQuota,
-  securityLevel,
 } from "../src/index.ts";
 import { canonicalIp } from "../src/ip-addresses.ts";
 
-const upgraded = replay(emptyImage, metadataVersionRecord(securityLevel));
 const context = { rng: new Prng(1), staticConfigs: new Map<string, string>() };
 const key = "producer_byte_rate";
 
@@ -62,7 +58,10 @@ describe("precedence", () => {
   test("the most specific of any combination of the eight levels applies", () => {
     for (let combination = 1; combination < 256; combination++) {
       const set = levels.filter((_, index) => (combination & (1 << index)) !== 0);
-      const { image } = alter(upgraded, ...set.map(([entity]) => alteration(entity, { [key]: 7 })));
+      const { image } = alter(
+        emptyImage,
+        ...set.map(([entity]) => alteration(entity, { [key]: 7 })),
+      );
       const [entity, sharedBy] = set[0] ?? [];
       expect(resolveClientQuota(image.quotas, key, client)).toEqual({ entity, sharedBy, value: 7 });
     }
@@ -70,7 +69,7 @@ describe("precedence", () => {
 
   test("each key is resolved by itself, and other clients are unlimited", () => {
     const { quotas } = alter(
-      upgraded,
+      emptyImage,
       alteration(pair, { consumer_byte_rate: 1 }),
       alteration({ "client-id": "app" }, { [key]: 2 }),
     ).image;
@@ -81,7 +80,7 @@ describe("precedence", () => {
 
   test("an address has its own quota or the default, however it is spelled", () => {
     const { quotas } = alter(
-      upgraded,
+      emptyImage,
       alteration({ ip: "::ffff:10.0.0.1" }, { connection_creation_rate: 1 }),
       alteration({ ip: null }, { connection_creation_rate: 2 }),
     ).image;
@@ -125,7 +124,7 @@ describe("alterClientQuotas", () => {
     ["must be an integer", { ip: null }, { connection_creation_rate: 2 ** 31 }],
   ])("refuses only the invalid entity, and all of it: %s", (message, entity, values) => {
     const valid = alteration({ user: "bob" }, { [key]: 1 });
-    const { reply, records } = alter(upgraded, alteration(entity, values), valid);
+    const { reply, records } = alter(emptyImage, alteration(entity, values), valid);
     expect(reply.failures).toEqual([
       { error: "INVALID_REQUEST", message: expect.stringContaining(message) },
       null,
@@ -135,19 +134,15 @@ describe("alterClientQuotas", () => {
 
   test("refuses a repeated entity and a repeated key", () => {
     const once = alteration(user, { [key]: 1 });
-    expect(alter(upgraded, once, once).reply.failures[1]?.error).toBe("INVALID_REQUEST");
+    expect(alter(emptyImage, once, once).reply.failures[1]?.error).toBe("INVALID_REQUEST");
     const twice = { ...once, changes: [...once.changes, ...once.changes] };
-    expect(alter(upgraded, twice).reply.failures[0]?.error).toBe("INVALID_REQUEST");
+    expect(alter(emptyImage, twice).reply.failures[0]?.error).toBe("INVALID_REQUEST");
   });
 
   test("writes only changes, and forgets an entity with its last quota", () => {
-    const { image } = alter(upgraded, alteration(user, { [key]: 1 }));
+    const { image } = alter(emptyImage, alteration(user, { [key]: 1 }));
     expect(alter(image, alteration(user, { [key]: 1, unknown: null })).records).toEqual([]);
     expect(alter(image, alteration(user, { [key]: null })).image.quotas.size).toBe(0);
-  });
-
-  test("needs the metadata.version that introduced quotas", () => {
-    expect(() => alter(emptyImage, alteration(user, { [key]: 1 }))).toThrow("metadata.version 4");
   });
 });
 
@@ -159,7 +154,7 @@ describe("with several entities", () => {
     { user: "alice", "client-id": "app" },
     { "client-id": "app" },
   ];
-  const { image } = alter(upgraded, ...entities.map((each) => alteration(each, { [key]: 1 })));
+  const { image } = alter(emptyImage, ...entities.map((each) => alteration(each, { [key]: 1 })));
 
   test("a snapshot restores every quota", () => {
     const restored = replayAll(emptyImage, decodeRecords(encodeRecords(imageToRecords(image))));

@@ -15,7 +15,6 @@ import {
   partitionsOf,
   type PartitionState,
   plan,
-  reassignmentLevel,
   reassignmentsMax,
   reassignmentsOf,
   replicaCountOf,
@@ -32,7 +31,7 @@ import { World } from "./world.ts";
 class Cluster extends World {
   constructor(...lines: readonly string[]) {
     super();
-    this.do(`finalize ${reassignmentLevel}`, `brokers 0 1 2 3 4 5 level=${reassignmentLevel}`);
+    this.do("brokers 0 1 2 3 4 5");
     this.do(...lines);
   }
 
@@ -91,7 +90,7 @@ describe("a move", () => {
 
   test("elects a replica that it is still copying only at an operator's request", () => {
     const cluster = new Cluster("create t assign=0:0 unclean.leader.election.enable=true");
-    cluster.do("move t-0 to=1", "fence 0");
+    cluster.do("move t-0 to=1", "fence 0", "report");
     expect(cluster.partition()).toMatchObject({ replicas: [1, 0], isr: [0], leader: -1 });
     cluster.do("elect unclean t-0");
     expect(cluster.partition()).toMatchObject({ replicas: [1], isr: [1], leader: 1 });

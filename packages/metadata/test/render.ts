@@ -21,8 +21,8 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       return `broker ${record.brokerId} registered epoch=${record.brokerEpoch}${rack}${host}`;
     }
     case "brokerChanged": {
-      const { fenced, inControlledShutdown, supportedLevel, hostId } = record;
-      const change = { fenced, inControlledShutdown, supportedLevel, hostId };
+      const { fenced, inControlledShutdown } = record;
+      const change = { fenced, inControlledShutdown };
       return `broker ${record.brokerId} ${JSON.stringify(change).replaceAll(/[{}"]/g, "")}`;
     }
     case "brokerDegraded":

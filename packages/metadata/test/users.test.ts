@@ -8,18 +8,14 @@ import {
   encodeRecords,
   type Image,
   imageToRecords,
-  metadataVersionRecord,
   type NewCredential,
   parseForwardedCommand,
   plan,
-  replay,
   replayAll,
-  securityLevel,
   type UserChange,
   usersMax,
 } from "../src/index.ts";
 
-const upgraded = replay(emptyImage, metadataVersionRecord(securityLevel));
 const context = { rng: new Prng(1), staticConfigs: new Map<string, string>() };
 
 function credential(bits: 256 | 512, fields: Partial<NewCredential> = {}): NewCredential {
@@ -43,7 +39,7 @@ const mechanismsIn = ({ scram }: Image) =>
   credentialsOf(scram, "alice").map(({ mechanism }) => mechanism);
 const fromSnapshot = (image: Image) =>
   replayAll(emptyImage, decodeRecords(encodeRecords(imageToRecords(image))));
-const withAlice = alter(upgraded, { set: [credential(256), credential(512)] }).image;
+const withAlice = alter(emptyImage, { set: [credential(256), credential(512)] }).image;
 
 test("a change keeps the other mechanism, unless it replaces all credentials", () => {
   const set = [credential(512, { salt: "02" })];
@@ -104,7 +100,7 @@ const createInitialUsers = {
 } as const;
 
 test("S18: initial users are not created again, even from a snapshot without users", () => {
-  const created = run(upgraded, createInitialUsers);
+  const created = run(emptyImage, createInitialUsers);
   expect(created.reply.users).toEqual(["alice"]);
   expect(run(created.image, createInitialUsers).records).toEqual([]);
   const deleted = alter(created.image, { remove: null }).image;

@@ -13,6 +13,7 @@ import {
   type IsrChange,
   type PlanContext,
   partitionOf,
+  partitionsIn,
   plan,
   type ReplicaAssignment,
   topicByName,
@@ -102,6 +103,16 @@ const verbs: Readonly<Record<string, Verb>> = {
   shutdown: (world, command) => submitForBroker(world, command, "shutDownBroker"),
   unregister: (world, { words }) =>
     world.submit({ kind: "unregisterBroker", brokerId: Number(words[0]) }),
+  /** All replicas report equal logs, and the controller holds the elections that these allow. */
+  report(world) {
+    const reports = world.image.brokers.values().map(({ brokerId, brokerEpoch }) => {
+      const log = { brokerId, logStart: 0, logEnd: 1, epochs: [{ epoch: 0, start: 0 }] };
+      return [brokerId, { brokerEpoch, log }] as const;
+    });
+    world.context = { ...world.context, reportedLogs: () => new Map(reports) };
+    const partitions = partitionsIn(world.image, world.image.imbalancedPartitions);
+    return world.submit({ kind: "electByLogs", partitions });
+  },
   finalize: (world, { words }) =>
     world.submit({ kind: "finalizeMetadataVersion", level: Number(words[0]) }),
   features(world, { words, options }) {

@@ -15,26 +15,21 @@ import type { TransactionSnapshot } from "./transaction-index.ts";
 
 // The content of a producer snapshot. The storage layer adds a checksum and identifies the log.
 //
-//   version int8, count uint32
+//   version int8, hasTransactions int8, count uint32
 //   count times: producerId int64, epoch int16, end int64, batchCount int8, the batches
 //   count times: idleMs int64, lastTimestamp int64
 //
 // The last section holds how long each producer had been idle rather than a point in time, because
 // a duration means the same after a restart, after a jump of the wall clock and on another broker.
 //
-// Version 3 appends the transactions. A log without any is written in version 2, which brokers of
-// the previous release can read during a rolling upgrade.
+// If `hasTransactions` is 1, the transactions follow:
 //
 //   count times: coordinatorEpoch int32
 //   openCount uint32, and openCount times: producerId int64, firstOffset int64
 //   abortedCount uint32, and abortedCount times: the four columns of `AbortedIndex`, each int64
-//
-// Version 4 is written once aborted transactions have been evicted, which waits for
-// metadata.version 6. It appends evictedEnd int64.
+//   evictedEnd int64
 
-const plainVersion = 2;
-const transactionsVersion = 3;
-const evictionVersion = 4;
+const version = 1;
 const entryHeaderBytes = 19;
 const batchBytes = 21;
 const timesBytes = 16;
@@ -55,9 +50,10 @@ export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Ite
   const times = new ByteWriter(timesBytes * size + 1);
   const coordinatorEpochs = new ByteWriter();
   const transactions = snapshot.transactions();
-  let version = hasTransactions ? transactionsVersion : plainVersion;
-  if (transactions.evictedEnd > 0) version = evictionVersion;
-  let chunk = new ByteWriter().int8(version).uint32(size);
+  let chunk = new ByteWriter()
+    .int8(version)
+    .int8(hasTransactions ? 1 : 0)
+    .uint32(size);
   let count = 0;
   for (const entry of snapshot.entries()) {
     chunk.int64(entry.producerId).int16(entry.epoch).int64(entry.end).int8(entry.batches.length);
@@ -72,7 +68,6 @@ export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Ite
   }
   yield chunk.raw(times.written).raw(coordinatorEpochs.written).written;
   if (hasTransactions) yield* encodeTransactions(transactions);
-  if (version === evictionVersion) yield new ByteWriter(8).int64(transactions.evictedEnd).written;
 }
 
 /**
@@ -108,9 +103,8 @@ export function decodeProducers(
 function layoutOf(content: Uint8Array) {
   try {
     const reader = new ByteReader(content);
-    const version = reader.int8();
-    if (version < plainVersion || version > evictionVersion) return null;
-    const hasTransactions = version >= transactionsVersion;
+    if (reader.int8() !== version) return null;
+    const hasTransactions = reader.int8() === 1;
     const size = reader.uint32();
     const entriesAt = reader.position;
     for (let i = 0; i < size; i++) skipEntry(reader);
@@ -123,7 +117,7 @@ function layoutOf(content: Uint8Array) {
       reader.skip(reader.uint32() * openBytes);
       reader.skip(reader.uint32() * abortedTransactionBytes);
     }
-    const evictedEnd = version === evictionVersion ? reader.saturatedInt64() : 0;
+    const evictedEnd = hasTransactions ? reader.saturatedInt64() : 0;
     return {
       size,
       hasTransactions,
@@ -139,7 +133,8 @@ function layoutOf(content: Uint8Array) {
   }
 }
 
-function* encodeTransactions({ open, abortedRows }: TransactionSnapshot): Iterable<Uint8Array> {
+function* encodeTransactions(transactions: TransactionSnapshot): Iterable<Uint8Array> {
+  const { open, abortedRows, evictedEnd } = transactions;
   const head = new ByteWriter().uint32(open.size);
   for (const [producerId, firstOffset] of open) head.int64(producerId).int64(firstOffset);
   yield head.uint32(abortedRows.length / abortedColumns).written;
@@ -150,6 +145,7 @@ function* encodeTransactions({ open, abortedRows }: TransactionSnapshot): Iterab
     for (const cell of cells) chunk.int64(cell);
     yield chunk.written;
   }
+  yield new ByteWriter(8).int64(evictedEnd).written;
 }
 
 function readTransactions(reader: ByteReader, evictedEnd: Offset): TransactionSnapshot {

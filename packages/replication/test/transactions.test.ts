@@ -143,13 +143,6 @@ describe("the transactions of a log", () => {
     ]);
   });
 
-  test("a log without transactions keeps the snapshot version of the previous release", () => {
-    const versionAfter = (step: Step) => encoded(replayed([step]).snapshot())[0];
-    expect(versionAfter([1, "plain"])).toBe(2);
-    expect(versionAfter([1, "write"])).toBe(3);
-    expect(versionAfter([1, "commit"])).toBe(3);
-  });
-
   test("every truncated snapshot is refused", () => {
     const content = encoded(
       replayed([

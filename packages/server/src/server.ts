@@ -30,6 +30,7 @@ import type { ServerLog } from "./ports/log.ts";
 import { systemRng } from "./ports/random.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
 import { ServerError } from "./server-error.ts";
+import { checkStoredFormats } from "./stored-cluster.ts";
 
 export interface RunningServer {
   readonly nodeId: number;
@@ -193,13 +194,14 @@ async function stopAndUnlock(
   }
 }
 
-/** Checks that the directories do not hold Apache Kafka's data, then locks them. */
+/** Checks that the directories hold no data of Kafka or of another format, then locks them. */
 async function acquireDirectories(config: ServerConfig): Promise<NodeDirectories> {
   for (const directory of [config.logDirectory, config.metadataDirectory]) {
     if (directory === null) continue;
     const kafkaLogs = await findKafkaLogs(new NodeFiles(), resolve(directory));
     if (kafkaLogs !== null) throw new ServerError(kafkaLogsMessage(resolve(directory), kafkaLogs));
   }
+  await checkStoredFormats(config);
   return lockNodeDirectories(config);
 }
 

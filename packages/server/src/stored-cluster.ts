@@ -18,6 +18,17 @@ export async function storedCluster(config: ServerConfig): Promise<Uuid | null> 
     if (isFailure(properties)) throw new ServerError(properties.message);
     return properties.clusterId;
   }
+  return clusterOfMetadataLog(config);
+}
+
+/** Throws as `storedCluster` does if either directory has an unsupported format. It only reads. */
+export async function checkStoredFormats(config: ServerConfig): Promise<void> {
+  await storedVoters(config);
+  await clusterOfMetadataLog(config);
+}
+
+async function clusterOfMetadataLog(config: ServerConfig): Promise<Uuid | null> {
+  const files = new NodeFiles();
   if (!config.isController) return null;
   // The import is lazy because health checks run every few seconds and rarely need it.
   const { DirectoryRaftFiles, storedClusterId } = await import("@sordini/controller");

@@ -1,9 +1,10 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { crc32c } from "@sordini/base";
 import { Client } from "@sordini/client";
 import { type Cluster, createCluster, freePorts } from "@sordini/testing";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
@@ -274,3 +275,22 @@ test("a start with too few file descriptors is not mistaken for corruption", asy
   await node().start();
   expect(await readAll()).toEqual(["one"]);
 }, 120_000);
+
+test("the directories of a development version are refused and left unchanged", async () => {
+  await node().start();
+  await node().stop();
+  const expectRefusal = (message: string) => {
+    const before = treeOf(data());
+    expect(errorLineOf(run({}))).toContain(message);
+    expect(treeOf(data())).toBe(before);
+  };
+  const slot = join(data(), "__cluster_metadata-0", "raft-state-0");
+  const state = readFileSync(slot);
+  state.writeInt16BE(1, 10);
+  state.writeUInt32BE(crc32c(state.subarray(4, state.readInt16BE(4))));
+  writeFileSync(slot, state);
+  expectRefusal("The Raft state has format version 1");
+  const meta = join(data(), "meta.properties");
+  writeFileSync(meta, readFileSync(meta, "utf8").replace("sordini.format=1\n", ""));
+  expectRefusal("incompatible version of Sordini");
+});

@@ -147,7 +147,7 @@ Examples:
   npm run chaos -- --workload transactions --minutes 2
   npm run chaos -- --workload transactions --secure
   npm run chaos -- --workload scale --rounds 1
-  npm run chaos -- --upgrade-from HEAD~20
+  npm run chaos -- --upgrade-from HEAD~1
 `;
 
 /** Parses the command line. Throws UsageError if it is invalid. */

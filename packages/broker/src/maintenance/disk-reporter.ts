@@ -6,7 +6,7 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import { checkReassignmentLevel, type DiskReport, type Image } from "@sordini/metadata";
+import type { DiskReport, Image } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
 
@@ -72,9 +72,7 @@ export class DiskReporter {
 
   /** Returns the number of logs in the report. The next report replaces one that fails. */
   async #report(logsMax: number): Promise<number> {
-    const { nodeId, brokerEpoch, view, client, log } = this.#options;
-    // Until the upgrade has been finalized, the controller may be too old to know this call.
-    if (checkReassignmentLevel(view.image) !== null) return 0;
+    const { nodeId, brokerEpoch, client, log } = this.#options;
     const usage = summarize(await this.#options.describeDirectories(), logsMax);
     if (usage === null || this.#isStopped) return 0;
     const refusal = await client.reportDiskUsage({

@@ -1,5 +1,5 @@
 import type { LogSink, NodeId, Timers } from "@sordini/base";
-import { comparesLogs, partitionOf, type PartitionState } from "@sordini/metadata";
+import { partitionOf, type PartitionState } from "@sordini/metadata";
 import type { IsrProposal, ProposalOutcome } from "@sordini/replication";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { slowRetryMs } from "../limits.ts";
@@ -31,9 +31,8 @@ export class IsrResignations {
   }
 
   /** Returns true if another replica could lead instead, possibly after a comparison of logs. */
-  canResign({ replicas, isr, leader }: PartitionState): boolean {
-    if (comparesLogs(this.#options.view.image)) return replicas.length > 1;
-    return leader >= 0 && isr.length > 1;
+  canResign({ replicas }: PartitionState): boolean {
+    return replicas.length > 1;
   }
 
   /** Proposes the ISR without this broker, at most once in each partition epoch. */

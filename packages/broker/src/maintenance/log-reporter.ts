@@ -8,12 +8,7 @@ import {
   type Timers,
   type Uuid,
 } from "@sordini/base";
-import {
-  changesPerPlanMax,
-  comparesLogs,
-  partitionOf,
-  type ReportedPartition,
-} from "@sordini/metadata";
+import { changesPerPlanMax, partitionOf, type ReportedPartition } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
@@ -77,8 +72,8 @@ export class LogReporter {
   }
 
   async #send(): Promise<void> {
-    const { nodeId: brokerId, incarnationId, view, client, timers, log } = this.#options;
-    if (this.#isSending || !comparesLogs(view.image)) return;
+    const { nodeId: brokerId, incarnationId, client, timers, log } = this.#options;
+    if (this.#isSending) return;
     this.#isSending = true;
     while (this.#unsent.size > 0) {
       await yieldToEventLoop(timers);

@@ -294,7 +294,7 @@ export class PartitionManager {
     this.#reportOutage(partition);
     const state = partitionOf(image, partition.ref);
     if (state === undefined) return;
-    resolveSalvagedLog(partition, state, { nodeId: this.#options.nodeId, image });
+    resolveSalvagedLog(partition, state, this.#options.nodeId);
     if (partition.isBusy) return;
     if (partition.log === null) {
       this.#open(partition, state);

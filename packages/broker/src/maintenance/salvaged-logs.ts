@@ -1,7 +1,6 @@
 import type { NodeId } from "@sordini/base";
-import { comparesLogs, completeReplicas, type Image, type PartitionState } from "@sordini/metadata";
+import { completeReplicas, type PartitionState } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
-import { assignmentOf } from "../replicas/change-role.ts";
 import type { Partition } from "../replicas/partition.ts";
 
 // `sordini log repair` leaves holes that no comparison of epochs and offsets reveals. Such a log
@@ -17,26 +16,17 @@ export function hasBetterCopy(
   return completeReplicas(state).some((id) => id !== nodeId);
 }
 
-/**
- * Keeps a salvaged log if this broker leads, and marks it as corrupt if another broker does. It
- * refuses to lead if the metadata version cannot record a `recoveryEpoch`, without which the other
- * replicas would delete their copies of the dropped records (I80).
- */
+/** Keeps a salvaged log if this broker leads, and marks it as corrupt if another broker does. */
 export function resolveSalvagedLog(
   partition: Partition,
   state: PartitionState,
-  { nodeId, image }: { readonly nodeId: NodeId; readonly image: Image },
+  nodeId: NodeId,
 ): void {
   const { log } = partition;
   if (log?.online !== true || !log.integrity.isSalvaged || state.leader < 0) return;
-  const { recoveryEpoch = 0 } = assignmentOf(state);
   if (state.leader !== nodeId) {
     log.integrity.markCorrupt("`sordini log repair` dropped records that the leader may have");
-  } else if (comparesLogs(image) || recoveryEpoch > Math.max(log.epochs.lastEpoch, 0)) {
-    partition.exclusively(() => log.integrity.acceptLosses());
   } else {
-    log.integrity.markCorrupt(
-      "a salvaged log cannot lead during an upgrade, so run `sordini cluster finalize` first",
-    );
+    partition.exclusively(() => log.integrity.acceptLosses());
   }
 }

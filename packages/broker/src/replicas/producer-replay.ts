@@ -40,8 +40,6 @@ export interface ReplayJob {
   readonly timers: Timers;
   /** A leader's log is complete, so it ignores a snapshot that is ahead of the log. */
   readonly asLeader: boolean;
-  /** If true, the number of aborted transactions in memory is bounded. */
-  readonly evictsAborted?: boolean;
   /** The offset up to which to replay. It may grow while the job runs. */
   end(): Offset;
   isCancelled(): boolean;
@@ -70,7 +68,7 @@ export async function replayProducers(log: PartitionLog, job: ReplayJob): Promis
       return job.onReplayed(replay);
     } else {
       await replayNextBatches(log, replay, job);
-      if (job.evictsAborted === true) dropExcessAborted(replay.table.transactions);
+      dropExcessAborted(replay.table.transactions);
     }
   }
 }

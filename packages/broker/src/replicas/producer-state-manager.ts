@@ -7,7 +7,6 @@ import {
   type Offset,
   type Timers,
 } from "@sordini/base";
-import { faultToleranceLevel } from "@sordini/metadata";
 import type { LocatedBatch } from "@sordini/records";
 import {
   abortedTransactionBytes,
@@ -34,7 +33,6 @@ import { loggedBatchOf, type Replay, replayProducers } from "./producer-replay.t
 export interface ProducerStateContext {
   readonly clock: Clock;
   readonly timers: Timers;
-  readonly view: { readonly metadataVersion: number };
   readonly budget: Pick<ProducerBudget, "update">;
   /** Limits how many logs are replayed at a time, which bounds read buffers and open files. */
   readonly replays: Budget<null>;
@@ -126,7 +124,7 @@ export class ProducerStateManager {
   evictAborted(): Promise<void> | null {
     const table = this.#table;
     if (table === null || table.transactions.aborted.size === 0) return null;
-    if (!this.#evictsAborted || !this.#log.online) return null;
+    if (!this.#log.online) return null;
     dropExcessAborted(table.transactions);
     const span = this.#isStoringAborted ? null : nextSpanToStore(table.transactions, this.#log);
     if (span === null) return null;
@@ -284,11 +282,6 @@ export class ProducerStateManager {
     this.#context.budget.update(this, this.#table?.size ?? 0);
   }
 
-  /** A follower with an older release needs every aborted transaction in its leader's snapshot. */
-  get #evictsAborted(): boolean {
-    return this.#context.view.metadataVersion >= faultToleranceLevel;
-  }
-
   /** The state at the high watermark, which no truncation can invalidate. */
   async #committedState(): Promise<ProducerSnapshot | null> {
     const table = this.#table;
@@ -315,8 +308,7 @@ export class ProducerStateManager {
     const onLogTooShort = (end: Offset): void => {
       this.#loadableEnd = end;
     };
-    const evictsAborted = this.#evictsAborted;
-    const job = { ...options, clock, timers, evictsAborted, isCancelled, onLogTooShort };
+    const job = { ...options, clock, timers, isCancelled, onLogTooShort };
     await runWithin(replays, () => replayProducers(this.#log, job));
   }
 

@@ -22,7 +22,7 @@ import {
   type TransactionTypes,
   usageOf,
 } from "@sordini/coordinators/transactions";
-import { checkTransactionsEnabled, type TopicPartition } from "@sordini/metadata";
+import type { TopicPartition } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -30,12 +30,7 @@ import { ProducerConnections } from "../coordinator/producer-connections.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
 import { SettingsCache } from "../coordinator/settings-cache.ts";
 import type { CoordinatorShard } from "../coordinator/shard.ts";
-import {
-  internalTimeoutMs,
-  limitLogIntervalMs,
-  metadataCatchUpMsMax,
-  pendingEntriesMax,
-} from "../limits.ts";
+import { internalTimeoutMs, limitLogIntervalMs, pendingEntriesMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { VerifyRequest } from "../transaction-ports.ts";
 import type {
@@ -119,12 +114,12 @@ export class TransactionCoordinator implements TransactionsApi {
     transactionalId: string,
     { timeoutMs }: Pick<Call, "timeoutMs">,
   ): Promise<NodeId | Failure> {
-    const refused = checkTransactionalId(transactionalId) ?? (await this.#checkEnabled());
+    const refused = checkTransactionalId(transactionalId);
     return refused ?? this.#runtime.coordinatorOf(transactionalId, timeoutMs);
   }
 
   async init(request: InitTransactionsRequest, call: Call): Promise<ProducerIdentity | Failure> {
-    const refused = checkTransactionalId(request.transactionalId) ?? (await this.#checkEnabled());
+    const refused = checkTransactionalId(request.transactionalId);
     if (refused !== null) return refused;
     return identityOf(await this.#submit({ ...request, kind: "initProducer" }, call));
   }
@@ -215,19 +210,6 @@ export class TransactionCoordinator implements TransactionsApi {
       await yieldToEventLoop(this.#options.timers);
     }
     return listed;
-  }
-
-  /**
-   * Returns null if the cluster has enabled transactions. UNSUPPORTED_VERSION is fatal to clients,
-   * so it is returned only if this broker's metadata is up to date.
-   */
-  async #checkEnabled(): Promise<Failure | null> {
-    const { view, sync } = this.#options;
-    if (checkTransactionsEnabled(view.image) === null) return null;
-    const isCurrent = await sync.barrier(metadataCatchUpMsMax);
-    const refused = checkTransactionsEnabled(view.image);
-    if (refused === null || isCurrent) return refused;
-    return { ...refused, error: "COORDINATOR_NOT_AVAILABLE" };
   }
 
   async #submit<C extends TransactionCommand>(command: C, call: Call): Promise<ReplyTo<C>> {

@@ -1,4 +1,5 @@
 import type { Failure, Millis, Rng } from "@sordini/base";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
 import type { PeerRequest } from "../transaction-stream.ts";
 import { TransactionCoordinator, type TransactionCoordinatorOptions } from "./coordinator.ts";
@@ -47,6 +48,10 @@ export class TransactionExchange {
   onMetadata(): void {
     this.coordinator.onMetadata();
     this.#client.onMetadata();
+  }
+
+  onLeader(leader: LeaderReplica): void {
+    this.coordinator.onLeader(leader);
   }
 
   /** Closes the streams to and from other brokers. The shards stop with their partitions. */

@@ -10,7 +10,6 @@ import {
   type BalanceInput,
   type BalancePlan,
   type BalanceScope,
-  checkReassignmentLevel,
   type DiskReport,
   type Image,
   isBalancing,
@@ -88,7 +87,7 @@ export class Balancer {
     const { image, settings, hasReplicasToDrain } = this.#options.monitor;
     if (this.#isStopped) return null;
     if (isBalancing(image)) return "balance";
-    if (settings.isAuto && checkReassignmentLevel(image) === null) return "repair";
+    if (settings.isAuto) return "repair";
     return this.#window.hasStarted || hasReplicasToDrain ? "drain" : null;
   }
 

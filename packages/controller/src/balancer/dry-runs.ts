@@ -1,10 +1,5 @@
 import { type Failure, failure, type Timers } from "@sordini/base";
-import {
-  checkReassignmentLevel,
-  type PlanBalance,
-  type PlanBalanceReply,
-  planBalance,
-} from "@sordini/metadata";
+import { type PlanBalance, type PlanBalanceReply, planBalance } from "@sordini/metadata";
 import { dryRunsMax, plannedMovesListedMax } from "../limits.ts";
 import { runAcrossTicks } from "../raft-node/run-steps.ts";
 import type { ClusterMonitor } from "./cluster-monitor.ts";
@@ -36,8 +31,6 @@ export class DryRuns {
 
   async #plan({ drain }: PlanBalance): Promise<PlanBalanceReply | Failure> {
     const input = this.#monitor.inputFor(drain.length > 0 ? "drain" : "balance");
-    const unsupported = checkReassignmentLevel(input.image);
-    if (unsupported !== null) return unsupported;
     const unknown = drain.find((brokerId) => !input.image.brokers.has(brokerId));
     if (unknown !== undefined) {
       return failure("BROKER_ID_NOT_REGISTERED", `Broker ${unknown} is not registered`);

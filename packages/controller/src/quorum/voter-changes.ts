@@ -6,7 +6,6 @@ import {
   type Failure,
   failure,
   formatEndpoint,
-  isSameEndpoint,
   type Millis,
   type NodeId,
   quickRetryMs,
@@ -42,8 +41,6 @@ export interface VoterChangeOptions {
     changeVoters(change: VoterChange, done: (result: ChangeResult) => void): void;
   };
   readonly addresses: AddressBook;
-  /** False until the cluster's metadata.version allows endpoints in the log. */
-  readonly canRecordEndpoints: boolean;
   /** `controller.quorum.auto.join.enable`. */
   readonly autoJoin: boolean;
   readonly clock: Clock;
@@ -81,7 +78,7 @@ export async function changeVoters(
     if (peer === "several") return ambiguous(change, nodeId);
     const refused = checkEndpoint(options, { ...change, peer });
     if (refused !== null) return { ...refused, controllerId: nodeId };
-    const endpoint = options.canRecordEndpoints ? options.addresses.advertisedBy(peer) : undefined;
+    const endpoint = options.addresses.advertisedBy(peer);
     const result = await attempt(options, { kind: change.kind, peer, endpoint, requestedAt });
     if (result.outcome === "committed") return { voters: currentVoters(node.core).map(toPeer) };
     if (result.outcome === "unknown") return inDoubt(result.leader?.nodeId ?? null, nodeId);
@@ -100,7 +97,7 @@ function toPeer({ nodeId, directoryId }: Voter): Peer {
 
 /** Checks the endpoint that a controller advertises before it becomes a voter. */
 function checkEndpoint(
-  { addresses, canRecordEndpoints }: VoterChangeOptions,
+  { addresses }: VoterChangeOptions,
   { kind, peer, expectedEndpoints = [] }: QuorumChange,
 ): Failure | null {
   const advertised = addresses.advertisedBy(peer);
@@ -115,12 +112,7 @@ function checkEndpoint(
         "Correct the request, or that node's own entry in controller.quorum.voters",
     );
   }
-  if (canRecordEndpoints || isSameEndpoint(advertised, addresses.configuredFor(peer))) return null;
-  return failure(
-    "UNSUPPORTED_VERSION",
-    `${found}, and a new address needs metadata.version 2. ` +
-      "Upgrade every node, then run `sordini cluster finalize`",
-  );
+  return null;
 }
 
 /** Kafka's tool sends "localhost" for a listener without a host, so that matches every host. */

@@ -72,36 +72,27 @@ export function readBody(reader: ByteReader): EntryBody {
   throw new MalformedError(`unknown kind of entry: ${kind}`);
 }
 
-/** This marker appears in place of the voter count, and means that the set has endpoints. */
-const withEndpoints = -1;
-
 /**
- * Writes a voter set for an entry, a snapshot file or a snapshot chunk. A set without endpoints
- * keeps the format that nodes at metadata.version 1 read.
+ * Writes a voter set for an entry, a snapshot file or a snapshot chunk.
  *
- *   int16 count | voter...
- *   int16 -1 | int16 count | (voter | int8 hasEndpoint | endpoint if it has one)...
+ *   int16 count | (voter | int8 hasEndpoint | endpoint if it has one)...
  */
 export function writeVoters(writer: ByteWriter, voters: readonly Voter[]): void {
-  const hasEndpoints = voters.some(({ endpoint }) => endpoint !== undefined);
-  if (hasEndpoints) writer.int16(withEndpoints);
   writer.int16(voters.length);
   for (const voter of voters) {
     writeVoter(writer, voter);
-    if (hasEndpoints) writer.int8(voter.endpoint === undefined ? 0 : 1);
+    writer.int8(voter.endpoint === undefined ? 0 : 1);
     if (voter.endpoint !== undefined) writeEndpoint(writer, voter.endpoint);
   }
 }
 
-/** Reads both formats of `writeVoters`. Throws MalformedError. */
+/** Reads what `writeVoters` wrote. Throws MalformedError. */
 export function readVoters(reader: ByteReader): readonly Voter[] {
-  const first = reader.int16();
-  const hasEndpoints = first === withEndpoints;
-  const count = hasEndpoints ? reader.int16() : first;
+  const count = reader.int16();
   if (count < 1 || count > votersMax) throw new MalformedError(`${count} voters`);
   return Array.from({ length: count }, () => {
     const voter = readVoter(reader);
-    const hasEndpoint = hasEndpoints && reader.int8() !== 0;
+    const hasEndpoint = reader.int8() !== 0;
     return hasEndpoint ? { ...voter, endpoint: readEndpoint(reader) } : voter;
   });
 }

@@ -9,6 +9,7 @@ import {
   viewOf,
 } from "@sordini/base";
 import type { HardState, Index, LogId, Peer, Term } from "@sordini/raft";
+import { FileError } from "@sordini/storage";
 import { slotBytesMax } from "../limits.ts";
 import { readText, readVoter, writeText, writeVoter } from "./entry-codec.ts";
 
@@ -48,7 +49,8 @@ export interface StoreState {
 }
 
 const magic = 0x534f5256; // "SORV"
-const version = 1;
+/** Version 1 was written by development versions, whose metadata log is incompatible. */
+const version = 2;
 const crcBytes = 4;
 const flag = { voteLost: 1, formatting: 2, unverified: 4, voted: 8 } as const;
 
@@ -80,7 +82,7 @@ export function encodeState(state: StoreState, crc32c: Crc32c): Uint8Array {
 
 /**
  * Decodes a state and ignores any padding after it. Throws MalformedError if it is corrupt. An
- * intact state of another format version throws a plain Error, so that it is never repaired.
+ * intact state of another format version throws FileError, so that it is never repaired.
  */
 export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
   const reader = new ByteReader(bytes);
@@ -91,9 +93,10 @@ export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
   if (reader.uint32() !== magic) throw new MalformedError("not a Raft state");
   const found = reader.int16();
   if (found !== version) {
-    throw new Error(
+    throw new FileError(
+      "OTHER",
       `The Raft state has format version ${found}, but this version of Sordini reads only ` +
-        `${version}. Start the version of Sordini that wrote it.`,
+        `${version}. Start the version of Sordini that wrote it, or use an empty directory.`,
     );
   }
   const generation = reader.int64();
@@ -106,8 +109,7 @@ export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
   const last = readLink(reader);
   const unverifiedUpTo =
     flags & flag.unverified ? { index: reader.int64(), term: reader.int64() } : null;
-  // Earlier versions neither write nor read this field.
-  const commit = reader.position < length ? reader.int64() : 0;
+  const commit = reader.int64();
   return {
     generation,
     clusterId,

@@ -81,7 +81,7 @@ export class BrokerSession implements SessionHandle {
   #registeredAt: Offset = 0;
   #pendingHeartbeat: SessionHeartbeat | null = null;
   #isResponding = false;
-  /** Whether the broker has reported its clock. An older broker never does. */
+  /** Whether the broker has reported its clock. */
   #hasClock = false;
 
   constructor(options: {

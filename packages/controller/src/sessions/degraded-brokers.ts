@@ -14,11 +14,9 @@ import {
   brokersOf,
   type DegradeBroker,
   type DegradeBrokerReply,
-  faultToleranceLevel,
   type Image,
   isDegraded,
   isLive,
-  metadataVersionOf,
   type ProgressReport,
   type Redirect,
   type ReplicaIndex,
@@ -81,7 +79,7 @@ export class DegradedBrokers {
   onReport(brokerId: NodeId, report: ProgressReport): void {
     const { clock, timers } = this.#options;
     const image = this.#options.image();
-    if (!isLive(image.brokers.get(brokerId)) || metadataVersionOf(image) < faultToleranceLevel) {
+    if (!isLive(image.brokers.get(brokerId))) {
       this.#reports.delete(brokerId);
       return;
     }

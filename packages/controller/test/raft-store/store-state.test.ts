@@ -2,7 +2,7 @@ import { crc32c, viewOf } from "@sordini/base";
 import { expect, test } from "vitest";
 import { decodeState, encodeState, type StoreState } from "../../src/raft-store/store-state.ts";
 
-test("a state that an earlier version wrote without a commit index is readable", () => {
+test("a state of a development version is refused, and is not reported as corrupt", () => {
   const state: StoreState = {
     generation: 1,
     clusterId: "cluster",
@@ -17,8 +17,8 @@ test("a state that an earlier version wrote without a commit index is readable",
   };
   const bytes = encodeState(state, crc32c);
   expect(decodeState(bytes, crc32c)).toEqual(state);
-  const old = bytes.slice(0, -8);
-  viewOf(old).setInt16(4, old.length);
+  const old = bytes.slice();
+  viewOf(old).setInt16(10, 1);
   viewOf(old).setUint32(0, crc32c(old.subarray(4)));
-  expect(decodeState(old, crc32c)).toEqual({ ...state, commit: 0 });
+  expect(() => decodeState(old, crc32c)).toThrow("has format version 1");
 });

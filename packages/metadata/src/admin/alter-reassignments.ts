@@ -13,7 +13,6 @@ import { nullable, optional } from "valibot";
 import type { AuditedChange } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import { type Image, topicByName } from "../image.ts";
-import { checkReassignmentLevel } from "../metadata-version.ts";
 import { checkBrokers } from "../plan/assignments.ts";
 import type { Plan, PlanContext } from "../plan/draft.ts";
 import { type AssignmentChange, MoveBatch } from "../plan/move-batch.ts";
@@ -84,8 +83,6 @@ function* planAlterReassignments(
   command: AlterReassignments,
   context: PlanContext,
 ): Steps<Plan<AlterReassignmentsReply> | Failure> {
-  const unsupported = checkReassignmentLevel(image);
-  if (unsupported !== null) return unsupported;
   if (command.partitions.length > entriesPerRequestMax) {
     const message = `A request can reassign at most ${entriesPerRequestMax} partitions`;
     return failure("POLICY_VIOLATION", message);

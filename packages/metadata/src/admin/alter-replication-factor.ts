@@ -8,7 +8,6 @@ import {
   type TopicImage,
 } from "../image.ts";
 import { reassignmentsMax } from "../limits.ts";
-import { checkReassignmentLevel } from "../metadata-version.ts";
 import { ReplicaResizer } from "../placement.ts";
 import { checkBrokerCount, placementBrokers } from "../plan/assignments.ts";
 import type { Plan, PlanContext } from "../plan/draft.ts";
@@ -63,8 +62,7 @@ function* planAlterReplicationFactor(
   const { replicationFactor } = command;
   const topic = topicByName(image, command.topic);
   if (topic === undefined) return unknownTopicName(command.topic);
-  const refused =
-    checkReassignmentLevel(image) ?? checkFactor(image, { topic, replicationFactor }, context);
+  const refused = checkFactor(image, { topic, replicationFactor }, context);
   if (refused !== null) return refused;
   const resizer = new ReplicaResizer(placementBrokers(image), {
     replicaCountOf: (brokerId) => replicaCountOf(image, brokerId),

@@ -23,12 +23,7 @@ import {
 } from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
-import {
-  electClean,
-  electUnclean,
-  type Leadership,
-  leaderAfterHandover,
-} from "../plan/elections.ts";
+import { electClean, type Leadership, leaderAfterHandover } from "../plan/elections.ts";
 import { checkOnlyEmptyLogs, forcedElection } from "../plan/log-elections.ts";
 import { type PartitionChange, updatePartition } from "../plan/partition-updates.ts";
 import type { BrokerMode, PartitionState } from "../records.ts";
@@ -150,7 +145,8 @@ function elect(
   state: PartitionState,
   { election, context }: { readonly election: Election; readonly context: PlanContext },
 ): PartitionChange | Failure {
-  const elected = election === "preferred" ? electPreferred(image, state) : electAny(image, state);
+  const elected =
+    election === "preferred" ? electPreferred(image, state) : electInSync(image, state);
   if (!("error" in elected)) return { state, next: { ...state, ...elected } };
   if (election === "preferred" || state.leader !== -1) return elected;
   return (
@@ -186,18 +182,13 @@ const unavailability: Readonly<Record<BrokerMode, string>> = {
   draining: "being drained",
 };
 
-/**
- * An explicit unclean election overrides unclean.leader.election.enable (KIP-460). Before
- * `faultToleranceLevel`, its last resort is a replica that a move is still adding.
- */
-function electAny(image: Image, state: PartitionState): Leadership | Failure {
+/** An explicit unclean election (KIP-460) tries the ISR first. */
+function electInSync(image: Image, state: PartitionState): Leadership | Failure {
   const { replicas, isr, leader } = state;
   if (leader !== -1)
     return failure("ELECTION_NOT_NEEDED", `Broker ${leader} is already the leader`);
   const clean = electClean(image, state);
   if (clean !== -1) return { leader: clean, isr };
-  const unclean = electUnclean(image, state) ?? electUnclean(image, { replicas });
-  if (unclean !== null) return unclean;
   const message = `None of the replicas is available: ${replicas.join(", ")}`;
   return failure("ELIGIBLE_LEADERS_NOT_AVAILABLE", message);
 }

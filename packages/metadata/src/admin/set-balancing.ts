@@ -2,7 +2,6 @@ import type { Failure } from "@sordini/base";
 import { auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import { type Image, isBalancing } from "../image.ts";
-import { checkReassignmentLevel } from "../metadata-version.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
 import { boolean } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
@@ -36,8 +35,6 @@ function planSetBalancing(
   image: Image,
   { enabled }: SetBalancing,
 ): Plan<SetBalancingReply> | Failure {
-  const unsupported = checkReassignmentLevel(image);
-  if (unsupported !== null) return unsupported;
   const draft = new Draft(image);
   const wasEnabled = isBalancing(image);
   if (enabled !== wasEnabled) draft.add({ kind: "balancingSet", v: 1, enabled });

@@ -4,7 +4,6 @@ import { clusterResource } from "../authorization.ts";
 import type { Progress } from "../broker-commands.ts";
 import { brokerModeOf, brokersOf, type Image, leadershipsOf, replicasOn } from "../image.ts";
 import { changesPerPlanMax } from "../limits.ts";
-import { checkReassignmentLevel } from "../metadata-version.ts";
 import { placementBrokers } from "../plan/assignments.ts";
 import { notRegistered } from "../plan/brokers.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
@@ -47,8 +46,6 @@ function* planSetBrokerMode(
   { brokerId, mode, validateOnly }: SetBrokerMode,
   context: PlanContext,
 ): Steps<Plan<SetBrokerModeReply> | Failure> {
-  const unsupported = checkReassignmentLevel(image);
-  if (unsupported !== null) return unsupported;
   if (!image.brokers.has(brokerId)) return notRegistered(brokerId);
   const draft = new Draft(image);
   if (brokerModeOf(image, brokerId) !== mode) {

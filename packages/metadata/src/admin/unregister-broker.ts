@@ -2,8 +2,7 @@ import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
 import { clusterResource } from "../authorization.ts";
 import type { Progress } from "../broker-commands.ts";
 import { type Image, replicaCountOf } from "../image.ts";
-import { comparesLogs } from "../metadata-version.ts";
-import { formatPartitions, notRegistered, partitionsDependingOn } from "../plan/brokers.ts";
+import { notRegistered } from "../plan/brokers.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { endProcess, removeFromIsrs } from "../plan/leadership.ts";
 import { int32 } from "../command-schemas.ts";
@@ -44,8 +43,6 @@ function* planUnregisterBroker(
   if (!broker.fenced) {
     return failure("INVALID_REQUEST", `Broker ${brokerId} is running: stop it first`);
   }
-  const refused = checkLastInSync(image, brokerId);
-  if (refused !== null) return refused;
   const draft = new Draft(image);
   const remaining =
     (yield* removeFromIsrs(draft, brokerId, context)) ||
@@ -60,16 +57,4 @@ function* planUnregisterBroker(
   }
   const replicasLeft = replicaCountOf(draft.image, brokerId);
   return draft.plan({ kind: "unregisterBroker", remaining, replicasLeft });
-}
-
-/** Before `faultToleranceLevel`, an ISR cannot be empty, so its last member has to stay. */
-function checkLastInSync(image: Image, brokerId: NodeId): Failure | null {
-  if (comparesLogs(image)) return null;
-  const blocked = partitionsDependingOn(image, brokerId).filter((each) => each.replicas.length > 1);
-  if (blocked.length === 0) return null;
-  return failure(
-    "INVALID_REQUEST",
-    `Broker ${brokerId} is the last in-sync replica of ${formatPartitions(image, blocked)}. ` +
-      "Start it, or elect other leaders with `sordini cluster elect-leaders --unclean`",
-  );
 }

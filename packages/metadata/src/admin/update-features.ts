@@ -3,7 +3,7 @@ import { optional } from "valibot";
 import { type AuditedChange, auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
-import { metadataVersionOf, transactionsLevel } from "../metadata-version.ts";
+import { metadataVersionOf } from "../metadata-version.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
 import { checkMetadataVersion, raiseMetadataVersion } from "../plan/features.ts";
 import { boolean, int32, struct } from "../command-schemas.ts";
@@ -74,7 +74,7 @@ function planUpdateFeatures(
 }
 
 function checkTransactionVersion(image: Image, command: UpdateFeatures): Failure | null {
-  const { metadataVersion = metadataVersionOf(image), transactionVersion } = command;
+  const { transactionVersion } = command;
   if (transactionVersion === undefined) return null;
   const { level, allowsDowngrade } = transactionVersion;
   const invalid = (reason: string) =>
@@ -84,12 +84,6 @@ function checkTransactionVersion(image: Image, command: UpdateFeatures): Failure
     );
   if (level < 0 || level > newestTransactionVersion) {
     return invalid(`Sordini supports versions 0 to ${newestTransactionVersion}.`);
-  }
-  if (level > 0 && metadataVersion < transactionsLevel) {
-    return invalid(
-      `It needs sordini.metadata.version ${transactionsLevel}: upgrade every node, then run ` +
-        "`sordini cluster finalize`.",
-    );
   }
   const finalized = transactionVersionOf(image);
   if (level >= finalized || allowsDowngrade) return null;

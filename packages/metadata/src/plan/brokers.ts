@@ -58,13 +58,6 @@ export function* planRegisterBroker(
   const draft = new Draft(image);
   if (known !== undefined) {
     if (known.incarnationId === incarnationId) {
-      // During a rolling upgrade, an older controller may have dropped the newer fields.
-      if (hostId !== undefined && hostId !== known.hostId) {
-        draft.add(brokerChanged(known, { hostId }));
-      }
-      if (replicaDefaults !== undefined && known.replicaDefaults === undefined) {
-        draft.add(brokerChanged(known, { replicaDefaults }));
-      }
       const { brokerEpoch } = known;
       return draft.plan({ kind: "registerBroker", brokerEpoch, remaining: 0 });
     }
@@ -145,12 +138,12 @@ function checkSuccessor(
 }
 
 /** Returns the partitions for which the broker is the only in-sync or eligible replica. */
-export function partitionsDependingOn(image: Image, brokerId: NodeId): readonly PartitionState[] {
+function partitionsDependingOn(image: Image, brokerId: NodeId): readonly PartitionState[] {
   return replicasOn(image, brokerId).filter((state) => isOnlyCompleteReplica(state, brokerId));
 }
 
 /** Names the first few partitions, for an error message. */
-export function formatPartitions(image: Image, states: readonly PartitionState[]): string {
+function formatPartitions(image: Image, states: readonly PartitionState[]): string {
   const names = states
     .slice(0, 3)
     .map(({ topicId, partition }) => `${image.topics.get(topicId)?.name}-${partition}`);

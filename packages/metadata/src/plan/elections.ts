@@ -1,8 +1,6 @@
 import type { NodeId } from "@sordini/base";
 import { topicConfigValue } from "../effective-configs.ts";
 import { brokerModeOf, type Image, isDegraded, isLive } from "../image.ts";
-import { comparesLogs } from "../metadata-version.ts";
-import { originalReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import type { PlanContext } from "./draft.ts";
 
@@ -18,23 +16,6 @@ export function electClean(
 ): NodeId {
   const inSync = replicas.filter((id) => isr.includes(id));
   return bestCandidate(image, inSync) ?? -1;
-}
-
-/**
- * Elects a replica outside the ISR and makes it the only member. Returns null if none may lead. A
- * replica that a move is adding is no candidate. Its log may still be empty, so a restart of the
- * original replicas would erase the partition.
- *
- * This rule applies only until the upgrade to `faultToleranceLevel` is finalized. From then on it
- * returns null, and `log-elections.ts` decides.
- */
-export function electUnclean(
-  image: Image,
-  state: Pick<PartitionState, "replicas" | "reassignment">,
-): Leadership | null {
-  if (comparesLogs(image)) return null;
-  const leader = bestCandidate(image, originalReplicas(state));
-  return leader === undefined ? null : { leader, isr: [leader] };
 }
 
 /** Returns the leader, or an ISR member that is better suited to lead. */

@@ -1,12 +1,6 @@
 import { type Failure, failure } from "@sordini/base";
 import { brokersOf, type Image } from "../image.ts";
-import {
-  metadataVersionOf,
-  metadataVersionRecord,
-  supportedLevelOf,
-  transactionsLevel,
-} from "../metadata-version.ts";
-import { newestTransactionVersion, transactionVersionRecord } from "../transaction-version.ts";
+import { metadataVersionOf, metadataVersionRecord, supportedLevelOf } from "../metadata-version.ts";
 import type { Draft } from "./draft.ts";
 
 /**
@@ -29,12 +23,7 @@ export function checkMetadataVersion(image: Image, level: number): Failure | nul
   return failure("INVALID_UPDATE_VERSION", message);
 }
 
-/** Finalizes `level`. If that enables transactions, they start at their newest version. */
+/** Finalizes `level` unless the cluster has reached it already. */
 export function raiseMetadataVersion(draft: Draft, level: number): void {
-  const finalized = metadataVersionOf(draft.image);
-  if (level <= finalized) return;
-  draft.add(metadataVersionRecord(level));
-  if (finalized < transactionsLevel && level >= transactionsLevel) {
-    draft.add(transactionVersionRecord(newestTransactionVersion));
-  }
+  if (level > metadataVersionOf(draft.image)) draft.add(metadataVersionRecord(level));
 }

@@ -1,17 +1,10 @@
 import { itemsPerTickMax, type NodeId, type Steps } from "@sordini/base";
 import { completeReplicas } from "../eligibility.ts";
 import { brokerModeOf, isDegraded, isLive, replicasOn } from "../image.ts";
-import { comparesLogs } from "../metadata-version.ts";
 import type { PartitionState } from "../records.ts";
 import { replicaSetting } from "../replica-settings.ts";
 import type { Draft, PlanContext } from "./draft.ts";
-import {
-  electClean,
-  electUnclean,
-  type Leadership,
-  leaderAfterHandover,
-  uncleanAllowed,
-} from "./elections.ts";
+import { electClean, type Leadership, leaderAfterHandover } from "./elections.ts";
 import { type PartitionChange, updatePartition } from "./partition-updates.ts";
 
 // These are the leader and ISR changes that follow from a change of one broker, which the draft
@@ -37,9 +30,7 @@ export function removeFromIsrs(
     const remainingIsr = isr.length === 1 ? isr : isr.filter((member) => member !== brokerId);
     if (leader !== brokerId && leader !== -1) return { leader, isr: remainingIsr };
     const successor = electClean(image, { replicas, isr: remainingIsr });
-    const elected = { leader: successor, isr: remainingIsr };
-    if (successor !== -1 || !uncleanAllowed(image, state, context)) return elected;
-    return electUnclean(image, state) ?? elected;
+    return { leader: successor, isr: remainingIsr };
   });
 }
 
@@ -56,7 +47,6 @@ export function* endProcess(
   context: PlanContext,
 ): Steps<number> {
   const { image } = draft;
-  if (!comparesLogs(image)) return 0;
   return yield* changeReplicas(draft, { brokerId, context }, (state) => {
     const { topicId, replicas, lastKnownElr = [] } = state;
     const isComplete = completeReplicas(state).includes(brokerId);
@@ -92,8 +82,7 @@ export function electForOfflinePartitions(
   return changeReplicas(draft, { brokerId, context }, (state) => {
     if (state.leader !== -1) return null;
     const leader = electClean(image, state);
-    if (leader !== -1) return { leader, isr: state.isr };
-    return uncleanAllowed(image, state, context) ? electUnclean(image, state) : null;
+    return leader === -1 ? null : { leader, isr: state.isr };
   });
 }
 

@@ -1,7 +1,6 @@
 import type { NodeId } from "@sordini/base";
 import { eligibilityAfter } from "../eligibility.ts";
 import type { Image } from "../image.ts";
-import { comparesLogs } from "../metadata-version.ts";
 import { originalReplicas, reassignmentsOf } from "../reassignments.ts";
 import type { PartitionState, PartitionUpdate } from "../records.ts";
 import { nextLeaderEpoch } from "../replay-partitions.ts";
@@ -57,7 +56,6 @@ export function updatePartition(
  */
 export function minIsrOf(image: Image, state: PartitionState): number {
   const { leader } = state;
-  if (!comparesLogs(image)) return 0;
   if (leader === -1) return Number.POSITIVE_INFINITY;
   const replica = { topicId: state.topicId, brokerId: leader };
   const configured = replicaSetting(image, replica, "min.insync.replicas");

@@ -9,7 +9,6 @@ import type {
 import { isOnlyCompleteReplica } from "../eligibility.ts";
 import { type Image, isLive, partitionOf } from "../image.ts";
 import { partitionsPerPlanMax } from "../limits.ts";
-import { comparesLogs } from "../metadata-version.ts";
 import type { PartitionState } from "../records.ts";
 import { registeredProcess } from "./brokers.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
@@ -106,8 +105,7 @@ function resign(
   const refused =
     checkLeaderEpoch(current, leaderEpoch) ??
     checkPartitionEpoch(current, partitionEpoch) ??
-    checkLeaving(current, { brokerId, remainingIsr, isr }) ??
-    (leader === -1 && !comparesLogs(draft.image) ? noSuccessor(brokerId) : null);
+    checkLeaving(current, { brokerId, remainingIsr, isr });
   const { topicId, partition } = current;
   if (refused !== null) return { ...refused, topicId, partition, current };
   const isLastCopy = isOnlyCompleteReplica(current, brokerId);
@@ -134,13 +132,6 @@ function checkLeaving(
   return failure(
     "INVALID_REQUEST",
     `Broker ${brokerId} can remove itself from the ISR, but cannot change other members with it`,
-  );
-}
-
-function noSuccessor(brokerId: NodeId): Failure {
-  return failure(
-    "INELIGIBLE_REPLICA",
-    `Broker ${brokerId} cannot leave the ISR: no other member is available to lead`,
   );
 }
 

@@ -7,10 +7,8 @@ import {
   diskUsageOf,
   emptyImage,
   type MetadataRecord,
-  metadataVersionRecord,
   type PartitionState,
   planBalance,
-  reassignmentLevel,
   replayAll,
 } from "../../src/index.ts";
 import { uuidOf } from "../world.ts";
@@ -62,7 +60,7 @@ export function inputOf(cluster: TestCluster): BalanceInput {
     );
   const records = [...brokerRecords(cluster), ...topicRecords(cluster)];
   return {
-    image: replayAll(emptyImage, [metadataVersionRecord(reassignmentLevel), ...records]),
+    image: replayAll(emptyImage, records),
     scope: "balance",
     disks: disksOf(cluster),
     diskPercentMax: 80,

@@ -214,13 +214,12 @@ describe("commands", () => {
     ).toMatchObject({ reply: { results: [{ isMoving: true }, tooFull] } });
   });
 
-  test("the mark of a balancing run survives a snapshot, and needs metadata.version 5", () => {
+  test("the mark of a balancing run survives a snapshot", () => {
     const start = { kind: "setBalancing", enabled: true } as const;
     const started = plan(image, start, context);
     if ("error" in started) throw new Error(started.message);
     expect(isBalancing(replayAll(emptyImage, imageToRecords(started.image)))).toBe(true);
     const repeated = plan(started.image, start, context);
     expect(repeated).toMatchObject({ records: [], reply: { wasEnabled: true } });
-    expect(plan(emptyImage, start, context)).toMatchObject({ error: "UNSUPPORTED_VERSION" });
   });
 });

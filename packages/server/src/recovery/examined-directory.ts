@@ -129,7 +129,9 @@ async function readOwner(directory: string): Promise<MetaProperties | null> {
   if (!hasLogs) return null;
   throw new ServerError(
     `${directory} contains partition logs, but no valid meta.properties that names their broker. ` +
-      "Restore that file. It must contain version=1, cluster.id, node.id, directory.id and " +
+      (found === null ? "" : `${found.message}. `) +
+      "To restore a lost file, write version=1, sordini.format=1, " +
+      "cluster.id, node.id, directory.id and " +
       "broker.epoch, set to the highest value on any broker.",
   );
 }

@@ -13,15 +13,7 @@ import { isFailure, Prng } from "@sordini/base";
 import type { ScramMechanism } from "@sordini/model";
 import type { Caller } from "@sordini/broker";
 import type { ClientApi } from "@sordini/client";
-import {
-  emptyImage,
-  metadataVersionRecord,
-  newCredential,
-  plan,
-  replay,
-  securityLevel,
-  type UserChange,
-} from "@sordini/metadata";
+import { emptyImage, newCredential, plan, type UserChange } from "@sordini/metadata";
 import { scramCredentialOf } from "@sordini/security/sasl-client";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { systemClock } from "@sordini/platform/system";
@@ -434,7 +426,7 @@ test.each([
     "sasl.enabled.mechanisms": enabled,
     ...(http !== "" && { "sordini.http.authentication": http }),
   });
-  metadata.image = replay(emptyImage, metadataVersionRecord(securityLevel));
+  metadata.image = emptyImage;
   const alter = (change: Partial<UserChange>): void => {
     const changes = [{ user: "alice", set: [], remove: [], ...change }];
     const context = { rng: new Prng(1), staticConfigs: new Map<string, string>() };

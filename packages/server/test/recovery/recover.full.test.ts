@@ -131,7 +131,9 @@ test("refuses to discard records of a newer version in any directory", async () 
 });
 
 test("takes the cluster id from the log directory if the metadata is lost", async () => {
-  const properties = "version=1\ncluster.id=ours\nnode.id=2\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n";
+  const properties =
+    "version=1\nsordini.format=1\n" +
+    "cluster.id=ours\nnode.id=2\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n";
   fs.writeFileSync(join(root, "meta.properties"), properties);
   fs.mkdirSync(join(root, "__cluster_metadata-0"));
   const locked = await examineDirectories([root, await metadataDirectory("foreign", 7)]);
@@ -152,7 +154,8 @@ function logDirectory(nodeId: number, partition: number, clusterId = "ours"): st
   fs.mkdirSync(join(root, "__cluster_metadata-0"), { recursive: true });
   fs.writeFileSync(
     join(directory, "meta.properties"),
-    `version=1\ncluster.id=${clusterId}\nnode.id=${nodeId}\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n`,
+    `version=1\nsordini.format=1\n` +
+      `cluster.id=${clusterId}\nnode.id=${nodeId}\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n`,
   );
   return directory;
 }

@@ -33,6 +33,8 @@ export interface MetaProperties {
 }
 
 const fileName = "meta.properties";
+/** The format of the whole directory. Development versions did not write this line. */
+const formatLine = "sordini.format=1";
 /** The stored cluster time is replaced when it is off by this much. */
 const clusterTimeStepMs = 60_000;
 
@@ -43,16 +45,27 @@ export async function readMetaProperties(
 ): Promise<MetaProperties | null | Failure> {
   const path = `${directory}/${fileName}`;
   try {
-    const found = parse(utf8Decode(await readWhole(files, path)));
-    if (found !== undefined) return found;
+    const text = utf8Decode(await readWhole(files, path));
+    const found = parse(text);
+    if (found !== undefined) return checkFormat(text, path) ?? found;
     return failure(
       "KAFKA_STORAGE_ERROR",
-      `${path} is invalid: it must contain version=1, cluster.id, node.id and directory.id`,
+      `${path} is invalid: it must contain version=1, cluster.id, node.id and directory.id, ` +
+        `and also ${formatLine}`,
     );
   } catch (error) {
     if (error instanceof FileError && error.code === "ENOENT") return null;
     throw error;
   }
+}
+
+function checkFormat(text: string, path: string): Failure | null {
+  if (text.split("\n").some((line) => line.trim() === formatLine)) return null;
+  return failure(
+    "KAFKA_STORAGE_ERROR",
+    `${path} was written by an incompatible version of Sordini, such as a development version. ` +
+      "Start the version that wrote it, or use an empty directory",
+  );
 }
 
 /** Writes meta.properties for a new directory, with a new directory id. */
@@ -75,6 +88,7 @@ export async function writeMetaProperties(
   const { clusterId, nodeId, directoryId, brokerEpoch, inventoryLoss, voters } = meta;
   const lines = [
     "version=1",
+    formatLine,
     `cluster.id=${clusterId}`,
     `node.id=${nodeId}`,
     `directory.id=${directoryId}`,

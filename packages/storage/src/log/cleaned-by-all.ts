@@ -14,7 +14,7 @@ interface LogParts {
 }
 
 /**
- * Stores the offset in the name of an empty file, which older versions ignore. A truncation leaves
+ * Stores the offset in the name of an empty file. A truncation leaves
  * the file alone, because an offset that is too high only causes an additional pass.
  */
 export class CleanedByAllFile implements CleanedByAll {

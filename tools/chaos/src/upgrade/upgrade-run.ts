@@ -102,12 +102,6 @@ async function roll(parts: Roll): Promise<void> {
   await group.untilStable();
 }
 
-/** A node that predates `metadata.version` returns UNSUPPORTED_VERSION. */
-const rejectionCodes: ReadonlySet<string> = new Set([
-  "INVALID_UPDATE_VERSION",
-  "UNSUPPORTED_VERSION",
-]);
-
 /** Tries to finalize while an old node remains, which must be rejected or change nothing. */
 async function finalizeTooEarly(parts: Roll): Promise<void> {
   const { view } = parts;
@@ -115,7 +109,7 @@ async function finalizeTooEarly(parts: Roll): Promise<void> {
   try {
     await client.admin().finalizeMetadataVersion();
   } catch (error) {
-    if (!(error instanceof SordiniError && rejectionCodes.has(error.code))) throw error;
+    if (!(error instanceof SordiniError && error.code === "INVALID_UPDATE_VERSION")) throw error;
     view.log(`Early finalization was rejected, as expected: ${error.message}`);
   }
 }

@@ -24,6 +24,7 @@ import {
   emptyImage,
   type InitialCredential,
   topicConfig,
+  newestMetadataVersion,
 } from "@sordini/metadata";
 import {
   type LogDirectory,
@@ -99,6 +100,8 @@ export class SimNode implements NodeView {
   clockErrorMs: Millis | null = null;
   /** The number of times that the node's controller listener has moved to another address. */
   moves = 0;
+  /** The highest metadata.version of the release that the next process runs. */
+  supportedLevel = newestMetadataVersion;
   /** `controller.quorum.voters`, as the next process will read it. */
   configuredVoters: readonly ControllerAddress[] = [];
   controller: Controller | null = null;
@@ -252,7 +255,9 @@ export class SimNode implements NodeView {
       endpoint,
       configuredVoters: this.configuredVoters,
       opened,
+      supportedLevel: this.supportedLevel,
       transport: new RaftLinks({
+        supportedLevel: this.supportedLevel,
         process,
         network,
         listeners,
@@ -284,6 +289,7 @@ export class SimNode implements NodeView {
     const ports = { clock: process, timers: process, crc32c, log: log(this), inspector };
     const staticConfigs = staticConfigsOf(shape);
     return {
+      supportedLevel: this.supportedLevel,
       config: {
         clusterId,
         nodeId: this.nodeId,

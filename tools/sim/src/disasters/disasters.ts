@@ -56,7 +56,6 @@ export const disasters: readonly Disaster[] = [
     async inject(run, { isLast }) {
       await withStaleReplica(run);
       run.losePower([...run.cluster.machines.keys()]);
-      // Without any metadata the cluster starts at metadata.version 1, where I80 is weaker.
       await run.complete("the rebuild", rebuildTopic(run, { keepsOldMetadata: !isLast }));
     },
   },

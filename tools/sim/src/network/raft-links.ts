@@ -13,6 +13,8 @@ export interface RaftLinksOptions {
   /** Returns this controller's identity, which is known once its store is open. */
   readonly self: () => Peer;
   readonly onSend: (message: Uint8Array) => void;
+  /** The highest metadata.version that this controller reads. */
+  readonly supportedLevel: number;
   /** Where this controller listens. */
   readonly endpoint: Endpoint;
   readonly onConnectionFailed: (address: ControllerAddress) => void;
@@ -40,7 +42,11 @@ export class RaftLinks implements RaftTransport {
     if (stream.inFlight("server") >= this.#options.queuedMessagesMax) return;
     const from = self();
     const sender = { advertised: endpoint, wallMs };
-    stream.deliver("server", () => listeners.controllerAt(to)?.receive(from, message, sender));
+    stream.deliver("server", () => {
+      const receiver = listeners.controllerAt(to);
+      receiver?.peerFound(from.nodeId, this.#options.supportedLevel);
+      receiver?.receive(from, message, sender);
+    });
   }
 
   #open(address: ControllerAddress): Connection {

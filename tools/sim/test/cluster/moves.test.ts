@@ -1,11 +1,5 @@
 import type { NodeId } from "@sordini/base";
-import {
-  type AdminCommand,
-  metadataVersionOf,
-  type PartitionState,
-  reassignmentLevel,
-  topicByName,
-} from "@sordini/metadata";
+import { type AdminCommand, type PartitionState, topicByName } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { ReplicationChecker } from "../../src/checkers/replication/replication-checker.ts";
 import { keepsAll } from "../../src/cluster/shape.ts";
@@ -21,7 +15,6 @@ async function start() {
   const shape = { brokers: 4, minInsync: 2, retention: keepsAll };
   const small = await SmallCluster.started(shape, {}, [new ReplicationChecker()]);
   const { cluster, world } = small;
-  await small.until(() => metadataVersionOf(cluster.image) >= reassignmentLevel);
   const recorder = new Recorder(world);
   const client = new ClusterClient(cluster);
   const partitions = () => [{ topic: permanentTopic, partition: 0 }];
