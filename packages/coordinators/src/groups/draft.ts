@@ -235,6 +235,13 @@ export class Draft {
 
   get #generation(): number {
     const group = this.#image.groups.get(this.groupId);
-    return group?.type === "consumer" ? group.epoch : (group?.generation ?? 0);
+    switch (group?.type) {
+      case "consumer":
+        return group.epoch;
+      case "classic":
+        return group.generation;
+      case undefined:
+        return 0;
+    }
   }
 }

@@ -218,12 +218,20 @@ export function withRound(
  * Returns the group's earliest deadline. It visits every member, so only `planWakeGroup` calls it.
  */
 export function nextDeadline(live: LiveGroup): Millis {
-  const deadlines =
-    live.type === "consumer"
-      ? [...live.deadlines.values(), ...live.rebalanceDeadlines.values()]
-      : [...live.members.values().map(({ deadline }) => deadline), ...live.pendingIds.values()];
-  if (live.type === "classic" && live.round !== null) deadlines.push(live.round.deadline);
-  return deadlines.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  return deadlinesOf(live).reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+}
+
+function deadlinesOf(live: LiveGroup): Millis[] {
+  switch (live.type) {
+    case "consumer":
+      return [...live.deadlines.values(), ...live.rebalanceDeadlines.values()];
+    case "classic":
+      return [
+        ...live.members.values().map(({ deadline }) => deadline),
+        ...live.pendingIds.values(),
+        live.round?.deadline ?? Number.POSITIVE_INFINITY,
+      ];
+  }
 }
 
 /** Returns whether the member is waiting for a response, during which it cannot send heartbeats. */

@@ -1,6 +1,7 @@
 import { counted, type Millis, quoted } from "@sordini/base";
 import type { ClusterEvent } from "@sordini/model";
 import type { ConsumerGroup } from "./consumer/group.ts";
+import type { Group } from "./image.ts";
 import { type CoordinatorState, stateOf } from "./state.ts";
 
 const memberCauses = {
@@ -67,9 +68,17 @@ export function rebalancedEvent(
     return { type, group, message: `Group ${quoted(group)} has no members left` };
   }
   const members = counted(stored.members.size, "member");
-  const round =
-    stored.type === "consumer" ? `epoch ${stored.epoch}` : `generation ${stored.generation}`;
+  const round = roundOf(stored);
   const took = `after a rebalance of ${Math.round(durationMs)} ms`;
   const message = `Group ${quoted(group)} is stable with ${members} in ${round}, ${took}`;
   return { type, group, message };
+}
+
+function roundOf(group: Group): string {
+  switch (group.type) {
+    case "consumer":
+      return `epoch ${group.epoch}`;
+    case "classic":
+      return `generation ${group.generation}`;
+  }
 }

@@ -39,9 +39,15 @@ function restoreGroup(image: Image, groupId: string, { now, settings }: RestoreC
   const group = image.groups.get(groupId);
   const expiryCheckAt = now + settings.offsetsRetentionCheckIntervalMs;
   const idle = { ...emptyMembership, expiryCheckAt, wakeAt: expiryCheckAt };
-  // The immediate wake starts the members' sessions and catches up with topic changes.
-  if (group?.type === "consumer") return { ...asConsumer(idle), wakeAt: now };
-  return group === undefined || group.members.size === 0 ? idle : restoreMembers(group, now);
+  switch (group?.type) {
+    case "consumer":
+      // The immediate wake starts the members' sessions and catches up with topic changes.
+      return { ...asConsumer(idle), wakeAt: now };
+    case "classic":
+      return group.members.size === 0 ? idle : restoreMembers(group, now);
+    case undefined:
+      return idle;
+  }
 }
 
 function restoreMembers(group: ClassicGroup, now: Millis): ClassicMembership {

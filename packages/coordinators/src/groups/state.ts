@@ -1,7 +1,7 @@
 import { PersistentMap } from "@sordini/metadata";
 import type { GroupState as ExistingGroupState } from "@sordini/model";
 import type { ConsumerGroup } from "./consumer/group.ts";
-import { emptyImage, hasOffsets, type Image } from "./image.ts";
+import { type ClassicGroup, emptyImage, hasOffsets, type Image } from "./image.ts";
 import {
   asClassic,
   emptyMembership,
@@ -37,9 +37,14 @@ export function isMember(
   state: CoordinatorState,
   { groupId, memberId }: { readonly groupId: string; readonly memberId: string },
 ): boolean {
-  if (membershipOf(state, groupId).members.has(memberId)) return true;
   const group = state.image.groups.get(groupId);
-  return group?.type === "consumer" && group.members.has(memberId);
+  switch (group?.type) {
+    case "consumer":
+      return group.members.has(memberId);
+    case "classic":
+    case undefined:
+      return membershipOf(state, groupId).members.has(memberId);
+  }
 }
 
 /** A group that does not exist is "Dead". */
@@ -53,7 +58,20 @@ interface StateView {
 /** Returns the state that ListGroups and DescribeGroups report for the group. */
 export function stateOf(state: StateView, groupId: string): GroupState {
   const group = state.image.groups.get(groupId);
-  if (group?.type === "consumer") return stateOfConsumerGroup(group);
+  switch (group?.type) {
+    case "consumer":
+      return stateOfConsumerGroup(group);
+    case "classic":
+    case undefined:
+      return stateOfClassicGroup(state, groupId, group);
+  }
+}
+
+function stateOfClassicGroup(
+  state: StateView,
+  groupId: string,
+  group: ClassicGroup | undefined,
+): GroupState {
   const { round, pendingIds, expiryCheckAt } = membershipOf(state, groupId);
   if (round?.kind === "join") return "PreparingRebalance";
   if (group === undefined) {

@@ -8,7 +8,13 @@ import { nextDeadline } from "./live-group.ts";
 /** Handles the group's expired deadlines and offsets, and computes when to wake it next. */
 export function planWakeGroup(draft: Draft): Done {
   updateConsumerGroup(draft);
-  if (draft.live.type === "classic") expireClassicDeadlines(draft);
+  switch (draft.live.type) {
+    case "classic":
+      expireClassicDeadlines(draft);
+      break;
+    case "consumer":
+      break; // The update above has handled its deadlines.
+  }
   const wakeAt = Math.min(nextDeadline(draft.live), expireOffsets(draft));
   draft.setLive({ ...draft.live, wakeAt });
   return done;

@@ -44,11 +44,20 @@ export function listGroups(state: CoordinatorState): readonly ListedGroup[] {
 
 function summaryOf(state: CoordinatorState, groupId: string): ListedGroup {
   const group = state.image.groups.get(groupId);
-  if (group?.type === "consumer") {
-    return { groupId, type: "consumer", state: stateOf(state, groupId), protocolType: "consumer" };
+  switch (group?.type) {
+    case "consumer":
+      return {
+        groupId,
+        type: "consumer",
+        state: stateOf(state, groupId),
+        protocolType: "consumer",
+      };
+    case "classic":
+    case undefined: {
+      const protocolType = group?.protocolType ?? membershipOf(state, groupId).protocolType;
+      return { groupId, type: "classic", state: stateOf(state, groupId), protocolType };
+    }
   }
-  const protocolType = group?.protocolType ?? membershipOf(state, groupId).protocolType;
-  return { groupId, type: "classic", state: stateOf(state, groupId), protocolType };
 }
 
 /** Describes a classic group and its members. A group that does not exist has the state Dead. */
