@@ -7,15 +7,13 @@ import {
   SimpleSpanProcessor,
 } from "@opentelemetry/sdk-trace-node";
 import { Client, SordiniError, string } from "@sordini/client";
-import { BindableContextManager } from "./context-manager.ts";
-import { traceSordini } from "./tracing.ts";
+import { SordiniInstrumentation } from "@sordini/client/opentelemetry";
 
 // A real service would use an OTLP exporter and a BatchSpanProcessor here.
 const exporter = new InMemorySpanExporter();
 const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
-const contextManager = new BindableContextManager();
-provider.register({ contextManager });
-traceSordini(contextManager);
+provider.register();
+new SordiniInstrumentation().setTracerProvider(provider);
 
 const tracer = trace.getTracer("shop");
 const orders = { name: "traced-orders", value: string };

@@ -29,7 +29,9 @@ export async function buildProduct(product: Product, directory: string): Promise
 
 function manifestOf(product: Product): object {
   const { name, optionalDependencies = [], peers = [], entryFields } = product;
-  const { version, description, license } = readManifest(installedDirectory(name));
+  const { version, description, license, peerDependencies } = readManifest(
+    installedDirectory(name),
+  );
   // npm looks up even an optional peer on the registry, where anyone could publish our names. It
   // ignores a name that is only in `peerDependenciesMeta`, which is enough for pnpm and Yarn.
   const foreignPeers = peers.filter((peer) => !products.some((each) => each.name === peer));
@@ -42,7 +44,7 @@ function manifestOf(product: Product): object {
     engines: { node: supportedNodes },
     ...entryFields,
     optionalDependencies: mapOf(optionalDependencies, versionOf),
-    peerDependencies: mapOf(foreignPeers, (peer) => `^${versionOf(peer)}`),
+    peerDependencies: mapOf(foreignPeers, (peer) => peerDependencies?.[peer]),
     peerDependenciesMeta: mapOf(peers, () => ({ optional: true })),
   };
 }

@@ -8,6 +8,7 @@ export const root = resolve(import.meta.dirname, "../../..");
 export interface Manifest {
   readonly name: string;
   readonly version: string;
+  readonly peerDependencies?: Readonly<Record<string, string>>;
   readonly description?: string;
   readonly license?: string;
   readonly exports?: Readonly<Record<string, string>>;

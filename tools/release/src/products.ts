@@ -47,6 +47,7 @@ export const sordini: Product = {
 };
 
 const serdes = ["avro", "json-schema", "protobuf"];
+const integrations = ["nestjs", "opentelemetry"];
 
 /**
  * The SDK. protobufjs is bundled on purpose, because rpc/src/numbers.ts disables its `Long`
@@ -59,17 +60,20 @@ export const client: Product = {
   entries: {
     index: "packages/client/src/index.ts",
     ...Object.fromEntries(serdes.map((name) => [name, `packages/client/src/serdes/${name}.ts`])),
+    ...Object.fromEntries(
+      integrations.map((name) => [name, `packages/client/src/integrations/${name}.ts`]),
+    ),
   },
   optionalDependencies: ["@node-rs/crc32"],
-  // The user's generated code imports it too, and its types are part of our API (docs/adr/0059).
-  peers: ["@bufbuild/protobuf"],
+  // The user's code imports them too, and their types are part of our API (docs/adr/0059).
+  peers: ["@bufbuild/protobuf", "@nestjs/common", "@nestjs/core", "@opentelemetry/api"],
   // Only servers use these. Tree shaking would drop their code, but not the files they refer to.
   stubs: {
     "packages/rpc/src/descriptors.ts": "export let readDescriptorSet;",
     "packages/compression/src/inspector-thread.ts": "export let InspectorThread;",
     "node_modules/@grpc/proto-loader/build/src/index.js": "module.exports = {};",
   },
-  entryFields: libraryFields(serdes),
+  entryFields: libraryFields([...serdes, ...integrations]),
 };
 
 /** The test helpers. They spawn the server of `sordini`, and create users with the SDK. */

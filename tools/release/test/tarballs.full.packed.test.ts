@@ -107,6 +107,28 @@ describe.each(versions)("on Node %s", (version) => {
   });
 });
 
+const nestVersions = inject("tier") === "nightly" ? [10, 11, 12] : [12];
+
+test.each(nestVersions)("NestJS %i and OpenTelemetry work in both module systems", (major) => {
+  const shell = newProject(`nest-${major}`, { version: oldestNode });
+  const libraries = [
+    `@nestjs/common@${major}`,
+    `@nestjs/core@${major}`,
+    "@opentelemetry/instrumentation",
+    "@opentelemetry/sdk-trace-node@2",
+    "@types/node@22",
+  ];
+  shell.runCleanly("npm", "install", ...pathsOf(...products), ...libraries);
+  const { files, compilerOptions } = programs.strictProject;
+  const forNest = { experimentalDecorators: true, emitDecoratorMetadata: true, skipLibCheck: true };
+  shell.write("tsconfig.json", { files, compilerOptions: { ...compilerOptions, ...forNest } });
+  for (const file of files) shell.write(file, programs.frameworksProgram);
+  shell.runCleanly(process.execPath, tsc);
+  for (const file of ["typed.mjs", "typed.cjs"]) {
+    expect(shell.runCleanly("node", file)).toBe("violin\nsend orders\nprocess orders\n");
+  }
+});
+
 test("the SDK can be installed alone, and its stack traces point to its sources", () => {
   const shell = newProject("sdk-alone", { version: "24" });
   shell.runCleanly("npm", "install", ...pathsOf(client));

@@ -141,3 +141,50 @@ export const strictProject = {
     skipLibCheck: false,
   },
 };
+
+/** A traced Nest application, which compiles both as an ES module and as CommonJS. */
+export const frameworksProgram = `
+import { Injectable, Module } from "@nestjs/common";
+import { NestFactory } from "@nestjs/core";
+import { registerInstrumentations } from "@opentelemetry/instrumentation";
+import * as tracing from "@opentelemetry/sdk-trace-node";
+import { Client, type Producer, type RecordsOf, string } from "@sordini/client";
+import { Consume, InjectProducer, SordiniModule } from "@sordini/client/nestjs";
+import { SordiniInstrumentation } from "@sordini/client/opentelemetry";
+import { startCluster } from "@sordini/testing";
+
+const exporter = new tracing.InMemorySpanExporter();
+const spanProcessors = [new tracing.SimpleSpanProcessor(exporter)];
+new tracing.NodeTracerProvider({ spanProcessors }).register();
+registerInstrumentations({ instrumentations: [new SordiniInstrumentation()] });
+
+const orders = { name: "orders", value: string };
+let onOrder: (item: string | null) => void;
+const received = new Promise((resolve) => (onOrder = resolve));
+
+@Injectable()
+class Shop {
+  constructor(private client: Client, @InjectProducer() private producer: Producer) {}
+
+  async onModuleInit() {
+    await this.client.admin().createTopics([orders]);
+    await this.producer.send(orders, { value: "violin" });
+  }
+
+  @Consume(orders, { group: "shop", from: "earliest" })
+  handle({ value }: RecordsOf<typeof orders>) {
+    onOrder(value);
+  }
+}
+
+void startCluster({ brokers: 1 }).then(async (cluster) => {
+  const useFactory = async () => ({ bootstrap: cluster.bootstrap });
+  @Module({ imports: [SordiniModule.forRootAsync({ useFactory })], providers: [Shop] })
+  class App {}
+  const app = await NestFactory.createApplicationContext(App, { logger: ["error"] });
+  console.log(await received);
+  await app.close();
+  await cluster.close();
+  for (const { name } of exporter.getFinishedSpans()) console.log(name);
+});
+`;

@@ -6,6 +6,7 @@ import type { Membership } from "../group/membership.ts";
 import { backlogShareMax } from "../limits.ts";
 import { processChannel } from "../runtime/channels.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import type { ProcessEvent } from "../types/diagnostics.ts";
 import type { HandlerContext } from "../types/group.ts";
 import { pause, withJitter } from "../waiting.ts";
 import { Backlog, type Task } from "./backlog.ts";
@@ -173,7 +174,8 @@ export class Runner<Output> {
     if (!processChannel.hasSubscribers) return processor.handle(record, context);
     // The function is async so that `asyncEnd` is published even if the handler throws at once.
     const handle = async (): Promise<Output> => processor.handle(record, context);
-    return processChannel.tracePromise(handle, { group, record, attempt: context.attempt });
+    const event: ProcessEvent = { group, record, attempt: context.attempt };
+    return processChannel.tracePromise(() => event.wrapHandler?.(handle) ?? handle(), event);
   }
 
   /** Waits until the next attempt may start or the partition is revoked. */

@@ -48,6 +48,11 @@ export interface ProcessEvent {
   readonly record: ConsumedRecord<unknown, unknown>;
   /** The attempt number, starting at 1. */
   readonly attempt: number;
+  /**
+   * Set it during `start` to run the handler in a context that has no store to bind. It must call
+   * `handle` once, through the previous `wrapHandler` if there is one, and return the result.
+   */
+  wrapHandler?: <T>(handle: () => T) => T;
   /** Set before `error` and `asyncEnd` if the handler threw. */
   error?: unknown;
 }
