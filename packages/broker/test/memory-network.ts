@@ -106,7 +106,18 @@ export class MemoryNetwork {
       readEvents: async ({ nodeId }, query) =>
         this.brokers.get(nodeId)?.events.read(query) ??
         failure("BROKER_NOT_AVAILABLE", "connection refused"),
-      reportLogs: async (_, report) => this.controller.reportLogs(report),
+      reportLogs: async (controller, report, timeoutMs) => {
+        const respond = () => {
+          this.#active().reportLogs(report);
+          return {};
+        };
+        const reply = await this.#request(
+          { from: node, to: controller.nodeId },
+          timeoutMs,
+          respond,
+        );
+        return "error" in reply ? (reply as Redirect) : null;
+      },
       ping: () => Promise.resolve(true),
       canConnect: () => Promise.resolve(true),
       reportDiskUsage: () => Promise.resolve(null),

@@ -86,7 +86,7 @@ export class ScriptedController {
     for (const session of this.#sessions.values()) this.#pump(session);
   }
 
-  reportLogs({ brokerId, brokerEpoch, partitions }: LogReport): null {
+  reportLogs({ brokerId, brokerEpoch, partitions }: LogReport): void {
     for (const { log, ...partition } of partitions) {
       const election: Election = this.#elections.get(keyOf(partition)) ?? {
         partition,
@@ -96,7 +96,6 @@ export class ScriptedController {
       this.#elections.set(keyOf(partition), election);
     }
     this.#electByLogs();
-    return null;
   }
 
   /** Unlike the real controller, this one does not wait for brokers that are down. */

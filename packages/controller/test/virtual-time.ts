@@ -28,7 +28,8 @@ export class VirtualTime implements Clock {
 
   schedule(delayMs: Millis, callback: () => void): Timer {
     const event = {
-      at: this.#now + delayMs,
+      // A tiny delay must not be lost to rounding, or a timer that sets itself again would spin.
+      at: this.#now + (delayMs > 0 ? Math.max(delayMs, 1e-6) : delayMs),
       sequence: this.#sequence++,
       callback,
       cancelled: false,

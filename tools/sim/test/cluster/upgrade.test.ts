@@ -30,17 +30,17 @@ test("a new record kind is written only after a rolling upgrade has been finaliz
   };
 
   for (const node of cluster.nodes()) {
-    expect(await submit(finalize)).toMatchObject({ error: "INVALID_UPDATE_VERSION" });
+    expect(await submit(finalize)).toMatchObject({ reply: { error: "INVALID_UPDATE_VERSION" } });
     cluster.kill(node);
     node.supportedLevel = level;
     await small.pass(500);
     node.start();
     await small.pass(4_000);
     await small.until(() => small.isr().length === 3);
-    expect(await submit(newCommand)).toMatchObject({ error: "UNSUPPORTED_VERSION" });
+    expect(await submit(newCommand)).toMatchObject({ reply: { error: "UNSUPPORTED_VERSION" } });
   }
-  expect(await submit(finalize)).toMatchObject({ level });
-  expect(await submit(newCommand)).toMatchObject({ wasEnabled: false });
+  expect(await submit(finalize)).toMatchObject({ reply: { level } });
+  expect(await submit(newCommand)).toMatchObject({ reply: { wasEnabled: false } });
   await small.until(() =>
     cluster.brokerIds.every((id) => cluster.brokerAt(id)?.metadata.metadataVersion === level),
   );
