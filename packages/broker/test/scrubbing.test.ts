@@ -279,23 +279,13 @@ async function startCorrupt() {
     await cluster.startBroker(1);
     await cluster.time.advance(500);
   };
-  // The scripted controller does not compare logs, so the test commits that election.
-  const elect = async () => {
-    const leaderEpoch = cluster.state(ref).leaderEpoch + 1;
-    const partitionEpoch = cluster.state(ref).partitionEpoch + 1;
-    const epochs = { leaderEpoch, partitionEpoch, recoveryEpoch: leaderEpoch };
-    const elected = { ...ref, ...epochs, leader: 1, isr: [1] };
-    cluster.controller.commit([{ kind: "partitionChanged", v: 1, ...elected }]);
-    await cluster.time.advance(500);
-  };
   const pathsOn = (id: NodeId) => cluster.disks.get(id)!.paths().join();
-  return { cluster, ref, mover, salvage, elect, pathsOn };
+  return { cluster, ref, mover, salvage, pathsOn };
 }
 
 test("a move keeps the records that a salvage has dropped from the leader (I80)", async () => {
-  const { cluster, ref, mover, salvage, elect, pathsOn } = await startCorrupt();
+  const { cluster, ref, mover, salvage, pathsOn } = await startCorrupt();
   await salvage();
-  await elect();
   await mover.move(ref, [1, 3]);
   await cluster.startBroker(2);
   await cluster.time.advance(10_000);
@@ -303,9 +293,8 @@ test("a move keeps the records that a salvage has dropped from the leader (I80)"
 });
 
 test("a removed follower of a salvaged leader keeps the dropped records (I80)", async () => {
-  const { cluster, ref, mover, salvage, elect, pathsOn } = await startCorrupt();
+  const { cluster, ref, mover, salvage, pathsOn } = await startCorrupt();
   await salvage();
-  await elect();
   await cluster.startBroker(2);
   await cluster.time.until(() => cluster.state(ref).isr.length === 2);
   await cluster.at(1).produce(ref, ["f"]);
