@@ -4,7 +4,7 @@ export * from "./frames.ts";
 export { layoutOf } from "./layout.ts";
 export * from "./limits.ts";
 export { operationsOmitted } from "./messages/shared.ts";
-export type { Draft, FieldType, Message } from "./schema.ts";
+export type { Draft, Field, FieldType, Message } from "./schema.ts";
 export * from "./stored-data.ts";
 export * from "./private/call.ts";
 export * from "./private/member-session.ts";
