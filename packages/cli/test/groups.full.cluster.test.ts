@@ -238,7 +238,7 @@ test("creating an existing topic fails unless --if-not-exists is given", async (
 
 test("cluster connections lists clients and other nodes", async () => {
   const rows = (await outputOf("cluster connections --plaintext --broker 1")).join("\n");
-  expect(rows).toMatch(/^1 PLAINTEXT \S+ grpc no open \S+Z User:ANONYMOUS \S+$/m);
+  expect(rows).toMatch(/^1 PLAINTEXT \S+ kafka no open \S+Z User:ANONYMOUS \S+$/m);
   expect(rows).toMatch(/^1 CONTROLLER \S+ grpc no open \S+Z User:ANONYMOUS sordini-node-\d$/m);
 });
 

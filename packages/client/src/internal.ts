@@ -11,4 +11,4 @@ export type { Socket, SocketHandlers, Sockets } from "./runtime/sockets.ts";
 export { BrokerConnection } from "./connection/broker-connection.ts";
 export { systemRuntime } from "./runtime/system-runtime.ts";
 export { loadAdmin } from "./lazy-admin.ts";
-export { ExactConnection, type ExactConnectionOptions } from "./runtime/exact-connection.ts";
+export { ExactConnection, type ExactConnectionOptions } from "./connection/exact-connection.ts";

@@ -81,7 +81,7 @@ export function supportsVersion(
 }
 
 /**
- * Returns a function that encodes an entry of a response's `list` in advance, so that many responses
+ * Returns a function that encodes an entry of a response's `list` in advance, so that responses
  * can share the work. Its results are valid only in this API and version.
  */
 export function withEncoding<A extends Api>(

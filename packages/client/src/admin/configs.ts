@@ -115,7 +115,10 @@ async function sendResources<Resource extends Numbered, Result extends Numbered 
   return resources.map((each) => byName.get(nameOf(each)) as Outcome<Result>);
 }
 
-function toNumbered({ type, name = "" }: ConfigResource): Numbered {
+function toNumbered({
+  type,
+  name = "",
+}: Pick<ConfigResource, "type"> & { name?: string }): Numbered {
   // The request tells a broker from the cluster only by its name.
   if (type === "broker" && name === "")
     throw invalid("A broker resource needs its node id as name");

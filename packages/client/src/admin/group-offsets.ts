@@ -114,7 +114,9 @@ export async function deleteGroupOffsets(
     if (response.errorCode !== 0) throw errorOfGroup(response.errorCode, groupId);
     // This API has no tagged fields, and therefore no messages.
     return groupByTopic(flattenTopics(response.topics), ({ topic, errorCode: code }) => {
-      const message = `Group ${quoted(groupId)} is subscribed to topic ${quoted(topic)}. Stop its members first.`;
+      const message =
+        `Group ${quoted(groupId)} is subscribed to topic ${quoted(topic)}. ` +
+        "Stop its members first.";
       const isSubscribed = errorName(code) === "GROUP_SUBSCRIBED_TO_TOPIC";
       return { errorCode: code, errorMessage: isSubscribed ? message : null };
     });
@@ -145,7 +147,7 @@ export function alterGroupOffsets<Change extends TopicPartition & { readonly off
 
 type Results = readonly TopicEntry<ItemResponse & { readonly partitionIndex: number }>[];
 
-/** Sends `changes` to the coordinator in chunks and resolves to them. Rejects as `valuesOf` does. */
+/** Sends `changes` to the coordinator in chunks and returns them. Rejects as `valuesOf` does. */
 async function changeOffsets<Change extends TopicPartition>(
   context: LeadersContext,
   { groupId, changes }: { readonly groupId: string; readonly changes: readonly Change[] },

@@ -140,7 +140,7 @@ const int16Max = 0x7fff;
 function toCreation(topic: NewTopic) {
   const { name, partitions, replicationFactor, assignments, configs } = toNewTopic(topic);
   if (Math.abs(replicationFactor) > int16Max) {
-    const message = `The replication factor must be from 1 to the number of brokers, got ${replicationFactor}`;
+    const message = `replicationFactor must be from 1 to ${int16Max}, got ${replicationFactor}`;
     throw new SordiniError("INVALID_REPLICATION_FACTOR", message, { topic: name });
   }
   return {

@@ -125,9 +125,8 @@ test("a group is described, and its offsets are reset and deleted", async () => 
     { topic, partition: 0, offset: 1, metadata: "" },
   ]);
   const [lag] = await admin.describeGroupLag([group]);
-  expect(lag?.partitions).toMatchObject([
-    { lag: 2, commitAgeMs: isKafka ? null : expect.any(Number) },
-  ]);
+  expect(lag?.partitions).toMatchObject([{ lag: 2 }]);
+  expect(lag?.partitions[0]?.commitAgeMs === null).toBe(isKafka);
   {
     await using consumer = client.consumer({ group });
     await consumer.subscribe(topic)[Symbol.asyncIterator]().next();

@@ -163,7 +163,8 @@ test("ignores a failed offset reset for a partition that no longer exists", asyn
   let lookups = 0;
   w.cluster.log("t", 1).offsetAt = () => {
     lookups++;
-    throw w.cluster.failure("LEADER_NOT_AVAILABLE");
+    const error = w.cluster.broker(1).errorFields("LEADER_NOT_AVAILABLE");
+    return { offset: -1, timestampMs: -1, ...error };
   };
   await w.read(3);
   await expect.poll(() => lookups).toBeGreaterThan(0);

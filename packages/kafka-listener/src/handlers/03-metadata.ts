@@ -57,7 +57,7 @@ export const metadata = handler({
   },
 });
 
-/** The SDK also accepts a list of fenced brokers, with which its health check explains an outage. */
+/** The SDK also accepts fenced brokers, with which its health check explains an outage. */
 async function awaitBrokers({ broker, caller, timers, login }: Context): Promise<void> {
   for (let waitedMs = 0; waitedMs <= metadataCatchUpMsMax; waitedMs += quickRetryMs) {
     if (brokersOn(broker, caller.listener, { withFenced: login.isSdk }).length > 0) return;

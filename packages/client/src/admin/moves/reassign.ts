@@ -70,10 +70,10 @@ async function plan(
       if (!isMoving)
         return refuse("NO_REASSIGNMENT_IN_PROGRESS", `Partition ${name} is not moving`);
     } else if (to.length === 0 || nodeIds.filter((id) => to.includes(id)).length < to.length) {
-      const message = `The replicas of ${name} must be distinct brokers among ${nodeIds.join(", ")}`;
+      const message = `Replicas of ${name} must be distinct brokers among ${nodeIds.join(", ")}`;
       return refuse("INVALID_REPLICA_ASSIGNMENT", message);
     } else if (to.length !== from.length && !allowReplicationFactorChange) {
-      const message = `The move would change the replication factor of ${name} from ${from.length} to ${to.length}`;
+      const message = `The move would change the replication factor of ${name} to ${to.length}`;
       return refuse("INVALID_REPLICATION_FACTOR", message);
     }
     return { name, error: null, value: { ...named, from, to } };

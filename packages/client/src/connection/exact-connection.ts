@@ -1,10 +1,10 @@
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ClientSecurity } from "@sordini/security";
 import type { Api } from "@sordini/wire";
-import type { Address } from "./address.ts";
-import { nodeSockets } from "./node-sockets.ts";
-import { BrokerConnection } from "../connection/broker-connection.ts";
-import type { Body, Response } from "../connection/request.ts";
+import type { Address } from "../runtime/address.ts";
+import { nodeSockets } from "../runtime/node-sockets.ts";
+import { BrokerConnection } from "./broker-connection.ts";
+import type { Body, Response } from "./request.ts";
 
 /** A listener, and how to connect to it. */
 export interface ExactConnectionOptions extends Address, ClientSecurity {
