@@ -49,6 +49,8 @@ const viewSchema = object<keyof ViewOptions>({
   signal: v.instance(AbortSignal, "an AbortSignal"),
 });
 
+const closeSchema = object({ timeoutMs: integer(0) });
+
 /** Throws INVALID_OPTION for an option that is missing, unknown or invalid. */
 export function checkStartArguments(client: unknown, options: StartOptions): void {
   if (!isObject(client) || typeof client.consumer !== "function") {
@@ -74,7 +76,7 @@ export function checkViewArguments(client: unknown, options: ViewOptions): void 
 export function checkCloseOptions(options: unknown): void {
   if (!isObject(options))
     throw invalidOption(`close takes { timeoutMs }, got ${formatValue(options)}`);
-  checkFields(options, object({ timeoutMs: integer(0) }));
+  checkFields(options, closeSchema);
 }
 
 /** Wraps a logger so that it cannot stop the app, as the client does with its own. */
