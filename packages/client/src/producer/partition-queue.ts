@@ -18,11 +18,11 @@ import { Batch, type Outcome } from "./batch.ts";
 import type { BufferSpace } from "./buffer-space.ts";
 import type { BuilderPool } from "./builder-pool.ts";
 import { encodeBatch } from "./encode-batch.ts";
-import type { ProduceFailure } from "./produce-connection.ts";
 import type { Part } from "./regroup.ts";
 import {
   inheritSequence,
   partsOf,
+  type ProduceFailure,
   recordErrors,
   sequenceErrors,
   unknownOutcomeError,
@@ -56,8 +56,8 @@ export interface Attempt {
  * in flight.
  *
  * Without idempotence only one batch may be in flight, or a later one could overtake a retry.
- * With idempotence the leader rejects gaps and detects duplicates, so after any failure all
- * batches are requeued and resent in order. A batch with an unknown outcome never gets a new sequence
+ * With idempotence the leader rejects gaps and detects duplicates, so after any failure all batches
+ * are requeued and resent in order. A batch with an unknown outcome never gets a new sequence
  * number, because it could then be stored twice.
  */
 export class PartitionQueue {

@@ -1,7 +1,7 @@
 import type { Clock, Millis } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import type { Connections } from "../cluster/connections.ts";
-import type { Leader, LeaderHint } from "../cluster/metadata.ts";
+import type { Leader } from "../cluster/metadata.ts";
 import { isRealTopicId } from "../cluster/topic-ids.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import type { Response } from "../connection/request.ts";
@@ -10,20 +10,10 @@ import { concurrentProduceRequestsMax, serialProduceRequestsMax } from "../limit
 import type { Guard } from "../runtime/guard.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { Attempt } from "./partition-queue.ts";
+import type { ProduceFailure } from "./rejections.ts";
 
 type ProduceResponse = Response<typeof apis.produce>;
 type PartitionResponse = ProduceResponse["responses"][number]["partitionResponses"][number];
-
-/** A leader's error for one batch. */
-export interface ProduceFailure {
-  readonly error: SordiniError;
-  readonly currentLeader: LeaderHint | null;
-  /**
-   * Whether the leader looks for a stored copy of a batch before it rejects its records. Kafka
-   * validates them first, so it can reject the retry of a batch that it has stored.
-   */
-  readonly checksDuplicatesFirst: boolean;
-}
 
 export interface ProduceConnectionEvents {
   /** `baseOffset` is -1 if it is unknown. */

@@ -1,10 +1,22 @@
 import { assert } from "@sordini/base";
 import { sequenceAfter } from "@sordini/model";
+import type { LeaderHint } from "../cluster/metadata.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
 import type { Batch } from "./batch.ts";
 import { type Part, splitBatch } from "./regroup.ts";
 
 // Classifies the non-retriable errors with which a leader rejects a batch.
+
+/** A leader's error for one batch. */
+export interface ProduceFailure {
+  readonly error: SordiniError;
+  readonly currentLeader: LeaderHint | null;
+  /**
+   * Whether the leader looks for a stored copy of a batch before it rejects its records. Kafka
+   * validates them first, so it can reject the retry of a batch that it has stored.
+   */
+  readonly checksDuplicatesFirst: boolean;
+}
 
 /** Adds advice to a MESSAGE_TOO_LARGE error for a single record. */
 export function withSizeAdvice(error: SordiniError): SordiniError {

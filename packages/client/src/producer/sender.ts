@@ -15,12 +15,9 @@ import { retryDelayMs } from "../waiting.ts";
 import type { WaitReporter } from "../wait-reporter.ts";
 import { expireBatches } from "./expiry.ts";
 import type { Attempt, PartitionQueue } from "./partition-queue.ts";
-import {
-  ProduceConnection,
-  type ProduceFailure,
-  type ProduceTransaction,
-} from "./produce-connection.ts";
+import { ProduceConnection, type ProduceTransaction } from "./produce-connection.ts";
 import type { ProducerIdManager } from "./producer-id-manager.ts";
+import type { ProduceFailure } from "./rejections.ts";
 
 export interface SenderOptions {
   /** A runtime whose timers are wrapped by `guard`. */

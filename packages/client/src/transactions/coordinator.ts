@@ -32,7 +32,7 @@ export interface CoordinatorBroker {
 }
 
 /**
- * Finds the coordinator of one transactional id and sends requests to it. It also holds the session,
+ * Finds the coordinator of one transactional id and sends requests to it. It holds the session,
  * by which Sordini's coordinator knows that the producer is alive. It never retries.
  */
 export class CoordinatorClient {

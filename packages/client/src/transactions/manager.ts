@@ -43,7 +43,7 @@ type State =
   | {
       readonly kind: "initializing";
       readonly known: ProducerIdentity | null;
-      /** Whether a version 1 transaction was open beyond its timeout, and no EndTxn has ended it. */
+      /** Whether a version 1 transaction has exceeded its timeout, and no EndTxn has ended it. */
       readonly hasTimedOut?: boolean;
     }
   | { readonly kind: "ready"; readonly producer: ProducerIdentity }

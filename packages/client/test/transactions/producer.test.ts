@@ -137,17 +137,17 @@ describe("a transaction", () => {
   test("does not carry a record that is in flight into the next transaction", async () => {
     const tx = await transactionWith();
     const seen = Promise.withResolvers<void>();
-    const verdict = Promise.withResolvers<"drop">();
+    const verdict = Promise.withResolvers<void>();
     cluster.onProduce = () => {
       seen.resolve();
-      return verdict.promise;
+      return verdict.promise.then(() => "drop" as const);
     };
     const sent = errorOf(tx.send("t", { value: "lost" }));
     await seen.promise;
     await tx.abort();
     expect(await sent).toBeInstanceOf(TransactionAbortedError);
     cluster.onProduce = () => "append";
-    verdict.resolve("drop");
+    verdict.resolve();
     await commit("a");
     expect(cluster.log("t").values()).toEqual(["a"]);
     expect(stamps()).toEqual(["7/1#0"]);
@@ -306,7 +306,7 @@ describe("version 1", () => {
     await expect(producer.transaction()).rejects.toThrow(ProducerFencedError);
   });
 
-  test("requests no epoch while a successor has a transaction, which Kafka would abort", async () => {
+  test("requests no epoch during a successor's transaction, to spare it", async () => {
     const tx = await transactionWith("a");
     coordinator.fence("Ongoing");
     await expect(tx.commit()).rejects.toHaveProperty("cause", expect.any(ProducerFencedError));

@@ -8,7 +8,7 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function connect({ isClosed = false } = {}) {
-  const session = { close: vi.fn(), onEnded: (_: Failure): void => {} };
+  const session = { close: vi.fn(), onEnded: vi.fn<(reason: Failure) => void>() };
   const openProducerSession = async ({ events }: { events: object }) =>
     Object.assign(session, events);
   const after = (ms: number, callback: () => void) => {

@@ -7,9 +7,9 @@ export default {
   edits: [
     {
       file: "packages/broker/src/produce/appender.ts",
-      fragment: "crcDiffers) respondAfterAcks(entry, locationOf(sequence)",
+      fragment: "Differs) respondAfterAcks(entry, locationOf(sequence)",
       replacement:
-        "crcDiffers) respondAfterAcks(entry, locationOf({ ...sequence, baseOffset: leader.logEnd })",
+        "Differs) respondAfterAcks(entry, locationOf({ ...sequence, baseOffset: leader.logEnd })",
     },
   ],
 } satisfies Mutant;
