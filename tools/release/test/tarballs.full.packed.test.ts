@@ -114,7 +114,7 @@ test.each(nestVersions)("NestJS %i and OpenTelemetry work in both module systems
   const libraries = [
     `@nestjs/common@${major}`,
     `@nestjs/core@${major}`,
-    "@opentelemetry/instrumentation",
+    "@opentelemetry/instrumentation@0.203",
     "@opentelemetry/sdk-trace-node@2",
     "@types/node@22",
   ];
