@@ -68,6 +68,7 @@ export function Consume(topics: Sources<Topic | RegExp>, options: ConsumeOptions
 }
 
 /** A global module that provides a `Client` and a producer, and runs the `@Consume` methods. */
+// oxlint-disable-next-line typescript/no-extraneous-class -- Nest identifies a module by its class.
 export class SordiniModule {
   /** Configures the module. Import the result once, in the root module. */
   static forRoot(options: SordiniModuleOptions): DynamicModule {
@@ -165,7 +166,7 @@ function findHandlers(discovery: DiscoveryService) {
       if (wrapper.isTransient || !wrapper.isDependencyTreeStatic()) {
         throw new SordiniError(
           "INVALID_CONFIG",
-          `${name} has @Consume, so its class must be a singleton with no request-scoped dependency`,
+          `The class of ${name} must be a singleton with no request-scoped dependency`,
         );
       }
       return [{ ...subscription, name, handler: method.bind(instance) }];

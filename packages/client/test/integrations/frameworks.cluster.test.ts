@@ -46,7 +46,7 @@ function serviceOf(group: string, action: (producer: Producer) => unknown) {
 function startApp(providers: Provider[], options = {}) {
   const imports = [SordiniModule.forRoot({ bootstrap: cluster.bootstrap, ...options })];
   return NestFactory.createApplicationContext(
-    { module: class App {}, imports, providers },
+    { module: class App extends Object {}, imports, providers },
     { logger: false, abortOnError: false },
   );
 }
@@ -55,7 +55,7 @@ function reject(): never {
   throw new NonRetriableError("The order is invalid");
 }
 
-test("Nest's shutdown waits for a handler, which can still send, and closes the client", async () => {
+test("Nest's shutdown waits for a handler that sends, and closes the client", async () => {
   const started = Promise.withResolvers<void>();
   const closing = Promise.withResolvers<void>();
   const sent: unknown[] = [];

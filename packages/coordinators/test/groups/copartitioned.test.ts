@@ -1,7 +1,11 @@
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
 import { assignmentOf } from "../../src/groups/assignment.ts";
-import type { AssignorInput, AssignorMember, Targets } from "../../src/groups/assignors/assignor.ts";
+import type {
+  AssignorInput,
+  AssignorMember,
+  Targets,
+} from "../../src/groups/assignors/assignor.ts";
 import { copartitioned } from "../../src/groups/assignors/copartitioned.ts";
 import { uniform } from "../../src/groups/assignors/uniform.ts";
 import { noPartitions } from "../../src/groups/index.ts";

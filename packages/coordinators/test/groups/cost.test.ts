@@ -9,7 +9,11 @@ import {
   replay,
   restore,
 } from "../../src/groups/index.ts";
-import { emptyMembership, type ClassicMembership, withMember } from "../../src/groups/live-group.ts";
+import {
+  emptyMembership,
+  type ClassicMembership,
+  withMember,
+} from "../../src/groups/live-group.ts";
 import { smallCluster } from "./cluster.ts";
 import { patternsOf } from "./coordinator.ts";
 import { defaultSettings } from "./default-settings.ts";

@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
-import { decodeRecord, memberBytesOf, membershipOf, type Protocol } from "../../src/groups/index.ts";
+import {
+  decodeRecord,
+  memberBytesOf,
+  membershipOf,
+  type Protocol,
+} from "../../src/groups/index.ts";
 import { newWorld, play } from "./play.ts";
 import type { World } from "./world.ts";
 

@@ -2,7 +2,12 @@ import { MalformedError } from "@sordini/base";
 import { zeroUuid } from "@sordini/wire";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type CoordinatorRecord, decodeRecord, encodeRecord, type RecordOf } from "../../src/groups/index.ts";
+import {
+  type CoordinatorRecord,
+  decodeRecord,
+  encodeRecord,
+  type RecordOf,
+} from "../../src/groups/index.ts";
 
 const text = fc.string({ unit: "binary", maxLength: 20 });
 const bytes = fc.uint8Array({ maxLength: 30 });
