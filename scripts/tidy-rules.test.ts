@@ -351,13 +351,13 @@ describe("text", () => {
 
   test("an environment variable that is read outside the edge", () => {
     const files = {
-      ...manifest("rpc"),
+      ...manifest("peers"),
       ...manifest("server"),
-      "packages/rpc/src/index.ts": "process.env.HOME;",
+      "packages/peers/src/index.ts": "process.env.HOME;",
       "packages/server/src/index.ts": "process.env.HOME;",
     };
     check(text.environmentIsReadAtTheEdge, files, [
-      "packages/rpc/src/index.ts:1: process.env: pass the value in",
+      "packages/peers/src/index.ts:1: process.env: pass the value in",
     ]);
   });
 

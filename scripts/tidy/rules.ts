@@ -25,7 +25,7 @@ export const pureLibraries = [
 
 const cores = ["base", "model", "records", "raft", "configs", "metadata", "replication", "storage"];
 
-const listeners = ["grpc-listener", "kafka-listener"];
+const listeners = ["peers", "kafka-listener"];
 
 /**
  * The import table: one row for each directory in packages/ and tools/, from the lowest layer up.
@@ -64,14 +64,13 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   compression: { purity: "edge", imports: ["base", "model", "records"] },
   security: { purity: "edge", imports: ["base", "model", "platform"] },
   schemas: { purity: "edge", imports: ["base", "model", "platform"] },
-  rpc: { purity: "edge", imports: ["base", "model", "platform", "security"] },
-  "grpc-listener": {
+  peers: {
     purity: "edge",
     imports: [
+      "platform",
       "base",
       "model",
       "security",
-      "rpc",
       "broker",
       "controller",
       "configs",
@@ -92,7 +91,6 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "controller",
       "broker",
       "security",
-      "rpc",
       ...listeners,
       "client",
       "schemas",
@@ -102,17 +100,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   client: {
     purity: "edge",
-    imports: [
-      "base",
-      "model",
-      "platform",
-      "schemas",
-      "records",
-      "compression",
-      "security",
-      "rpc",
-      "wire",
-    ],
+    imports: ["base", "model", "platform", "schemas", "records", "compression", "security", "wire"],
   },
   registry: { purity: "edge", imports: ["base", "model", "client", "schemas"] },
   console: {
@@ -149,8 +137,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "controller",
       "broker",
       "security",
-      "rpc",
-      "grpc-listener",
+      "peers",
       "kafka-listener",
       "wire",
       "client",
@@ -262,8 +249,8 @@ const processOwners = ["server", "cli", "testing", "chaos", "compat", "release",
 export const confinements: readonly Confinement[] = [
   {
     module: /^(@grpc\/|grpc-|protobufjs|@protobufjs\/)/,
-    only: ["rpc", "grpc-listener", "client", "server"],
-    reason: "only the listeners and the SDK use gRPC; use the broker's or the SDK's interface",
+    only: ["peers"],
+    reason: "only nodes speak gRPC; use the services and channels of peers",
   },
   {
     module: /^@bufbuild\/protobuf/,
@@ -287,7 +274,7 @@ export const confinements: readonly Confinement[] = [
   },
   {
     module: /^node:(net|tls)$/,
-    only: [...processOwners, "security", "rpc", "client", "streams"],
+    only: [...processOwners, "security", "peers", "client", "streams"],
     reason: "only the edge of the system opens sockets",
   },
   {

@@ -1,4 +1,4 @@
-// Sordini uses Kafka's error names and codes in its Kafka listener, its gRPC listener and its SDK.
+// Sordini uses Kafka's error names and codes in its Kafka listener, between nodes and in its SDK.
 // The table also lists the errors that only Kafka returns. A code is never reused.
 
 interface ErrorDefinition {

@@ -8,7 +8,7 @@ import kafkajs from "kafkajs";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Recorder, runAt, type Fixture } from "./support/console.ts";
 
-// Administers groups of Kafka clients through the CLI, the SDK and gRPC.
+// Administers groups of Kafka clients through the CLI and the SDK.
 
 let cluster: Cluster;
 let client: Client;

@@ -1,5 +1,5 @@
 import { ClusterClient } from "./cluster-client.ts";
-import { clientIdDefault, connectTimeoutMsDefault } from "./limits.ts";
+import { connectTimeoutMsDefault } from "./limits.ts";
 import { checkClientOptions } from "./options.ts";
 import { systemRuntime } from "./runtime/system-runtime.ts";
 import { checkRegistryOptions, securityOf } from "./security-options.ts";
@@ -15,10 +15,10 @@ export class Client extends ClusterClient {
   /** Throws `INVALID_CONFIG` if an option is unknown or invalid. */
   constructor(options: ClientOptions) {
     checkClientOptions(options);
-    const { clientId = clientIdDefault, connectTimeoutMs = connectTimeoutMsDefault } = options;
+    const { connectTimeoutMs = connectTimeoutMsDefault } = options;
     if (options.schemaRegistry !== undefined) checkRegistryOptions(options.schemaRegistry);
     const security = securityOf(options);
-    const runtime = systemRuntime({ clientId, connectTimeoutMs, security });
+    const runtime = systemRuntime({ connectTimeoutMs, tls: security.tls });
     super({ ...options, sasl: security.sasl }, runtime);
   }
 }

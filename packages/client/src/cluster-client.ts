@@ -41,7 +41,7 @@ import type { SchemaRegistry } from "./types/schema-registry.ts";
 import type { TransactionalProducer } from "./types/transaction.ts";
 
 /**
- * The client, independent of its runtime. `Client` supplies the system clock and gRPC, and the
+ * The client, independent of its runtime. `Client` supplies the system clock and TCP, and the
  * simulator supplies its own.
  */
 export class ClusterClient implements ClientApi {
@@ -61,7 +61,7 @@ export class ClusterClient implements ClientApi {
 
   /**
    * Throws INVALID_CONFIG if an option is invalid.
-   * @internal Keeps `Runtime`, and with it every protobuf message, out of the published types.
+   * @internal Keeps `Runtime` out of the published types.
    */
   constructor(options: Omit<ClientOptions, "tls">, given: Runtime) {
     const { logger } = options;
@@ -161,7 +161,6 @@ export class ClusterClient implements ClientApi {
     await Promise.allSettled([...this.#producers].map((producer) => producer.close({ timeoutMs })));
     this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The client is closed"));
     this.#connections.close();
-    this.#brokers.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {

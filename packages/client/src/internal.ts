@@ -4,9 +4,7 @@
 export type { Address } from "./runtime/address.ts";
 export { ClusterClient } from "./cluster-client.ts";
 export { Starts } from "./group/starts.ts";
-export { GrpcConnection } from "./runtime/grpc-transport.ts";
 export type { Runtime } from "./runtime/runtime.ts";
-export type { Connection, OpenStream, StreamHandlers, Transport } from "./runtime/transport.ts";
 export type { Socket, SocketHandlers, Sockets } from "./runtime/sockets.ts";
 export { BrokerConnection } from "./connection/broker-connection.ts";
 export { systemRuntime } from "./runtime/system-runtime.ts";

@@ -1,14 +1,11 @@
 // Option defaults and internal limits, in bytes and milliseconds.
 
 export const clientIdDefault = "sordini-client";
-/** The maximum length of a client id, which is sent in a gRPC header. */
+/** The maximum length of a client id, which is sent with every request. */
 export const clientIdLengthMax = 1_000;
 export const connectTimeoutMsDefault = 3_000;
 export const closeTimeoutMsDefault = 30_000;
-/**
- * The longest request timeout, about 23 days. grpc-js ignores or rejects much later deadlines, and
- * its servers treat them as expired.
- */
+/** The longest request timeout, about 23 days. It fits into a timer and a 32-bit field. */
 export const requestTimeoutMsMax = 2_000_000_000;
 /** The connections to one broker that a client opens for concurrent requests of one kind. */
 export const pooledConnectionsMax = 8;

@@ -4,7 +4,7 @@ import { Client } from "../src/index.ts";
 import { systemRuntime } from "../src/runtime/system-runtime.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
 
-// Users pass huge timeouts to mean "forever", but those overflow Node's timers and gRPC deadlines.
+// Users pass huge timeouts to mean "forever", but those overflow Node's timers and 32-bit fields.
 
 const dayMs = 86_400_000;
 
@@ -47,7 +47,7 @@ test("close with an infinite timeout delivers buffered records", async () => {
 test("the SDK's timers support a delay of 40 days", () => {
   vi.useFakeTimers();
   try {
-    const { timers } = systemRuntime({ clientId: "test", connectTimeoutMs: 1 });
+    const { timers } = systemRuntime({ connectTimeoutMs: 1 });
     const onTime = vi.fn<() => void>();
     timers.after(40 * dayMs, onTime);
     vi.advanceTimersByTime(39 * dayMs);

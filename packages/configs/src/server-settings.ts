@@ -297,12 +297,6 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
       "Whether a node refuses to start with a setting that is unknown or unsupported, that has " +
       "an unresolved reference, or that weakens the validation of tokens. By default it warns.",
   },
-  {
-    key: "sordini.grpc.reflection",
-    type: boolean(),
-    defaultValue: "false",
-    doc: "Whether to enable gRPC server reflection, which tools such as grpcurl use.",
-  },
 ];
 
 /** Kafka's aliases for the broker defaults of topic settings. */

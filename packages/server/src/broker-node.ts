@@ -5,51 +5,25 @@ import { Broker, type Endpoint } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
 import { rackSelector } from "@sordini/configs";
 import {
-  aclHandlers,
-  brokerAdminHandlers,
-  clientHandlers,
-  connectionHandlers,
   createGrpcPeers,
-  eventHandlers,
   eventPeerHandlers,
-  groupHandlers,
   type GrpcPeers,
   Health,
-  inspectionHandlers,
-  lagHandlers,
   metricsPeerHandlers,
-  moveHandlers,
   nodeHandlers,
-  quotaHandlers,
-  schemaRegistryHandlers,
   repairPeerHandlers,
   replicationHandlers,
-  transactionHandlers,
   transactionPeerHandlers,
-  userHandlers,
-} from "@sordini/grpc-listener";
+} from "@sordini/peers";
 import {
-  aclService,
-  adminService,
-  clientService,
-  connectionService,
   eventPeerService,
-  eventService,
-  groupService,
   healthService,
-  inspectionService,
-  lagService,
   metricsPeerService,
-  moveService,
   nodeService,
-  quotaService,
-  schemaRegistryService,
   repairPeerService,
   replicationService,
   transactionPeerService,
-  transactionService,
-  userService,
-} from "@sordini/rpc";
+} from "@sordini/peers/rpc";
 import {
   type FileLock,
   defaultLimits,
@@ -174,10 +148,6 @@ export class BrokerNode {
     for (const listener of listeners) {
       addServices(listener, { ...options, broker, health, incarnationId });
     }
-    if (config.boolean("sordini.grpc.reflection")) {
-      for (const { server, name } of listeners)
-        if (name !== internalListener?.name) await server.addReflection();
-    }
     const failed = await broker.start();
     if (failed !== null) {
       closeListeners(listeners);
@@ -251,13 +221,9 @@ function addServices(
   const offline = (): string[] => broker.offlineDirectories;
   server.add(nodeService, nodeHandlers(identity, offline));
   kafka.open(broker.api);
-  if (name !== config.replicationListener) {
-    // Client-only listeners must not expose the services for other brokers.
-    addClientServices(server, broker, name);
-    return;
-  }
+  // A listener that only clients use offers no more gRPC than a health check needs.
+  if (name !== config.replicationListener) return;
   const checkToken = createTokenCheck({ listener: name, incarnationId }, listenerContext);
-  addClientServices(server.withDelegation(checkToken), broker, name);
   const relay = relayHandlers(() => kafka.server());
   server.addRelay(relay, checkToken);
   server.addForPeers(eventPeerService, eventPeerHandlers(broker.events));
@@ -265,26 +231,6 @@ function addServices(
   server.addForPeers(transactionPeerService, transactionPeerHandlers(broker, systemTimers));
   server.addForPeers(repairPeerService, repairPeerHandlers(broker.repairPeer));
   server.addForPeers(metricsPeerService, metricsPeerHandlers(broker.statistics, clusterId));
-}
-
-function addClientServices(
-  server: Pick<OpenListener["server"], "add">,
-  broker: Broker,
-  name: string,
-): void {
-  server.add(clientService, clientHandlers(broker.api, name));
-  server.add(groupService, groupHandlers(broker.api, name));
-  server.add(transactionService, transactionHandlers(broker.api, name));
-  server.add(eventService, eventHandlers(broker.api, name));
-  server.add(userService, userHandlers(broker.api, name));
-  server.add(aclService, aclHandlers(broker.api, name));
-  server.add(adminService, brokerAdminHandlers(broker.api, name));
-  server.add(inspectionService, inspectionHandlers(broker.api, name));
-  server.add(lagService, lagHandlers(broker.api, name));
-  server.add(quotaService, quotaHandlers(broker.api, name));
-  server.add(schemaRegistryService, schemaRegistryHandlers(broker.api, name));
-  server.add(moveService, moveHandlers(broker.api, name));
-  server.add(connectionService, connectionHandlers(broker.api, name));
 }
 
 function createUserClients(

@@ -8,13 +8,8 @@ import {
   type Uuid,
 } from "@sordini/base";
 import { nextIdentityStep } from "@sordini/controller";
-import {
-  type ChannelTo,
-  describeCallFailure,
-  identify,
-  nodeHandlers,
-} from "@sordini/grpc-listener";
-import { nodeService } from "@sordini/rpc";
+import { type ChannelTo, describeCallFailure, identify, nodeHandlers } from "@sordini/peers";
+import { nodeService } from "@sordini/peers/rpc";
 import type { Voter } from "@sordini/configs";
 import { systemClock } from "@sordini/platform/system";
 import type { ServerConfig } from "./config/server-config.ts";

@@ -19,7 +19,7 @@ import {
   nodeHandlers,
   quorumHandlers,
   raftHandlers,
-} from "@sordini/grpc-listener";
+} from "@sordini/peers";
 import { type InitialCredential, NewerRecordError } from "@sordini/metadata";
 import { defaultRaftOptions } from "@sordini/raft";
 import {
@@ -29,7 +29,7 @@ import {
   nodeService,
   quorumService,
   raftService,
-} from "@sordini/rpc";
+} from "@sordini/peers/rpc";
 import { adviceFor, FileError, KeyValueStoreError } from "@sordini/storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import { readBootstrap } from "./config/bootstrap-file.ts";

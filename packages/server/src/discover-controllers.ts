@@ -6,7 +6,7 @@ import {
   type LogSink,
 } from "@sordini/base";
 import type { Voter } from "@sordini/configs";
-import { type ChannelTo, describeCallFailure, identify } from "@sordini/grpc-listener";
+import { type ChannelTo, describeCallFailure, identify } from "@sordini/peers";
 import { systemClock } from "@sordini/platform/system";
 import type { ServerConfig } from "./config/server-config.ts";
 import { storedCluster, storedVoters } from "./stored-cluster.ts";

@@ -1,6 +1,6 @@
 import type { Uuid } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
-import { checkHealth, type NodeRole } from "@sordini/grpc-listener/health-check";
+import { checkHealth, type NodeRole } from "@sordini/peers/health-check";
 import { FileError } from "@sordini/storage";
 import { processConfigsOf } from "./config/additional-brokers.ts";
 import { ConfigError } from "./config/load.ts";

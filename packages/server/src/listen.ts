@@ -1,7 +1,7 @@
 import { anonymousPrincipal, type LogSink } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
-import { GrpcServer } from "@sordini/grpc-listener";
+import { GrpcServer } from "@sordini/peers";
 import { checkCallingNode, type NodePolicy, principalOf } from "@sordini/security";
 import { requiresAuthentication } from "./config/listener-security.ts";
 import { isLoopback } from "./config/machine.ts";
@@ -64,6 +64,7 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     log,
     budgets,
     checkPeer: policy === null ? undefined : createPeerCheck(name, policy, listenerContext),
+    offersLogin: audience !== "clients",
     isOwnCall: policy?.isOwnCall,
     ...(servesClients ? { idleMsMax } : { isForPeers: true }),
   });

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { identify } from "@sordini/grpc-listener";
+import { identify } from "@sordini/peers";
 import { withForwardSlashes } from "@sordini/platform";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { loadConfig } from "../src/config/load.ts";

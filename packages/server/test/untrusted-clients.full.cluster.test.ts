@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Client } from "@sordini/client";
 import type { ReplicaPush } from "@sordini/broker";
 import { encodeMessage } from "@sordini/controller";
-import { createGrpcPeers, GrpcRaftTransport } from "@sordini/grpc-listener";
+import { createGrpcPeers, GrpcRaftTransport } from "@sordini/peers";
 import type { Registration } from "@sordini/metadata";
 import type { Message } from "@sordini/raft";
 import { type Cluster, startCluster } from "@sordini/testing";

@@ -49,10 +49,7 @@ export const sordini: Product = {
 const serdes = ["avro", "json-schema", "protobuf"];
 const integrations = ["nestjs", "opentelemetry"];
 
-/**
- * The SDK. protobufjs is bundled on purpose, because rpc/src/numbers.ts disables its `Long`
- * support. A copy shared with the user's program would round that program's 64-bit integers.
- */
+/** The SDK. */
 export const client: Product = {
   name: "@sordini/client",
   directory: "client",
@@ -67,11 +64,9 @@ export const client: Product = {
   optionalDependencies: ["@node-rs/crc32"],
   // The user's code imports them too, and their types are part of our API (docs/adr/0059).
   peers: ["@bufbuild/protobuf", "@nestjs/common", "@nestjs/core", "@opentelemetry/api"],
-  // Only servers use these. Tree shaking would drop their code, but not the files they refer to.
+  // Only servers use this. Tree shaking would drop its code, but not the file that it refers to.
   stubs: {
-    "packages/rpc/src/descriptors.ts": "export let readDescriptorSet;",
     "packages/compression/src/inspector-thread.ts": "export let InspectorThread;",
-    "node_modules/@grpc/proto-loader/build/src/index.js": "module.exports = {};",
   },
   entryFields: libraryFields([...serdes, ...integrations]),
 };

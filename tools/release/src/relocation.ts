@@ -12,7 +12,7 @@ interface Rewrite {
   readonly replace: (file: string, context: PluginContext) => string;
 }
 
-const ownRewrites: readonly Rewrite[] = [
+const rewrites: readonly Rewrite[] = [
   {
     pattern: /new URL\("(\.\/[^"]+)", import\.meta\.url\)/g,
     replace: (file, context) => `new URL("./${emit(file, context)}", import.meta.url)`,
@@ -34,11 +34,6 @@ const ownRewrites: readonly Rewrite[] = [
   { pattern: /const (require) = createRequire\(import\.meta\.url\);/g, replace: () => "" },
 ];
 
-const reflectionRewrite: Rewrite = {
-  pattern: /path\.join\(__dirname, '([^']+)'\)/g,
-  replace: (file, context) => `path.join(import.meta.dirname, "${emit(file, context)}")`,
-};
-
 /** Returns the plugin that applies the rewrites and emits the files that they refer to. */
 export function relocation(): Plugin {
   return {
@@ -46,9 +41,7 @@ export function relocation(): Plugin {
     transform: {
       filter: { code: /import\.meta|__dirname/ },
       handler(source, id) {
-        const isOurs = isAbsolute(id) && !id.includes("node_modules");
-        if (!isOurs && !/@grpc[\\/]reflection/.test(id)) return null;
-        const rewrites = isOurs ? ownRewrites : [reflectionRewrite];
+        if (!isAbsolute(id) || id.includes("node_modules")) return null;
         const rest = rewrites.reduce((text, { pattern }) => text.replaceAll(pattern, ""), source);
         const unknown = /.*(import\.meta|__dirname).*/.exec(rest)?.[0].trim();
         if (unknown !== undefined) {

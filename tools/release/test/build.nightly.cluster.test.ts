@@ -1,6 +1,4 @@
-import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
-import { connect } from "node:http2";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -32,7 +30,6 @@ beforeAll(async () => {
   cluster = await testing.startCluster({
     brokers: 1,
     http: true,
-    settings: { "sordini.grpc.reflection": "true" },
   });
 });
 afterAll(async () => {
@@ -57,19 +54,6 @@ test("the Kafka listener is loaded for its first client", async () => {
 test("the HTTP listener and the metrics are loaded", async () => {
   const response = await fetch(`${cluster.node(1).httpUrl}/metrics`);
   expect(await response.text()).toContain("nodejs_eventloop_lag_p99_seconds");
-});
-
-test.each(["v1", "v1alpha"])("reflection %s finds its schemas", async (version) => {
-  const session = connect(`http://${cluster.bootstrap}`);
-  onTestFinished(() => session.destroy());
-  const call = session.request({
-    ":method": "POST",
-    ":path": `/grpc.reflection.${version}.ServerReflection/ServerReflectionInfo`,
-    "content-type": "application/grpc",
-  });
-  // One gRPC frame with an empty list_services (field 7).
-  call.end(Buffer.from([0, 0, 0, 0, 2, 0x3a, 0]));
-  expect(String(await once(call, "data"))).toContain("sordini.client.v1.ClientService");
 });
 
 test("a server that is killed right after starting has already cached its bytecode", async () => {

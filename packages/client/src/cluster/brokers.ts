@@ -1,5 +1,4 @@
 import { formatEndpoint } from "@sordini/base";
-import type { Method, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
 import { type Api, apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
@@ -9,7 +8,6 @@ import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Address } from "../runtime/address.ts";
 import { retriesExhausted, type OnFailed } from "./attempts.ts";
-import { fromCallError } from "./call-errors.ts";
 import type { Connections } from "./connections.ts";
 
 export interface BrokersOptions {
@@ -41,8 +39,6 @@ export class Brokers {
   #index = 0;
   /** Whether any broker has ever responded. */
   #hasConnected = false;
-  /** The reject functions of in-flight calls, so that `close` can abort them. */
-  readonly #inFlight = new Set<(error: SordiniError) => void>();
 
   constructor(options: BrokersOptions) {
     this.#options = options;
@@ -70,11 +66,6 @@ export class Brokers {
     this.#addresses = [...all.values()];
     const at = this.#addresses.findIndex((a) => formatEndpoint(a) === formatEndpoint(current));
     this.#index = Math.max(0, at);
-  }
-
-  close(): void {
-    const error = new SordiniError("CLIENT_CLOSED", "The client is closed");
-    for (const end of this.#inFlight) end(error);
   }
 
   /** Makes the next call use another broker, for example after a stale response. */
@@ -105,17 +96,6 @@ export class Brokers {
   async capabilities(onFailed?: OnFailed): Promise<Capabilities> {
     while (this.connections.latestCapabilities === null) await this.#connect(onFailed);
     return this.connections.latestCapabilities;
-  }
-
-  call<M extends Method>(
-    method: M,
-    request: RequestOf<M>,
-    options: CallOptions<ReceivedResponseOf<M>> = {},
-  ): Promise<ReceivedResponseOf<M>> {
-    return this.withAnyBroker(
-      (address, ms) => this.callAt(address, { method, request, ms }),
-      options,
-    );
   }
 
   /**
@@ -171,54 +151,6 @@ export class Brokers {
       if (attempt % this.#addresses.length === 0) {
         await backoff.pause();
       }
-    }
-  }
-
-  /** Calls one broker, once. Rejects with a SordiniError. */
-  async callAt<M extends Method>(
-    address: Address,
-    { method, request, ms }: { method: M; request: RequestOf<M>; ms: number },
-  ): Promise<ReceivedResponseOf<M>> {
-    try {
-      return await this.#send(address, { method, request, ms });
-    } catch (error) {
-      throw fromCallError(error, formatEndpoint(address));
-    }
-  }
-
-  /** Like `callAt`, for an advertised address. A connection error then includes a hint. */
-  async callAtLeader<M extends Method>(
-    address: Address,
-    call: { method: M; request: RequestOf<M>; ms: number },
-  ): Promise<ReceivedResponseOf<M>> {
-    try {
-      return await this.#send(address, call);
-    } catch (error) {
-      throw this.#options.connections.grpc.explain(error, address);
-    }
-  }
-
-  async #send<M extends Method>(
-    address: Address,
-    { method, request, ms }: { method: M; request: RequestOf<M>; ms: number },
-  ): Promise<ReceivedResponseOf<M>> {
-    const connections = this.#options.connections.grpc;
-    const pooled = connections.to(address, "control");
-    const pending = pooled.connection.unary(method, request, { timeoutMs: Math.max(1, ms) });
-    const closed = Promise.withResolvers<never>();
-    this.#inFlight.add(closed.reject);
-    pooled.streamCount += 1;
-    try {
-      const response = await Promise.race([pending, closed.promise]);
-      connections.reached(address);
-      pooled.securityFailures.clear();
-      return response;
-    } catch (error) {
-      connections.failed(address, error);
-      throw pooled.securityFailures.record(error);
-    } finally {
-      this.#inFlight.delete(closed.reject);
-      pooled.streamCount -= 1;
     }
   }
 

@@ -8,7 +8,6 @@ import type { Request, Response } from "../connection/request.ts";
 import { ConnectionError, SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { GrpcConnections } from "./grpc-connections.ts";
 import { describeProblem, SecurityFailures } from "./security-failures.ts";
 
 export interface ConnectionsOptions extends Pick<BrokerConnectionOptions, "clientId" | "sasl"> {
@@ -35,7 +34,6 @@ interface Peer {
 
 /** Owns all connections of a client, and explains why they fail. */
 export class Connections {
-  readonly grpc: GrpcConnections;
   /** Null until a connection has become ready. */
   latestCapabilities: Capabilities | null = null;
   readonly #runtime: Runtime;
@@ -48,7 +46,6 @@ export class Connections {
   constructor(runtime: Runtime, options: ConnectionsOptions) {
     this.#runtime = runtime;
     this.#options = options;
-    this.grpc = new GrpcConnections(runtime, options.requestTimeoutMs);
   }
 
   /** Sends one request on a pooled connection, once. Rejects like `BrokerConnection.request`. */
@@ -93,7 +90,6 @@ export class Connections {
 
   /** Closes the idle connections to all other addresses, and forgets those that are not in use. */
   retainOnly(addresses: readonly Address[]): void {
-    this.grpc.retainOnly(addresses);
     const retained = new Set(addresses.map(formatEndpoint));
     for (const [target, { metadataPool, pool, open }] of this.#peers) {
       if (retained.has(target)) continue;
@@ -106,7 +102,6 @@ export class Connections {
   /** Rejects every pending and later request with CLIENT_CLOSED. */
   close(): void {
     this.#isClosed = true;
-    this.grpc.close();
     for (const { open } of this.#peers.values()) {
       for (const connection of open) connection.close(clientClosed());
     }

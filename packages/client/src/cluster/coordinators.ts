@@ -1,4 +1,3 @@
-import type { Method, ReceivedResponseOf, RequestOf } from "@sordini/rpc";
 import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import { errorOf, SordiniError } from "../errors.ts";
@@ -22,10 +21,6 @@ export interface Outcome {
   readonly errorCode: number;
   readonly errorMessage?: string | null | undefined;
 }
-
-export type CoordinatorMethod = Method & {
-  readonly responseDeserialize: (bytes: Buffer) => Outcome;
-};
 
 /** The group or the transactional id whose coordinator a request is for. */
 export type CoordinatorKey = { readonly groupId: string } | { readonly transactionalId: string };
@@ -58,37 +53,6 @@ async function searchCoordinator(
   const response = await brokers.request(apis.findCoordinator, body, lookupTimes);
   const { host, port } = throwIfError(response.coordinators[0] ?? response);
   return { host, port };
-}
-
-export async function callCoordinator<M extends CoordinatorMethod>(
-  context: RetryingContext,
-  method: M,
-  request: RequestOf<M> & { readonly groupId: string },
-): Promise<ReceivedResponseOf<M>> {
-  return (await exchangeWithCoordinator(context, method, request)).response;
-}
-
-export function exchangeWithCoordinator<M extends CoordinatorMethod>(
-  context: RetryingContext,
-  method: M,
-  request: RequestOf<M> & { readonly groupId: string },
-): Promise<{ readonly coordinator: Address; readonly response: ReceivedResponseOf<M> }> {
-  return withCoordinator(context, { groupId: request.groupId }, async (coordinator, ms) => {
-    const response = await context.brokers.callAtLeader<M>(coordinator, { method, request, ms });
-    return { coordinator, response: throwIfError(response as ReceivedResponseOf<M> & Outcome) };
-  });
-}
-
-export function callTransactionCoordinator<M extends CoordinatorMethod>(
-  context: RetryingContext,
-  method: M,
-  request: RequestOf<M> & { readonly transactionalId: string },
-): Promise<ReceivedResponseOf<M>> {
-  const { transactionalId } = request;
-  return withCoordinator(context, { transactionalId }, async (address, ms) => {
-    const response = await context.brokers.callAtLeader<M>(address, { method, request, ms });
-    return throwIfError(response as ReceivedResponseOf<M> & Outcome);
-  });
 }
 
 /**

@@ -1,6 +1,5 @@
 import type { Clock, Millis } from "@sordini/base";
-import { CallError } from "@sordini/rpc";
-import { ConnectError, type SecurityProblem } from "@sordini/security";
+import type { ConnectError, SecurityProblem } from "@sordini/security";
 import { AuthenticationError } from "../errors.ts";
 
 const tls = "TLS_HANDSHAKE_FAILED";
@@ -57,10 +56,9 @@ export class SecurityFailures {
     this.#series = null;
   }
 
-  /** Records a failed call. Returns AuthenticationError if it is final, and otherwise `error`. */
-  record(error: unknown): unknown {
-    if (!(error instanceof CallError || error instanceof ConnectError)) return error;
-    const problem = error instanceof CallError ? error.securityProblem : error.problem;
+  /** Records a failure. Returns AuthenticationError if it is final, and otherwise `error`. */
+  record(error: ConnectError): ConnectError | AuthenticationError {
+    const { problem } = error;
     if (problem === null) return error;
     const { clock, target } = this.#options;
     const toleranceMs = this.#options.toleranceMs();

@@ -1,7 +1,6 @@
 import type { Clock, Rng, Timers } from "@sordini/base";
 import type { ClientLogger } from "../types/diagnostics.ts";
 import type { Sockets } from "./sockets.ts";
-import type { Transport } from "./transport.ts";
 
 /**
  * The client's only source of time, randomness and network access. Replacing it lets the same
@@ -12,7 +11,6 @@ export interface Runtime {
   readonly timers: Timers;
   /** Used for retry jitter and for choosing a sticky partition. */
   readonly rng: Rng;
-  readonly transport: Transport;
   readonly sockets: Sockets;
   /** The application's logger, if it has passed one. It never throws. */
   readonly log?: ClientLogger;

@@ -21,7 +21,7 @@ function contextOf(describeQuorum = async () => quorum): never {
   };
   const entries = [{ key: "min.insync.replicas", value: "2" }];
   return {
-    runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
+    runtime: systemRuntime({ connectTimeoutMs: 1_000 }),
     brokers: {
       requestTimeoutMs: 1_000,
       capabilities: async () => ({ isSordini: false }),

@@ -27,7 +27,7 @@ function adminOf({ leaders = [1], isr = [1, 2], waitingFor = "throttle", voters 
     partitions: 1,
   }));
   const context = {
-    runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
+    runtime: systemRuntime({ connectTimeoutMs: 1_000 }),
     calls: {
       run: async () => ({ moves }),
       query: async () => plan,

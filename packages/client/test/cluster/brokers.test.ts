@@ -22,7 +22,7 @@ async function listen(clusterId: string) {
 }
 
 function brokersOf(bootstrap: readonly { host: string; port: number }[], sasl?: SaslOptions) {
-  const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: timeoutMs });
+  const runtime = systemRuntime({ connectTimeoutMs: timeoutMs });
   const connections = new Connections(runtime, {
     clientId: "test",
     sasl,

@@ -34,7 +34,7 @@ test("a lookup during a refresh is served by the next refresh", async () => {
   const brokers = new HeldBrokers();
   const metadata = new Metadata({
     brokers: brokers as unknown as Brokers,
-    runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
+    runtime: systemRuntime({ connectTimeoutMs: 1_000 }),
     maxAgeMs: 1_000,
   });
   const first = metadata.haveLeaders(["first"]);
@@ -53,7 +53,7 @@ test("a transiently cached topic is included in refreshes once it is used", asyn
   const brokers = new HeldBrokers();
   const metadata = new Metadata({
     brokers: brokers as unknown as Brokers,
-    runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
+    runtime: systemRuntime({ connectTimeoutMs: 1_000 }),
     maxAgeMs: 1_000,
   });
   const created = metadata.haveLeaders(["t"]);
@@ -76,7 +76,7 @@ async function knownAfter(
     return { brokers: [], topics: [topic], metadataOffset };
   });
   const brokers = { request: () => Promise.resolve(responses.shift()), setBrokers: () => {} };
-  const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
+  const runtime = systemRuntime({ connectTimeoutMs: 1_000 });
   const metadata = new Metadata({
     brokers: brokers as unknown as Brokers,
     runtime: { ...runtime, clock: { monotonicMs: () => 0, wallMs: () => 0 } },
@@ -112,7 +112,7 @@ test.each([
   const partitions = Array.from({ length: row.count }, (_, partitionIndex) => ({ partitionIndex }));
   const topics = [{ name: "t", topicId: "id", partitions, errorCode: 0 }];
   const call = vi.fn(async () => ({ brokers: [], topics, metadataOffset: 1 }));
-  const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
+  const runtime = systemRuntime({ connectTimeoutMs: 1_000 });
   let nowMs = 0;
   const metadata = new Metadata({
     brokers: { request: call, setBrokers: () => {}, avoid: () => {} } as unknown as Brokers,

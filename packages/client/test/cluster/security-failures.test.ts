@@ -1,9 +1,9 @@
-import { CallError } from "@sordini/rpc";
+import { ConnectError } from "@sordini/security";
 import { expect, test } from "vitest";
 import { SecurityFailures } from "../../src/cluster/security-failures.ts";
 import { AuthenticationError } from "../../src/index.ts";
 
-const refusal = new CallError("unreachable", "it failed", { securityProblem: "loginFailed" });
+const refusal = new ConnectError("loginFailed", "it failed");
 
 /** Returns the times of the failures that are final. "response" is a successful call. */
 function finalAmong(toleranceMs: number, events: readonly (number | "response")[]): number[] {

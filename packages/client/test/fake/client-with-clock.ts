@@ -13,7 +13,7 @@ export interface ClientWithClock {
  * deadlines, which never expire by accident on a slow machine.
  */
 export function clientWithClock(options: ClientOptions): ClientWithClock {
-  const real = systemRuntime({ clientId: "test", connectTimeoutMs: 3_000 });
+  const real = systemRuntime({ connectTimeoutMs: 3_000 });
   let advancedMs = 0;
   const clock = {
     monotonicMs: () => real.clock.monotonicMs() + advancedMs,

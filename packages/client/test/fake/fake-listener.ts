@@ -22,7 +22,6 @@ export class FakeListener {
   /** If false, the listener has no private fields, like Kafka. */
   isSordini = true;
   readonly sockets = new Set<Socket>();
-  onGrpc: (socket: Socket) => void = (socket) => socket.destroy();
   readonly #server = createServer({ noDelay: true }, (socket) => this.#accept(socket));
   readonly #handlers = new Map<number, { api: Api; maxVersion: number; respond: Respond<Api> }>();
 
@@ -68,11 +67,7 @@ export class FakeListener {
       const parts = this.#respond(frame, socket);
       written = written.then(async () => void socket.write(Buffer.concat(await parts)));
     });
-    socket.once("data", (first: Buffer) => {
-      socket.pause().unshift(first);
-      if (first[0] === 0x50) return this.onGrpc(socket);
-      socket.on("data", (chunk: Buffer) => frames.push(chunk)).resume();
-    });
+    socket.on("data", (chunk: Buffer) => frames.push(chunk));
   }
 
   async #respond(frame: Uint8Array, socket: Socket): Promise<Uint8Array[]> {

@@ -89,7 +89,7 @@ export function withError(response: object, error: ErrorName): object {
 
 /** Creates a client that passes EndTxn, TxnOffsetCommit and heartbeats to `intercept`. */
 export function interceptedClient(bootstrap: string, intercept: Interceptor): ClientApi {
-  const real = systemRuntime({ clientId: "test", connectTimeoutMs: 3_000 });
+  const real = systemRuntime({ connectTimeoutMs: 3_000 });
   const connect: Sockets["connect"] = (address, handlers) => {
     const awaiting: ((frame: Uint8Array) => void)[] = [];
     const frames = new ResponseFrames((frame) => awaiting.shift()?.(frame));

@@ -1,6 +1,6 @@
 import type { Duplex } from "node:stream";
 import { RateLimitedLogger, type Timer } from "@sordini/base";
-import type { GrpcServer } from "@sordini/grpc-listener";
+import type { GrpcServer } from "@sordini/peers";
 import { systemTimers } from "@sordini/platform/system";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
 import type { ConnectionEvents, RegisteredConnection } from "./connection-registry.ts";

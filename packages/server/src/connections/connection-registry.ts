@@ -1,6 +1,6 @@
 import { type Clock, withoutPort } from "@sordini/base";
 import type { ConnectionDescription, ConnectionTable } from "@sordini/broker";
-import type { Delegation } from "@sordini/rpc";
+import type { Delegation } from "@sordini/peers/rpc";
 import { type ConnectionIdentity, principalOf } from "@sordini/security";
 import { closedPlaintextMax, closedPlaintextMs } from "./limits.ts";
 

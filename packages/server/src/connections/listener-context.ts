@@ -1,6 +1,6 @@
 import type { LogSink } from "@sordini/base";
 import type { AuditSink } from "@sordini/model";
-import { type Budgets, type ChannelTo, createBudgets } from "@sordini/grpc-listener";
+import { type Budgets, type ChannelTo, createBudgets } from "@sordini/peers";
 import { emptyImage, serverConfigValue } from "@sordini/metadata";
 import type { NodePolicy } from "@sordini/security";
 import { systemClock } from "@sordini/platform/system";

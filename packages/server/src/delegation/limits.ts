@@ -1,4 +1,4 @@
-import { streamsPerConnectionMax } from "@sordini/rpc";
+import { streamsPerConnectionMax } from "@sordini/peers/rpc";
 
 /** The most clients that a node keeps for reuse. At the limit, a new one replaces the oldest. */
 export const cachedClientsMax = 256;
@@ -7,7 +7,7 @@ export const clientAgeMsMax = 5 * 60_000;
 
 /** The connections to one broker that carry the calls of all users. */
 export const channelsPerBrokerMax = 16;
-/** Like the SDK, a node uses half of the streams that a broker allows on one connection. */
+/** A node uses half of the streams that a broker allows on one connection. */
 export const callsPerChannelMax = streamsPerConnectionMax / 2;
 /** The open calls of one user to one broker: an eighth of what the connections can carry. */
 export const callsPerUserMax = 2 * callsPerChannelMax;

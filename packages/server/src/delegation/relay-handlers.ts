@@ -7,7 +7,7 @@ import {
   shareKeyOf,
   toStatusError,
   writeRelayed,
-} from "@sordini/rpc";
+} from "@sordini/peers/rpc";
 import { plaintextIdentity } from "@sordini/security";
 
 type RelayStream = ServerStream<typeof relayService.relay>;

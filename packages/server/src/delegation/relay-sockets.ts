@@ -13,7 +13,7 @@ import {
   shareKeyOf,
   toCallError,
   writeRelayed,
-} from "@sordini/rpc";
+} from "@sordini/peers/rpc";
 import { ConnectError } from "@sordini/security";
 import { closingMsMax, connectTimeoutMs, idleCheckIntervalMs } from "./limits.ts";
 import type { CallSlot, Channel, SharedChannels, Target } from "./shared-channels.ts";
@@ -27,7 +27,7 @@ export interface Route {
 export interface RelaySocketsOptions {
   readonly user: Delegation;
   readonly channels: SharedChannels;
-  readonly timers: Timers;
+  readonly timers: Pick<Timers, "after">;
   /** Returns null if no registered broker has the address. */
   readonly routeTo: (address: Endpoint) => Route | null;
 }
@@ -58,7 +58,7 @@ interface RelaySocketOptions {
   readonly slot: CallSlot<Channel>;
   readonly headers: Readonly<Record<string, string>>;
   readonly handlers: SocketHandlers;
-  readonly timers: Timers;
+  readonly timers: Pick<Timers, "after">;
 }
 
 /**

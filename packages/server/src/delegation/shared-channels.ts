@@ -1,5 +1,5 @@
 import { type Endpoint, formatEndpoint, type NodeId, type Timer, type Timers } from "@sordini/base";
-import { CallError, type openChannel } from "@sordini/rpc";
+import { CallError, type openChannel } from "@sordini/peers/rpc";
 import {
   callsPerChannelMax,
   callsPerUserMax,

@@ -1,6 +1,6 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import type { Uuid } from "@sordini/base";
-import type { TokenCheck } from "@sordini/grpc-listener";
+import type { TokenCheck } from "@sordini/peers";
 import { createRefusalReporter, type RefusalSinks } from "../peers/peer-check.ts";
 
 /**

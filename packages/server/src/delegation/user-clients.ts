@@ -2,14 +2,13 @@ import { type Endpoint, formatEndpoint, type NodeId, withoutPort } from "@sordin
 import type { Caller } from "@sordini/broker";
 import type { ClientApi } from "@sordini/client";
 import { ClusterClient } from "@sordini/client/internal";
-import type { ChannelTo } from "@sordini/grpc-listener";
+import type { ChannelTo } from "@sordini/peers";
 import type { Image } from "@sordini/metadata";
-import { openChannel } from "@sordini/rpc";
+import { openChannel } from "@sordini/peers/rpc";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import { systemRng } from "../ports/random.ts";
 import { ClientCache } from "./client-cache.ts";
-import { DelegatedConnection, type Route } from "./delegated-connection.ts";
-import { relaySockets } from "./relay-sockets.ts";
+import { type Route, relaySockets } from "./relay-sockets.ts";
 import { type Channel, SharedChannels, type Target } from "./shared-channels.ts";
 import { delegationTokenOf } from "./token.ts";
 
@@ -45,12 +44,15 @@ export class UserClients {
   }
 
   #createClient(user: Caller): ClientApi {
-    const shared = { user, channels: this.#channels, routeTo: this.#routeTo };
-    const transport = { connect: (address: Endpoint) => new DelegatedConnection(address, shared) };
-    const sockets = relaySockets({ ...shared, timers: systemTimers });
+    const sockets = relaySockets({
+      user,
+      channels: this.#channels,
+      routeTo: this.#routeTo,
+      timers: systemTimers,
+    });
     return new ClusterClient(
       { bootstrap: formatEndpoint(this.#options.listener.advertised), clientId: user.clientId },
-      { clock: systemClock, timers: systemTimers, rng: this.#rng, transport, sockets },
+      { clock: systemClock, timers: systemTimers, rng: this.#rng, sockets },
     );
   }
 

@@ -1,6 +1,6 @@
 import type { Clock, NodeId, Timers } from "@sordini/base";
 import type { Broker, BrokerStatistics, GroupReport } from "@sordini/broker";
-import type { MetricsPeers } from "@sordini/grpc-listener";
+import type { MetricsPeers } from "@sordini/peers";
 import { emptyImage, type Image } from "@sordini/metadata";
 import { budgetLines } from "./budget-lines.ts";
 import { OffsetExchange } from "./exchange.ts";

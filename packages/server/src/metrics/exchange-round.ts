@@ -10,7 +10,7 @@ import {
   runInSlices,
 } from "@sordini/broker";
 import { type Image, partitionOf, type PartitionRef, topicByName } from "@sordini/metadata";
-import { backlogQueriesMax } from "@sordini/rpc";
+import { backlogQueriesMax } from "@sordini/peers/rpc";
 import { yieldToEventLoop } from "@sordini/storage";
 import { ageSearchMsMax } from "./limits.ts";
 

@@ -3,7 +3,7 @@
 import type { Uuid } from "@sordini/base";
 import type { GroupReport } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
-import { MetricsPeers } from "@sordini/grpc-listener";
+import { MetricsPeers } from "@sordini/peers";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { ListenerContext } from "../connections/listener-context.ts";

@@ -1,5 +1,5 @@
 import { usesTls } from "@sordini/model";
-import type { NodeRole } from "@sordini/grpc-listener/health-check";
+import type { NodeRole } from "@sordini/peers/health-check";
 import type { ClientSecurity, TlsOptions } from "@sordini/security";
 import { servesNodes } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";

@@ -1,7 +1,7 @@
 import { anonymousPrincipal, type LogSink } from "@sordini/base";
 import type { ScopedSettings } from "@sordini/configs";
-import type { NodeRole } from "@sordini/grpc-listener";
-import type { OpenChannelOptions } from "@sordini/rpc";
+import type { NodeRole } from "@sordini/peers";
+import type { OpenChannelOptions } from "@sordini/peers/rpc";
 import {
   checkCalledNode,
   checkCertifiedNode,

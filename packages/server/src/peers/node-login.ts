@@ -1,6 +1,6 @@
 import type { LogSink } from "@sordini/base";
 import { usesSasl } from "@sordini/model";
-import type { NodeRole } from "@sordini/grpc-listener";
+import type { NodeRole } from "@sordini/peers";
 import type { SaslOptions } from "@sordini/security";
 import { isStrict } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";

@@ -1,7 +1,7 @@
 import { anonymousPrincipal, type LogSink } from "@sordini/base";
 import { usesSasl } from "@sordini/model";
 import { AclAuthorizer } from "@sordini/broker";
-import type { NodeRole } from "@sordini/grpc-listener";
+import type { NodeRole } from "@sordini/peers";
 import { clusterResource, emptyImage } from "@sordini/metadata";
 import {
   defaultNodePrincipals,

@@ -1,5 +1,5 @@
 import type { LogSink, NodeId, Timer, Timers } from "@sordini/base";
-import type { NodeAddress, TrustProbe } from "@sordini/grpc-listener";
+import type { NodeAddress, TrustProbe } from "@sordini/peers";
 
 export interface PeerAcceptanceOptions {
   /** Returns the other nodes of this node's role that are expected to respond. */

@@ -1,6 +1,6 @@
 import { type LogSink, RateLimitedLogger, rejectionLogIntervalMs } from "@sordini/base";
 import type { AuditSink } from "@sordini/model";
-import type { PeerCheck } from "@sordini/grpc-listener";
+import type { PeerCheck } from "@sordini/peers";
 import { checkCallingNode, type NodePolicy, principalOf } from "@sordini/security";
 import { systemClock } from "@sordini/platform/system";
 

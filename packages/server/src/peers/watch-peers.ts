@@ -1,5 +1,5 @@
 import type { LogSink, Uuid } from "@sordini/base";
-import { type NodeAddress, type NodeRole, probeTrust } from "@sordini/grpc-listener";
+import { type NodeAddress, type NodeRole, probeTrust } from "@sordini/peers";
 import { brokersOf, type Image, isLive } from "@sordini/metadata";
 import { systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";

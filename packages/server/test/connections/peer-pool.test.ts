@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import type { Listener } from "@sordini/configs";
-import { Health } from "@sordini/grpc-listener";
-import * as rpc from "@sordini/rpc";
+import { Health } from "@sordini/peers";
+import * as rpc from "@sordini/peers/rpc";
 import { expect, onTestFinished, test } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
 import { parseProperties } from "../../src/config/properties.ts";

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
-import { callUnary, healthService, openChannel, toCallError } from "@sordini/rpc";
+import { callUnary, healthService, openChannel, toCallError } from "@sordini/peers/rpc";
 import { expect, onTestFinished, test } from "vitest";
 import { refusePlaintext, refuseTls } from "../../src/connections/wrong-transport.ts";
 

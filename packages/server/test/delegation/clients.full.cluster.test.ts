@@ -1,14 +1,16 @@
 import { assert, formatEndpoint } from "@sordini/base";
 import { Client } from "@sordini/client";
-import * as rpc from "@sordini/rpc";
+import * as rpc from "@sordini/peers/rpc";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { delegationTokenOf } from "../../src/delegation/token.ts";
 import { expectTransaction } from "../peers/test-cluster.ts";
-import { InProcessCluster, withAcls } from "./support.ts";
+import { InProcessCluster, statusOfStream, withAcls } from "./support.ts";
 
 const asAdmin = { principal: "User:admin", address: "192.0.2.9:1", listener: "HTTP", clientId: "" };
-const method = rpc.adminService.describeQuorum;
-const [ok, permissionDenied, unimplemented] = [0, 7, 12];
+const { relay } = rpc.relayService;
+const { identify } = rpc.nodeService;
+/** A relay stream that was admitted ends with ABORTED. */
+const [admitted, permissionDenied, unimplemented] = [10, 7, 12];
 
 let cluster: InProcessCluster;
 
@@ -16,20 +18,12 @@ let cluster: InProcessCluster;
 async function statusOf(
   listener: string,
   called: rpc.Method,
-  { token, user }: { readonly token?: string; readonly user?: string },
+  headers: Parameters<typeof statusOfStream>[2],
 ): Promise<number> {
-  const headers = {
-    ...(user === undefined ? {} : { [rpc.delegationHeader]: user }),
-    ...(token === undefined ? {} : { [rpc.delegationTokenHeader]: token }),
-  };
   const channel = rpc.openChannel(cluster.endpointOf(1, listener));
-  return rpc
-    .callUnary(channel, { method: called, request: {} as never, options: { headers } })
-    .then(
-      () => ok,
-      (error: { code: number }) => error.code,
-    )
-    .finally(() => channel.close());
+  const { code } = await statusOfStream(channel, called, headers);
+  channel.close();
+  return code;
 }
 
 function tokenOf(nodeId: number): string {
@@ -147,25 +141,28 @@ describe("two brokers with their own inter-broker listener", () => {
     expect(await delayed).toMatchObject({ offset: 2 });
   });
 
-  test("the inter-broker listener serves a client method only if it is delegated", async () => {
+  test("the inter-broker listener relays only a stream that names a user", async () => {
     const token = tokenOf(1);
-    expect(await statusOf("INTER.BROKER", rpc.delegated(method), { user, token })).toBe(ok);
-    expect(await statusOf("INTER.BROKER", method, {})).toBe(unimplemented);
-    expect(await statusOf("INTER.BROKER", method, { user, token })).toBe(unimplemented);
-    expect(await statusOf("INTER.BROKER", rpc.delegated(method), { token })).toBe(permissionDenied);
+    expect(await statusOf("INTER.BROKER", relay, { user, token })).toBe(admitted);
+    expect(await statusOf("INTER.BROKER", relay, { token })).toBe(permissionDenied);
+  });
+
+  test("the inter-broker listener serves no Kafka client directly", async () => {
+    const bootstrap = formatEndpoint(cluster.endpointOf(1, "INTER.BROKER"));
+    await using client = new Client({ bootstrap, requestTimeoutMs: 300 });
+    await expect(client.admin().listTopics()).rejects.toThrow(bootstrap);
   });
 
   test("a listener for clients refuses delegation, even with the right token", async () => {
     const headers = { user, token: tokenOf(1) };
-    expect(await statusOf("PLAINTEXT", method, headers)).toBe(permissionDenied);
-    expect(await statusOf("PLAINTEXT", rpc.delegated(method), headers)).toBe(unimplemented);
+    expect(await statusOf("PLAINTEXT", identify, headers)).toBe(permissionDenied);
+    expect(await statusOf("PLAINTEXT", relay, headers)).toBe(unimplemented);
   });
 
   test("a method for nodes cannot be delegated", async () => {
     const { readEvents } = rpc.eventPeerService;
     const headers = { user, token: tokenOf(1) };
     expect(await statusOf("INTER.BROKER", readEvents, headers)).toBe(permissionDenied);
-    expect(await statusOf("INTER.BROKER", rpc.delegated(readEvents), headers)).toBe(unimplemented);
   });
 
   test("a client follows a broker that restarts with another port and token", async () => {
@@ -190,7 +187,7 @@ describe("one broker whose PLAINTEXT inter-broker listener also serves clients",
   test("only the node itself acts as a node until User:ANONYMOUS has ClusterAction", async () => {
     const statuses = () =>
       Promise.all([
-        statusOf("PLAINTEXT", rpc.delegated(method), { user, token: tokenOf(1) }),
+        statusOf("PLAINTEXT", relay, { user, token: tokenOf(1) }),
         statusOf("PLAINTEXT", rpc.eventPeerService.readEvents, {}),
       ]);
     expect(await statuses()).toEqual([permissionDenied, permissionDenied]);
@@ -211,7 +208,7 @@ describe("one broker whose PLAINTEXT inter-broker listener also serves clients",
     ["a guessed token", { user, token: delegationTokenOf("AAAAAAAAAAAAAAAAAAAAAA") }],
     ["no user", {}],
   ])("a client cannot choose its principal with %s", async (_, headers) => {
-    expect(await statusOf("PLAINTEXT", rpc.delegated(method), headers)).toBe(permissionDenied);
+    expect(await statusOf("PLAINTEXT", relay, headers)).toBe(permissionDenied);
   });
 
   test("the attempts are audited", async () => {
@@ -222,8 +219,8 @@ describe("one broker whose PLAINTEXT inter-broker listener also serves clients",
   test("a malformed user, or a user on an ordinary path, is refused", async () => {
     const token = tokenOf(1);
     const malformed = { user: "!", token };
-    expect(await statusOf("PLAINTEXT", rpc.delegated(method), malformed)).toBe(permissionDenied);
-    expect(await statusOf("PLAINTEXT", method, { user, token })).toBe(permissionDenied);
+    expect(await statusOf("PLAINTEXT", relay, malformed)).toBe(permissionDenied);
+    expect(await statusOf("PLAINTEXT", identify, { user, token })).toBe(permissionDenied);
   });
 
   test("direct clients keep their own principal", async () => {
@@ -244,9 +241,7 @@ describe("one broker whose PLAINTEXT inter-broker listener also serves clients",
     await cluster.restart(1);
     await expect(leaked.send("orders", { value: "b" })).rejects.toThrow("closed");
     await expect(clientFor?.(asAdmin)).rejects.toThrow("shutting down");
-    expect(await statusOf("PLAINTEXT", rpc.delegated(method), { user, token })).toBe(
-      permissionDenied,
-    );
+    expect(await statusOf("PLAINTEXT", relay, { user, token })).toBe(permissionDenied);
     await expectTransaction(await cluster.clientFor("admin"), 1);
   });
 });

@@ -1,5 +1,5 @@
 import { assert } from "@sordini/base";
-import { CallError } from "@sordini/rpc";
+import { CallError } from "@sordini/peers/rpc";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { systemTimers } from "@sordini/platform/system";
 import { ClientCache } from "../../src/delegation/client-cache.ts";

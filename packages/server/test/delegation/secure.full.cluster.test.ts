@@ -1,4 +1,4 @@
-import * as rpc from "@sordini/rpc";
+import * as rpc from "@sordini/peers/rpc";
 import { expect, onTestFinished, test } from "vitest";
 import { delegationTokenOf } from "../../src/delegation/token.ts";
 import {
@@ -8,7 +8,7 @@ import {
   protocols,
   storesIn,
 } from "../peers/test-cluster.ts";
-import { InProcessCluster, withAcls } from "./support.ts";
+import { InProcessCluster, statusOfStream, withAcls } from "./support.ts";
 
 const scram = 'org.apache.kafka.common.security.scram.ScramLoginModule required username="node"';
 const login = { "sasl.jaas.config": `${scram} password="secret";` };
@@ -48,13 +48,10 @@ test("a super user cannot name another user, even with the broker's token", asyn
   onTestFinished(() => channel.close());
   const broker = cluster.server(1).served.metadata.image.brokers.get(1);
   const user = { principal: "User:ada", address: "192.0.2.1:1", listener: "HTTP", clientId: "" };
-  const headers = {
-    [rpc.delegationHeader]: rpc.encodeDelegation(user),
-    [rpc.delegationTokenHeader]: delegationTokenOf(broker?.incarnationId ?? ""),
-  };
-  const method = rpc.delegated(rpc.clientService.getMetadata);
-  const call = rpc.callUnary(channel, { method, request: {}, options: { headers } });
-  await expect(call).rejects.toThrow("User:admin is not a node");
+  const token = delegationTokenOf(broker?.incarnationId ?? "");
+  const headers = { user: rpc.encodeDelegation(user), token };
+  const { details } = await statusOfStream(channel, rpc.relayService.relay, headers);
+  expect(details).toContain("User:admin is not a node");
 });
 
 test("brokers that advertise the same address to clients are still told apart", async () => {

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { assert, type Endpoint } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
+import * as rpc from "@sordini/peers/rpc";
 import { freePorts } from "@sordini/testing";
 import { loadConfig } from "../../src/config/load.ts";
 import { formatProperties, parseProperties } from "../../src/config/properties.ts";
@@ -100,4 +101,22 @@ export class InProcessCluster implements AsyncDisposable {
   #auditFileOf(nodeId: number): string {
     return join(this.#directory, `audit-${nodeId}.log`);
   }
+}
+
+/** Opens a stream with the headers of a relay, sends an empty message, and resolves to its status. */
+export function statusOfStream(
+  channel: ReturnType<typeof rpc.openChannel>,
+  method: rpc.Method,
+  { token, user }: { readonly token?: string; readonly user?: string },
+): Promise<{ readonly code: number; readonly details: string }> {
+  const headers = {
+    ...(user === undefined ? {} : { [rpc.delegationHeader]: user }),
+    ...(token === undefined ? {} : { [rpc.delegationTokenHeader]: token }),
+  };
+  const stream = rpc.openStream(channel, method, { headers });
+  stream
+    .on("error", ignore)
+    .resume()
+    .end({} as never);
+  return new Promise((resolve) => stream.once("status", resolve));
 }

@@ -1,7 +1,7 @@
 import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { Client } from "@sordini/client";
-import { createGrpcPeers } from "@sordini/grpc-listener";
-import * as rpc from "@sordini/rpc";
+import { createGrpcPeers } from "@sordini/peers";
+import * as rpc from "@sordini/peers/rpc";
 import type { ClientSecurity } from "@sordini/security";
 import type { CertificateAndKey } from "@sordini/security/certificates";
 import { type Cluster, createCluster } from "@sordini/testing";
@@ -190,12 +190,22 @@ test("the node still serves clients, and lists them next to its own connections"
   });
   await expectTransaction(client, 1);
   const [all] = await client.admin().listConnections();
-  const connection = { protocol: "grpc", encrypted: true, open: true };
+  const connection = { encrypted: true, open: true };
   expect(all?.connections).toContainEqual(
-    expect.objectContaining({ ...connection, clientId: "app", principal: "User:admin" }),
+    expect.objectContaining({
+      ...connection,
+      protocol: "kafka",
+      clientId: "app",
+      principal: "User:admin",
+    }),
   );
   expect(all?.connections).toContainEqual(
-    expect.objectContaining({ ...connection, clientId: "sordini-node-1", listener: "CONTROLLER" }),
+    expect.objectContaining({
+      ...connection,
+      protocol: "grpc",
+      clientId: "sordini-node-1",
+      listener: "CONTROLLER",
+    }),
   );
   const plaintext = await client.admin().listConnections({ plaintextOnly: true });
   expect(plaintext).toEqual([{ nodeId: 1, connections: [], omittedCount: 0, error: null }]);

@@ -1,4 +1,4 @@
-import type { TrustProbe } from "@sordini/grpc-listener";
+import type { TrustProbe } from "@sordini/peers";
 import { expect, test } from "vitest";
 import { PeerAcceptance } from "../../src/peers/peer-acceptance.ts";
 

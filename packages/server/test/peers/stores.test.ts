@@ -1,5 +1,5 @@
 import { TLSSocket } from "node:tls";
-import { identify } from "@sordini/grpc-listener";
+import { identify } from "@sordini/peers";
 import {
   type CertificateAndKey,
   createCa,

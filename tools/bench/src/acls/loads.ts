@@ -22,7 +22,7 @@ export type Load = (options: LoadOptions) => Promise<number>;
 
 export const loads: Readonly<Record<string, Load>> = {
   "Kafka protocol": overKafkaProtocol,
-  "SDK over gRPC": overGrpc,
+  SDK: withSdk,
 };
 
 const value = new Uint8Array(100);
@@ -67,7 +67,7 @@ async function produceAndFetch(
 }
 
 /** One consumer follows all topics, so every round of its stream checks all of them. */
-async function overGrpc({ user, topics, signal }: LoadOptions): Promise<number> {
+async function withSdk({ user, topics, signal }: LoadOptions): Promise<number> {
   await using client = new Client(user.clientOptions);
   const producer = client.producer({ lingerMs: 0 });
   const consumer = client.consumer({ from: "latest" });

@@ -1,6 +1,7 @@
 import type { Attack } from "./attack.ts";
-import { batchAttacks } from "./batches.ts";
+import { batchAttacks } from "./kafka/batches.ts";
 import { connectionAttacks } from "./kafka/connections.ts";
+import { expensiveAttacks } from "./kafka/expensive.ts";
 import { floodAttacks } from "./kafka/floods.ts";
 import { malformedAttacks } from "./kafka/malformed.ts";
 import { messageAttacks } from "./messages.ts";
@@ -17,5 +18,6 @@ export const attacks: readonly Attack[] = [
   ...malformedAttacks,
   ...connectionAttacks,
   ...floodAttacks,
+  ...expensiveAttacks,
   ...unauthenticatedAttacks,
 ];

@@ -1,43 +1,14 @@
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { crc32c } from "@sordini/base";
-import { BatchBuilder } from "@sordini/records";
 import { type Attack, isOver, leftMs, tally } from "./attack.ts";
-import { methods, produceRequest } from "./methods.ts";
+import { methods } from "./methods.ts";
 import { field, integer } from "./protobuf.ts";
 import { openConnections, type Endpoint, RawConnection } from "./raw-client.ts";
 
 // Attacks that forge an identity or exhaust connection resources.
 
 const mebibyte = 1 << 20;
-
-export const producerIds: Attack = {
-  name: "producer-ids",
-  description: "batches with 100,000 invented producer ids on each partition",
-  run: async (target) => {
-    const [connection] = await openConnections(target.client, 1);
-    if (connection === undefined) return "refused";
-    const builder = new BatchBuilder({ bytesMax: 1024 });
-    builder.append({ value: "x" }, Date.now());
-    const call = connection.call(methods.produce);
-    let sent = 0;
-    for (; sent < 100_000 && call.isOpen && !isOver(target); sent += 500) {
-      const batches = Buffer.concat(
-        Array.from({ length: 500 }, (_, index) =>
-          builder.build({
-            crc32c,
-            producer: { id: 1e6 + sent + index, epoch: 0, baseSequence: 0 },
-          }),
-        ),
-      );
-      const parts = target.partitions.map((partition) => ({ partition, batches }));
-      await call.send(produceRequest(sent, parts, target.topicId));
-      await sleep(5);
-    }
-    await sleep(Math.min(3000, leftMs(target)));
-    return `${sent} ids; the stream ${call.isOpen ? "is open" : `ended with ${call.status}`}`;
-  },
-};
 
 export const idleConnections: Attack = {
   name: "idle-connections",
@@ -122,7 +93,7 @@ export const rapidReset: Attack = {
       connections++;
       while (!connection.session.destroyed && !isOver(target) && tried < 200_000) {
         for (let index = 0; index < 50; index++, tried++) {
-          connection.call(methods.getMetadata).reset();
+          connection.call(methods.check).reset();
         }
         await sleep(1);
       }
@@ -141,7 +112,7 @@ export const bigHeaders: Attack = {
       Array.from({ length: 12 }, (_, index) => [`x-${index}`, "x".repeat(4000)]),
     );
     const calls = connections.flatMap((connection) =>
-      Array.from({ length: 100 }, () => connection.call(methods.produce, { headers })),
+      Array.from({ length: 100 }, () => connection.call(methods.watch, { headers })),
     );
     await sleep(leftMs(target));
     return tally(calls.map(({ status }) => status));
@@ -161,7 +132,6 @@ export const busyNeighbour: Attack = {
 
 export const forgeryAttacks: readonly Attack[] = [
   busyNeighbour,
-  producerIds,
   idleConnections,
   garbageRaft,
   forgedHello,

@@ -11,7 +11,7 @@ interface SordiniOptions extends Omit<GeneratorOptions, "credentials"> {
   readonly credentials?: Pick<ClientOptions, "tls" | "sasl"> | undefined;
 }
 
-/** Creates a producer of the Sordini SDK (gRPC). `Sdk` may be the `Client` of another version. */
+/** Creates a producer of the Sordini SDK. `Sdk` may be the `Client` of another version. */
 export function openSordini(
   { bootstrap, credentials, clientId, topic }: SordiniOptions,
   Sdk = Client,

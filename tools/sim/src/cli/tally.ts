@@ -78,7 +78,6 @@ const activities: Readonly<Record<string, string>> = {
   "group accesses denied": "group accesses denied",
   "cluster accesses allowed": "cluster accesses allowed",
   "cluster accesses denied": "cluster accesses denied",
-  "consume streams denied": "consume streams denied",
   "records delivered to restricted clients": "records delivered to restricted clients",
   "batches of the throttled user accepted": "batches of the throttled user accepted",
   "schemas registered": "schemas registered",

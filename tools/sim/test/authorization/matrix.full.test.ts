@@ -1,8 +1,7 @@
 import { operations } from "@sordini/broker";
-import * as rpc from "@sordini/rpc";
 import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
 import { SaslListener } from "@sordini/security/sasl";
-import { apis } from "@sordini/wire";
+import { apis, sdkSoftwareName } from "@sordini/wire";
 import { beforeAll, describe, expect, test } from "vitest";
 import {
   authorizationErrors,
@@ -13,19 +12,16 @@ import {
   variationsOfRequest,
 } from "../../src/authorization/index.ts";
 import { errorsIn } from "../requests/guarded-cluster.ts";
-import { sendCall } from "../requests/send-call.ts";
-import { callCases } from "./call-cases.ts";
 import { allowedColumns, namesOf, refusedColumns } from "./columns.ts";
-import { grpcCases } from "./grpc-cases.ts";
+import { privateCases } from "./private-cases.ts";
 import { MatrixCluster, superUser, userWithoutAcls } from "./matrix-cluster.ts";
 
-// The authorization matrix. Its rows are every Kafka API and every gRPC method for clients. Each
+// The authorization matrix. Its rows are every Kafka API and every private request. Each
 // row declares the permissions that Kafka requires, and `columns.ts` derives the ACLs to try.
 
-/** A case of either protocol. */
 interface Row extends Case {
   readonly name: string;
-  /** Oldest first. A gRPC method has only one. */
+  /** Oldest first. A private case has only one. */
   readonly versions: readonly number[];
   readonly send: (request: object, targets: Targets, version: number) => Promise<unknown>;
 }
@@ -36,16 +32,11 @@ const rows: readonly Row[] = [
     send: (request: object, _: Targets, version: number) =>
       cluster.guarded.kafka(api, version, request),
   })),
-  ...callCases.map(({ call, ...each }) => ({
-    ...each,
-    versions: [0],
-    send: (request: object) => sendCall(cluster.guarded, call, request),
-  })),
-  ...grpcCases.map(({ method, laterRequest, ...each }) => ({
+  ...privateCases.map((each) => ({
     ...each,
     versions: [0],
     send: (request: object, targets: Targets) =>
-      cluster.guarded.grpc(method, request, laterRequest?.(targets)),
+      cluster.guarded.asSdk((exchange) => each.send(exchange, request, targets)),
   })),
 ];
 const guardedRows = rows.filter(({ needs }) => needs.length > 0);
@@ -123,25 +114,13 @@ describe("a caller without ACLs", () => {
   const malformed = new Set([
     "FindCoordinator of a transaction: keyType = -1",
     "FindCoordinator of a transaction: keyType = 99",
-    "ClientService/GetMetadata: topics twice",
-    "ClientService/ListOffsets: partitions twice",
-    "ClientService/DeleteRecords: partitions twice",
-    "AdminService/DescribeConfigs: resources twice",
     'Call lookUpSchema: schema.schemaType = ""',
     'Call lookUpSchema: schema.schemaType = "no such name"',
-    ...["Session", "CommitOffsets", "EndTransaction"].flatMap((method) => [
-      `TransactionService/${method}: producer.producerId = -1`,
-      `TransactionService/${method}: producer.producerEpoch = -1`,
-    ]),
   ]);
 
   const refusedRows = guardedRows.filter(({ needs }) => needs[0]?.error !== null);
-  // These streams do not respond to a message that lacks partitions or credit.
-  const variedRows = refusedRows.filter(
-    ({ name }) => !/^ClientService.(Produce|Consume)/.test(name),
-  );
 
-  test.each(named(variedRows))(
+  test.each(named(refusedRows))(
     "S10: is refused %s before its values are validated or resolved",
     (_, row) =>
       expectNoChange(async () => {
@@ -150,7 +129,7 @@ describe("a caller without ACLs", () => {
         for (const { label, request } of variationsOfRequest(row.request(untouched))) {
           const response = await send(row, userWithoutAcls, { request });
           const others = errorsIn(response).filter((error) => !refusals.includes(error));
-          const name = `${row.name}: ${label}`;
+          const name = `${row.name.replace("SDK: ", "")}: ${label}`;
           expect.soft(others.length > 0, `${name}: ${others.join()}`).toBe(malformed.has(name));
         }
       }),
@@ -194,8 +173,6 @@ test("S3: a transactional batch in a request without a transactional id is refus
   });
 });
 
-// The gate of the gRPC listener needs real sockets. gate.full.test.ts in that package calls every
-// method without a login and with an expired one.
 describe("on a SASL listener, a Kafka request closes the connection and changes nothing", () => {
   const publicApis = new Set<object>([apis.apiVersions, apis.saslHandshake, apis.saslAuthenticate]);
   const cases = kafkaCases.filter(({ api }) => !publicApis.has(api));
@@ -237,6 +214,18 @@ describe("on a SASL listener, a Kafka request closes the connection and changes 
         const session = openSession();
         const response = await cluster.guarded.kafka(api, api.versions[1], request(untouched));
         expect([name, response]).toEqual([name, null]);
+        session.closed();
+      }
+    }));
+
+  test("without a login, from a client that claims to be the SDK", () =>
+    expectNoChange(async () => {
+      for (const each of privateCases.filter(({ api }) => !publicApis.has(api))) {
+        const session = openSession();
+        const response = await cluster.guarded.asSdk((exchange) =>
+          each.send(exchange, each.request(untouched), untouched),
+        );
+        expect([each.name, response]).toEqual([each.name, null]);
         session.closed();
       }
     }));
@@ -297,22 +286,9 @@ test("the matrix has every API that the Kafka listener announces", async () => {
   expect(new Set(kafkaCases.map(({ api }) => api.key))).toEqual(new Set(announced));
 });
 
-test("the matrix has every gRPC method that calls the broker for a client", () => {
-  const { authenticationService, healthService, nodeService } = rpc;
-  const { controllerService, quorumService, raftService } = rpc;
-  const betweenBrokers = [
-    rpc.eventPeerService,
-    rpc.repairPeerService,
-    rpc.replicationService,
-    rpc.transactionPeerService,
-    rpc.metricsPeerService,
-  ];
-  const withoutAcls = [authenticationService, healthService, nodeService];
-  const onControllers = [controllerService, quorumService, raftService];
-  const excluded = [...withoutAcls, ...onControllers, ...betweenBrokers, rpc.schemaRegistryService];
-  const paths = Object.entries(rpc)
-    .filter(([name, service]) => name.endsWith("Service") && !excluded.includes(service as never))
-    .flatMap(([, service]) => Object.values(service as Record<string, rpc.Method>))
-    .map(({ path }) => path);
-  expect(new Set(grpcCases.map(({ method }) => method.path))).toEqual(new Set(paths));
+test("the matrix has every API that the listener announces to the SDK", async () => {
+  const software = { clientSoftwareName: sdkSoftwareName, clientSoftwareVersion: "1" };
+  const response = await cluster.guarded.kafka(apis.apiVersions, 3, software);
+  const covered = [...kafkaCases, ...privateCases].map(({ api }) => api.key);
+  expect(new Set(covered)).toEqual(new Set(response?.apiKeys.map(({ apiKey }) => apiKey)));
 });

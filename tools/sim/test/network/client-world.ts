@@ -28,7 +28,6 @@ export async function inWorld(scenario: (world: ClientWorld) => Promise<void>): 
     timers: time,
     rng: new Prng(1),
     sockets,
-    transport: null as never,
   };
   const options = { bootstrap: "broker:1,broker:2,broker:3", requestTimeoutMs: 10_000 };
   const client = new ClusterClient(options, runtime);

@@ -1,52 +1,27 @@
 import type { Broker } from "@sordini/broker";
 import { anonymousPrincipal } from "@sordini/base";
-import { schemasTopic } from "@sordini/model/schemas";
 import {
-  aclHandlers,
-  brokerAdminHandlers,
-  inspectionHandlers,
-  clientHandlers,
-  connectionHandlers,
   controllerHandlers,
-  eventHandlers,
   eventPeerHandlers,
   Health,
   InputGuard,
-  lagHandlers,
-  moveHandlers,
   nodeHandlers,
   quorumHandlers,
-  quotaHandlers,
-  schemaRegistryHandlers,
-  transactionHandlers,
-  userHandlers,
-} from "@sordini/grpc-listener";
+} from "@sordini/peers";
 import { topicByName } from "@sordini/metadata";
 import { type LocatedBatch, readBatchHeader } from "@sordini/records";
 import {
-  aclService,
-  adminService,
-  inspectionService,
   bytesOf,
-  clientService,
-  connectionService,
   controllerService,
   eventPeerService,
-  eventService,
   type Handlers,
   healthService,
-  lagService,
   type Method,
-  moveService,
   nodeService,
   quorumService,
-  quotaService,
-  schemaRegistryService,
   sendable,
-  transactionService,
   type UnaryHandler,
-  userService,
-} from "@sordini/rpc";
+} from "@sordini/peers/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, inject, test } from "vitest";
@@ -54,8 +29,7 @@ import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { baseTimeMs, fuzzedRecords } from "./fuzzed-batches.ts";
-import { executeRequest } from "./fuzzed-schemas.ts";
-import { openTransaction } from "./open-transaction.ts";
+import { int32, int64, text } from "./odd-values.ts";
 
 interface LeaderReplica {
   append(bytes: Uint8Array, batches: readonly LocatedBatch[]): void;
@@ -99,9 +73,7 @@ const caller = {
 const call = { caller, timeoutMs: 1_000 };
 const origin = {
   getPeer: () => caller.address,
-  metadata: { get: () => [] },
   identity: plaintextIdentity,
-  principal: anonymousPrincipal,
 };
 
 const silent = () => undefined;
@@ -116,13 +88,11 @@ interface Target<Service extends Record<string, Method>> {
   readonly node: number;
   readonly service: Service;
   readonly handlers: Handlers<Service>;
-  /** Request fields that are set after decoding, so that flipped bits cannot change them. */
-  readonly fixed?: object;
 }
 
 /** Sends a request and waits for its outcome. Rejects on an error that would end the node. */
 async function invoke<Service extends Record<string, Method>>(
-  { node, service, handlers, fixed }: Target<Service>,
+  { node, service, handlers }: Target<Service>,
   name: keyof Service & string,
   bytes: Uint8Array,
 ): Promise<void> {
@@ -133,7 +103,6 @@ async function invoke<Service extends Record<string, Method>>(
   } catch {
     return; // grpc-js fails such a call before it reaches the handler.
   }
-  Object.assign(request, fixed);
   const guarded = new InputGuard(log, () => small.world.nowMs).guard(service, handlers);
   const handler = guarded[name] as UnaryHandler<Method>;
   let outcome: { readonly fault?: unknown } | null = null;
@@ -153,21 +122,8 @@ async function invoke<Service extends Record<string, Method>>(
   expect(outcome).toEqual({});
 }
 
-const int32 = fc.oneof(
-  fc.integer({ min: -2, max: 6 }),
-  fc.constantFrom(101, 102, 103, 2 ** 31 - 1, -(2 ** 31)),
-);
 /** 0 selects the default timeout. */
 const timeoutMs = fc.constantFrom(0, 0, 0, 1, 2 ** 31, 2 ** 32 - 1);
-const int64 = fc.oneof(
-  fc.integer({ min: -4, max: 6 }),
-  fc.constantFrom(2 ** 31, 2 ** 48, Number.MAX_SAFE_INTEGER, 2 ** 53, -(2 ** 62), -(2 ** 63)),
-);
-const oddWords = ["", ".", "..", "__proto__", "constructor", "1", "-1", "1e3", "a b", "a.b", "a_b"];
-const text = fc.oneof(
-  fc.constantFrom(...oddWords, "\ud800", "a\udfff", "\0", "x".repeat(300), "é".repeat(99_999)),
-  fc.string({ unit: "binary", maxLength: 9 }),
-);
 const realOrForged = <T>(real: () => T, forged: fc.Arbitrary<T>): fc.Arbitrary<T> =>
   fc.oneof(forged, fc.constant(null).map(real), fc.constant(null).map(real));
 const name = fc.oneof(text, fc.constantFrom(permanentTopic, permanentTopic, "passing", "passing"));
@@ -176,7 +132,6 @@ const topicId = realOrForged(() => idOf(permanentTopic), text);
 const few = <T>(item: fc.Arbitrary<T>) => fc.array(item, { maxLength: 3 });
 const count = fc.oneof(int32, fc.constantFrom(-1, 1, 2));
 const assignment = fc.record({ partition: int32, replicas: few(int32) });
-const common = { validateOnly: fc.boolean(), timeoutMs };
 
 const settings = ["retention.ms", "segment.bytes", "log.retention.ms", "min.insync.replicas"];
 const key = fc.oneof(text, fc.constantFrom(...settings));
@@ -186,60 +141,9 @@ const resource = fc.record({ type: resourceType, name });
 
 const directory = () => small.cluster.controllerAt(101)?.self.directoryId ?? "";
 const voter = fc.record({ nodeId: int32, directoryId: realOrForged(directory, text) });
-const voterChange = fc.record({ voter: fc.option(voter), timeoutMs });
 
 const nothing = fc.constant({});
 const byte = fc.integer({ min: 1, max: 255 });
-
-/** The admin requests that clients send to a broker, and that brokers forward to a controller. */
-const adminCalls = {
-  createTopics: fc.record({
-    ...common,
-    topics: few(
-      fc.record({
-        name,
-        partitions: count,
-        replicationFactor: count,
-        assignments: few(assignment),
-        configs: fc.dictionary(key, value, { maxKeys: 2 }),
-      }),
-    ),
-  }),
-  createPartitions: fc.record({
-    ...common,
-    topics: few(fc.record({ name, count: int32, assignments: few(assignment) })),
-  }),
-  alterConfigs: fc.record({
-    ...common,
-    changes: few(
-      fc.record({
-        resource: fc.option(resource),
-        key,
-        value,
-        reset: fc.boolean(),
-        append: fc.option(value),
-        subtract: fc.option(value),
-      }),
-    ),
-    replaced: few(resource),
-  }),
-  electLeaders: fc.record({
-    allPartitions: fc.boolean(),
-    unclean: fc.boolean(),
-    timeoutMs,
-    partitions: few(fc.record({ topic: name, partition: int32 })),
-  }),
-  unregisterBroker: fc.record({ brokerId: int32, timeoutMs }),
-  finalizeMetadataVersion: fc.record({ level: fc.constantFrom(0, 1, 2, 2 ** 32 - 1), timeoutMs }),
-  describeQuorum: nothing,
-  addQuorumVoter: voterChange,
-  removeQuorumVoter: voterChange,
-  deleteTopics: fc.record({
-    names: few(name.filter((each) => each !== permanentTopic)),
-    topicIds: few(realOrForged(() => idOf("passing"), text)),
-    timeoutMs,
-  }),
-};
 
 /** A broker's identity. The controller only examines a request further if it is genuine. */
 const sender = fc.oneof(
@@ -251,7 +155,6 @@ const sender = fc.oneof(
 );
 const leaderEpoch = fc.oneof(fc.constant(-1), int32);
 const partitionFields = { topicId, partition: fc.oneof(fc.constant(0), int32), leaderEpoch };
-const groupOffset = fc.record({ topic: name, partition: partitionFields.partition, offset: int64 });
 /** Each field of a forwarded command has a plausible value, or sometimes any JSON value. */
 const commandOf = (kind: string, fields: Record<string, fc.Arbitrary<unknown>>) => {
   const fuzzed = Object.entries(fields).map(([field, plausible]) => [
@@ -295,7 +198,6 @@ const isrChange = fc.record({
 async function fuzz<Service extends Record<string, Method>>(
   target: () => Target<Service>,
   calls: Readonly<Record<string, fc.Arbitrary<unknown>>>,
-  { numRuns } = { numRuns: 20 * inject("runsFactor") },
 ): Promise<void> {
   const { service } = target();
   const unary = Object.keys(service).filter((each) => service[each]?.responseStream === false);
@@ -311,91 +213,11 @@ async function fuzz<Service extends Record<string, Method>>(
       if (each.flip !== null) bytes[at] = (bytes[at] ?? 0) ^ each.flip.bits;
       return invoke(target(), called, bytes);
     });
-    await fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns: 20 * inject("runsFactor") });
   }
 }
 
 describe("a node responds to any request", () => {
-  test("from an admin client to a broker", async () => {
-    await fuzz(
-      () => {
-        const handlers = brokerAdminHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-        return { node: 1, service: adminService, handlers };
-      },
-      {
-        ...adminCalls,
-        describeCluster: nothing,
-        describeLogDirs: nothing,
-        listGroups: fc.record({ partitions: few(partitionFields.partition) }),
-        describeGroup: fc.record({ groupId: name }),
-        deleteGroup: fc.record({ groupId: name }),
-        alterGroupOffsets: fc.record({ groupId: name, offsets: few(groupOffset) }),
-        deleteGroupOffsets: fc.record({ groupId: name, partitions: few(groupOffset) }),
-        describeConfigs: fc.record({ resources: few(resource) }),
-      },
-    );
-  });
-
-  test("about moves", async () => {
-    const brokerId = fc.oneof(fc.nat(4), fc.integer());
-    const { partition } = partitionFields;
-    const target = fc.record({
-      topic: name,
-      partition,
-      replicas: few(brokerId),
-      cancel: fc.boolean(),
-    });
-    const mode = fc.oneof(fc.constantFrom("active", "maintenance", "draining"), name);
-    // A change that took effect would move the replicas that the other tests use.
-    const fixed = { validateOnly: true, enabled: false };
-    await fuzz(
-      () => {
-        const handlers = moveHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-        return { node: 1, service: moveService, handlers, fixed };
-      },
-      {
-        alterMoves: fc.record({ partitions: few(target), timeoutMs }),
-        alterReplicationFactor: fc.record({ topic: name, replicationFactor: brokerId, timeoutMs }),
-        listMoves: nothing,
-        describeMoves: nothing,
-        planBalance: fc.record({ drain: few(brokerId) }),
-        setBalancing: fc.record({ timeoutMs }),
-        setBrokerMode: fc.record({ brokerId, mode, timeoutMs }),
-      },
-    );
-  });
-
-  test("about quotas", async () => {
-    const type = fc.constantFrom("user", "client-id", "ip", "");
-    const entity = few(fc.record({ type, name, isDefault: fc.boolean() }));
-    const quota = fc.constantFrom("producer_byte_rate", "connection_creation_rate", "constructor");
-    const setValues = few(fc.record({ key: quota, value: fc.double() }));
-    const alterations = few(fc.record({ entity, setValues, removedKeys: few(quota) }));
-    await fuzz(
-      () => {
-        const handlers = quotaHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-        // A quota that took effect would throttle the other tests.
-        return { node: 1, service: quotaService, handlers, fixed: { validateOnly: true } };
-      },
-      {
-        describeQuotas: fc.record({ filter: entity }),
-        alterQuotas: fc.record({ alterations, timeoutMs }),
-      },
-    );
-  });
-
-  test("to the schema registry", async () => {
-    const target = () => {
-      const node = topicByName(small.cluster.image, schemasTopic)?.partitions.get(0)?.leader ?? 1;
-      const api = small.cluster.brokerAt(node)?.api as never;
-      const handlers = schemaRegistryHandlers(api, listenerName);
-      return { node, service: schemaRegistryService, handlers };
-    };
-    // One method serves twenty operations, so it needs more runs than the others.
-    const execute = executeRequest({ text, int32, timeoutMs });
-    await fuzz(target, { findRegistry: nothing, execute }, { numRuns: 200 * inject("runsFactor") });
-  });
-
   test("for an offset by timestamp in a log with malformed batches", async () => {
     const lookup = fc.record({
       partition: fc.constant(0),
@@ -411,27 +233,15 @@ describe("a node responds to any request", () => {
       small.cluster.node(node).process?.run(() => append(replicaOn(node), batch));
       await small.pass(5);
       const topicId = idOf(permanentTopic);
-      const request = { partitions: partitions.map((each) => ({ ...each, topicId })) };
-      const { requestSerialize } = clientService.listOffsets;
-      await invoke(clientsOf(node), "listOffsets", requestSerialize(request));
+      const lookups = partitions.map((each) => ({ ...each, topicId }));
+      const results: unknown[] = [];
+      small.cluster.node(node).process?.run(() => {
+        const { api } = small.cluster.brokerAt(node) as Broker;
+        void api.listOffsets(lookups, call).then((result) => results.push(result));
+      });
+      await small.until(() => results.length > 0);
     });
     await fc.assert(property, { numRuns: 20 * inject("runsFactor") });
-  });
-
-  test("from a producer or consumer to a broker", async () => {
-    await fuzz(() => clientsOf(state()?.leader ?? 1), {
-      getMetadata: fc.record({ topics: few(name), allTopics: fc.boolean() }),
-      listOffsets: fc.record({
-        partitions: few(fc.record({ ...partitionFields, timestampMs: int64 })),
-      }),
-      initProducer: fc.record({
-        known: fc.option(fc.record({ producerId: int64, producerEpoch: int32 })),
-      }),
-      deleteRecords: fc.record({
-        partitions: few(fc.record({ ...partitionFields, beforeOffset: int64 })),
-        timeoutMs,
-      }),
-    });
   });
 
   test("for DescribeQuorum on a controller", async () => {
@@ -488,64 +298,14 @@ describe("a node responds to any request", () => {
     );
   });
 
-  test("for an inspection", async () => {
-    const target = () => {
-      const handlers = inspectionHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-      return { node: 1, service: inspectionService, handlers };
-    };
-    await fuzz(target, {
-      inspectCluster: fc.record({ brokerId: int32 }),
-      inspectBroker: nothing,
-      describeTraffic: fc.record({ includeTopics: fc.boolean() }),
-    });
-  });
-
-  test("for the lag of groups", async () => {
-    const target = () => {
-      const handlers = lagHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-      return { node: 1, service: lagService, handlers };
-    };
-    const positions = few(fc.record({ ...partitionFields, offset: int64 }));
-    await fuzz(target, {
-      describeBacklogs: fc.record({ positions, timeoutMs }),
-      describeGroupProgress: fc.record({ groupIds: few(text) }),
-    });
-  });
-
   test("for its events", async () => {
     const broker = () => small.cluster.brokerAt(1) as Broker;
     const number = fc.oneof(fc.integer({ min: -1, max: 4 }), fc.integer());
     const cursor = fc.option(fc.record({ startedAtMs: number, sequence: number }));
-    const names = fc.oneof(fc.constantFrom("", "isr", "topic.created"), fc.string());
-    await fuzz(
-      () => ({
-        node: 1,
-        service: eventService,
-        handlers: eventHandlers(broker().api, listenerName),
-      }),
-      {
-        listEvents: fc.record({
-          nodeIds: fc.array(number, { maxLength: 2 }),
-          after: fc.array(fc.record({ nodeId: number, cursor })),
-          sinceMs: number,
-          topic: names,
-          group: names,
-          types: fc.array(names, { maxLength: 2 }),
-        }),
-      },
-    );
     await fuzz(
       () => ({ node: 1, service: eventPeerService, handlers: eventPeerHandlers(broker().events) }),
       { readEvents: fc.record({ after: cursor, sinceMs: number, entriesMax: fc.nat() }) },
     );
-  });
-
-  test("for its connections", async () => {
-    const target = () => {
-      const handlers = connectionHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-      return { node: 1, service: connectionService, handlers };
-    };
-    await fuzz(target, { listConnections: fc.record({ plaintextOnly: fc.boolean() }) });
   });
 
   test("for its identity or health", async () => {
@@ -559,67 +319,6 @@ describe("a node responds to any request", () => {
     });
   });
 });
-
-test("a coordinator responds to any request about transactions", async () => {
-  const open = await openTransaction(small);
-  const transactionalId = realOrForged(() => open.transactionalId, text);
-  const forged = fc.option(fc.record({ producerId: int64, producerEpoch: int32 }));
-  const producer = realOrForged(() => open.producer, forged);
-  const offset = fc.record({ ...partitionFields, offset: int64, metadata: text });
-  const target = () => {
-    const { node } = open;
-    const handlers = transactionHandlers(small.cluster.brokerAt(node)?.api as never, listenerName);
-    return { node, service: transactionService, handlers };
-  };
-  // The calls that end the transaction or fence its producer come last.
-  await fuzz(target, {
-    findCoordinator: fc.record({ transactionalId }),
-    listTransactions: fc.record({ partitions: few(int32) }),
-    describeTransaction: fc.record({ transactionalId }),
-    commitOffsets: fc.record({
-      transactionalId,
-      producer,
-      groupId: name,
-      memberId: realOrForged(() => "", text),
-      memberEpoch: realOrForged(() => -1, int32),
-      offsets: few(offset),
-    }),
-    endTransaction: fc.record({ transactionalId, producer, commit: fc.boolean() }),
-    abortTransaction: fc.record({ transactionalId }),
-    initTransactions: fc.record({ transactionalId, transactionTimeoutMs: int32, known: producer }),
-  });
-});
-
-test("a broker responds to any request about users", async () => {
-  const user = realOrForged(() => "alice", text);
-  const key = fc.oneof(fc.uint8Array({ minLength: 32, maxLength: 32 }), fc.uint8Array());
-  const credential = fc.record({
-    mechanism: realOrForged(() => "SCRAM-SHA-256", text),
-    salt: key,
-    iterations: realOrForged(() => 4_096, int32),
-    storedKey: key,
-    serverKey: key,
-  });
-  const target = () => {
-    const handlers = userHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-    return { node: 1, service: userService, handlers };
-  };
-  await fuzz(target, {
-    setUser: fc.record({ name: user, credentials: fc.array(credential, { maxLength: 2 }) }),
-    describeUsers: fc.record({ names: few(user) }),
-    deleteUser: fc.record({ name: user }),
-  });
-});
-
-function clientsOf(node: number): Target<typeof clientService> {
-  const process = small.cluster.node(node).process as never;
-  const handlers = clientHandlers(
-    small.cluster.brokerAt(node)?.api as never,
-    listenerName,
-    process,
-  );
-  return { node, service: clientService, handlers };
-}
 
 /** Returns the node's replica of the permanent topic's first partition. */
 function replicaOn(node = -1): Partition | undefined {
@@ -638,28 +337,3 @@ function append(partition: Partition | undefined, batch: Uint8Array): void {
 function active(): number {
   return small.cluster.active?.nodeId ?? 101;
 }
-
-test("a broker with ACLs responds to any ACL request", async () => {
-  const superUsers = new Set([caller.principal]);
-  const aclSettings = { superUsers, allowsEveryoneIfNoAclFound: false, isAuditOnly: false };
-  small = await SmallCluster.started({}, { aclSettings });
-  const mostly = (...valid: string[]) =>
-    fc.oneof({ arbitrary: fc.constantFrom(...valid), weight: 9 }, { arbitrary: text, weight: 1 });
-  const fields = {
-    resourceType: mostly("topic", "cluster"),
-    resourceName: mostly("a", "ab", "*"),
-    patternType: mostly("literal", "prefixed", "match"),
-    principal: mostly("User:a", "User:*"),
-    host: mostly("*", "::1", "10.0.0.0/8", "::/999"),
-    operation: mostly("read", "all"),
-    permission: mostly("allow", "deny"),
-  };
-  const filter = fc.record(fields, { requiredKeys: [] });
-  const handlers = aclHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-  await fuzz(() => ({ node: 1, service: aclService, handlers }), {
-    createAcls: fc.record({ acls: few(fc.record(fields)), timeoutMs }),
-    describeAcls: fc.record({ filter: fc.option(filter) }),
-    checkAcl: filter,
-    deleteAcls: fc.record({ filters: few(filter), timeoutMs }),
-  });
-});

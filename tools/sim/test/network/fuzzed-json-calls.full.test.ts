@@ -5,7 +5,6 @@ import type { Targets } from "../../src/authorization/index.ts";
 import { callCases } from "../authorization/call-cases.ts";
 import { MatrixCluster } from "../authorization/matrix-cluster.ts";
 import { errorsIn } from "../requests/guarded-cluster.ts";
-import { sendCall } from "../requests/send-call.ts";
 
 // Fuzzes every method of Call as a super user. A broker may refuse a request, but it must respond.
 
@@ -65,13 +64,13 @@ test.each(callCases)("a broker responds to any $name", async ({ call, request })
     .map(([optional, required]) => ({ ...optional, ...(required as object) }));
   const requests = fc.oneof({ arbitrary: fields, weight: 9 }, fc.uint8Array());
   const responds = fc.asyncProperty(requests, async (each) => {
-    expect(await sendCall(cluster.guarded, call, each)).not.toBeNull();
+    expect(await cluster.guarded.call(call, each)).not.toBeNull();
   });
   await fc.assert(responds, { numRuns: 30 * inject("runsFactor") });
 });
 
 test.each(["", "constructor", "produce", "createTopics"])("Call has no method %j", async (name) => {
-  expect(errorsIn(await sendCall(cluster.guarded, name, {}))).toEqual(["UNSUPPORTED_VERSION"]);
+  expect(errorsIn(await cluster.guarded.call(name, {}))).toEqual(["UNSUPPORTED_VERSION"]);
   expect(cluster.guarded.completed).toEqual([]);
 });
 
@@ -85,6 +84,6 @@ test.each([
   ["no subject", "setCompatibility", { level: "NONE" }],
   ["no version", "deleteSchemaVersion", { subject: "a" }],
 ])("a call with %s reaches no operation", async (_, name, request) => {
-  expect(errorsIn(await sendCall(cluster.guarded, name, request))).toEqual(["INVALID_REQUEST"]);
+  expect(errorsIn(await cluster.guarded.call(name, request))).toEqual(["INVALID_REQUEST"]);
   expect(cluster.guarded.completed).toEqual([]);
 });

@@ -1,33 +1,19 @@
-import { anonymousPrincipal, type Timers } from "@sordini/base";
-import {
-  clientHandlers,
-  controllerHandlers,
-  InputGuard,
-  groupHandlers,
-  raftHandlers,
-  replicationHandlers,
-  transactionHandlers,
-} from "@sordini/grpc-listener";
+import type { Timers } from "@sordini/base";
+import { controllerHandlers, InputGuard, raftHandlers, replicationHandlers } from "@sordini/peers";
 import { topicByName } from "@sordini/metadata";
 import {
-  clientService,
   controllerService,
-  groupService,
   type Handlers,
   type Method,
   raftService,
   replicationService,
   type ServerStream,
-  transactionService,
-} from "@sordini/rpc";
+} from "@sordini/peers/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, inject, test } from "vitest";
-import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
-import { fuzzedBatch, fuzzedRecords } from "./fuzzed-batches.ts";
-import { openTransaction } from "./open-transaction.ts";
 
 // Fuzzes every streaming RPC of the production code with random bytes and with messages that have
 // invalid values. The stream may be closed, but the node and the cluster must keep running.
@@ -68,9 +54,7 @@ class Wire {
         return true;
       },
       getPeer: () => "fuzzer",
-      metadata: { get: () => [] },
       identity: plaintextIdentity,
-      principal: "User:ANONYMOUS",
     };
     this.stream = stream as unknown as ServerStream<Method>;
   }
@@ -248,114 +232,4 @@ describe("no stream input crashes a node", () => {
       recordSets,
     );
   });
-
-  test("from producers", async () => {
-    const anywhere = fc.record({
-      ...partitionFields,
-      recordSets: fc.array(bytes, { maxLength: 1 }),
-    });
-    // A valid topic and partition let the request reach the validation of its batches.
-    const validPartition = { topicId: fc.constant(null).map(topic), partition: fc.constant(0) };
-    const batches = fc.array(fc.oneof(fuzzedRecords, fuzzedBatch), { minLength: 1, maxLength: 3 });
-    const recordSets = batches.map((each) => [Uint8Array.from(Buffer.concat(each))]);
-    const existing = fc.record({ ...validPartition, leaderEpoch: fc.constant(-1), recordSets });
-    const partition = fc.oneof(anywhere, existing, existing);
-    const message = fc.record({
-      requestId: fc.nat(9),
-      transactionalId: fc.constantFrom("", "", "", "fuzzed", "x".repeat(40_000)),
-      acks: fc.oneof(fc.constantFrom(-1, 0, 1), small32),
-      timeoutMs: fc.nat(2 ** 31),
-      partitions: fc.array(partition, { maxLength: 3 }),
-    });
-    const sent = streams(clientService.produce, message);
-    await fc.assert(
-      fc.asyncProperty(sent, (messages) => serve(client(), "produce", messages)),
-      { numRuns: 20 * inject("runsFactor") },
-    );
-  });
-
-  test("from consumers", async () => {
-    const assign = fc.record({ ...partitionFields, assignmentId: fc.nat(3), offset: number });
-    const message = fc.record({
-      assign: fc.array(assign, { maxLength: 3 }),
-      unassign: fc.array(fc.record({ topicId, partition: small32 }), { maxLength: 2 }),
-      creditBytes: fc.constantFrom(0, 1, 1 << 20),
-      minBytes: fc.nat(9),
-      maxWaitMs: fc.nat(2 ** 31),
-      maxBytes: fc.nat(2 ** 31),
-    });
-    const sent = streams(clientService.consume, message);
-    await fc.assert(
-      fc.asyncProperty(sent, (messages) => serve(client(), "consume", messages)),
-      recordSets,
-    );
-  });
 });
-
-test("no sequence of group session messages crashes a node", async () => {
-  const caller = {
-    address: "fuzzer",
-    listener: listenerName,
-    clientId: "",
-    principal: anonymousPrincipal,
-  };
-  const coordinator = small.cluster
-    .brokerAt(1)
-    ?.groups.coordinatorOf("g", { caller, timeoutMs: 2_000 });
-  await small.pass(2_000);
-  const node = small.cluster.node((await coordinator) as number);
-  const { session } = groupHandlers(node.broker?.api as never, listenerName);
-  const text = fc.constantFrom("", "", "", "a", "(", permanentTopic, "\ud800", "x".repeat(40_000));
-  const memberEpoch = fc.oneof(fc.constantFrom(-1, 0), small32);
-  const heartbeat = fc.record({
-    memberEpoch,
-    rebalanceTimeoutMs: small32,
-    topicPattern: text,
-    topics: fc.array(text, { maxLength: 2 }),
-    owned: fc.array(fc.record({ topicId, partitions: fc.array(small32) }), { maxLength: 1 }),
-  });
-  const offsets = fc.array(fc.record({ ...partitionFields, offset: number, metadata: text }), {
-    maxLength: 2,
-  });
-  const message = fc.oneof(
-    fc.record({ heartbeat }),
-    fc.record({ commit: fc.record({ memberEpoch, offsets }) }),
-  );
-  const hellos = fc.record({ groupId: fc.constant("g"), memberId: text, instanceId: text });
-  const sent = streams(groupService.session, message);
-  const property = fc.asyncProperty(hellos, sent, async (hello, messages) => {
-    const wire = new Wire(groupService.session);
-    session(wire.stream);
-    for (const each of [groupService.session.requestSerialize({ hello }), ...messages]) {
-      node.process?.run(() => wire.receive(each));
-      await small.pass(10);
-    }
-    wire.fire("cancelled");
-  });
-  await fc.assert(property, { numRuns: 65 * inject("runsFactor") });
-  expect(node.isRunning).toBe(true);
-});
-
-test("no sequence of producer session messages crashes a node", async () => {
-  const open = await openTransaction(small);
-  const forged = fc.option(fc.record({ producerId: number, producerEpoch: small32 }));
-  const message = fc.record({
-    transactionalId: realOrForged(() => open.transactionalId, uuid),
-    producer: realOrForged(() => open.producer, forged),
-  });
-  const { node } = open;
-  const handlers = transactionHandlers(small.cluster.brokerAt(node)?.api as never, listenerName);
-  const target = { node, service: transactionService, handlers };
-  const sent = streams(transactionService.session, message);
-  await fc.assert(
-    fc.asyncProperty(sent, (messages) => serve(target, "session", messages)),
-    { numRuns: 65 * inject("runsFactor") },
-  );
-  expect(small.cluster.node(node).isRunning).toBe(true);
-});
-
-function client() {
-  const process = small.cluster.node(1).process as never;
-  const handlers = clientHandlers(small.cluster.brokerAt(1)?.api as never, listenerName, process);
-  return { node: 1, service: clientService, handlers };
-}

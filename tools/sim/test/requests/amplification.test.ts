@@ -1,8 +1,7 @@
-import { lagService } from "@sordini/rpc";
 import { apis } from "@sordini/wire";
 import { beforeAll, expect, test } from "vitest";
 import { permanentTopic as name } from "../../src/workload/topics.ts";
-import { errorsIn, GuardedCluster } from "./guarded-cluster.ts";
+import { GuardedCluster } from "./guarded-cluster.ts";
 
 // These tests check that a cheap request cannot cause an unbounded amount of work.
 
@@ -15,9 +14,4 @@ test("the audit entries of an offset deletion do not repeat a huge group id", as
   const topics = [{ name, partitions: [{ partitionIndex: 0 }] }];
   await cluster.kafka(apis.offsetDelete, 0, { groupId: "g".repeat(32_000), topics });
   expect(cluster.audited).toMatchObject([{ resource: `group:${"g".repeat(250)}...` }]);
-});
-
-test("the progress of a group cannot be requested twice in one request", async () => {
-  const response = await cluster.grpc(lagService.describeGroupProgress, { groupIds: ["g", "g"] });
-  expect(errorsIn(response)).toEqual(["INVALID_REQUEST"]);
 });

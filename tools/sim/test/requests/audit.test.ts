@@ -2,7 +2,7 @@ import { operations } from "@sordini/broker";
 import { apis } from "@sordini/wire";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { permanentTopic as name } from "../../src/workload/topics.ts";
-import { clientAddress, grpcMethods, GuardedCluster } from "./guarded-cluster.ts";
+import { clientAddress, GuardedCluster } from "./guarded-cluster.ts";
 
 let cluster: GuardedCluster;
 beforeAll(async () => {
@@ -86,9 +86,9 @@ test("requests that only read or validate are not recorded", async () => {
 });
 
 test("a topic that a Metadata request creates is recorded", async () => {
-  const resource = { type: "cluster", name: "" };
-  const changes = [{ resource, key: "auto.create.topics.enable", value: "true" }];
-  await cluster.grpc(grpcMethods.alterConfigs, { changes });
+  const configs = [{ name: "auto.create.topics.enable", value: "true" }];
+  const resources = [{ resourceType: 4, resourceName: "", configs }];
+  await cluster.kafka(apis.incrementalAlterConfigs, 1, { resources });
   await cluster.kafka(apis.metadata, 9, { topics: [{ name: "c" }], allowAutoTopicCreation: true });
   expect(cluster.audited).toMatchObject([
     { operation: "autoCreateTopics", resource: "topic:c", result: "success" },
@@ -109,7 +109,9 @@ test("S12: a config value is recorded only if it was accepted", async () => {
 
 test("a topic that is deleted by its id is recorded by its name", async () => {
   const created = await cluster.kafka(apis.createTopics, 7, { topics: [newTopic("d")] });
-  await cluster.grpc(grpcMethods.deleteTopics, { topicIds: [created?.topics[0]?.topicId] });
+  await cluster.kafka(apis.deleteTopics, 6, {
+    topics: [{ name: null, topicId: created?.topics[0]?.topicId }],
+  });
   expect(audited()).toEqual(["deleteTopics | topic:d | success"]);
 });
 
@@ -136,8 +138,10 @@ test("changes to users are recorded without their credentials", async () => {
     { user: "bob", errorCode: 91 },
     { user: "carol", errorCode: 92 },
   ]);
-  await cluster.grpc(grpcMethods.deleteUser, { name: "alice" });
-  expect(audited()).toEqual(["alterUsers | user:alice | delete the user | success"]);
+  await cluster.kafka(apis.alterUserScramCredentials, 0, {
+    deletions: [{ name: "alice", mechanism: 1 }],
+  });
+  expect(audited()).toEqual(["alterUsers | user:alice | remove SCRAM-SHA-256 | success"]);
 });
 
 test("changes to ACLs and quotas are recorded", async () => {
@@ -170,20 +174,38 @@ test("changes to a group are recorded, except the commits of its members", async
 });
 
 const wholeCluster = "cluster:kafka-cluster";
-const partitionOf = () => [{ topicId: cluster.topicId, leaderEpoch: -1, beforeOffset: 7 }];
 
-test.each<[keyof typeof grpcMethods, () => object, string]>([
-  ["createPartitions", () => ({ topics: [{ name, count: 9 }] }), `topic:${name} | partitions=9`],
-  ["deleteRecords", () => ({ partitions: partitionOf() }), "partition 0, before 7"],
-  ["electLeaders", () => ({ allPartitions: true }), `${wholeCluster} | preferred election`],
-  ["unregisterBroker", () => ({ brokerId: 2 }), "broker:2"],
-  ["finalizeMetadataVersion", () => ({}), "metadata.version=newest"],
-  ["removeQuorumVoter", () => ({ voter: { nodeId: 2 } }), `${wholeCluster} | remove voter 2`],
-  ["deleteGroup", () => ({ groupId: "g" }), "group:g"],
-  ["abortTransaction", () => ({ transactionalId: "t" }), "transactionalId:t"],
-])("a denied %s is recorded", async (method, request, description) => {
+test.each<[keyof typeof apis, object, string]>([
+  [
+    "createPartitions",
+    { topics: [{ name, count: 9, assignments: null }] },
+    `topic:${name} | partitions=9`,
+  ],
+  ["electLeaders", { topicPartitions: null }, `${wholeCluster} | preferred election`],
+  ["unregisterBroker", { brokerId: 2 }, "broker:2"],
+  ["deleteGroups", { groupsNames: ["g"] }, "group:g"],
+])("a denied %s is recorded", async (api, request, description) => {
   cluster.allows = () => false;
-  await cluster.grpc(grpcMethods[method], request());
+  await cluster.kafka(apis[api], apis[api].versions[1], request);
   expect(audited()).toEqual([expect.stringContaining(description)]);
   expect(cluster.audited).toMatchObject([{ result: "denied" }]);
+});
+
+test("a denied abortTransaction is recorded", async () => {
+  cluster.allows = () => false;
+  await cluster.call("abortTransaction", { transactionalId: "t" });
+  expect(cluster.audited).toMatchObject([{ resource: "transactionalId:t", result: "denied" }]);
+});
+
+const featureUpdates = [{ feature: "metadata.version", maxVersionLevel: 1, upgradeType: 1 }];
+const voter = { clusterId: null, voterId: 2, voterDirectoryId: "AAAAAAAAAAAAAAAAAAAAAg" };
+
+// These handlers check the permission themselves, so the authorizer records a denial.
+test.each<[keyof typeof apis, object, string]>([
+  ["deleteRecords", { topics: [{ name, partitions: [{ offset: 7 }] }] }, "partition 0, before 7"],
+  ["updateFeatures", { featureUpdates }, "metadata.version=1"],
+  ["removeRaftVoter", voter, `${wholeCluster} | remove voter 2`],
+])("an allowed %s is recorded", async (api, request, description) => {
+  await cluster.kafka(apis[api], apis[api].versions[1], request);
+  expect(audited()).toEqual([expect.stringContaining(description)]);
 });

@@ -1,69 +1,17 @@
 import { assert, crc32c, errorName } from "@sordini/base";
 import type { AuditEvent } from "@sordini/model";
 import type { Action, Authorizer, Broker, Caller, CompletedRequest } from "@sordini/broker";
-import {
-  aclHandlers,
-  brokerAdminHandlers,
-  clientHandlers,
-  connectionHandlers,
-  eventHandlers,
-  groupHandlers,
-  inspectionHandlers,
-  lagHandlers,
-  moveHandlers,
-  quotaHandlers,
-  schemaRegistryHandlers,
-  transactionHandlers,
-  userHandlers,
-} from "@sordini/grpc-listener";
 import { topicByName } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
-import {
-  aclService,
-  adminService,
-  bytesOf,
-  clientService,
-  connectionService,
-  eventService,
-  groupService,
-  inspectionService,
-  lagService,
-  type Method,
-  moveService,
-  quotaService,
-  schemaRegistryService,
-  transactionService,
-  userService,
-} from "@sordini/rpc";
 import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
-import type { Api } from "@sordini/wire";
+import { type Api, apis, callApi, sdkSoftwareName } from "@sordini/wire";
 import { Chance } from "../../src/chance.ts";
 import type { Shape } from "../../src/cluster/shape.ts";
-import { listenerName } from "../../src/cluster/sim-node.ts";
-import { InMemoryServer } from "../../src/network/in-memory-server.ts";
 import { type KafkaEndpoint, KafkaSocket, type Response } from "../../src/network/kafka-socket.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
 export const clientAddress = "guarded:1";
-export const grpcMethods = {
-  ...clientService,
-  ...groupService,
-  ...aclService,
-  ...adminService,
-  ...userService,
-  ...eventService,
-  ...inspectionService,
-  ...lagService,
-  ...moveService,
-  ...quotaService,
-  ...schemaRegistryService,
-  ...connectionService,
-  ...transactionService,
-  // The transaction service has methods with the same names.
-  findGroupCoordinator: groupService.findCoordinator,
-  groupSession: groupService.session,
-};
 
 export interface GuardedClusterOptions {
   readonly shape?: Partial<Shape>;
@@ -78,7 +26,7 @@ export type Exchange = <A extends Api>(
   body: object,
 ) => Promise<Response<A> | null>;
 
-/** One broker with an authorizer and an observer, and a client for each of its protocols. */
+/** One broker with an authorizer and an observer, and a client that sends raw requests. */
 export class GuardedCluster {
   /** Decides the actions of this class's clients. Every other caller may do everything. */
   allows: (action: Action) => boolean = () => true;
@@ -192,51 +140,19 @@ export class GuardedCluster {
     });
   }
 
-  /**
-   * Sends a message to a gRPC method, and `laterRequest` 100 ms afterwards on the same stream.
-   * Returns the first result, or the status as `errorCode`.
-   */
-  grpc(method: Method, request: object, laterRequest?: object): Promise<object> {
-    const { broker, process } = this.#small.cluster.node(1);
-    if (broker === null || process === null) throw new Error("The broker is not running");
-    const server = new InMemoryServer();
-    server.add(clientService, clientHandlers(broker.api, listenerName, process));
-    server.add(groupService, groupHandlers(broker.api, listenerName));
-    server.add(transactionService, transactionHandlers(broker.api, listenerName));
-    server.add(eventService, eventHandlers(broker.api, listenerName));
-    server.add(userService, userHandlers(broker.api, listenerName));
-    server.add(aclService, aclHandlers(broker.api, listenerName));
-    server.add(inspectionService, inspectionHandlers(broker.api, listenerName));
-    server.add(lagService, lagHandlers(broker.api, listenerName));
-    server.add(quotaService, quotaHandlers(broker.api, listenerName));
-    server.add(schemaRegistryService, schemaRegistryHandlers(broker.api, listenerName));
-    server.add(moveService, moveHandlers(broker.api, listenerName));
-    server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
-    server.add(connectionService, connectionHandlers(broker.api, listenerName));
-    return this.#run(process, () => {
-      const { promise, resolve } = Promise.withResolvers<object>();
-      const onMessage = (bytes: Buffer) => {
-        const response = method.responseDeserialize(bytes) as {
-          results?: unknown[];
-          welcome?: object | null;
-        };
-        const isOnlyCredit = method === clientService.produce && response.results?.length === 0;
-        if (!isOnlyCredit && !response.welcome) resolve(response);
-      };
-      const call = server.accept(method.path, {
-        peer: clientAddress,
-        identity: this.identity,
-        message: onMessage,
-        respond: onMessage,
-        hasCapacity: () => true,
-        end: (error) => resolve({ errorCode: error?.failure?.errorCode ?? -1 }),
-      });
-      const send = (message: object) =>
-        call?.receive(bytesOf(method.requestSerialize(message as never)));
-      send(request);
-      if (laterRequest !== undefined) process.after(100, () => send(laterRequest));
-      return promise.finally(() => call?.cancel());
+  /** Like `connect`, but the connection has the private APIs and fields. */
+  asSdk<T>(use: (exchange: Exchange) => Promise<T>): Promise<T> {
+    return this.connect(async (exchange) => {
+      const software = { clientSoftwareName: sdkSoftwareName, clientSoftwareVersion: "1" };
+      await exchange(apis.apiVersions, 3, software);
+      this.completed = [];
+      return use((api, version, body) => exchange(api.withPrivateFields(), version, body));
     });
+  }
+
+  /** Like `sendCall`, on a new connection. */
+  call(name: string, request: object = {}): Promise<unknown> {
+    return this.asSdk((exchange) => sendCall(exchange, name, request));
   }
 
   /** Returns the Kafka listener, which gives each new connection the current `identity`. */
@@ -259,12 +175,24 @@ export class GuardedCluster {
   }
 }
 
+/** Calls one of Sordini's own methods. Resolves to its result, or else to the failed response. */
+export async function sendCall(
+  exchange: Exchange,
+  name: string,
+  request: object,
+): Promise<unknown> {
+  const json = request instanceof Uint8Array ? request : Buffer.from(JSON.stringify(request));
+  const response = await exchange(callApi, 0, { name, timeoutMs: 5_000, json });
+  return response?.errorCode === 0 ? JSON.parse(new TextDecoder().decode(response.json)) : response;
+}
+
 /** Returns the distinct errors anywhere in a response, sorted. */
 export function errorsIn(response: unknown): string[] {
   const errors = new Set<string>();
   JSON.stringify(response, (key, value: unknown) => {
     const isErrorCode = key === "errorCode" || key === "partitionErrorCode";
     if (isErrorCode && value !== 0) errors.add(errorName(value as number));
+    if (key === "error" && typeof value === "string") errors.add(value);
     return value;
   });
   return [...errors].sort();

@@ -1,5 +1,4 @@
 import { errorCode } from "@sordini/base";
-import { moveService } from "@sordini/rpc";
 import { apis } from "@sordini/wire";
 import { beforeAll, expect, test } from "vitest";
 import { errorsIn, GuardedCluster } from "./guarded-cluster.ts";
@@ -49,7 +48,7 @@ test("many partitions of a huge topic name do not stall a listing", async () => 
 });
 
 test("the progress of a move is described only to callers who may describe its topic", async () => {
-  const describeMoves = () => cluster.grpc(moveService.describeMoves, {});
+  const describeMoves = () => cluster.call("describeMoves");
   expect(await reassign(0, [3])).toBe(0);
   await cluster.pass(500);
   expect(await describeMoves()).toMatchObject({ moves: [{ topic: name, partition: 0 }] });

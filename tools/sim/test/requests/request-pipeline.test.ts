@@ -3,16 +3,10 @@ import type { Action } from "@sordini/broker";
 import { apis } from "@sordini/wire";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { permanentTopic as name } from "../../src/workload/topics.ts";
-import {
-  clientAddress,
-  errorsIn,
-  grpcMethods,
-  GuardedCluster,
-  oneBatch,
-} from "./guarded-cluster.ts";
+import { clientAddress, errorsIn, GuardedCluster, oneBatch } from "./guarded-cluster.ts";
 
 // These tests cover the requests that the pipeline allows in part (docs/adr/0034). The matrix in
-// ../authorization covers the refusal of every Kafka API and every gRPC method.
+// ../authorization covers the refusal of every Kafka API and every private request.
 
 const topicDenied = ["TOPIC_AUTHORIZATION_FAILED"];
 const groupId = "group";
@@ -38,7 +32,6 @@ const produceTo = (topic: string, timestampMs = 0) => ({
   name: topic,
   partitionData: [{ records: oneBatch(timestampMs) }],
 });
-const partitionOf = (topicId: string) => [{ topicId, partition: 0, leaderEpoch: -1 }];
 
 describe("a caller with some permissions", () => {
   const denied = errorCode("TOPIC_AUTHORIZATION_FAILED");
@@ -77,7 +70,7 @@ describe("a caller with some permissions", () => {
     expect(results?.map(({ records }) => records?.length !== 0)).toEqual([true, false]);
   });
 
-  test("cannot read a topic by assigning it to a consume stream that is waiting", async () => {
+  test("cannot read a topic by adding it to a fetch session", async () => {
     const request = { topics: ["idle", "private"].map(newTopic) };
     const created = await cluster.kafka(apis.createTopics, 7, request);
     const [idleId = "", privateId = ""] = created?.topics.map(({ topicId }) => topicId) ?? [];
@@ -89,14 +82,14 @@ describe("a caller with some permissions", () => {
     });
     expect(errorsIn(produced)).toEqual([]);
     allowOnly("read topic idle");
-    const response = await cluster.grpc(
-      grpcMethods.consume,
-      { creditBytes: 1_000, maxWaitMs: 10_000, assign: partitionOf(idleId) },
-      { assign: partitionOf(privateId) },
-    );
-    expect(response).toMatchObject({
-      partitions: [{ topicId: privateId, errorCode: denied, highWatermark: -1, recordSets: [] }],
+    const topicsOf = (topicId: string) => [{ topicId, partitions: [{ partitionMaxBytes: 999 }] }];
+    const response = await cluster.connect(async (exchange) => {
+      const opened = await exchange(apis.fetch, 13, { sessionEpoch: 0, topics: topicsOf(idleId) });
+      const session = { sessionId: opened?.sessionId, sessionEpoch: 1 };
+      return exchange(apis.fetch, 13, { ...session, topics: topicsOf(privateId) });
     });
+    const refused = { errorCode: denied, highWatermark: -1, records: { length: 0 } };
+    expect(response?.responses).toMatchObject([{ topicId: privateId, partitions: [refused] }]);
   });
 
   test("gets no records if it loses Read while its fetch waits", async () => {
@@ -131,13 +124,9 @@ describe("a caller with some permissions", () => {
   test("does not learn a topic's name by committing an offset for its id", async () => {
     await cluster.kafka(apis.findCoordinator, 3, { key: "by-id" });
     allowOnly("read group by-id");
-    const commit = () =>
-      cluster.grpc(
-        grpcMethods.groupSession,
-        { hello: { groupId: "by-id" } },
-        { commit: { offsets: partitionOf(cluster.topicId) } },
-      );
-    await expect.poll(commit, { timeout: 10_000 }).toMatchObject({ errorCode: denied });
+    const request = { groupId: "by-id", topics: [{ topicId: cluster.topicId, partitions }] };
+    const commit = () => cluster.asSdk((exchange) => exchange(apis.offsetCommit, 10, request));
+    await expect.poll(() => commit().then(errorsIn), { timeout: 10_000 }).toEqual(topicDenied);
     expect(JSON.stringify(await commit())).not.toContain(name);
   });
 
@@ -146,7 +135,7 @@ describe("a caller with some permissions", () => {
     const request = { topics: null, includeTopicAuthorizedOperations: true };
     const { topics: listed } = (await cluster.kafka(apis.metadata, 9, request)) ?? {};
     expect(listed).toMatchObject([{ name, topicAuthorizedOperations: (1 << 3) | (1 << 8) }]);
-    const described = await cluster.grpc(grpcMethods.getMetadata, { allTopics: true });
+    const described = await cluster.asSdk((exchange) => exchange(apis.metadata, 12, request));
     expect(described).toMatchObject({ topics: [{ name }] });
   });
 
@@ -230,7 +219,7 @@ test("the observer gets the operation, the caller, the duration and the error", 
   expect(cluster.completed).toMatchObject([{ operation: "createTopics", caller, error: null }]);
   expect(cluster.completed[0]?.durationMs).toBeGreaterThan(0);
   allowOnly();
-  await cluster.grpc(grpcMethods.describeLogDirs, {});
+  await cluster.kafka(apis.describeLogDirs, 4, { topics: null });
   const error = "CLUSTER_AUTHORIZATION_FAILED";
   expect(cluster.completed).toMatchObject([{ operation: "describeLogDirs", error }]);
 });

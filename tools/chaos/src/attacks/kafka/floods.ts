@@ -23,7 +23,10 @@ interface Flood extends SocketOptions {
 }
 
 /** Sends as fast as the node reads, without waiting for responses. */
-async function flood(target: Target, { connections, next, ...options }: Flood): Promise<string> {
+export async function flood(
+  target: Target,
+  { connections, next, ...options }: Flood,
+): Promise<string> {
   const sockets = await openSockets(target.client, connections, options);
   let sentBytes = 0;
   const pump = async (socket: RawSocket): Promise<void> => {
@@ -45,7 +48,7 @@ function mib(bytes: number): number {
   return Math.round(bytes / mebibyte);
 }
 
-function repeated(request: Uint8Array, count: number): Buffer {
+export function repeated(request: Uint8Array, count: number): Buffer {
   return Buffer.concat(Array.from({ length: count }, () => request));
 }
 

@@ -5,7 +5,7 @@ import type { Target } from "../attack.ts";
 
 type Api = Parameters<typeof encodeRequest>[0];
 
-function encode<A extends Api>(
+export function encode<A extends Api>(
   api: A,
   apiVersion: number,
   request: Parameters<typeof encodeRequest<A>>[2],

@@ -9,7 +9,6 @@ import type { ClusterSecurity } from "./cluster-security.ts";
 import { Delegate } from "./delegate.ts";
 import { GuardedRecords } from "./guarded-records.ts";
 import { RestrictedClient } from "./restricted-client.ts";
-import { StreamReader } from "./stream-reader.ts";
 import { ThrottledProducer } from "./throttled-producer.ts";
 
 /** The clients of a run with security. */
@@ -25,12 +24,7 @@ export class SecurityLoad {
     const options = { cluster, security, records: this.#records };
     this.#administrator = new Administrator(cluster, security.history);
     this.#throttled = new ThrottledProducer(options);
-    this.#churning = [
-      this.#administrator,
-      new RestrictedClient(options),
-      new StreamReader(options),
-      new Delegate(options),
-    ];
+    this.#churning = [this.#administrator, new RestrictedClient(options), new Delegate(options)];
   }
 
   /** The partition to which the throttled user writes. */

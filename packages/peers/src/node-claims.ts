@@ -1,0 +1,113 @@
+import { assert, type NodeId } from "@sordini/base";
+import {
+  controllerService,
+  eventPeerService,
+  type Method,
+  metricsPeerService,
+  nodeService,
+  type Origin,
+  quorumService,
+  raftService,
+  type ReceivedRequestOf,
+  repairPeerService,
+  replicationService,
+  type ServerStream,
+  toStatusError,
+  transactionPeerService,
+  type UnaryHandler,
+} from "./rpc/index.ts";
+import type { ConnectionIdentity, NodeClaim } from "@sordini/security";
+
+// This module knows which node a call between nodes claims to come from (docs/adr/0045). The gate
+// checks the role when the call starts, and `guardClaims` checks each message with a sender id.
+
+/** A call, or one message of a call, that only a node may send. */
+export interface NodeCall {
+  readonly identity: ConnectionIdentity;
+  /** The caller's `host:port`. */
+  readonly address: string;
+  readonly method: Method;
+  readonly claim: NodeClaim;
+}
+
+/** Returns null if the caller may act as the claimed node, and otherwise the reason. */
+export type PeerCheck = (call: NodeCall) => string | null;
+
+interface Sender {
+  /** The role that calls the method, or null if both do. */
+  readonly role: NodeClaim["role"];
+  /** Returns the node id that a message gives as its sender's, if it gives one. */
+  readonly nodeIdIn: (message: never) => NodeId | undefined;
+}
+
+const namesNoNode = (): undefined => undefined;
+
+/** A secure listener refuses to serve a method for nodes that has no row here. */
+const senders = new Map<Method, Sender>([
+  row(raftService.deliver, "controller", ({ hello }) => hello?.fromNodeId),
+  row(controllerService.session, "broker", ({ registration }) => registration?.brokerId),
+  row(controllerService.alterPartition, "broker", ({ brokerId }) => brokerId),
+  row(controllerService.allocateProducerIds, "broker", ({ brokerId }) => brokerId),
+  row(controllerService.reportLogs, "broker", ({ brokerId }) => brokerId),
+  row(controllerService.reportDiskUsage, "broker", ({ brokerId }) => brokerId),
+  row(controllerService.forward, "broker", namesNoNode),
+  row(quorumService.describeQuorum, "broker", namesNoNode),
+  row(replicationService.replicate, "broker", ({ hello }) => hello?.followerId),
+  row(transactionPeerService.exchange, "broker", ({ hello }) => hello?.brokerId),
+  row(eventPeerService.readEvents, "broker", namesNoNode),
+  row(metricsPeerService.reportGroups, "broker", ({ brokerId }) => brokerId),
+  row(metricsPeerService.reportBacklogs, "broker", ({ brokerId }) => brokerId),
+  row(repairPeerService.readRange, "broker", ({ brokerId }) => brokerId),
+  row(repairPeerService.verifyReplica, "broker", ({ brokerId }) => brokerId),
+  row(nodeService.identify, null, namesNoNode),
+]);
+
+function row<M extends Method>(
+  method: M,
+  role: NodeClaim["role"],
+  nodeIdIn: (message: ReceivedRequestOf<M>) => NodeId | undefined,
+): [Method, Sender] {
+  return [method, { role, nodeIdIn }];
+}
+
+/** Returns what a call claims before any of its messages has been read. */
+export function initialClaimOf(method: Method): NodeClaim {
+  return { role: senderOf(method).role, nodeId: null };
+}
+
+/**
+ * Wraps the handler of a method for nodes, so that it never sees a message that names a node other
+ * than the caller. A stream must also pass through `InputGuard`, which stops delivering messages as
+ * soon as the stream has failed.
+ */
+export function guardClaims(method: Method, handler: unknown, checkPeer: PeerCheck): unknown {
+  const { role, nodeIdIn } = senderOf(method);
+  const refusalOf = (message: unknown, origin: Origin): Error | null => {
+    const nodeId = nodeIdIn(message as never);
+    if (nodeId === undefined) return null;
+    const caller = { identity: origin.identity, address: origin.getPeer() };
+    const reason = checkPeer({ ...caller, method, claim: { role, nodeId } });
+    return reason === null ? null : toStatusError("PERMISSION_DENIED", reason);
+  };
+  if (method.requestStream) {
+    return (stream: ServerStream<Method>): void => {
+      stream.on("data", (message) => {
+        const refusal = refusalOf(message, stream);
+        if (refusal !== null) stream.emit("error", refusal);
+      });
+      (handler as (stream: ServerStream<Method>) => void)(stream);
+    };
+  }
+  assert(!method.responseStream, "a method for nodes is unary or bidirectional");
+  return (request: unknown, origin: Origin) => {
+    const refusal = refusalOf(request, origin);
+    if (refusal !== null) throw refusal;
+    return (handler as UnaryHandler<Method>)(request, origin);
+  };
+}
+
+function senderOf(method: Method): Sender {
+  const sender = senders.get(method);
+  assert(sender !== undefined, `${method.path} says which node may call it`);
+  return sender;
+}

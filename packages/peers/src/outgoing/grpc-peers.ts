@@ -1,0 +1,174 @@
+import type { Client } from "@grpc/grpc-js";
+import {
+  type ErrorName,
+  errorName,
+  failure,
+  type Failure,
+  isFailure,
+  type Millis,
+  type Uuid,
+} from "@sordini/base";
+import type { ControllerRequest, Peers } from "@sordini/broker";
+import type { Redirect } from "@sordini/metadata";
+import {
+  type CallErrorKind,
+  callUnary,
+  controllerService,
+  eventPeerService,
+  isStatusError,
+  type Method,
+  nodeService,
+  quorumService,
+  repairPeerService,
+  type RequestOf,
+  toCallError,
+} from "../rpc/index.ts";
+import { InputGuard, silentLog } from "../input-guard.ts";
+import { toEventPage } from "../translate/events.ts";
+import { decodeReply, encodeCommand, type ForwardedReply } from "../translate/forwarding.ts";
+import { toAlterPartitionReply } from "../translate/leader-commands.ts";
+import { toQuorumDescription } from "../translate/quorum.ts";
+import { Channels, type ChannelsOptions } from "./channels.ts";
+import { openReplication } from "./replication-stream.ts";
+import { openSessionStream } from "./session-stream.ts";
+import { openTransactionStream } from "./transaction-stream.ts";
+
+export type GrpcPeers = Omit<Peers, "canConnect"> & { close(): void };
+
+/** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
+export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}): GrpcPeers {
+  const inputGuard = new InputGuard(options.log ?? silentLog);
+  const bulk = new Channels("broker", options);
+  const transactions = new Channels("broker", options);
+  const control = new Channels("controller", options);
+
+  return {
+    openReplication: (target, hello, events) =>
+      openReplication({ channels: bulk, inputGuard }, target, { hello, events }),
+    openTransactionStream: (target, hello, events) =>
+      openTransactionStream({ channels: transactions, inputGuard }, target, { hello, events }),
+    openSession: (controller, registration, events) =>
+      openSessionStream({ channels: control, inputGuard }, controller, { registration, events }),
+    forward: (controller, request, timeoutMs) =>
+      send({ client: control.to(controller), timeoutMs }, request, clusterId).catch(toRedirect),
+    reportDiskUsage: (controller, report, timeoutMs) => {
+      const target = { client: control.to(controller), timeoutMs };
+      const request = { ...report, logs: [...report.logs] };
+      return call(target, controllerService.reportDiskUsage, request).then(() => null, toRedirect);
+    },
+    reportLogs: (controller, report, timeoutMs) => {
+      const target = { client: control.to(controller), timeoutMs };
+      const partitions = report.partitions.map(({ log, ...partition }) => ({
+        ...partition,
+        log: log && { ...log, epochs: [...log.epochs] },
+      }));
+      const request = { ...report, partitions };
+      return call(target, controllerService.reportLogs, request).then(() => null, toRedirect);
+    },
+    describeQuorum: (controller, timeoutMs) =>
+      call({ client: control.to(controller), timeoutMs }, quorumService.describeQuorum, {}).then(
+        toQuorumDescription,
+        toRedirect,
+      ),
+    repairPeer: (node, timeoutMs) => {
+      const target = { client: bulk.to(node), timeoutMs };
+      const { readRange, verifyReplica } = repairPeerService;
+      return {
+        readRange: (request) => call(target, readRange, request).catch(toRedirect),
+        verifyReplica: (request) => call(target, verifyReplica, request).catch(toRedirect),
+      };
+    },
+    ping: (broker, timeoutMs) => {
+      bulk.retry(broker);
+      return call({ client: bulk.to(broker), timeoutMs }, nodeService.identify, {}).then(
+        ({ nodeId }) => nodeId === broker.nodeId,
+        () => false,
+      );
+    },
+    readEvents: (node, query, timeoutMs) => {
+      const client = (node.role === "controller" ? control : transactions).to(node);
+      return call({ client, timeoutMs }, eventPeerService.readEvents, query).then(
+        toEventPage,
+        toEventsFailure,
+      );
+    },
+    close: () => {
+      bulk.close();
+      transactions.close();
+      control.close();
+    },
+  };
+}
+
+interface Target {
+  readonly client: Client;
+  readonly timeoutMs: Millis;
+}
+
+/**
+ * ISR changes and producer id blocks have typed methods, because they must keep working between
+ * different versions during a rolling upgrade. Every other command uses Forward.
+ */
+async function send(
+  target: Target,
+  { command, caller }: ControllerRequest,
+  clusterId: Uuid,
+): Promise<ForwardedReply | Redirect> {
+  if (command.kind === "alterPartition") {
+    const changes = command.changes.map((change) => ({ ...change, isr: [...change.isr] }));
+    const request = { ...command, changes };
+    return toAlterPartitionReply(await call(target, controllerService.alterPartition, request));
+  }
+  if (command.kind === "allocateProducerIds") {
+    const block = await call(target, controllerService.allocateProducerIds, command);
+    return { kind: command.kind, firstProducerId: block.firstProducerId, count: block.count };
+  }
+  const encoded = encodeCommand(command);
+  if (isFailure<Uint8Array>(encoded)) return { ...encoded, controllerId: -1 };
+  const { reply } = await call(target, controllerService.forward, {
+    clusterId,
+    caller,
+    command: encoded,
+    timeoutMs: Math.max(1, Math.ceil(target.timeoutMs)),
+  });
+  return decodeReply(reply, command) ?? malformedReply;
+}
+
+const malformedReply: Redirect = {
+  ...failure("NETWORK_EXCEPTION", "The controller sent a malformed reply"),
+  controllerId: -1,
+};
+
+function call<M extends Method>({ client, timeoutMs }: Target, method: M, request: RequestOf<M>) {
+  return callUnary(client, { method, request, options: { deadline: Date.now() + timeoutMs } });
+}
+
+/** Converts an error of the controller or the network. Any other error is a bug and is rethrown. */
+function toRedirect(error: unknown): Redirect {
+  if (!isStatusError(error)) throw error;
+  const { failure: refusal, kind, message } = toCallError(error);
+  if (refusal !== null) {
+    return { error: errorName(refusal.errorCode), message, controllerId: refusal.controllerId };
+  }
+  return {
+    error: transportErrors[kind] ?? "NETWORK_EXCEPTION",
+    message: kind === "unknownMethod" ? olderController : message,
+    controllerId: -1,
+  };
+}
+
+function toEventsFailure(cause: unknown): Failure {
+  const { error, message } = toRedirect(cause);
+  const isOlder = error === "UNSUPPORTED_VERSION";
+  return failure(error, isOlder ? "The node runs an older version, which has no events" : message);
+}
+
+const olderController =
+  "The active controller runs an older version than this broker; finish the upgrade and retry";
+
+/** BROKER_NOT_AVAILABLE means that the command did not run, so the broker may send it again. */
+const transportErrors: Partial<Record<CallErrorKind, ErrorName>> = {
+  timedOut: "REQUEST_TIMED_OUT",
+  unreachable: "BROKER_NOT_AVAILABLE",
+  unknownMethod: "UNSUPPORTED_VERSION",
+};

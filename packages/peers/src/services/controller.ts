@@ -1,0 +1,176 @@
+import { errorCode, type Failure, failure, isFailure } from "@sordini/base";
+import type { Controller, SessionHandle, SessionSink } from "@sordini/controller";
+import type { DiskReport, LeaderCommand, Registration, ReplyTo } from "@sordini/metadata";
+import type {
+  controllerService,
+  Handlers,
+  quorumService,
+  ReceivedRequestOf,
+  ServerStream,
+} from "../rpc/index.ts";
+import { identifyPeer } from "../peer-identity.ts";
+import { toAlterPartitionResponse } from "../translate/leader-commands.ts";
+import { toQuorumResponse } from "../translate/quorum.ts";
+import { orThrow, refuse } from "../translate/refuse.ts";
+import { forwardHandler, type ForwardOptions } from "./forward.ts";
+import { awaitHello, type HelloTimers } from "./hello.ts";
+import { toProgressReport } from "../translate/progress.ts";
+
+type ControllerApi = Pick<
+  Controller,
+  | "submit"
+  | "openSession"
+  | "describeQuorum"
+  | "changeVoters"
+  | "planBalance"
+  | "reportDiskUsage"
+  | "reportLogs"
+>;
+type SessionStream = ServerStream<typeof controllerService.session>;
+type SessionRequest = ReceivedRequestOf<typeof controllerService.session>;
+
+/** Implements ControllerService. It must be served only on a controller listener. */
+export function controllerHandlers(
+  controller: ControllerApi,
+  options: ForwardOptions & { readonly timers: HelloTimers },
+): Handlers<typeof controllerService> {
+  const submit = async <C extends LeaderCommand>(command: C) =>
+    orThrow(await controller.submit(command)) as ReplyTo<C>;
+  return {
+    session: (stream) => serveSession({ controller, timers: options.timers }, stream),
+    async alterPartition({ brokerId, brokerEpoch, incarnationId, changes }) {
+      const broker = { brokerId, brokerEpoch, incarnationId };
+      return toAlterPartitionResponse(await submit({ kind: "alterPartition", ...broker, changes }));
+    },
+    allocateProducerIds: ({ brokerId, brokerEpoch, incarnationId }) =>
+      submit({ kind: "allocateProducerIds", brokerId, brokerEpoch, incarnationId }),
+    forward: forwardHandler(controller, options),
+    reportDiskUsage: async (report) =>
+      orThrow(checkDiskReport(report) ?? controller.reportDiskUsage(report) ?? {}),
+    async reportLogs({ brokerId, brokerEpoch, incarnationId, ...request }) {
+      // A decoded message inherits its default values, so a spread would lose them.
+      const partitions = request.partitions.map(({ topicId, partition, leaderEpoch, log }) => ({
+        topicId,
+        partition,
+        leaderEpoch,
+        log: log && { logStart: log.logStart, logEnd: log.logEnd, epochs: log.epochs },
+      }));
+      const report = { brokerId, brokerEpoch, incarnationId, partitions };
+      return orThrow(controller.reportLogs(report) ?? {});
+    },
+  };
+}
+
+function checkDiskReport({ capacityBytes, freeBytes, logs }: DiskReport): Failure | null {
+  const hasSizes = freeBytes >= 0 && logs.every(({ sizeBytes }) => sizeBytes >= 0);
+  if (hasSizes && capacityBytes > 0) return null;
+  return failure("INVALID_REQUEST", "A disk report needs a capacity, and sizes of 0 or more");
+}
+
+/** Implements DescribeQuorum on a controller listener. */
+export function quorumHandlers(controller: ControllerApi): Handlers<typeof quorumService> {
+  return {
+    describeQuorum: async () => toQuorumResponse(orThrow(await controller.describeQuorum())),
+  };
+}
+
+function serveSession(
+  { controller, timers }: { readonly controller: ControllerApi; readonly timers: HelloTimers },
+  stream: SessionStream,
+): void {
+  let session: SessionHandle | null = null;
+  const cancelHelloTimeout = awaitHello(stream, timers);
+
+  stream.on("data", ({ registration, heartbeat }: SessionRequest) => {
+    cancelHelloTimeout();
+    if (registration !== null && session === null) {
+      session = openSession(controller, toRegistration(registration), sinkOf(stream));
+    } else if (heartbeat !== null && session !== null) {
+      const { metadataOffset, wantsUnfenced, wantsShutdown, offlineDirectoryIds } = heartbeat;
+      session.heartbeat({
+        wallMs: heartbeat.wallMs ?? undefined,
+        progress: toProgressReport(heartbeat.progress),
+        metadataOffset,
+        wantsUnfenced,
+        wantsShutdown,
+        offlineDirectoryIds,
+      });
+    } else {
+      refuse(stream, "A session must start with one registration, followed by heartbeats");
+    }
+  });
+  stream.on("drain", () => session?.onDrain());
+  stream.on("end", () => {
+    closed();
+    stream.end();
+  });
+  stream.on("error", closed);
+  stream.on("cancelled", closed);
+
+  function closed(): void {
+    cancelHelloTimeout();
+    session?.onClosed();
+    session = null;
+  }
+}
+
+function openSession(
+  controller: ControllerApi,
+  registration: Registration,
+  sink: SessionSink,
+): SessionHandle | null {
+  const { clusterId, brokerId: nodeId, directoryIds } = registration;
+  const claim = { clusterId, nodeId, directoryIds, toNodeId: null };
+  const peer = identifyPeer(claim, { clusterId: null, nodeId: null });
+  if (!isFailure(peer)) return controller.openSession(registration, sink);
+  sink.rejected({ ...peer, controllerId: -1 });
+  return null;
+}
+
+function toRegistration(message: NonNullable<SessionRequest["registration"]>): Registration {
+  const { clusterId, brokerId, incarnationId, directoryIds, rack, wasCleanShutdown } = message;
+  const { metadataOffset, previousBrokerEpoch, recordedBrokerEpoch, supportedLevel } = message;
+  const defaults = message.replicaDefaults ?? undefined;
+  return {
+    clusterId,
+    brokerId,
+    incarnationId,
+    directoryIds,
+    wasCleanShutdown,
+    metadataOffset,
+    previousBrokerEpoch,
+    recordedBrokerEpoch,
+    supportedLevel,
+    rack: rack === "" ? null : rack,
+    hostId: message.hostId === "" ? undefined : message.hostId,
+    replicaDefaults: defaults && {
+      minInsyncReplicas: defaults.minInsyncReplicas,
+      isSynced: defaults.isSynced,
+    },
+    endpoints: message.endpoints.map(({ listener, host, port }) => ({ listener, host, port })),
+  };
+}
+
+function sinkOf(stream: SessionStream): SessionSink {
+  return {
+    rejected: ({ error, message, controllerId, controllerEndpoint }) => {
+      stream.write({
+        rejected: {
+          errorCode: errorCode(error),
+          errorMessage: message,
+          controllerId,
+          controllerHost: controllerEndpoint?.host ?? "",
+          controllerPort: controllerEndpoint?.port ?? 0,
+        },
+      });
+      stream.end();
+    },
+    accepted: (accepted) => void stream.write({ accepted }),
+    heartbeatReply: ({ voters = [], time = null, ...reply }) => {
+      stream.write({ heartbeatReply: { ...reply, time, voters: [...voters] } });
+    },
+    snapshot: (snapshot) => stream.write({ snapshot }),
+    entries: (entries, highWatermark) =>
+      stream.write({ entries: { entries: [...entries], highWatermark } }),
+  };
+}
