@@ -37,8 +37,6 @@ export interface ChargedClient {
 export interface QuotaAccount {
   /** The most that the client may use at once. */
   burst(): number;
-  /** How much the client may use now. It is negative if the client is in debt. */
-  balance(): number;
   /** How long the client has to wait, or 0 if it is within the quota. */
   delayMs(): Millis;
   /** Uses some of the quota, and pauses the connection if that leaves a debt. */
@@ -103,7 +101,6 @@ export class ClientQuotas {
     };
     return {
       burst: () => bucket()?.capacity ?? Number.POSITIVE_INFINITY,
-      balance: () => bucket()?.balance(this.#nowMs) ?? Number.POSITIVE_INFINITY,
       delayMs,
       charge: (amount) => {
         bucket()?.take(amount, this.#nowMs);

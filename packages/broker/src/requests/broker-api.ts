@@ -126,11 +126,8 @@ export interface ListenerSupport {
    * the batches being appended (I49).
    */
   onceAccepting(caller: Caller, callback: () => void): void;
-  /**
-   * Returns how many bytes the caller's quota lets it produce now, which is Infinity without a
-   * quota. If the caller is in debt, it returns 0 and activates `throttle`.
-   */
-  produceAllowance(caller: Caller, throttle: Throttle): number;
+  /** Activates `throttle` if the caller has exceeded its produce quota. */
+  throttleIfInDebt(caller: Caller, throttle: Throttle): void;
   /** Counts a new connection from this IP address, or returns the limit that it would exceed. */
   admitConnection(host: string): ConnectionRateLimit | null;
   /**
@@ -179,11 +176,9 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
     canAccept: (caller) => produceBudget.hasCapacity(callerIdOf(caller)),
     onceAccepting: (caller, callback) =>
       produceBudget.onceAvailable(callerIdOf(caller), () => timers.soon(callback)),
-    produceAllowance(caller, throttle) {
-      if (throttle.isActive) return 0;
-      const account = core.quotas.accountOf({ caller, throttle }, "producer_byte_rate");
-      if (account === null) return Number.POSITIVE_INFINITY;
-      return account.pauseIfInDebt() ? 0 : Math.max(1, Math.floor(account.balance()));
+    throttleIfInDebt(caller, throttle) {
+      if (throttle.isActive) return;
+      core.quotas.accountOf({ caller, throttle }, "producer_byte_rate")?.pauseIfInDebt();
     },
     admitConnection: (host) => core.quotas.admitConnection(host),
     openCursor: (caller, rack) => fetch.openCursor(caller, rack),

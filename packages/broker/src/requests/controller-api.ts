@@ -119,7 +119,7 @@ export function createControllerApi(
     awaitLeaders: () => null,
     canAccept: () => true,
     onceAccepting: (_, callback) => timers.soon(callback),
-    produceAllowance: () => 0,
+    throttleIfInDebt: () => undefined,
     admitConnection: () => null,
     openCursor: () => failure("MISMATCHED_ENDPOINT_TYPE", "A controller has no records to fetch"),
   };

@@ -3,7 +3,7 @@ import { type ListenerSupport, Throttle } from "@sordini/broker";
 import { apis, openRequest } from "@sordini/wire";
 import type { ConnectionLogin } from "./login.ts";
 
-type Broker = Pick<ListenerSupport, "canAccept" | "onceAccepting" | "produceAllowance">;
+type Broker = Pick<ListenerSupport, "canAccept" | "onceAccepting" | "throttleIfInDebt">;
 
 /**
  * Decides whether a connection may start another request. It must wait while the broker holds too
@@ -41,8 +41,7 @@ export class RequestGate {
     if (clientId === null) return;
     this.#hasProduced = true;
     const caller = { ...this.#login.caller, clientId: bounded(clientId) };
-    // This activates the throttle if the client is in debt. The allowance itself is not needed.
-    this.#broker.produceAllowance(caller, this.throttle);
+    this.#broker.throttleIfInDebt(caller, this.throttle);
   }
 }
 

@@ -26,7 +26,7 @@ test("a Produce request right after a SASL login waits for the debt of that user
   const broker = {
     canAccept: () => true,
     onceAccepting: () => undefined,
-    produceAllowance: (caller: Caller) => debtors.push(caller),
+    throttleIfInDebt: (caller: Caller) => debtors.push(caller),
   };
 
   session.login = { principal: "User:alice", isNode: false };
@@ -51,9 +51,9 @@ test("a client in debt cannot leave any number of closed connections waiting", (
     idleMsMax: 600_000,
   });
   const endlessDelay = () => ({ remainingMs: () => Infinity, cancel: ignore });
-  const produceAllowance = (_: Caller, throttle: Throttle) =>
+  const throttleIfInDebt = (_: Caller, throttle: Throttle) =>
     throttle.pause("producer_byte_rate", endlessDelay);
-  server.open({ canAccept: () => true, produceAllowance } as unknown as BrokerApi);
+  server.open({ canAccept: () => true, throttleIfInDebt } as unknown as BrokerApi);
   const flow = { cork: ignore, uncork: ignore, end: ignore, pause: ignore, resume: ignore };
   const transport = { ...flow, write: ignore, destroy: ignore };
 

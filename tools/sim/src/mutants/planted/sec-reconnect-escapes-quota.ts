@@ -12,7 +12,7 @@ export default {
   edits: [
     {
       file: "packages/kafka-listener/src/connections/request-gate.ts",
-      fragment: "this.#broker.produceAllowance(caller, this.throttle);",
+      fragment: "this.#broker.throttleIfInDebt(caller, this.throttle);",
       replacement: "",
     },
   ],
