@@ -1,6 +1,7 @@
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Client } from "../../src/index.ts";
+import { collect } from "./collect.ts";
 
 const topic = "fetched";
 const partitions = [0, 1, 2];
@@ -28,7 +29,7 @@ afterAll(async () => {
 
 test("partitions share a small buffer, even with batches that exceed it", async () => {
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true, fetchBytes: 2_000 });
-  const records = await Array.fromAsync(consumer.subscribe(topic));
+  const records = await collect(consumer.subscribe(topic), (record) => record);
   for (const partition of partitions) {
     const own = records.filter((record) => record.partition === partition);
     expect(own.map(({ value }) => value?.length)).toEqual(sizes);

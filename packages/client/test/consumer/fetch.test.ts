@@ -5,6 +5,7 @@ import { followerChoiceMs } from "../../src/limits.ts";
 import { type ConsumerOptions, string } from "../../src/index.ts";
 import { clientWithClock } from "../fake/client-with-clock.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
+import { collect } from "./collect.ts";
 
 const topic = { name: "t", value: string } as const;
 const values = ["0", "1", "2"];
@@ -20,7 +21,7 @@ async function setUp() {
   const { client, advanceClock } = clientWithClock({ bootstrap: cluster.bootstrap });
   const readAll = (options: ConsumerOptions = {}) => {
     const consumer = client.consumer({ from: 0, stopAtEnd: true, ...options });
-    return Array.fromAsync(consumer.subscribe(topic), ({ value }) => value);
+    return collect(consumer.subscribe(topic), ({ value }) => value);
   };
   const dispose = () => client.close().then(() => cluster.close());
   return {

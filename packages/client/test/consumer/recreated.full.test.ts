@@ -35,7 +35,7 @@ test.each([["earliest"], [0], [2], ["latest"], [{ timestampMs: 1 }]] as const)(
   async (from) => {
     await using w = await setUp({ from });
     const first = w.read(1);
-    await expect.poll(() => w.cluster.assignments.length).toBe(1);
+    await expect.poll(() => w.cluster.assignments.length).toBeGreaterThan(0);
     w.cluster.log("t").write([{ value: "old 3" }]);
     w.cluster.pumpAll();
     await first;
@@ -142,7 +142,7 @@ test("starts at the new topic's log start offset if it is above 0", async () => 
 test("stopAtEnd fails if the topic is recreated before the end", async () => {
   await using w = await setUp({ from: "earliest", stopAtEnd: true, fetchBytes: 1 });
   w.cluster.log("t").write([{ value: "old 3" }]);
-  await w.read(1); // no credit is left for more
+  await w.read(1); // The buffer has no capacity for more.
   w.cluster.createTopic("t", 1);
   await expect(w.read(5)).rejects.toMatchObject({ code: "UNKNOWN_TOPIC_ID", topic: "t" });
 });

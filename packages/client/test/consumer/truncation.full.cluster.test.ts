@@ -1,6 +1,7 @@
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { expect, test } from "vitest";
 import { Client, string } from "../../src/index.ts";
+import { collect } from "./collect.ts";
 
 const topic = { name: "truncated", value: string } as const;
 const copies = { name: "copies", value: string } as const;
@@ -11,13 +12,13 @@ type Records = AsyncIterable<{ readonly value: string | null }>;
 
 const numbered = (prefix: string, length: number) =>
   Array.from({ length }, (_, index) => `${prefix}${index}`);
-const valuesOf = (records: Records) => Array.fromAsync(records, ({ value }) => value);
+const valuesOf = (records: Records) => collect(records, ({ value }) => value);
 
 /** Reads to the end in one group with plain commits, and in one with transactions. */
 async function readInGroups(client: Client) {
   const options = { from: "earliest", stopAtEnd: true } as const;
   await using copier = client.consumer({ ...options, group: "copier" });
-  await copier.run(topic, ({ value }, { tx }) => void tx.send(copies, { value }), {
+  await copier.run(topic, ({ value }, { tx }) => tx.send(copies, { value }), {
     transactionalId: "copier",
   });
   await using reader = client.consumer({ ...options, group: "reader" });
@@ -79,7 +80,7 @@ test("consumers skip nothing after an unclean election (KIP-320)", async () => {
   const paused = (["earliest", "latest"] as const).map(async (from) => {
     const consumer = client.consumer({ from });
     const values: unknown[] = [];
-    const done = Array.fromAsync(consumer.subscribe(topic), ({ value }) => values.push(value));
+    const done = collect(consumer.subscribe(topic), ({ value }) => values.push(value));
     await expect.poll(() => consumer.position(partition), eventually).toBe(7);
     consumer.pause([partition]);
     return { consumer, values, done, countBefore: values.length };

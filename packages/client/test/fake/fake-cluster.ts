@@ -66,7 +66,7 @@ export class FakeCluster {
   metadataRequests = 0;
   /** The largest number of topics in one request. */
   entriesMax = 0;
-  /** Every partition assignment that consume streams received, in order. */
+  /** Every position that a Fetch request named, in order. */
   readonly assignments: { brokerId: number; partition: number; offset: number }[] = [];
   #metadataOffset = 1;
   readonly #deleted = new Map<string, FakeTopic>();
