@@ -1,5 +1,5 @@
 import { consumerSubscription } from "@sordini/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { assign, cooperativeSticky, type Subscriber } from "../../src/group/classic/assignors.ts";
 import { decodeSubscriber } from "../../src/group/classic/member-data.ts";

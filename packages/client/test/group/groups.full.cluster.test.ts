@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { kafkaVersion, startCluster } from "@sordini/compat/test-cluster";
-import { Kafka, logLevel } from "kafkajs";
+import { consumerAssignment, consumerSubscription } from "@sordini/wire";
+import { Kafka, logLevel, type PartitionAssigner } from "kafkajs";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { Client, type Consumer, type ConsumerOptions } from "../../src/index.ts";
 
@@ -142,11 +143,41 @@ describe.concurrent.each([undefined, "classic"] as const)("groupProtocol %s", (g
   });
 });
 
+test("a member falls back to classic in a group that cannot be converted", async () => {
+  const group = await createTopic(1);
+  // User data in an assignment prevents the conversion on Kafka.
+  const userData = Uint8Array.of(1);
+  const assignedPartitions = [{ topic: group, partitions: [0] }];
+  const memberAssignment = Buffer.from(consumerAssignment.encode({ assignedPartitions, userData }));
+  const metadata = Buffer.from(consumerSubscription.encode({ topics: [group], userData }, 0));
+  // On Sordini, a subscription with fewer fields than its version claims does.
+  if (kafkaVersion === undefined) metadata.writeInt16BE(1);
+  let memberCount = 0;
+  const custom: PartitionAssigner = () => ({
+    name: "range",
+    version: 0,
+    protocol: () => ({ name: "range", metadata }),
+    async assign({ members }) {
+      memberCount = members.length;
+      return members.map(({ memberId }) => ({ memberId, memberAssignment }));
+    },
+  });
+  const kafka = new Kafka({ ...cluster.kafkajsOptions, logLevel: logLevel.NOTHING });
+  const times = { heartbeatInterval: 200, maxWaitTimeInMs: 200 };
+  const other = kafka.consumer({ groupId: group, partitionAssigners: [custom], ...times });
+  await using _ = { [Symbol.asyncDispose]: () => other.disconnect() };
+  await other.subscribe({ topic: group });
+  await other.run({ eachMessage: async () => {} });
+  await using member = join(group, { group });
+  await untilEachHas(1, member);
+  expect(memberCount).toBe(2);
+});
+
 test("groupProtocol consumer fails at once where KIP-848 is missing", async () => {
   const group = await createTopic(1);
   const { ended } = join(group, { group, groupProtocol: "consumer", stopAtEnd: true });
-  if (kafkaVersion?.startsWith("3.")) await expect(ended).rejects.toThrow("KIP-848");
-  else await ended;
+  const outcome = await ended.then(() => "joined", String);
+  expect(outcome).toContain(kafkaVersion?.startsWith("3.") ? "KIP-848" : "joined");
 });
 
 test("a commit can have more metadata than fits into one request", async () => {

@@ -8,7 +8,6 @@ import {
   encodeResponse,
   openRequest,
 } from "@sordini/wire";
-import { sessionMs } from "../cluster/shape.ts";
 
 const lengthBytes = 4;
 const negotiationVersion = 3;
@@ -31,7 +30,7 @@ const maxVersions = new Map<number, number>([
  * Makes the brokers look like Kafka 3 to the SDK: they have no private fields, no features and
  * lower versions. The SDK then uses classic groups and version 1 of transactions.
  */
-export function asKafka3(sockets: Sockets): Sockets {
+export function asKafka3(sockets: Sockets, sessionMs: number): Sockets {
   return {
     connect(address, handlers) {
       let isNegotiated = false;
@@ -44,12 +43,15 @@ export function asKafka3(sockets: Sockets): Sockets {
           handlers.onData(bytes);
         },
       });
-      return { ...socket, write: (parts, onWritten) => socket.write(rewrite(parts), onWritten) };
+      return {
+        ...socket,
+        write: (parts, onWritten) => socket.write(rewrite(parts, sessionMs), onWritten),
+      };
     },
   };
 }
 
-function rewrite(parts: readonly Uint8Array[]): readonly Uint8Array[] {
+function rewrite(parts: readonly Uint8Array[], sessionMs: number): readonly Uint8Array[] {
   const incoming = openRequest(joinBytes(parts).subarray(lengthBytes));
   const { header } = incoming;
   if (header.apiKey === apis.apiVersions.key) {

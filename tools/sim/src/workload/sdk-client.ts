@@ -1,5 +1,6 @@
 import type { ClientOptions } from "@sordini/client";
 import { ClusterClient as Sdk } from "@sordini/client/internal";
+import { sessionMs } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { asKafka3 } from "../network/kafka3-view.ts";
 import { simulatedSockets } from "../network/sdk-sockets.ts";
@@ -21,7 +22,8 @@ export function createSdk(
     process,
     endpointOf: (nodeId) => cluster.node(nodeId).kafkaEndpoint(),
   });
-  const sockets = worksWithKafka && cluster.shape.looksLikeKafka3 ? asKafka3(direct) : direct;
+  const sockets =
+    worksWithKafka && cluster.shape.looksLikeKafka3 ? asKafka3(direct, sessionMs) : direct;
   const rng = cluster.world.stream(`sdk ${process.nodeId}`);
   const bootstrap = cluster.brokerIds.map((id) => `node-${id}:${id}`);
   return new Sdk({ ...options, bootstrap }, { clock: process, timers: process, rng, sockets });

@@ -23,8 +23,10 @@ export async function withoutRealWorld<T>(action: () => Promise<T>): Promise<T> 
     function refuse(): never {
       throw new Error(`${name} is not deterministic: use the Clock, Timers or Rng port instead`);
     }
-    // The proxy traps every use: `Date()`, `new Date()` and `Date.now()`.
-    const value = new Proxy(refuse, { apply: refuse, construct: refuse, get: refuse });
+    // The proxy traps `Date()`, `new Date()` and `Date.now()`, but `instanceof Date` is harmless.
+    const get = (_: unknown, key: PropertyKey) =>
+      key === Symbol.hasInstance ? () => false : refuse();
+    const value = new Proxy(refuse, { apply: refuse, construct: refuse, get });
     Object.defineProperty(owner, name, { value, configurable: true, writable: true });
   }
   try {

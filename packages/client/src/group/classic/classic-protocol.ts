@@ -223,7 +223,7 @@ export class ClassicProtocol implements GroupProtocol {
     });
   }
 
-  /** Returns null if a static leader has returned to a group that keeps its assignment (KIP-814). */
+  /** Returns null if a static leader returns to a group that keeps its assignment (KIP-814). */
   async #lead(channel: CoordinatorChannel, joined: Joined) {
     const { topics } = this.#host;
     const members = joined.members.map(decodeSubscriber);
