@@ -1,4 +1,4 @@
-// Generates packages/peers/src/rpc/generated from proto/ for `npm run gen`. A test in packages/peers
+// Generates packages/peers/src/rpc/generated from proto/ for `npm run gen`. A test of peers
 // generates the same files in a temporary directory and checks that they are current.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";

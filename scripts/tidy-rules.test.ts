@@ -242,8 +242,8 @@ describe("imports", () => {
       "packages/raft/src/index.ts": `import "node:fs";\nimport "level";\n`,
     };
     check(imports.librariesStayConfined, files, [
-      "packages/client/src/index.ts:2: client imports node:net: " +
-        "only the edge of the system opens sockets",
+      "packages/client/src/index.ts:1: client imports @grpc/grpc-js: " +
+        "only nodes speak gRPC; use the services and channels of peers",
       "packages/raft/src/index.ts:2: raft imports level: " +
         "only the server and Streams open a key-value store; take the KeyValueStore port",
     ]);

@@ -75,7 +75,6 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "controller",
       "configs",
       "metadata",
-      "coordinators",
     ],
   },
   "kafka-listener": {

@@ -4,7 +4,7 @@ export type * from "./broker-options.ts";
 export * from "./admission/caller.ts";
 export { admitCommand, controllerCommandLimits } from "./admission/admin-commands.ts";
 export type { Pause } from "./admission/large-requests.ts";
-export type { Backlog, ConsumerPosition } from "./fetch/backlogs.ts";
+export type { Backlog } from "./fetch/backlogs.ts";
 export type * from "./meter.ts";
 export type * from "./ports.ts";
 export type * from "./repair-ports.ts";
@@ -30,7 +30,6 @@ export type { Action, Authorizer } from "./requests/authorizer.ts";
 export {
   type BrokerApi,
   createBrokerApi,
-  type ListenerMetadata,
   type ListenerSupport,
   type OperationName,
   operations,
@@ -41,7 +40,6 @@ export {
   createControllerApi,
 } from "./requests/controller-api.ts";
 export { fetchOnce } from "./requests/fetch-once.ts";
-export type { ClusterInspection } from "./requests/health-operations.ts";
 export type {
   ClusterDescription,
   ConfigReader,
@@ -56,7 +54,6 @@ export {
 } from "./requests/operation.ts";
 export type { ClientCursor } from "./requests/partition-operations.ts";
 export type { ListedReassignment } from "./requests/reassignment-operations.ts";
-export type { TrafficReport } from "./requests/traffic-operations.ts";
 export type { AbortRequest } from "./requests/transaction-operations.ts";
 export type {
   CompletedRequest,

@@ -134,7 +134,12 @@ export class ActiveController {
   initializeNewCluster(): void {
     const { image, supportedLevel: level } = this.#options.metadata;
     if (image !== emptyImage || level === metadataVersionOf(image)) return;
-    void this.#planner.submit({ kind: "finalizeMetadataVersion", level }).then((reply) => {
+    const command = {
+      kind: "updateFeatures",
+      metadataVersion: level,
+      validateOnly: false,
+    } as const;
+    void this.#planner.submit(command).then((reply) => {
       if (!isFailure(reply)) return;
       this.#options.log.warn("Failed to finalize metadata.version", { reason: reply.message });
     });
@@ -177,7 +182,7 @@ export class ActiveController {
 
   /** Plans and commits a command, as described at `Controller.submit`. */
   submit(command: Command, origin: CommandOrigin): Redirect | Promise<CommandReply | Redirect> {
-    const { nodeId, metadata } = this.#options;
+    const { nodeId } = this.#options;
     if (this.#planner.isFull) return throttled(nodeId);
     if (command.kind === "electLeaders" && command.election === "unclean") {
       return this.logElections.awaitLiveReports().then(() => this.#submitInParts(command, origin));
@@ -185,9 +190,7 @@ export class ActiveController {
     if (command.kind === "updateFeatures") {
       return this.#submitIfSupported(command, command.metadataVersion ?? 0);
     }
-    if (command.kind !== "finalizeMetadataVersion") return this.#submitInParts(command, origin);
-    const level = command.level === 0 ? metadata.supportedLevel : command.level;
-    return this.#submitIfSupported({ ...command, level }, level);
+    return this.#submitInParts(command, origin);
   }
 
   /** Submits a command that finalizes this `metadata.version`, if the controllers support it. */

@@ -6,8 +6,11 @@ import { type Node, resolved, World } from "./world.ts";
 // These tests mix two releases in one cluster. The older supports metadata.version 1, and the newer
 // supports up to 2.
 
-function finalize(world: World, { controller }: Node, level = 0) {
-  return resolved(world.time, controller.submit({ kind: "finalizeMetadataVersion", level }));
+function finalize(world: World, { controller }: Node, level = 2) {
+  return resolved(
+    world.time,
+    controller.submit({ kind: "updateFeatures", validateOnly: false, metadataVersion: level }),
+  );
 }
 
 async function restart(world: World, node: Node, supportedLevel: number): Promise<void> {
@@ -37,7 +40,7 @@ test("a new cluster starts at the newest level that its controllers support", as
 test("a cluster is upgraded node by node, and then finalized", async () => {
   const world = await World.started();
   await connect(world, new TestBroker(1));
-  expect(await finalize(world, await world.active())).toMatchObject({ level: 1 });
+  expect(await finalize(world, await world.active(), 1)).toMatchObject({ metadataVersion: 1 });
 
   for (const id of [1, 2]) await restart(world, world.node(id), 2);
   // Controller 3 is not upgraded yet, so finalizing must fail.
@@ -49,7 +52,7 @@ test("a cluster is upgraded node by node, and then finalized", async () => {
   const late = await finalize(world, await world.active());
   expect(late).toMatchObject({ message: expect.stringMatching(/Broker 1 .*up to 1, not 2/) });
   await connect(world, new TestBroker(1, 2), 2);
-  expect(await finalize(world, await world.active())).toMatchObject({ level: 2 });
+  expect(await finalize(world, await world.active())).toMatchObject({ metadataVersion: 2 });
   await world.time.runUntil(() => levels(world).every((level) => level === 2));
 });
 

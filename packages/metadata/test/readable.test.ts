@@ -100,7 +100,11 @@ const arbitraryCommand = fc.oneof(
     validateOnly: fc.boolean(),
   }),
   fc.record({ kind: fc.constant("unregisterBroker"), brokerId: number }),
-  fc.record({ kind: fc.constant("finalizeMetadataVersion"), level: number }),
+  fc.record({
+    kind: fc.constant("updateFeatures"),
+    metadataVersion: number,
+    validateOnly: fc.constant(false),
+  }),
   fc.record({
     kind: fc.constant("updateFeatures"),
     metadataVersion: number,

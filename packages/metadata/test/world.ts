@@ -114,7 +114,11 @@ const verbs: Readonly<Record<string, Verb>> = {
     return world.submit({ kind: "electByLogs", partitions });
   },
   finalize: (world, { words }) =>
-    world.submit({ kind: "finalizeMetadataVersion", level: Number(words[0]) }),
+    world.submit({
+      kind: "updateFeatures",
+      validateOnly: false,
+      metadataVersion: Number(words[0]),
+    }),
   features(world, { words, options }) {
     const [metadata, transaction] = [options.get("metadata"), options.get("transaction")];
     const allowsDowngrade = words.includes("downgrade");

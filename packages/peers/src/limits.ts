@@ -1,15 +1,6 @@
 // The limits of the gRPC listener. Shared limits are defined in `base`, `rpc` and `broker`.
 
-export {
-  clientShare,
-  costPerTickMax,
-  entriesPerStepMax,
-  entryOverheadBytes,
-  fetchWaitMsMax,
-  partitionsPerReaderMax,
-  requestTimeoutMsMax,
-  sweepIntervalMs,
-} from "@sordini/broker";
+export { requestTimeoutMsMax, sweepIntervalMs } from "@sordini/broker";
 
 // Connections
 
@@ -23,7 +14,7 @@ export const streamResetsMax = 200;
 export const headerBytesMax = 16 << 10;
 /**
  * The HTTP/2 receive window of a stream. The default of 64 KiB per round trip would throttle
- * Raft and relay streams and cost more CPU. The budget for received bytes bounds all windows together.
+ * large messages and cost more CPU. The budget for received bytes bounds all windows.
  */
 export const receiveWindowBytes = 4 << 20;
 /** The largest request of a method that needs no login. A token must fit into it. */

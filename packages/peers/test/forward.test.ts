@@ -19,7 +19,7 @@ const caller = {
   clientId: "app",
   principal: anonymousPrincipal,
 };
-const finalize: Command = { kind: "finalizeMetadataVersion", level: 2 };
+const finalize: Command = { kind: "updateFeatures", validateOnly: false, metadataVersion: 2 };
 
 /** Sends a command from a broker's peers to a controller's handlers, over a real connection. */
 async function forward(
@@ -145,8 +145,8 @@ testRoundTrip({
 });
 
 testRoundTrip({
-  command: { kind: "finalizeMetadataVersion", level: 0, validateOnly: true },
-  reply: { kind: "finalizeMetadataVersion", level: 3 },
+  command: { kind: "updateFeatures", metadataVersion: 3, validateOnly: true },
+  reply: { kind: "updateFeatures", metadataVersion: 3, transactionVersion: 2 },
 });
 
 const state = {
@@ -265,7 +265,7 @@ test("the controller does not count the commas inside strings as values", () => 
 });
 
 test("the broker tolerates an unknown error code, and refuses the reply to another command", () => {
-  const reply = Buffer.from('{"kind":"finalizeMetadataVersion","results":[{"error":9999}]}');
+  const reply = Buffer.from('{"kind":"updateFeatures","results":[{"error":9999}]}');
   expect(decodeReply(reply, finalize)).toMatchObject({
     results: [{ error: "UNKNOWN_SERVER_ERROR" }],
   });

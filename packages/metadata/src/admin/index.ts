@@ -12,7 +12,6 @@ export * from "./create-topics.ts";
 export * from "./delete-acls.ts";
 export * from "./delete-topics.ts";
 export * from "./elect-leaders.ts";
-export * from "./finalize-metadata-version.ts";
 export * from "./set-balancing.ts";
 export * from "./set-broker-mode.ts";
 export * from "./unregister-broker.ts";

@@ -17,7 +17,7 @@ import type { AdminCommandDefinition } from "./definition.ts";
 /** Changes the levels of features (KIP-584). Either all updates are applied or none. */
 export interface UpdateFeatures {
   readonly kind: "updateFeatures";
-  /** The new `metadata.version`, with the rules of `FinalizeMetadataVersion`. */
+  /** The new `metadata.version`. It can only rise, and every node must support it. */
   readonly metadataVersion?: number | undefined;
   readonly transactionVersion?: FeatureUpdate | undefined;
   /** If true, the request is validated but nothing is changed. */

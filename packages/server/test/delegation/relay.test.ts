@@ -82,7 +82,7 @@ async function setUp(token = "token") {
   return { served, connect, open, fireTimers };
 }
 
-test("a stream has its user's principal and share, and nothing of the node's identity", async () => {
+test("a stream has its user's principal and share, and not the node's identity", async () => {
   const { open } = await setUp();
   const { far } = await open("User:ada");
   const relayed = { principal: "User:ada", listener: "HTTP" };

@@ -103,7 +103,7 @@ export class InProcessCluster implements AsyncDisposable {
   }
 }
 
-/** Opens a stream with the headers of a relay, sends an empty message, and resolves to its status. */
+/** Opens a stream with a relay's headers, sends an empty message, and returns its status. */
 export function statusOfStream(
   channel: ReturnType<typeof rpc.openChannel>,
   method: rpc.Method,

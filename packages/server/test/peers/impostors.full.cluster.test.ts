@@ -40,6 +40,8 @@ interface PeerMethod {
   readonly role: "broker" | "controller" | null;
   /** A request that claims to come from node 1, if the method's requests name their sender. */
   readonly asNode1?: object;
+  /** Why even a real node is refused, if the method needs more than a node's identity. */
+  readonly refusalOfNode?: string;
 }
 
 const { controllerService: controller } = rpc;
@@ -68,6 +70,11 @@ const peerMethods: readonly PeerMethod[] = [
   { ...onBroker, method: rpc.repairPeerService.verifyReplica, asNode1: { brokerId: 1 } },
   { ...onBroker, method: rpc.metricsPeerService.reportGroups, asNode1: { brokerId: 1 } },
   { ...onBroker, method: rpc.metricsPeerService.reportBacklogs, asNode1: { brokerId: 1 } },
+  {
+    ...onBroker,
+    method: rpc.relayService.relay,
+    refusalOfNode: "Only a registered broker with current metadata may call on behalf of a user",
+  },
 ];
 
 let cluster: Cluster;
@@ -119,6 +126,8 @@ test("these tests cover every method in the protocol between nodes", () => {
 });
 
 describe.each(peerMethods.map((each) => [each.method.path, each] as const))("%s", (_, peer) => {
+  const { refusalOfNode = null } = peer;
+
   test("S2: a super user's certificate or password is refused", async () => {
     const credentials = { certificate: await clientCertificate("admin"), sasl: adminLogin };
     expect(await refusalOf(peer, credentials)).toMatch(/admin is not a node/);
@@ -136,14 +145,16 @@ describe.each(peerMethods.map((each) => [each.method.path, each] as const))("%s"
   test("S28: node 2 cannot claim to be node 1, even with the nodes' password", async () => {
     const credentials = { certificate: await nodeCertificate(2), sasl: nodeLogin };
     const expected = "The certificate names node 2, not node 1. Give each node its own.";
-    expect(await refusalOf(peer, credentials)).toBe(peer.asNode1 === undefined ? null : expected);
+    expect(await refusalOf(peer, credentials)).toBe(
+      peer.asNode1 === undefined ? refusalOfNode : expected,
+    );
   });
 
   test.each(["broker", "controller"] as const)("node 1 as a %s needs that role", async (role) => {
     const credentials = { certificate: await nodeCertificate(1, [role]), sasl: nodeLogin };
     const mayCall = peer.role === null || peer.role === role;
     const reason = `The certificate of node 1 lacks the ${peer.role} role. Create one that has it.`;
-    expect(await refusalOf(peer, credentials)).toBe(mayCall ? null : reason);
+    expect(await refusalOf(peer, credentials)).toBe(mayCall ? refusalOfNode : reason);
   });
 });
 

@@ -14,7 +14,7 @@ test("a new record kind is written only after a rolling upgrade has been finaliz
   Object.assign(levelOfKind, { balancingSet: level });
   onTestFinished(() => void Object.assign(levelOfKind, original));
   const newCommand = { kind: "setBalancing", enabled: true } as const;
-  const finalize = { kind: "finalizeMetadataVersion", level } as const;
+  const finalize = { kind: "updateFeatures", validateOnly: false, metadataVersion: level } as const;
 
   const small = await SmallCluster.started({ minInsync: 2 }, {}, [new ReplicationChecker()]);
   const { cluster, world } = small;
@@ -39,7 +39,7 @@ test("a new record kind is written only after a rolling upgrade has been finaliz
     await small.until(() => small.isr().length === 3);
     expect(await submit(newCommand)).toMatchObject({ reply: { error: "UNSUPPORTED_VERSION" } });
   }
-  expect(await submit(finalize)).toMatchObject({ reply: { level } });
+  expect(await submit(finalize)).toMatchObject({ reply: { metadataVersion: level } });
   expect(await submit(newCommand)).toMatchObject({ reply: { wasEnabled: false } });
   await small.until(() =>
     cluster.brokerIds.every((id) => cluster.brokerAt(id)?.metadata.metadataVersion === level),

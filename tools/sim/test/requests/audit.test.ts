@@ -197,13 +197,13 @@ test("a denied abortTransaction is recorded", async () => {
   expect(cluster.audited).toMatchObject([{ resource: "transactionalId:t", result: "denied" }]);
 });
 
-const featureUpdates = [{ feature: "metadata.version", maxVersionLevel: 1, upgradeType: 1 }];
+const featureUpdates = [{ feature: "transaction.version", maxVersionLevel: 1, upgradeType: 2 }];
 const voter = { clusterId: null, voterId: 2, voterDirectoryId: "AAAAAAAAAAAAAAAAAAAAAg" };
 
 // These handlers check the permission themselves, so the authorizer records a denial.
 test.each<[keyof typeof apis, object, string]>([
   ["deleteRecords", { topics: [{ name, partitions: [{ offset: 7 }] }] }, "partition 0, before 7"],
-  ["updateFeatures", { featureUpdates }, "metadata.version=1"],
+  ["updateFeatures", { featureUpdates }, "transaction.version=1"],
   ["removeRaftVoter", voter, `${wholeCluster} | remove voter 2`],
 ])("an allowed %s is recorded", async (api, request, description) => {
   await cluster.kafka(apis[api], apis[api].versions[1], request);
