@@ -92,7 +92,7 @@ describe("a client that has worked", () => {
     const { clientOptions, security } = clusters.sasl;
     const correct = security.admin.password ?? "";
     const state = { secret: correct as Secret, logins: 0 };
-    const password = (): string | Promise<string> => {
+    const password = (): string | PromiseLike<string> => {
       state.logins++;
       return typeof state.secret === "string" ? state.secret : state.secret();
     };
