@@ -14,7 +14,10 @@ export const signal = v.custom(
 );
 
 export const int32 = v.message(
-  v.pipe(v.number(), v.integer(), v.minValue(-(2 ** 31)), v.maxValue(2 ** 31 - 1)),
+  v.pipe(
+    v.number(),
+    v.check((value) => value === (value | 0)),
+  ),
   "a 32-bit integer",
 );
 

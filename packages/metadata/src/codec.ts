@@ -133,7 +133,14 @@ const leaderId = integer(-1, "a broker id or -1");
 const text = v.string("text");
 const flag = v.boolean("true or false");
 const uuid = v.pipe(text, v.check(isUuid, "a uuid of 22 base64url characters"));
-const positive = v.message(v.pipe(v.number(), v.finite(), v.gtValue(0)), "a number > 0");
+const positive = v.message(
+  v.pipe(
+    v.number(),
+    v.finite(),
+    v.check((value) => value > 0),
+  ),
+  "a number > 0",
+);
 const quotaEntity = v.pipe(
   v.custom<Record<string, string | null>>(
     isObject,

@@ -41,8 +41,7 @@ function integer(min: number, max: number): Schema<number> {
   return v.pipe(
     v.number(message),
     v.integer(message),
-    v.minValue(min, message),
-    v.maxValue(max, message),
+    v.check((value) => value >= min && value <= max, message),
   );
 }
 

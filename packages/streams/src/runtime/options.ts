@@ -104,7 +104,11 @@ function checkFields(options: object, schema: v.GenericSchema): void {
 
 function integer(min: number, max = Number.MAX_SAFE_INTEGER): v.GenericSchema {
   const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;
-  const schema = v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+  const schema = v.pipe(
+    v.number(),
+    v.integer(),
+    v.check((value) => value >= min && value <= max),
+  );
   return v.message(schema, `an integer ${range}`);
 }
 
