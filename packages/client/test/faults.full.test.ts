@@ -4,7 +4,7 @@ import { ClusterClient } from "../src/cluster-client.ts";
 import { type ClientApi, SordiniError } from "../src/index.ts";
 import type { Runtime } from "../src/runtime/runtime.ts";
 import { systemRuntime } from "../src/runtime/system-runtime.ts";
-import type { Connection, OpenStream, Transport } from "../src/runtime/transport.ts";
+import type { Sockets } from "../src/runtime/sockets.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
 
 // Whenever a dependency throws, every promise must settle and no exception may escape an SDK
@@ -26,7 +26,7 @@ class Trap {
 }
 
 function trapped(trap: Trap): Runtime {
-  const real = systemRuntime({ clientId: "faults", connectTimeoutMs: 500 });
+  const real = systemRuntime({ connectTimeoutMs: 500 });
   const timers: Timers = {
     after: (delayMs, callback) => {
       trap.at("after");
@@ -43,36 +43,32 @@ function trapped(trap: Trap): Runtime {
       return real.rng.uint32();
     },
   };
-  const transport: Transport = {
-    connect: (address) => {
-      trap.at("connect");
-      return trappedConnection(trap, real.transport.connect(address));
-    },
-  };
-  return { clock: real.clock, timers, rng, transport };
+  return { ...real, timers, rng, sockets: trappedSockets(trap, real.sockets) };
 }
 
-function trappedConnection(trap: Trap, real: Connection): Connection {
+function trappedSockets(trap: Trap, real: Sockets): Sockets {
   return {
-    unary: (method, request, options) => {
-      trap.at("unary");
-      return real.unary(method, request, options);
-    },
-    openStream: (method, handlers) => {
-      trap.at("openStream");
-      let count = 0;
-      const stream = real.openStream(method, {
+    connect(address, handlers) {
+      trap.at("connect");
+      const socket = real.connect(address, {
         ...handlers,
-        onMessage: (message) => {
+        onData(chunk) {
           // An invalid message makes the SDK's own handler throw.
-          const isInvalid = trapSprings(trap, "message");
-          handlers.onMessage(isInvalid ? (null as unknown as typeof message) : message);
-          if (trapSprings(trap, "broken") && count++ === 0) stream.cancel();
+          handlers.onData(trapSprings(trap, "message") ? chunk.fill(0xff, 8) : chunk);
+          if (trapSprings(trap, "broken")) socket.close();
         },
       });
-      return trappedStream(trap, stream);
+      return {
+        write(parts, onWritten) {
+          trap.at("write");
+          socket.write(parts, onWritten);
+        },
+        close() {
+          socket.close();
+          trap.at("close");
+        },
+      };
     },
-    close: () => real.close(),
   };
 }
 
@@ -83,19 +79,6 @@ function trapSprings(trap: Trap, name: string): boolean {
   } catch {
     return true;
   }
-}
-
-function trappedStream<S extends OpenStream<never>>(trap: Trap, real: S): S {
-  return {
-    write: (message: never) => {
-      trap.at("write");
-      return real.write(message);
-    },
-    cancel: () => {
-      trap.at("cancel");
-      real.cancel();
-    },
-  } as S;
 }
 
 /** Sends, reads, flushes and closes. Resolves to the outcome of every call. */
@@ -165,12 +148,10 @@ const collaborators = [
   "soon",
   "rng",
   "connect",
-  "unary",
-  "openStream",
   "message",
   "broken",
   "write",
-  "cancel",
+  "close",
   "partitioner",
   "serialize",
   "deserialize",
@@ -178,7 +159,7 @@ const collaborators = [
 ];
 
 describe.each(collaborators)("%s", (name) => {
-  test.each([1, 2, 3, 5])("its call number %i throws", async (number) => {
+  test.each([1, 2, 3, 5, 9])("its call number %i throws", async (number) => {
     using cluster = await FakeCluster.start(2);
     cluster.createTopic("t", 2);
     const trap = new Trap(name, number);

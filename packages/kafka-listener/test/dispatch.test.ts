@@ -1,5 +1,12 @@
 import { MalformedError } from "@sordini/base";
-import { type Api, apis, encodeRequest } from "@sordini/wire";
+import {
+  type Api,
+  apiByKey,
+  apis,
+  decodeResponse,
+  encodeRequest,
+  sdkSoftwareName,
+} from "@sordini/wire";
 import { expect, test } from "vitest";
 import { ClosingError } from "../src/connections/closing-error.ts";
 import { dispatch } from "../src/dispatch.ts";
@@ -70,4 +77,26 @@ test.each([
   const connection = { broker, login: { callerOf: () => ({}) } };
   const respond = async () => dispatch(frame, connection as never, {} as never);
   await expect(respond()).rejects.toThrow(MalformedError);
+});
+
+test.each([
+  { clientSoftwareName: sdkSoftwareName, isSdk: true },
+  { clientSoftwareName: "apache-kafka-java", isSdk: false },
+])("$clientSoftwareName gets private fields and APIs: $isSdk", async ({ isSdk, ...software }) => {
+  const header = { apiVersion: 3, correlationId: 1, clientId: "" };
+  const request = encodeRequest(apis.apiVersions, header, {
+    ...software,
+    clientSoftwareVersion: "1",
+  });
+  const broker = { describeCluster: () => Promise.resolve({ metadataOffset: 1, brokers: [] }) };
+  const connection = { broker, login: { callerOf: () => ({}) } };
+  const encoded = await dispatch(
+    Buffer.concat(request).subarray(4),
+    connection as never,
+    {} as never,
+  );
+  const frame = Buffer.concat(encoded?.parts ?? []).subarray(4);
+  const { response } = decodeResponse(apis.apiVersions.withPrivateFields(), 3, frame);
+  expect(response.isSordini).toBe(isSdk);
+  expect(response.apiKeys.some(({ apiKey }) => !apiByKey.has(apiKey))).toBe(isSdk);
 });

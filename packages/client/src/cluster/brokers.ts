@@ -3,7 +3,7 @@ import { type Api, apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
 import type { Body, Response, VersionRange } from "../connection/request.ts";
-import { AuthenticationError, SordiniError, TimeoutError } from "../errors.ts";
+import { AuthenticationError, type SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Address } from "../runtime/address.ts";

@@ -63,8 +63,8 @@ const renewalIntervalMsMin = 1_100;
  * throttling (KIP-219). It never retries and never reconnects: after a failure it stays closed.
  *
  * Requests are sent in the order in which they were made, and the broker responds in that order. A
- * request that waits in the broker therefore needs a connection of its own. If a request fails after
- * it was sent, so do all later ones.
+ * request that waits in the broker therefore needs a connection of its own. If a request fails
+ * after it was sent, so do all later ones.
  */
 export class BrokerConnection {
   readonly #options: BrokerConnectionOptions;
@@ -235,7 +235,7 @@ export class BrokerConnection {
     const apiVersion = this.#versionOf(request);
     if (apiVersion === null) {
       const needed = minVersion === undefined ? api.name : `${api.name} v${minVersion}`;
-      const message = `${this.#target} does not support ${needed}. It may be older, or not a broker.`;
+      const message = `${this.#target} does not support ${needed}; it is too old or not a broker`;
       return this.#settle(pending).reject(new SordiniError("UNSUPPORTED_VERSION", message));
     }
     pending.version = apiVersion;
@@ -335,7 +335,7 @@ export class BrokerConnection {
     this.#state = "closed";
     this.#resumeTimer?.cancel();
     this.#secretTimer?.cancel();
-    this.#socket?.close();
+    this.#failOnError(() => this.#socket?.close());
     this.#sent.clear();
     for (const pending of this.#pending) {
       const reason = this.#unsent.has(pending) ? errorIfUnsent : error;

@@ -10,7 +10,7 @@ import {
   type ResponseOf,
 } from "@sordini/wire";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import {
   BrokerConnection,
   type BrokerConnectionOptions,
@@ -70,7 +70,7 @@ class ScriptedBroker {
   }
 
   async respond<A extends Api>(api: A, response: ResponseOf<A>): Promise<void> {
-    await expect.poll(() => this.names[0], { interval: 1 }).toBe(api.name);
+    await vi.waitUntil(() => this.names[0] === api.name, { interval: 1, timeout: 60_000 });
     const header = this.unanswered.shift() as RequestHeader;
     this.handlers.onData(Buffer.concat(encodeResponse(api, header, response)));
     await setImmediate();
@@ -120,7 +120,7 @@ test("a timeout keeps a connection that is being opened, but ends one that is si
   expect(await broker.request()).toBe("NETWORK_EXCEPTION, not sent");
 });
 
-test("a throttled connection sends nothing, and its requests do not time out (KIP-219)", async () => {
+test("a throttled connection sends nothing, and no request times out (KIP-219)", async () => {
   const broker = new ScriptedBroker();
   await broker.accept();
   const results = [broker.request(), broker.request()];
@@ -148,7 +148,7 @@ test("a lost connection tells sent requests from those that were held back", asy
   expect(broker.timers.size).toBe(0);
 });
 
-test("no request is sent between the messages of a login, or after it expires (KIP-368)", async () => {
+test("no request is sent during a login, or after it expires (KIP-368)", async () => {
   const broker = new ScriptedBroker({ sasl: { mechanism: "plain", username: "a", password: "b" } });
   await broker.accept();
   await broker.acceptLogin(100_000);

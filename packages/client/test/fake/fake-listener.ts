@@ -40,7 +40,7 @@ export class FakeListener {
 
   /** Announces an API and sets its handler, which returns null to send no response. */
   serve<A extends Api>(api: A, respond: Respond<A>, maxVersion = api.versions[1]): void {
-    this.#handlers.set(api.key, { api, maxVersion, respond: respond as Respond<Api> });
+    this.#handlers.set(api.key, { api, maxVersion, respond });
   }
 
   /** Listens on a free port, or on the previous port after `close`. */

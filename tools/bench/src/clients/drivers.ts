@@ -3,7 +3,7 @@
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { installDirectory } from "@sordini/compat/install";
-import type { Kafka, ProducerConfig } from "kafkajs";
+import type { Kafka } from "kafkajs";
 
 export interface Message {
   readonly key: Buffer;
@@ -96,7 +96,7 @@ function kafkajsStyle(
 ): Driver {
   return {
     async produce() {
-      const producer = kafka.producer(options.producer as ProducerConfig);
+      const producer = kafka.producer(options.producer);
       await producer.connect();
       return (messages) => producer.send({ topic, messages });
     },

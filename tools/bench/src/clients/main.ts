@@ -18,8 +18,8 @@ const workloads = [
   { title: "Consume, one at a time", action: "consume", isBatched: false, count: 1_200_000 },
 ] as const;
 
-const help = `Prints the records that each client handles per second of its own CPU time. Records have
-100 bytes, and each figure is the median of ${rounds} processes.
+const help = `Prints the records that each client handles per second of its own CPU time.
+Records have 100 bytes, and each figure is the median of ${rounds} processes.
 
 Usage: npm run task bench:clients [-- options]
 
