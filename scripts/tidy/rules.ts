@@ -93,6 +93,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       ...listeners,
       "client",
       "schemas",
+      "wire",
       "registry",
       "console",
     ],

@@ -7,6 +7,3 @@ export { apis };
 export const apiByKey: ReadonlyMap<number, Api> = new Map(
   Object.values(apis).map((api) => [api.key, api]),
 );
-
-/** The `clientSoftwareName` with which a client asks for Sordini's private fields and APIs. */
-export const sdkSoftwareName = "sordini-js";

@@ -96,7 +96,7 @@ export function consume(context: Context): Command {
         group: options.group,
         from: range.from,
         isolation: options.isolation,
-        rack: options.rack ?? "",
+        ...(options.rack !== undefined && { rack: options.rack }),
         stopAtEnd: options.exitAtEnd === true || options.until !== undefined,
         onWaiting: waitingUntil(context, { timeoutMs, givenUp }),
       });

@@ -58,5 +58,5 @@ test("delete removes the named quotas, or all of them", async () => {
 test("list prints one row for each matching entity", async () => {
   const { calls, stdout } = await quota("list --user alice");
   expect(calls).toEqual([{ user: "alice" }]);
-  expect(stdout).toMatch(/user alice, default client id +5\.00 MB\/s +- +12\.5% +- +-/);
+  expect(stdout).toMatch(/user alice, default client id +5 MB\/s +- +12\.5% +- +-/);
 });

@@ -1,6 +1,7 @@
 import { connect, type OnReadOpts, type Socket as NetSocket } from "node:net";
 import { type ClientSecurity, ConnectError } from "@sordini/security";
-import { keepAliveMs, requestTimeoutMsMax } from "../limits.ts";
+import { apis, encodeRequest } from "@sordini/wire";
+import { attemptTimeoutMsMax, keepAliveMs, requestTimeoutMsMax } from "../limits.ts";
 import type { Address } from "./address.ts";
 import type { Socket, SocketHandlers, Sockets } from "./sockets.ts";
 
@@ -29,6 +30,7 @@ function open(
     onread: tls === false ? readsOf(handlers) : undefined,
   }).unref();
   let socket = tcpSocket;
+  let isClosed = false;
   const onClosed = (cause?: unknown): void => handlers.onClosed(reasonOf(cause));
   const timer = setTimeout(
     () => onClosed(new Error(`no connection within ${connectTimeoutMs} ms`)),
@@ -42,9 +44,17 @@ function open(
     clearTimeout(timer);
     tcpSocket.setNoDelay(true).setKeepAlive(true, keepAliveMs);
     if (tls === false) return start(tcpSocket.once("end", onClosed).once("close", onClosed));
+    tcpSocket.off("error", onClosed).on("error", () => undefined); // The TLS socket reports it.
+    const onOutcome = (reason: ConnectError | null): void => {
+      if (socket !== tcpSocket) onClosed(reason);
+    };
     import("@sordini/security/tls-client")
-      .then(({ startTls }) => startTls(tcpSocket, { host, tls }, onClosed))
-      .then(start, onClosed);
+      .then(({ startTls }) => startTls(tcpSocket, { host, tls }, onOutcome))
+      .then(start, async (cause: unknown) => {
+        const isUnexplained = !isClosed && reasonOf(cause).problem === null;
+        if (!isUnexplained || !(await respondsInPlaintext({ host, port }))) return onClosed(cause);
+        onClosed(new ConnectError("tlsUnsupported", "its listener does not use TLS"));
+      });
   });
   return {
     write(parts, onWritten) {
@@ -57,10 +67,27 @@ function open(
       socket.uncork();
     },
     close() {
+      isClosed = true;
       clearTimeout(timer);
       socket.destroy();
     },
   };
+}
+
+/**
+ * A plaintext listener closes a TLS connection without a response, as a restarting broker does. An
+ * empty ApiVersions request tells them apart. It carries no data, and only selects the error.
+ */
+function respondsInPlaintext(address: Address): Promise<boolean> {
+  const header = { apiVersion: 0, correlationId: 1, clientId: null };
+  const probe = connect(address).unref();
+  probe.write(Buffer.concat(encodeRequest(apis.apiVersions, header, {})));
+  return new Promise<boolean>((resolve) => {
+    const giveUp = (): void => resolve(false);
+    probe.setTimeout(attemptTimeoutMsMax, giveUp).on("error", giveUp).once("close", giveUp);
+    // The size of a response begins with a zero byte, and a TLS alert does not.
+    probe.once("data", (chunk: Buffer) => resolve(chunk[0] === 0));
+  }).finally(() => probe.destroy());
 }
 
 /** Replaces "data" events, for which Node allocates 64 KiB in each read. */

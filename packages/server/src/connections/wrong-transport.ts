@@ -1,14 +1,16 @@
 import type { Duplex } from "node:stream";
+import { sdkSoftwareName } from "@sordini/wire/sdk-name";
 
-// A client cannot tell a refusal from a restart if its connection is only closed. A gRPC client
+// A client cannot tell a refusal from a restart if its connection is only closed. A node or our SDK
 // therefore gets a few bytes that its transport cannot parse, which lets it report its mistake
-// instead of retrying (docs/adr/0044). Kafka's clients are disconnected without a response.
+// instead of retrying (docs/adr/0044). Other clients are disconnected without a response.
 
 /** Closes a plaintext connection to a TLS listener. Its first bytes must be unread. */
 export function refusePlaintext(stream: Duplex): void {
   const firstBytes = stream.read() as Buffer | null;
   const isHttp2 = firstBytes?.toString("latin1", 0, 4) === "PRI ";
-  closeWith(stream, isHttp2 ? tlsAlerts : null);
+  const isSdk = firstBytes?.includes(sdkSoftwareName) === true;
+  closeWith(stream, isHttp2 || isSdk ? tlsAlerts : null);
 }
 
 /** Closes a TLS connection to a plaintext listener. */
