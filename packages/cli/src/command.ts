@@ -62,9 +62,9 @@ export async function connect(
   command: Command,
   { timeoutMs }: { readonly timeoutMs: number | undefined },
 ): Promise<ClientApi> {
-  const { bootstrap, ...security } = await resolveConnection(context, command);
+  const { bootstrap, ...connection } = await resolveConnection(context, command);
   return context.connect(bootstrap, {
-    ...security,
+    ...connection,
     onWaiting: waitingLines(context),
     ...(timeoutMs === undefined ? {} : { requestTimeoutMs: timeoutMs }),
   });

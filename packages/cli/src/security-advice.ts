@@ -33,12 +33,20 @@ const clientProperties: Replacements = [
   [", or set tls.servername", ""],
 ];
 
+/** The same for the schema registry. No topic's name can contain these phrases. */
+const registryOptions: Replacements = [
+  ["the client option schemaRegistry: { url }", "--registry-url or SORDINI_REGISTRY_URL"],
+  ["schemaRegistry.url and schemaRegistry.tls", "--registry-url and --registry-ca"],
+  ["check schemaRegistry.auth", "check --registry-user and its password, or --registry-token-file"],
+  ["a client without schemaRegistry", "no --registry-url"],
+];
+
 /** The SDK appends its advice to a cause. The cause may quote a topic's name, so it is kept. */
 const advice = /; (?:pass|check|connect|remove|set) [^;"]*/g;
 
-/** Rewrites the SDK's advice about TLS and SASL so that it names the CLI's options. */
+/** Rewrites the SDK's advice about connecting so that it names the CLI's options. */
 export function withCliAdvice(message: string): string {
-  return rewriteAdvice(message, cliOptions);
+  return replaceEach(rewriteAdvice(message, cliOptions), registryOptions);
 }
 
 /** Rewrites the SDK's advice about TLS and SASL so that it names Kafka's client properties. */
@@ -47,7 +55,12 @@ export function withPropertyAdvice(message: string): string {
 }
 
 function rewriteAdvice(message: string, replacements: Replacements): string {
-  return message.replaceAll(advice, (text) =>
-    replacements.reduce((result, [sdk, replacement]) => result.replace(sdk, replacement), text),
+  return message.replaceAll(advice, (text) => replaceEach(text, replacements));
+}
+
+function replaceEach(text: string, replacements: Replacements): string {
+  return replacements.reduce(
+    (result, [sdk, replacement]) => result.replace(sdk, replacement),
+    text,
   );
 }

@@ -32,8 +32,8 @@ async function sordini(line: string, environment: Record<string, string> = {}, t
     {
       ...context,
       stdin: Object.assign(new PassThrough().end(typed), { isTTY: typed !== undefined }),
-      connect: async (bootstrap, { tls, sasl }) => {
-        connection = { bootstrap, tls, sasl };
+      connect: async (bootstrap, { tls, sasl, schemaRegistry }) => {
+        connection = { bootstrap, tls, sasl, schemaRegistry };
         return new FakeClient({
           admin: { summarizeTopics: async () => ({ topics: [], warnings: [] }) },
         });
@@ -223,6 +223,45 @@ describe("--command-config", () => {
     const { exitCode, stderr } = await sordini(`topic list ${properties(...lines)}`);
     expect(exitCode).toBe(1);
     expect(stderr).toMatch(message);
+    expect(stderr).not.toContain("s3cret");
+  });
+});
+
+describe("the schema registry", () => {
+  const url = "https://registry";
+  const auth = { username: "alice", password: "s3cret" };
+
+  test("comes from the options and the environment", async () => {
+    const options =
+      "--registry-user alice --registry-password-file ~/password --registry-ca ~/ca.crt";
+    const connection = await connectionOf(options, { SORDINI_REGISTRY_URL: url });
+    expect(connection?.schemaRegistry).toEqual({ url, auth, tls: { ca: ca.cert } });
+  });
+
+  test("gets a profile's password only with the profile's URL and user", async () => {
+    await sordini(`profile set prod --use --registry-url ${url} --registry-user alice`, {
+      SORDINI_REGISTRY_PASSWORD: "s3cret",
+    });
+    const other = { SORDINI_REGISTRY_URL: "http://other" };
+    expect((await connectionOf(""))?.schemaRegistry).toEqual({ url, auth });
+    expect((await connectionOf("", other))?.schemaRegistry).toEqual({ url: "http://other" });
+    expect((await connectionOf("--profile prod", other))?.schemaRegistry).toEqual({ url, auth });
+    expect((await sordini("topic list --registry-user bob")).stderr).toContain("needs a password");
+    expect((await connectionOf("--registry-token-file ~/password"))?.schemaRegistry?.auth).toEqual({
+      token: expect.any(Function),
+    });
+    for (const line of ["profile show", "profile list -o json"]) {
+      expect((await sordini(line)).stdout).not.toContain("s3cret");
+    }
+  });
+
+  test.each([
+    ["--registry-ca ~/ca.crt", "also need --registry-url"],
+    ["--registry-url registry:8081", "must be http[s]://"],
+    ["--registry-url https://alice:s3cret@registry", "must not contain credentials"],
+  ])("rejects %s", async (options, message) => {
+    const { stderr } = await sordini(`topic list ${options}`);
+    expect(stderr).toContain(message);
     expect(stderr).not.toContain("s3cret");
   });
 });

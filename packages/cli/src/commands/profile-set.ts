@@ -5,9 +5,11 @@ import {
   type ConnectionOptions,
   defaultBootstrap,
   profileName,
+  registryOptions,
   securityOptions,
 } from "../connection/options.ts";
-import { ProfileStore } from "../connection/profiles.ts";
+import { type Profile, ProfileStore } from "../connection/profiles.ts";
+import { registryFromEnvironment, registryOf } from "../connection/registry.ts";
 import { bootstrapFromEnvironment, loadProfile } from "../connection/resolve.ts";
 import type { Context } from "../context.ts";
 import { write } from "../output/byte-sink.ts";
@@ -22,7 +24,7 @@ export function profileSet(context: Context): Command {
   const command = describedCommand("set", {
     summary:
       "Create or replace a profile, in a file that only you can read.\n" +
-      "Files are saved as paths. A password from SORDINI_SASL_PASSWORD or the prompt is saved too.",
+      "Files are saved as paths. A password from the environment or the prompt is saved too.",
     examples: [
       "sordini profile set prod -b kafka-1:9092 --tls-ca ca.crt --sasl-user alice --use",
       "sordini profile set staging -b staging:9092 --command-config client.properties",
@@ -31,19 +33,25 @@ export function profileSet(context: Context): Command {
     .argument("<name>", "The profile's name", profileName)
     .option("--use", "Also make it the default profile")
     .addOption(bootstrapOption());
-  for (const option of securityOptions()) command.addOption(option);
+  for (const option of [...securityOptions(), ...registryOptions()]) command.addOption(option);
   return command.action(async (name: string) => {
     const options = command.optsWithGlobals<Options>();
     // Loading the files now reveals a wrong path before the profile is saved.
     const { user, secret, ...loaded } = await loadProfile(options, context);
     const bootstrap =
       loaded.bootstrap ?? bootstrapFromEnvironment(context, command) ?? defaultBootstrap;
+    const registry = registryToSave(context, options);
     const needsPassword = user !== undefined && secret === undefined;
     const saslPassword = needsPassword ? await passwordToSave(context, user) : "";
 
     const profiles = new ProfileStore(context);
     const hasPassword = saslPassword !== "";
-    profiles.write(name, { ...options, bootstrap, ...(hasPassword ? { saslPassword } : {}) });
+    profiles.write(name, {
+      ...registry,
+      ...options,
+      bootstrap,
+      ...(hasPassword ? { saslPassword } : {}),
+    });
     if (options.use === true) profiles.setDefault(name);
 
     const contents = hasPassword ? `${bootstrap}, with the password of ${user}` : bootstrap;
@@ -53,6 +61,15 @@ export function profileSet(context: Context): Command {
         : `Select it with --profile ${name}, SORDINI_PROFILE or \`sordini profile use ${name}\`.`;
     await write(context.stdout, `saved profile ${name} for ${contents}\n${usage}\n`);
   });
+}
+
+/** Checks the registry's options, and returns what the environment adds to them. */
+function registryToSave(context: Context, options: Options): Profile {
+  const inherited = registryFromEnvironment(context);
+  registryOf(context, { given: { ...inherited, ...options } });
+  const registryPassword = context.environment["SORDINI_REGISTRY_PASSWORD"];
+  const isNeeded = options.registryUser !== undefined && options.registryPasswordFile === undefined;
+  return isNeeded && registryPassword ? { ...inherited, registryPassword } : inherited;
 }
 
 /** Returns "" if no password is to be saved. */

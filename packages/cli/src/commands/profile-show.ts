@@ -20,12 +20,13 @@ export function profileShow(context: Context): Command {
       if (name === null) {
         throw new UserError("no profile is selected; name one (see `sordini profile list`)");
       }
-      const { saslPassword, ...visible } = profiles.read(name);
+      const { saslPassword, registryPassword, ...visible } = profiles.read(name);
       const object = {
         name,
         file: profiles.fileOf(name),
         ...visible,
         ...(saslPassword === undefined ? {} : { saslPassword: "(hidden)" }),
+        ...(registryPassword === undefined ? {} : { registryPassword: "(hidden)" }),
       };
       const fields = Object.entries(object).map(
         ([field, value]) => [optionName(field), String(value)] as const,

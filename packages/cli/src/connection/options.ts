@@ -20,6 +20,11 @@ export interface ConnectionOptions {
   readonly saslMechanism?: Mechanism;
   readonly saslPasswordFile?: string;
   readonly saslTokenFile?: string;
+  readonly registryUrl?: string;
+  readonly registryCa?: string;
+  readonly registryUser?: string;
+  readonly registryPasswordFile?: string;
+  readonly registryTokenFile?: string;
 }
 
 /**
@@ -33,7 +38,7 @@ export function withConnectionOptions(command: Command, { isListed = false } = {
   )
     .argParser(profileName)
     .conflicts("commandConfig");
-  for (const option of [bootstrapOption(), profile, ...securityOptions()]) {
+  for (const option of [bootstrapOption(), profile, ...securityOptions(), ...registryOptions()]) {
     if (isListed) option.helpGroup("Connection options:");
     command.addOption(option.hideHelp(!isListed && option.long !== "--bootstrap"));
   }
@@ -76,6 +81,26 @@ export function securityOptions(): Option[] {
       "scram-sha-512 (the default for a user), scram-sha-256, plain or oauthbearer",
     ).argParser(oneOf(mechanisms)),
     fileOption("--command-config", "Read the connection settings from Kafka's client.properties"),
+  ];
+}
+
+/** Returns the options for a schema registry that has Confluent's REST API. */
+export function registryOptions(): Option[] {
+  return [
+    new Option(
+      "--registry-url <url>",
+      "The schema registry (default: SORDINI_REGISTRY_URL, or the one built into Sordini)",
+    ),
+    fileOption("--registry-ca", "The CA certificates to trust for the registry, as PEM"),
+    new Option("--registry-user <name>", "Log in to the registry as this user"),
+    fileOption(
+      "--registry-password-file",
+      "Read that user's password from a file (default: SORDINI_REGISTRY_PASSWORD)",
+    ),
+    fileOption(
+      "--registry-token-file",
+      "Log in to the registry with the token in a file",
+    ).conflicts(["registryUser", "registryPasswordFile"]),
   ];
 }
 

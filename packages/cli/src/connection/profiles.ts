@@ -8,6 +8,7 @@ import { type ConnectionOptions, mechanisms } from "./options.ts";
 /** Saved connection options. Unlike the command line, a profile may hold a password. */
 export interface Profile extends ConnectionOptions {
   readonly saslPassword?: string;
+  readonly registryPassword?: string;
 }
 
 /** The fields of a profile's file, in the order in which `profile show` prints them. */
@@ -24,6 +25,12 @@ const profileFields = [
   "saslPassword",
   "saslPasswordFile",
   "saslTokenFile",
+  "registryUrl",
+  "registryCa",
+  "registryUser",
+  "registryPassword",
+  "registryPasswordFile",
+  "registryTokenFile",
 ] as const satisfies readonly (keyof Profile)[];
 
 /**

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import type { SchemaRegistryOptions } from "@sordini/client";
 import type { ClientSecurity, SaslOptions } from "@sordini/security";
 import { bootstrapAddresses } from "../arguments.ts";
 import type { Context } from "../context.ts";
@@ -6,10 +7,12 @@ import { UserError } from "../errors.ts";
 import { promptForSecret } from "../password-prompt.ts";
 import { type ConnectionOptions, defaultBootstrap } from "./options.ts";
 import { type Profile, ProfileStore } from "./profiles.ts";
+import { registryFromEnvironment, registryOf } from "./registry.ts";
 import { withOverrides, type Settings, settingsOf } from "./settings.ts";
 
 export interface Connection extends ClientSecurity {
   readonly bootstrap: string;
+  readonly schemaRegistry?: SchemaRegistryOptions | undefined;
 }
 
 interface Options extends ConnectionOptions {
@@ -22,12 +25,16 @@ interface Options extends ConnectionOptions {
  */
 export async function resolveConnection(context: Context, command: Command): Promise<Connection> {
   const { commandConfig, ...options } = command.optsWithGlobals<Options>();
-  const base = commandConfig === undefined ? chooseProfile(context, command) : { commandConfig };
+  const base: Profile =
+    commandConfig === undefined ? chooseProfile(context, command) : { commandConfig };
   const given = settingsOf(options, context);
   const settings = withOverrides(await loadProfile(base, context), given);
   const secret = given.secret ?? secretFromEnvironment(context, settings) ?? settings.secret;
+  // As with the brokers, a profile that the command line names overrides the environment's URL.
+  const inherited = options.profile === undefined ? registryFromEnvironment(context) : {};
   return {
     bootstrap: settings.bootstrap ?? bootstrapFromEnvironment(context, command) ?? defaultBootstrap,
+    schemaRegistry: registryOf(context, { given: { ...inherited, ...options }, profile: base }),
     tls: settings.tls,
     sasl: await loginOf(context, { ...settings, secret }),
   };

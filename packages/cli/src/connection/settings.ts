@@ -62,7 +62,12 @@ function tlsOf(options: Profile, passphrase: string | undefined): TlsOptions | u
   return options.tls === true || Object.keys(tls).length > 0 ? tls : undefined;
 }
 
-function readPem(file: string, label: "CERTIFICATE" | "PRIVATE KEY", option: string): string {
+/** Reads a PEM file, or throws a UserError that names `option` if it lacks the label. */
+export function readPem(
+  file: string,
+  label: "CERTIFICATE" | "PRIVATE KEY",
+  option: string,
+): string {
   const text = readFileSync(file, "utf8");
   if (text.includes(`${label}-----`)) return text;
   throw new UserError(
@@ -72,13 +77,13 @@ function readPem(file: string, label: "CERTIFICATE" | "PRIVATE KEY", option: str
 }
 
 /** The file is read again for each login, because a token can expire while `consume` runs. */
-function renewableToken(file: string): Secret {
+export function renewableToken(file: string): Secret {
   readSecret(file); // A missing file is reported before connecting.
   return () => readSecret(file);
 }
 
 /** Reads a password or token, without the line break that editors and `echo` append. */
-function readSecret(file: string): string {
+export function readSecret(file: string): string {
   const secret = readFileSync(file, "utf8").replace(/\r?\n$/, "");
   if (secret === "") throw new UserError(`${file} is empty; it must contain a password or token`);
   return secret;
