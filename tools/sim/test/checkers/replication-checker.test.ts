@@ -59,6 +59,11 @@ describe("a correct run passes", () => {
     expect(world.broker(1).leader.isr).toEqual([1, 2]);
   });
 
+  test("when the controllers change only the recovery epoch", () => {
+    const world = new ReplicationWorld();
+    expect(() => world.impose({ recoveryEpoch: 0 })).not.toThrow();
+  });
+
   test("when a crash loses unsynced records", () => {
     const world = new ReplicationWorld();
     const two = world.broker(2);
@@ -314,6 +319,10 @@ describe("the ISR", () => {
     world.commit(degraded);
     world.commit(recovered);
     world.impose({ isr: [1, 2] });
+  });
+
+  reports("I19", "a change of the recovery epoch also removes a live broker", (world) => {
+    world.impose({ isr: [1, 2], recoveryEpoch: 0 });
   });
 
   reports("I19", "the controllers remove a live broker without a proposal", (world) => {

@@ -156,7 +156,7 @@ export class ReplicationWorld {
 
   /** Commits a change without any proposal, together with other `records`. */
   impose(
-    change: { readonly leader?: NodeId; readonly isr?: readonly NodeId[] },
+    change: Partial<Pick<PartitionState, "leader" | "isr" | "recoveryEpoch">>,
     ...records: readonly MetadataRecord[]
   ): void {
     const { leader, leaderEpoch, partitionEpoch } = this.#state;
@@ -176,6 +176,7 @@ export class ReplicationWorld {
       partition: 0,
       isr,
       leader: elected,
+      recoveryEpoch: this.#state.recoveryEpoch,
       ...epochs,
     });
   }

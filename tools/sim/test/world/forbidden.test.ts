@@ -33,6 +33,10 @@ describe("during a simulation", () => {
     expect(await messageOf(use)).toContain(`${name} is not deterministic: use the`);
   });
 
+  test("instanceof Date works, because valibot uses it to check ranges", async () => {
+    expect(await withoutRealWorld(async () => ({}) instanceof Date)).toBe(false);
+  });
+
   test("the globals are restored afterwards, even after an error", async () => {
     const before = [Date, setTimeout, setImmediate, queueMicrotask, Math.random];
     expect(await withoutRealWorld(async () => 7)).toBe(7);

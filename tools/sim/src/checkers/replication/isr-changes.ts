@@ -76,7 +76,8 @@ export function checkIsrChange(
   const isReassigned = now.replicas !== was.replicas;
   const hasOtherElr =
     now.elr?.length !== was.elr?.length || now.lastKnownElr?.length !== was.lastKnownElr?.length;
-  if ((isReassigned || hasOtherElr) && joined.length + left.length === 0) return;
+  const changesOtherField = isReassigned || hasOtherElr || now.recoveryEpoch !== was.recoveryEpoch;
+  if (changesOtherField && joined.length + left.length === 0) return;
   const matching = proposals.filter((proposal) => proposes(proposal, { was, now }));
   if (matching.length === 0) {
     const isRemoval = left.length > 0 && joined.length === 0;
