@@ -22,6 +22,9 @@ import type {
 } from "@sordini/metadata";
 import type { DiskSpace, Outage, QuarantinedRecords } from "@sordini/storage";
 import type { RecordError } from "@sordini/records";
+import type { Acks } from "@sordini/replication";
+
+export type { Acks } from "@sordini/replication";
 
 // The values that the listeners and the broker core exchange. None of them depends on gRPC, on
 // Kafka's wire protocol or on a protocol version. The operations are in `requests/`.
@@ -126,8 +129,6 @@ export type PartitionDescription = Pick<
   | "lastKnownElr"
   | "reassignment"
 >;
-
-export type Acks = -1 | 0 | 1;
 
 /** A partition's current leader. The listener adds its endpoint (`MetadataView.endpointOf`). */
 export interface CurrentLeader {

@@ -1,4 +1,5 @@
 import { recordBatchBytesMax } from "@sordini/base";
+import type { ConfigResource } from "@sordini/model";
 import {
   alwaysFalse,
   boolean,
@@ -30,7 +31,7 @@ export interface TopicConfigDefinition<T = unknown> {
 }
 
 /** The kinds of resources that have configs. Cluster configs are the defaults for all brokers. */
-export type ConfigResourceType = "topic" | "broker" | "cluster" | "group";
+export type ConfigResourceType = ConfigResource["type"];
 
 const hourMs = 3_600_000;
 const forever = "9223372036854775807";

@@ -1,11 +1,10 @@
 import type { BrokerEpoch, DirectoryId, Epoch, NodeId, Offset, TopicId, Uuid } from "@sordini/base";
-import type { ConfigResourceType } from "@sordini/configs";
-import type { BrokerMode } from "@sordini/model";
+import type { BrokerMode, ConfigResource } from "@sordini/model";
 import type { Acl } from "./acls/acl.ts";
 import type { QuotaSet } from "./quotas/entities.ts";
 import type { ScramRecord } from "./scram.ts";
 
-export type { BrokerMode } from "@sordini/model";
+export type { BrokerMode, ConfigResource } from "@sordini/model";
 
 // The records of the metadata log. Each Raft entry carries one atomic batch of them (codec.ts), and
 // `replay` turns them into an image. A record states the result of a decision, so every node that
@@ -214,12 +213,6 @@ export interface TopicRemoved {
   readonly kind: "topicRemoved";
   readonly v: 1;
   readonly topicId: TopicId;
-}
-
-export interface ConfigResource {
-  readonly type: ConfigResourceType;
-  /** A topic's or group's name, a broker's id in decimal, or "" for the cluster's defaults. */
-  readonly name: string;
 }
 
 export interface ConfigPair {

@@ -191,9 +191,12 @@ export interface BalancePlan {
   readonly brokers: readonly PlannedBroker[];
 }
 
-/** One move of a `BalancePlan`. */
+/**
+ * One move of a `BalancePlan`. If the partition is moving, `from` is the target of that move. If
+ * `to` only reorders `from`, the move changes the preferred leader and copies nothing.
+ */
 export interface PlannedMove extends ReplicaChange {
-  /** The bytes to copy. */
+  /** The bytes to copy, summed over the new replicas. */
   readonly bytes: number;
   /** Why the planner chose the move. */
   readonly reason: string;

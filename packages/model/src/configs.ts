@@ -1,3 +1,20 @@
+/** A topic, group or broker, or the cluster as a whole, whose settings are read or changed. */
+export interface ConfigResource {
+  readonly type: "topic" | "group" | "broker" | "cluster";
+  /** The topic name, group id or node id. Use an empty string for the cluster-wide defaults. */
+  readonly name: string;
+}
+
+/** A change to one setting, for `alterConfigs`. */
+export interface ConfigChange {
+  readonly resource: ConfigResource;
+  readonly key: string;
+  /** The new value, or null to restore the default. */
+  readonly value: string | null;
+  /** For a list setting, adds or removes the items in `value` instead of replacing the list. */
+  readonly items?: "append" | "subtract";
+}
+
 // The numbers by which Kafka's protocol names the properties of configs.
 
 /** A broker resource with an empty name means the cluster's defaults. */

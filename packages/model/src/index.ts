@@ -6,6 +6,8 @@ export * from "./configs.ts";
 export * from "./dead-letters.ts";
 export * from "./events/index.ts";
 export * from "./groups.ts";
+export type * from "./health/types.ts";
+export * from "./partitions.ts";
 export * from "./producers.ts";
 export * from "./quotas.ts";
 export * from "./security.ts";

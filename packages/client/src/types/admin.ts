@@ -1,4 +1,4 @@
-import type { BrokerMode } from "@sordini/model";
+import type { BrokerMode, ConfigChange, ConfigResource, ReplicaAssignment } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
 import type { ChangeOptions } from "./change-options.ts";
@@ -23,7 +23,7 @@ import type { BrokerTraffic, TrafficOptions } from "./traffic-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
 import type { UserAdmin } from "./user-admin.ts";
 
-export type { BrokerMode } from "@sordini/model";
+export type { BrokerMode, ConfigChange, ConfigResource, ReplicaAssignment } from "@sordini/model";
 
 /**
  * A topic to create. You can spread a typed topic into it: `{ ...orders, partitions: 3 }`. Its
@@ -38,13 +38,6 @@ export interface NewTopic extends TopicDefinition {
   readonly assignments?: readonly ReplicaAssignment[];
   /** Topic settings, such as `{ "min.insync.replicas": "2" }`. */
   readonly config?: Readonly<Record<string, string>>;
-}
-
-/** The brokers that hold one partition. */
-export interface ReplicaAssignment {
-  readonly partition: number;
-  /** Broker ids. The first one is the preferred leader. */
-  readonly replicas: readonly number[];
 }
 
 /** A result of `createTopics`. */
@@ -89,23 +82,6 @@ export interface PartitionDescription {
   readonly adding: readonly number[];
   /** The `replicas` that a running move will remove. */
   readonly removing: readonly number[];
-}
-
-/** A topic, group or broker, or the cluster as a whole, whose settings are read or changed. */
-export interface ConfigResource {
-  readonly type: "topic" | "group" | "broker" | "cluster";
-  /** The topic name, group id or node id. Use an empty string for the cluster-wide defaults. */
-  readonly name: string;
-}
-
-/** A change to one setting, for `alterConfigs`. */
-export interface ConfigChange {
-  readonly resource: ConfigResource;
-  readonly key: string;
-  /** The new value, or null to restore the default. */
-  readonly value: string | null;
-  /** For a list setting, adds or removes the items in `value` instead of replacing the list. */
-  readonly items?: "append" | "subtract";
 }
 
 /** A result of `describeConfigs`. */

@@ -1,14 +1,9 @@
+import type { HealthOptions, SkippedHealthChecks, StopObstacle } from "@sordini/model";
 import type { GroupListing, GroupFilter } from "./group-admin.ts";
 
-// The types for the methods of `Admin` that show the state of a cluster.
+export type { HealthCheck, HealthOptions, SkippedHealthChecks, StopObstacle } from "@sordini/model";
 
-/** Options for `checkHealth`. */
-export interface HealthOptions {
-  /** A disk that is fuller than this is reported. Default: 90. */
-  readonly diskUsedPercentMax?: number | undefined;
-  /** How many voters the quorum should have. By default this is inferred from the settings. */
-  readonly voters?: number | undefined;
-}
+// The types for the methods of `Admin` that show the state of a cluster.
 
 /** The result of `checkHealth`. */
 export interface ClusterHealth {
@@ -37,15 +32,6 @@ export interface HealthFinding {
   readonly examples: readonly string[];
 }
 
-/** One of the things that `checkHealth` checks. */
-export type HealthCheck = "brokers" | "quorum" | "partitions" | "disks" | "logs" | "transactions";
-
-/** The health checks that were skipped or left incomplete because of one cause, `reason`. */
-export interface SkippedHealthChecks {
-  readonly checks: readonly HealthCheck[];
-  readonly reason: string;
-}
-
 /** Options for `checkStop`. */
 export interface StopOptions {
   /** Checks whether all brokers on this broker's host can stop together. Default: false. */
@@ -60,18 +46,6 @@ export interface StopCheck {
   /** True if there are no obstacles. */
   readonly canStop: boolean;
   readonly obstacles: readonly StopObstacle[];
-}
-
-/** A reason not to stop a node now. */
-export interface StopObstacle {
-  readonly code: "stale-metadata" | "quorum" | "partitions-offline" | "partitions-under-min-isr";
-  /** True if there are too few replicas or voters altogether, so that waiting does not help. */
-  readonly unavoidable: boolean;
-  readonly message: string;
-  /** How many partitions would be affected, or how many other voters are missing. */
-  readonly count: number;
-  /** Up to five of them. */
-  readonly examples: readonly string[];
 }
 
 /** How far a group is behind. A null value is unknown, or the group has committed no offset. */

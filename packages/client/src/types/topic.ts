@@ -3,6 +3,8 @@
 
 import type { Bytes, Serde } from "./serde.ts";
 
+export type { TopicPartition } from "@sordini/model";
+
 /** A typed topic, such as `{ name: "orders", key: string, value: json(Order) } as const`. */
 export interface TopicDefinition<
   Key extends Serde<never, unknown> = Serde<never, unknown>,
@@ -34,9 +36,3 @@ export type SentValue<T extends Topic> = SentBy<SideOf<T, "value">>;
 export type ReceivedKey<T extends Topic> = ReceivedBy<SideOf<T, "key">>;
 /** The type of a non-null value that is received from topic `T`. */
 export type ReceivedValue<T extends Topic> = ReceivedBy<SideOf<T, "value">>;
-
-/** One partition of a topic. */
-export interface TopicPartition {
-  readonly topic: string;
-  readonly partition: number;
-}

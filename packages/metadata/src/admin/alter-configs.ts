@@ -1,5 +1,6 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
 import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
+import type { ConfigChange } from "@sordini/model";
 import { nullable, optional } from "valibot";
 import { type AuditedChange, auditedCluster, describeConfigPair } from "../audited-changes.ts";
 import { type Decision, type PermissionChecks, resourceOfConfig } from "../authorization.ts";
@@ -15,6 +16,8 @@ import { boolean, list, oneOf, struct, text, type Schema } from "../command-sche
 import { isInternalTopic } from "../topic-names.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
+export type { ConfigChange } from "@sordini/model";
+
 /** Sets or deletes individual keys (KIP-339). Other keys of the resource are unchanged. */
 export interface AlterConfigs {
   readonly kind: "alterConfigs";
@@ -22,15 +25,6 @@ export interface AlterConfigs {
   /** For these resources, every key that `changes` omits is reset to its default. */
   readonly replaced?: readonly ConfigResource[];
   readonly validateOnly: boolean;
-}
-
-export interface ConfigChange {
-  readonly resource: ConfigResource;
-  readonly key: string;
-  /** Null resets the key to its default. */
-  readonly value: string | null;
-  /** Appends the items of `value` to the effective list, or subtracts them from it. */
-  readonly items?: "append" | "subtract";
 }
 
 /** One result per resource, in request order. The changes to one resource are atomic. */

@@ -7,6 +7,7 @@ import {
   quoted,
   type Steps,
 } from "@sordini/base";
+import type { TopicPartition } from "@sordini/model";
 import { nullable } from "valibot";
 import { type AuditedChange, auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
@@ -31,17 +32,14 @@ import { topicWithId } from "../replay-partitions.ts";
 import { int32, list, oneOf, struct, text } from "../command-schemas.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
+export type { TopicPartition } from "@sordini/model";
+
 export interface ElectLeaders {
   readonly kind: "electLeaders";
   /** `unclean` elects the most complete live log if there is no leader. This can lose records. */
   readonly election: "preferred" | "unclean";
   /** Null selects all partitions. The reply then lists only those whose leader changed. */
   readonly partitions: readonly TopicPartition[] | null;
-}
-
-export interface TopicPartition {
-  readonly topic: string;
-  readonly partition: number;
 }
 
 export interface ElectLeadersReply {

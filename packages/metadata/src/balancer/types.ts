@@ -1,6 +1,9 @@
 import type { NodeId } from "@sordini/base";
+import type { BrokerLoad, PlannedMove } from "@sordini/model/calls";
 import type { DiskUsages } from "../disk-usage.ts";
 import type { Image } from "../image.ts";
+
+export type { BrokerLoad, PlannedMove } from "@sordini/model/calls";
 
 /**
  * Which goals a plan pursues. Each scope includes the one before it.
@@ -35,18 +38,6 @@ export interface BalancePlan {
   readonly isPostponed: boolean;
 }
 
-export interface PlannedMove {
-  readonly topic: string;
-  readonly partition: number;
-  /** The current replicas, or the target of the move that is in progress. */
-  readonly from: readonly NodeId[];
-  /** If it only reorders `from`, the move changes the preferred leader and copies nothing. */
-  readonly to: readonly NodeId[];
-  /** The bytes to copy, summed over the new replicas. */
-  readonly bytes: number;
-  readonly reason: string;
-}
-
 /** Only an available broker receives replicas. An unregistered broker is lost. */
 export type BalanceStatus = "available" | "maintenance" | "down" | "draining" | "lost";
 
@@ -56,12 +47,6 @@ export interface BrokerBalance {
   /** A move in progress counts as if it had ended. */
   readonly before: BrokerLoad;
   readonly after: BrokerLoad;
-}
-
-export interface BrokerLoad {
-  readonly replicas: number;
-  readonly leaders: number;
-  readonly bytes: number;
 }
 
 /** Requests a dry run from the active controller. It changes nothing. */

@@ -1,4 +1,5 @@
 import { bounded, counted, type Failure, failure, type NodeId } from "@sordini/base";
+import type { ReplicaAssignment } from "@sordini/model";
 import { eligibilityAfter } from "../eligibility.ts";
 import { brokerModeOf, brokersOf, type Image, isLive } from "../image.ts";
 import { type PlacementBroker, placeReplicas } from "../placement.ts";
@@ -7,11 +8,7 @@ import type { PlanContext } from "./draft.ts";
 import { electClean } from "./elections.ts";
 import { minIsrOf } from "./partition-updates.ts";
 
-export interface ReplicaAssignment {
-  readonly partition: number;
-  /** The first replica is the preferred leader. */
-  readonly replicas: readonly NodeId[];
-}
+export type { ReplicaAssignment } from "@sordini/model";
 
 /** The replica lists of consecutive partitions. */
 export type Assignment = readonly (readonly NodeId[])[];

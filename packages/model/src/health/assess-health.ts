@@ -1,3 +1,4 @@
+import type { HealthCheck, HealthOptions, SkippedHealthChecks } from "./types.ts";
 import type { BrokerFacts, ClusterFacts, MetadataSource } from "./facts.ts";
 import { type Finding, severities } from "./findings.ts";
 import { checkClocks } from "./clock-rules.ts";
@@ -7,36 +8,21 @@ import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules
 import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
 import { nodes, sentence } from "./wording.ts";
 
-export interface HealthThresholds {
-  /** A disk that is fuller than this is reported. Default: 90. */
-  readonly diskUsedPercentMax?: number | undefined;
-  /** How many voters the quorum should have. By default this is inferred. */
-  readonly voters?: number | undefined;
-}
-
 export interface HealthAssessment {
   /** "unknown" means that nothing is wrong as far as the checks that were made can tell. */
   readonly status: "healthy" | "unhealthy" | "unknown";
   /** The most severe findings come first. */
   readonly findings: readonly Finding[];
-  readonly skipped: readonly SkippedChecks[];
+  readonly skipped: readonly SkippedHealthChecks[];
 }
 
-/** The health checks that were skipped or left incomplete because of one cause, `reason`. */
-export interface SkippedChecks {
-  readonly checks: readonly CheckName[];
-  readonly reason: string;
-}
-
-export type CheckName = "brokers" | "quorum" | "partitions" | "disks" | "logs" | "transactions";
-
-const localChecks: readonly CheckName[] = ["disks", "logs", "transactions"];
+const localChecks: readonly HealthCheck[] = ["disks", "logs", "transactions"];
 const findingOrder: readonly string[] = Object.keys(severities);
 
 /** Applies every health rule. The cluster is healthy only if all checks could be made. */
 export function assessHealth(
   facts: ClusterFacts,
-  { diskUsedPercentMax = 90, voters }: HealthThresholds = {},
+  { diskUsedPercentMax = 90, voters }: HealthOptions = {},
 ): HealthAssessment {
   const { source, brokers } = facts;
   const reports = brokers.flatMap(({ nodeId, probe }) =>
@@ -64,7 +50,7 @@ export function assessHealth(
   return { status: skipped.length === 0 ? "healthy" : "unknown", findings, skipped };
 }
 
-function skippedForSource(source: MetadataSource): SkippedChecks[] {
+function skippedForSource(source: MetadataSource): SkippedHealthChecks[] {
   switch (source.kind) {
     case "current":
       return [];
@@ -85,7 +71,7 @@ function skippedForSource(source: MetadataSource): SkippedChecks[] {
   }
 }
 
-function skippedOnBrokers(brokers: readonly BrokerFacts[]): SkippedChecks[] {
+function skippedOnBrokers(brokers: readonly BrokerFacts[]): SkippedHealthChecks[] {
   return (["silent", "refused"] as const).flatMap((kind) => {
     const failed = brokers.flatMap(({ nodeId, probe }) =>
       probe.kind === kind ? [{ nodeId, reason: probe.reason }] : [],

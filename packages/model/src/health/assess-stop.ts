@@ -1,15 +1,8 @@
 import { counted, type NodeId } from "@sordini/base";
-import type { BrokerFacts, ClusterFacts, PartitionGroup, QuorumFacts, Sample } from "./facts.ts";
+import type { StopObstacle } from "./types.ts";
+import type { BrokerFacts, ClusterFacts, PartitionGroup, QuorumFacts } from "./facts.ts";
 import { isDown, isLagging, majorityOf } from "./voters.ts";
 import { listed, merged, nodes, sampleOf, sentence } from "./wording.ts";
-
-/** A reason not to stop a node now. */
-export interface StopObstacle extends Sample {
-  readonly code: "stale-metadata" | "quorum" | "partitions-offline" | "partitions-under-min-isr";
-  /** True if there are too few replicas or voters altogether, so that waiting does not help. */
-  readonly unavoidable: boolean;
-  readonly message: string;
-}
 
 /**
  * Returns the reasons why stopping these brokers or controllers together now would interrupt
