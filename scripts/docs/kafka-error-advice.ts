@@ -58,4 +58,10 @@ export const kafkaErrorAdvice = {
   ],
   STREAMS_TOPOLOGY_FENCED: ["A streams group's topology is outdated (Kafka only).", unused],
   SHARE_SESSION_LIMIT_REACHED: ["The broker has too many share sessions (Kafka only).", unused],
+  GROUP_DELETION_FAILED: ["The group could not be deleted (Kafka only).", readLog],
+  STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: [
+    "The description of a streams group's topology could not be updated (Kafka only).",
+    unused,
+  ],
+  CONTROLLER_ID_NOT_REGISTERED: ["No controller with this id is registered (Kafka only).", unused],
 } as const;

@@ -143,6 +143,9 @@ const errorTable = {
   STREAMS_INVALID_TOPOLOGY_EPOCH: { code: 131, retriable: false },
   STREAMS_TOPOLOGY_FENCED: { code: 132, retriable: false },
   SHARE_SESSION_LIMIT_REACHED: { code: 133, retriable: true },
+  GROUP_DELETION_FAILED: { code: 134, retriable: false },
+  STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: { code: 135, retriable: false },
+  CONTROLLER_ID_NOT_REGISTERED: { code: 136, retriable: false },
   // These are the errors of the schema registry. Their codes are those of Confluent's REST API, and
   // never appear in Kafka's protocol.
   INCOMPATIBLE_SCHEMA: { code: 409, retriable: false },
