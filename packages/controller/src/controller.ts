@@ -306,7 +306,7 @@ export class Controller {
 
   /**
    * Plans a drain or a balancing run without starting it (docs/adr/0051). Returns
-   * BROKER_ID_NOT_REGISTERED, or UNSUPPORTED_VERSION before the upgrade has been finalized.
+   * BROKER_ID_NOT_REGISTERED for an unknown broker.
    */
   async planBalance(request: PlanBalance): Promise<PlanBalanceReply | Redirect> {
     if (this.#active === null) return this.#notActive();

@@ -54,7 +54,7 @@ export interface LogId {
 
 /**
  * One or more complete batches whose base offsets and leader epochs have been assigned. Offsets
- * increase but may have gaps, if an earlier version compacted the log that a follower copies.
+ * increase. The log accepts gaps between batches, although the cleaner leaves none.
  */
 export interface RecordSet {
   readonly bytes: Uint8Array;

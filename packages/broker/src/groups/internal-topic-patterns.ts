@@ -2,7 +2,7 @@
 // has no lookahead that could express this, so a prefix marks such patterns. As part of the
 // pattern, the mark is stored in Kafka's record format and reaches the next coordinator.
 
-/** Valid RE2 that matches only the empty string, so an older coordinator accepts it. */
+/** Valid RE2 that matches only the empty string, so a marked pattern is still valid. */
 const prefix = "(?:sordini-no-internal-topics){0}";
 
 /** Marks an RE2 pattern so that it matches no internal topic. An empty pattern stays empty. */

@@ -51,8 +51,7 @@ export class OtherReplicas {
 
   /**
    * Resolves to true if the broker's replica has passed a verification that began after `sinceMs`,
-   * by this broker's monotonic clock. During a rolling upgrade, a broker whose release cannot
-   * verify logs is trusted, as it was before the upgrade.
+   * by this broker's monotonic clock.
    */
   async isIntact(nodeId: NodeId, state: PartitionState, sinceMs: Millis): Promise<boolean> {
     const { nodeId: brokerId, clock } = this.#options;
@@ -60,8 +59,7 @@ export class OtherReplicas {
     const ageMsMax = Math.ceil(clock.monotonicMs() - sinceMs);
     const request = { brokerId, topicId, partition, leaderEpoch, ageMsMax };
     const response = await this.#peer(nodeId)?.verifyReplica(request);
-    if (response === undefined) return false;
-    return "error" in response ? response.error === "UNSUPPORTED_VERSION" : response.isIntact;
+    return response !== undefined && !("error" in response) && response.isIntact;
   }
 
   /**

@@ -47,7 +47,7 @@ export function validatePushedBatches(
 
 /**
  * Checks that the batches are complete, have valid CRCs, and ascend from `baseOffset`. Gaps are
- * allowed, because older versions left them. `pushArrived` detects missing batches from the base
+ * allowed, because the log accepts them. `pushArrived` detects missing batches from the base
  * offset of the push.
  */
 function validateRecordSet(

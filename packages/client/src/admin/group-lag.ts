@@ -61,7 +61,7 @@ async function readProgress(context: LeadersContext, groupId: string): Promise<P
   return { description, positions };
 }
 
-/** Returns the time since a commit by this client's clock. Older brokers report the time 0. */
+/** Returns the time since a commit by this client's clock. The time 0 means unknown. */
 export function commitAgeOf({ runtime }: LeadersContext, committedAtMs: number): number | null {
   return committedAtMs > 0 ? Math.max(0, runtime.clock.wallMs() - committedAtMs) : null;
 }

@@ -64,7 +64,6 @@ const rejoinRefusal = { reason: "wouldRejoin", leader: null } as const;
  *   change may have taken effect.
  * - INVALID_REQUEST for an unexpected endpoint, for a voter set that could not commit its own
  *   entry, or for removing a voter that would rejoin automatically. Kafka checks only the first.
- * - UNSUPPORTED_VERSION if the new voter's endpoint cannot be recorded yet.
  */
 export async function changeVoters(
   options: VoterChangeOptions,

@@ -39,9 +39,7 @@ const kinds = {
   snapshotChunkReply: 8,
   timeoutNow: 9,
   observe: 10,
-  // This message repeats an endpoint from the log, so it is never sent before metadata.version 2.
   observeReply: 11,
-  // An older leader rejects this message. It could not replicate to the sender in any case.
   diverged: 12,
 } as const satisfies Record<Message["kind"], number>;
 

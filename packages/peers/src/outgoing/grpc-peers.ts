@@ -3,7 +3,6 @@ import {
   type ErrorName,
   errorName,
   failure,
-  type Failure,
   isFailure,
   type Millis,
   type Uuid,
@@ -89,7 +88,7 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
       const client = (node.role === "controller" ? control : transactions).to(node);
       return call({ client, timeoutMs }, eventPeerService.readEvents, query).then(
         toEventPage,
-        toEventsFailure,
+        toRedirect,
       );
     },
     close: () => {
@@ -150,21 +149,8 @@ function toRedirect(error: unknown): Redirect {
   if (refusal !== null) {
     return { error: errorName(refusal.errorCode), message, controllerId: refusal.controllerId };
   }
-  return {
-    error: transportErrors[kind] ?? "NETWORK_EXCEPTION",
-    message: kind === "unknownMethod" ? olderController : message,
-    controllerId: -1,
-  };
+  return { error: transportErrors[kind] ?? "NETWORK_EXCEPTION", message, controllerId: -1 };
 }
-
-function toEventsFailure(cause: unknown): Failure {
-  const { error, message } = toRedirect(cause);
-  const isOlder = error === "UNSUPPORTED_VERSION";
-  return failure(error, isOlder ? "The node runs an older version, which has no events" : message);
-}
-
-const olderController =
-  "The active controller runs an older version than this broker; finish the upgrade and retry";
 
 /** BROKER_NOT_AVAILABLE means that the command did not run, so the broker may send it again. */
 const transportErrors: Partial<Record<CallErrorKind, ErrorName>> = {

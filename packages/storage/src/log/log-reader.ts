@@ -163,7 +163,7 @@ export class LogReader {
       const location = await this.#startOfSearch(segment, offset);
       const result = await this.#readFrom(view, location, request);
       this.#checkIntact(view, result);
-      // Earlier versions left gaps, but one also appears if a skipped batch has a corrupt
+      // A log may have gaps, but one also appears if a skipped batch has a corrupt
       // header that declares too few offsets. `#walkTo` tells the two apart by checking CRCs.
       const isInGap =
         result.recordSets[0] === undefined || baseOffsetAt(result.recordSets[0], 0) > offset;

@@ -211,7 +211,7 @@ export class RangeRepair {
       let batch = batchAt(bytes, { at, offset: 0 })?.bytes;
       if (batch === undefined || magicAt(batch, 0) !== 2) return null;
       if (!isBatchIntact(batch, 0, crc32c) || nextOffsetAt(batch, 0) <= nextOffset) return null;
-      // A source that an earlier version has compacted has a gap instead of a filler.
+      // The source has a gap instead of a filler for the rest of the range.
       if (baseOffsetAt(batch, 0) >= to) return { batches, nextOffset: to, isOriginal: false };
       if (isFiller(batch)) batch = fillerWithin(batch, { from: nextOffset, to }, crc32c);
       if (baseOffsetAt(batch, 0) < nextOffset) return null;

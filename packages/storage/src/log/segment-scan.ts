@@ -40,7 +40,7 @@ export async function* scanSegment(
   for (;;) {
     for await (const batch of batchesFrom(segment, point)) {
       if (!hasExpectedHeader(segment, batch)) break;
-      // A gap is legal in a segment that an earlier version has compacted, but an overlap is not.
+      // A gap between batches is legal, but an overlap is not.
       const isAfterGap = baseOffsetAt(batch.bytes, 0) > batch.offset;
       if (isAfterGap && (await offsetAfter(segment, batch)) < batch.nextOffset) break;
       yield batch;

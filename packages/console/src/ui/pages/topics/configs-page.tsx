@@ -160,7 +160,7 @@ function isOverride({ source }: ConfigEntry): boolean {
 /** Shows the value that applies if the topic does not set its own. */
 function defaultValue(entry: ConfigEntry) {
   if (!isOverride(entry)) return configValue(entry.key, entry.value);
-  // An older broker does not report the overridden value.
+  // Kafka does not always report the overridden value.
   if (entry.overriddenValue === undefined) return unknownValue;
   return configValue(entry.key, entry.overriddenValue);
 }
