@@ -189,7 +189,7 @@ export const coordinatorLoadWaitMsMax = 500;
  * for a few milliseconds, which is much less than a client waits before it retries.
  */
 export const stableOffsetsWaitMsMax = 100;
-/** How long a member whose stream broke has to open a new one before it is removed. */
+/** How long a member whose session ended has to open a new one before it is removed. */
 export const memberGraceMs = 200;
 /** The same grace period after a failover, when the member must first find the new coordinator. */
 export const memberTakeOverGraceMs = 2_000;
@@ -198,7 +198,7 @@ export const memberTakeOverGraceMs = 2_000;
 
 /** The most calls or results in one message between brokers. */
 export const peerCallsPerMessageMax = 128;
-/** How long a producer whose stream broke has to open a new one before its transaction aborts. */
+/** How long a producer whose session ended has to open a new one before its transaction aborts. */
 export const producerGraceMs = 500;
 /** The same grace period after a failover, when the producer must first find its coordinator. */
 export const producerTakeOverGraceMs = 3_000;

@@ -45,7 +45,7 @@ export const waitingAgainMs = 5_000;
 export const lagMsMax = 10_000;
 /** Names per request. At maximum length they fill half of a broker's request size limit. */
 export const namesPerRequestMax = 2_000;
-/** Partitions per request or stream message. Brokers allow 10,000. */
+/** Partitions per request. Brokers allow 10,000. */
 export const partitionsPerRequestMax = 5_000;
 /** How long an admin request that changes nothing waits for one broker. */
 export const adminReadMs = 5_000;

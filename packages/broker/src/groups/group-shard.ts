@@ -37,7 +37,7 @@ export interface GroupShardOptions
 
 /**
  * The impure side of the group coordinator for one partition of `__consumer_offsets`: member
- * streams, transactions, pattern matching and the reaction to topic changes.
+ * sessions, transactions, pattern matching and the reaction to topic changes.
  */
 export class GroupShard implements ShardHandler<GroupTypes> {
   readonly sessions: MemberSessions;

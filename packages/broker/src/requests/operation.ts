@@ -15,7 +15,7 @@ export interface RequestContext extends Call {
    */
   readonly pending?: Set<{ cancel(): void }>;
   /**
-   * Tells the listener to pause the connection or stream when its client exceeds a quota. Without
+   * Tells the listener to pause the connection when its client exceeds a quota. Without
    * one, the broker enforces `request_percentage` by delaying the response.
    */
   readonly throttle?: Throttle | undefined;

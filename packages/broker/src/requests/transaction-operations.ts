@@ -95,7 +95,7 @@ export const abortTransaction = operation<
     core.transactions.abort(transactionalId, context),
 });
 
-/** Binds a producer to a stream (`TransactionsApi.openSession`). */
+/** Binds a producer to its connection (`TransactionsApi.openSession`). */
 export const openProducerSession = operation<
   TransactionalIdentity & { readonly events: ProducerSessionEvents },
   ProducerSession

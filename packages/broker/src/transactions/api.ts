@@ -34,7 +34,7 @@ export interface TransactionsApi {
    * nothing if no transaction is open.
    */
   abort(transactionalId: string, call: Call): Promise<{ readonly wasOpen: boolean } | Failure>;
-  /** Attaches the stream of a producer that was initialized with `hasSession`. */
+  /** Attaches the session of a producer that was initialized with `hasSession`. */
   openSession(
     producer: TransactionalIdentity,
     events: ProducerSessionEvents,
@@ -80,8 +80,8 @@ export interface ProducerSessionEvents {
 }
 
 export interface ProducerSession {
-  /** How long the producer may be without a stream before its open transaction is aborted. */
+  /** How long the producer may be without a session before its open transaction is aborted. */
   readonly graceMs: Millis;
-  /** Reports that the stream closed. */
+  /** Reports that the session closed. */
   close(): void;
 }

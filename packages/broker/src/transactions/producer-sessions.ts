@@ -20,13 +20,13 @@ export interface ProducerSessionsHost {
 }
 
 /**
- * Tracks the streams of one shard's producers. An open transaction is abandoned if its producer was
- * initialized with `hasSession` and has no stream. It is aborted once it has been abandoned for the
- * grace period, whether the stream closed before or after the transaction began.
+ * Tracks the sessions of one shard's producers. An open transaction is abandoned if its producer was
+ * initialized with `hasSession` and has no session. It is aborted once it has been abandoned for the
+ * grace period, whether the session closed before or after the transaction began.
  */
 export class ProducerSessions {
   readonly #host: ProducerSessionsHost;
-  readonly #streams = new Map<string, ProducerSessionEvents>();
+  readonly #sessions = new Map<string, ProducerSessionEvents>();
   /** The grace periods of the abandoned transactions, by transactional id. */
   readonly #abandoned = new Map<string, Timer>();
   /** No transaction is aborted before this monotonic time. */
@@ -41,30 +41,30 @@ export class ProducerSessions {
     this.#takeOverEndMs = this.#host.clock.monotonicMs() + producerTakeOverGraceMs;
   }
 
-  /** Registers the stream of the producer that owns the id, and ends its previous one. */
+  /** Registers the session of the producer that owns the id, and ends its previous one. */
   open(transactionalId: string, events: ProducerSessionEvents): ProducerSession {
-    const previous = this.#streams.get(transactionalId);
-    this.#streams.set(transactionalId, events);
+    const previous = this.#sessions.get(transactionalId);
+    this.#sessions.set(transactionalId, events);
     this.updateGracePeriod(transactionalId);
     previous?.onEnded(replaced);
     return {
       graceMs: producerGraceMs,
       close: () => {
-        if (this.#streams.get(transactionalId) !== events) return;
-        this.#streams.delete(transactionalId);
+        if (this.#sessions.get(transactionalId) !== events) return;
+        this.#sessions.delete(transactionalId);
         this.updateGracePeriod(transactionalId);
       },
     };
   }
 
   /**
-   * Ends the stream of a producer that has lost the id. Otherwise that stream would keep the
+   * Ends the session of a producer that has lost the id. Otherwise that session would keep the
    * transactions of the id's next producer open.
    */
   end(transactionalId: string, reason: Failure): void {
-    const events = this.#streams.get(transactionalId);
+    const events = this.#sessions.get(transactionalId);
     if (events === undefined) return;
-    this.#streams.delete(transactionalId);
+    this.#sessions.delete(transactionalId);
     this.updateGracePeriod(transactionalId);
     events.onEnded(reason);
   }
@@ -73,8 +73,8 @@ export class ProducerSessions {
   updateGracePeriod(transactionalId: string): void {
     const { clock, timers, image, onAbandoned } = this.#host;
     const metadata = image().ids.get(transactionalId);
-    const needsStream = metadata?.state === "Ongoing" && metadata.hasSession;
-    if (!needsStream || this.#streams.has(transactionalId)) {
+    const needsSession = metadata?.state === "Ongoing" && metadata.hasSession;
+    if (!needsSession || this.#sessions.has(transactionalId)) {
       this.#abandoned.get(transactionalId)?.cancel();
       this.#abandoned.delete(transactionalId);
       return;
@@ -88,14 +88,14 @@ export class ProducerSessions {
     this.#abandoned.set(transactionalId, timer);
   }
 
-  /** Ends every stream without aborting any transaction. */
+  /** Ends every session without aborting any transaction. */
   stop(reason: Failure): void {
-    const streams = [...this.#streams.values()];
-    this.#streams.clear();
+    const sessions = [...this.#sessions.values()];
+    this.#sessions.clear();
     for (const timer of this.#abandoned.values()) timer.cancel();
     this.#abandoned.clear();
-    for (const events of streams) events.onEnded(reason);
+    for (const events of sessions) events.onEnded(reason);
   }
 }
 
-const replaced = failure("NETWORK_EXCEPTION", "The producer has opened another stream");
+const replaced = failure("NETWORK_EXCEPTION", "The producer has opened another session");

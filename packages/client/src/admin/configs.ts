@@ -26,7 +26,7 @@ import { change, isSordini, read, type RequestContext } from "./requests.ts";
 import { brokerIn, checkChange, checkResource, isValidateOnly, resourceName } from "./translate.ts";
 
 /** A config resource as Kafka's protocol encodes it. */
-interface Numbered {
+interface WireResource {
   readonly resourceType: number;
   readonly resourceName: string;
 }
@@ -38,7 +38,7 @@ export async function describeConfigs(
 ): Promise<DescribedConfig[]> {
   checkArray(requested, "resources to describe");
   for (const resource of requested) checkResource(resource);
-  const all = requested.map((each) => ({ ...toNumbered(each), configurationKeys: null }));
+  const all = requested.map((each) => ({ ...toWireResource(each), configurationKeys: null }));
   const described = await sendResources(context, all, {
     routesBrokers: true,
     async send(resources, address) {
@@ -64,9 +64,9 @@ export async function alterConfigs(
   checkArray(changes, "config changes");
   const validateOnly = isValidateOnly(options);
   for (const each of changes) checkChange(each);
-  const byResource = Map.groupBy(changes, ({ resource }) => nameOf(toNumbered(resource)));
+  const byResource = Map.groupBy(changes, ({ resource }) => nameOf(toWireResource(resource)));
   const all = Array.from(byResource.values(), (ofResource) => ({
-    ...toNumbered((ofResource[0] as ConfigChange).resource),
+    ...toWireResource((ofResource[0] as ConfigChange).resource),
     configs: ofResource.map(({ key: name, value, items }) => {
       const operation = value === null ? "delete" : (items ?? "set");
       return { name, value, configOperation: configOperations.indexOf(operation) };
@@ -91,7 +91,10 @@ interface Sender<Resource, Result> {
 }
 
 /** Returns the outcomes in the order of the resources. */
-async function sendResources<Resource extends Numbered, Result extends Numbered & ItemResponse>(
+async function sendResources<
+  Resource extends WireResource,
+  Result extends WireResource & ItemResponse,
+>(
   { brokers, wait }: RequestContext,
   resources: readonly Resource[],
   { routesBrokers, send }: Sender<Resource, Result>,
@@ -115,10 +118,10 @@ async function sendResources<Resource extends Numbered, Result extends Numbered 
   return resources.map((each) => byName.get(nameOf(each)) as Outcome<Result>);
 }
 
-function toNumbered({
+function toWireResource({
   type,
   name = "",
-}: Pick<ConfigResource, "type"> & { name?: string }): Numbered {
+}: Pick<ConfigResource, "type"> & { name?: string }): WireResource {
   // The request tells a broker from the cluster only by its name.
   if (type === "broker" && name === "")
     throw invalid("A broker resource needs its node id as name");
@@ -126,16 +129,16 @@ function toNumbered({
   return { resourceType: configResourceCodes[type], resourceName: name };
 }
 
-function toResource({ resourceType, resourceName: name }: Numbered): ConfigResource {
+function toResource({ resourceType, resourceName: name }: WireResource): ConfigResource {
   const type = nameOfCode(configResourceCodes, resourceType) as ConfigResource["type"];
   return { type: type === "broker" && name === "" ? "cluster" : type, name };
 }
 
-function nameOf(resource: Numbered): string {
+function nameOf(resource: WireResource): string {
   return resourceName(toResource(resource));
 }
 
-function toItem(resource: Numbered) {
+function toItem(resource: WireResource) {
   const isTopic = resource.resourceType === configResourceCodes.topic;
   return { name: nameOf(resource), topic: isTopic ? resource.resourceName : undefined };
 }

@@ -29,8 +29,8 @@ export async function inspectKafka(
   const { admin } = context;
   const running = visible.brokers.filter(({ fenced }) => !fenced);
   const [quorum, minIsrs, described] = await Promise.all([
-    briefly(context, "DescribeQuorum", admin.describeQuorum()),
-    briefly(context, "DescribeConfigs", minIsrsOf(context, [...visible.topics.keys()])),
+    withShortTimeout(context, "DescribeQuorum", admin.describeQuorum()),
+    withShortTimeout(context, "DescribeConfigs", minIsrsOf(context, [...visible.topics.keys()])),
     Promise.all(running.map((each) => describeLogDirs(context.brokers, each, surveyCallMs))),
   ]);
   const partitions = [...visible.topics].flatMap(([topic, groups]) => {
@@ -65,7 +65,7 @@ export async function inspectKafka(
 }
 
 /** A health check must not wait for a whole request timeout during an outage. */
-async function briefly<Value>(
+async function withShortTimeout<Value>(
   { runtime }: LeadersContext,
   name: string,
   call: Promise<Value>,

@@ -50,7 +50,7 @@ export async function fetchLiveBrokers({ brokers, wait }: Context) {
   return response.brokers;
 }
 
-/** Returns a broker's current features (KIP-584). Those of a connection are as old as it is. */
+/** Returns a broker's current features (KIP-584), which `Capabilities` never refreshes. */
 export function fetchFeatures({ brokers }: Context, address: Address) {
   const body = { clientSoftwareName: sdkSoftwareName, clientSoftwareVersion: sdkSoftwareVersion };
   const request = { api: apis.apiVersions, body, timeoutMs: surveyCallMs };

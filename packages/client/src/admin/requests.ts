@@ -47,8 +47,8 @@ export async function change<A extends Api>(
   const lagging = (await isSordini(context)) ? [] : await fetchLiveBrokers(context);
   const body = { ...request.body, timeoutMs: brokers.requestTimeoutMs } as Body<A>;
   const response = await brokers.withAnyBroker(
-    (any, timeoutMs) =>
-      brokers.connections.request<A>(request.address ?? any, { ...request, body, timeoutMs }),
+    (anyBroker, timeoutMs) =>
+      brokers.connections.request<A>(request.address ?? anyBroker, { ...request, body, timeoutMs }),
     { onFailed: wait?.failed.bind(wait), errorIn },
   );
   const isDryRun = "validateOnly" in body && body.validateOnly === true;

@@ -28,7 +28,7 @@ export interface BrokerConnectionOptions {
    * Each request has its `maxVersion`, or else the newest version.
    */
   readonly isExact?: boolean;
-  /** Converts the reason why no connection came about. The result must keep it as its `cause`. */
+  /** Converts the reason why connecting failed. The result must keep it as its `cause`. */
   readonly explain?: (reason: ConnectError) => SordiniError;
   /** Called once the versions are known and the client has logged in. */
   readonly onReady?: (capabilities: Capabilities) => void;

@@ -15,7 +15,7 @@ export interface ExactConnectionOptions extends Address, ClientSecurity {
 
 /**
  * A `BrokerConnection` for tools that choose every request and its version themselves. To a broker
- * it is any other Kafka client. Requests may overlap, and responses arrive in order.
+ * it is an ordinary Kafka client. Requests may overlap, and responses arrive in order.
  */
 export class ExactConnection implements Disposable {
   readonly #connection: BrokerConnection;

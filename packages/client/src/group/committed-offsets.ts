@@ -58,7 +58,7 @@ function fetchChunk(context: CoordinatorContext, query: CommittedQuery) {
     return throwIfError(response.groups[0] ?? response).topics.flatMap((received) => {
       const { name: topic, topicId } = requestedTopic(topics, received);
       return received.partitions
-        .filter((each) => isKnownPartition(topic, { ...each, errorMessage }))
+        .filter((each) => checkPartition(topic, { ...each, errorMessage }))
         .map((each) => ({
           topic,
           topicId,
@@ -100,7 +100,7 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
   const { errorMessage } = response;
   for (const received of response.topics) {
     const { name } = requestedTopic(topics, received);
-    for (const each of received.partitions) isKnownPartition(name, { ...each, errorMessage });
+    for (const each of received.partitions) checkPartition(name, { ...each, errorMessage });
   }
 }
 
@@ -125,7 +125,7 @@ interface PartitionOutcome {
 }
 
 /** Returns false if the partition does not exist, and throws any other error. */
-function isKnownPartition(topic: string, outcome: PartitionOutcome): boolean {
+function checkPartition(topic: string, outcome: PartitionOutcome): boolean {
   const { partitionIndex: partition, errorCode, errorMessage } = outcome;
   if (errorCode === 0) return true;
   const code = errorName(errorCode);

@@ -106,7 +106,7 @@ export class ConsumerProtocol implements GroupProtocol {
       };
     }
     // The member matches patterns itself, because it cannot make Kafka exclude internal topics.
-    if (subscription.pattern !== "" && topics.isOld) await topics.refresh(channel);
+    if (subscription.pattern !== "" && topics.isStale) await topics.refresh(channel);
     const serverAssignor = assignor === "copartitioned" ? "range" : assignor;
     return { subscribedTopicNames: topics.subscribed, serverAssignor };
   }

@@ -41,7 +41,7 @@ export class GroupTopics {
     return [...new Set([...this.#subscription.topics.keys(), ...matching])].sort();
   }
 
-  get isOld(): boolean {
+  get isStale(): boolean {
     return this.#clock.monotonicMs() >= this.#refreshAtMs;
   }
 

@@ -158,7 +158,7 @@ export interface ConsumerHeartbeat {
    * The id that the client generated. If a joining member sends "", the coordinator generates one.
    */
   readonly memberId: string;
-  /** True if the coordinator sends this leave for a member whose stream has broken. */
+  /** True if the coordinator sends this leave for a member whose connection has closed. */
   readonly isDisconnected?: boolean;
   /** 0 joins the group, -1 leaves it, and -2 leaves it temporarily as a static member. */
   readonly memberEpoch: number;

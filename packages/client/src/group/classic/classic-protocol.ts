@@ -80,7 +80,7 @@ export class ClassicProtocol implements GroupProtocol {
       this.#step = null;
       await finish(channel);
     }
-    if (topics.isOld) await topics.refresh(channel);
+    if (topics.isStale) await topics.refresh(channel);
     const sentMs = this.#nowMs;
     await this.#sendHeartbeat(channel);
     const isOutdated = sentMs >= this.#rejoinAtMs || this.#describeTopics() !== this.#topicsAtJoin;
