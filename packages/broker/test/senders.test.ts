@@ -111,6 +111,7 @@ function registered(image: Image, brokerEpoch: number): Image {
     brokerId: 2,
     brokerEpoch,
     directoryIds: [directoryId],
+    supportedLevel: 1,
     incarnationId: other,
     endpoints: [],
     rack: null,

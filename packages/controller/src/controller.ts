@@ -32,7 +32,6 @@ import {
   type QuorumVoters,
   type Redirect,
   type Registration,
-  supportedLevelOf,
 } from "@sordini/metadata";
 import {
   currentVoters,
@@ -269,7 +268,7 @@ export class Controller {
 
   /** Records the metadata.version that a controller reported when it connected. */
   peerFound(nodeId: NodeId, supportedLevel: number): void {
-    this.#peerLevels.record(nodeId, supportedLevelOf({ supportedLevel }));
+    this.#peerLevels.record(nodeId, supportedLevel);
   }
 
   /**

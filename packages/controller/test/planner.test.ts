@@ -58,6 +58,7 @@ const oneBroker: Image = replay(emptyImage, {
   brokerEpoch: 1,
   incarnationId: "AAAAAAAAAAAAAAAAAAAAAA",
   directoryIds: ["AAAAAAAAAAAAAAAAAAAAAQ"],
+  supportedLevel: 1,
   endpoints: [],
   rack: null,
   fenced: false,

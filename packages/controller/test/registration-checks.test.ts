@@ -9,6 +9,7 @@ const valid: Registration = {
   brokerId: 1,
   incarnationId: randomUuid(rng),
   directoryIds: [randomUuid(rng)],
+  supportedLevel: 1,
   endpoints: [{ listener: "GRPC", host: "127.0.0.1", port: 9092 }],
   rack: null,
   wasCleanShutdown: true,

@@ -57,6 +57,7 @@ export class TestBroker implements SessionSink {
       brokerId: this.id,
       incarnationId: this.#incarnation,
       directoryIds: [uuid(`directory${this.id}`)],
+      supportedLevel: 1,
       endpoints: [{ listener: "GRPC", host: "localhost", port: this.port }],
       rack: null,
       wasCleanShutdown: false,

@@ -218,7 +218,7 @@ const layouts: {
     replicaDefaults: v.optional(replicaDefaults),
     fenced: flag,
     inControlledShutdown: flag,
-    supportedLevel: v.optional(count),
+    supportedLevel: count,
     mode: v.optional(brokerMode),
     degraded: v.optional(text),
   },

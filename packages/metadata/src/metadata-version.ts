@@ -44,11 +44,6 @@ export function metadataVersionOf({ features }: Image): number {
   return features.get(feature) ?? 1;
 }
 
-/** Returns the highest level that a node supports. A node that reports none supports level 1. */
-export function supportedLevelOf(node: { readonly supportedLevel?: number | undefined }): number {
-  return node.supportedLevel || 1;
-}
-
 /** Returns the record that finalizes `level`. */
 export function metadataVersionRecord(level: number) {
   return { kind: "featureLevel", v: 1, feature, level } as const;

@@ -60,8 +60,8 @@ export interface BrokerRegistered {
   /** A fenced broker cannot lead partitions or join an ISR. Every broker registers as fenced. */
   readonly fenced: boolean;
   readonly inControlledShutdown: boolean;
-  /** The highest metadata.version that the broker supports. It defaults to 1. */
-  readonly supportedLevel?: number;
+  /** The highest metadata.version that the broker supports. */
+  readonly supportedLevel: number;
   /** It is absent for an active broker. A new registration keeps the mode of the previous one. */
   readonly mode?: BrokerMode;
   /** Why the broker is degraded, if it is. A new registration starts without it. */

@@ -43,8 +43,8 @@ export interface Registration {
   readonly previousBrokerEpoch: BrokerEpoch;
   /** The highest broker epoch recorded in the log directories, or 0 if they are new (B25). */
   readonly recordedBrokerEpoch: BrokerEpoch;
-  /** The highest metadata.version that the broker supports. It defaults to 1. */
-  readonly supportedLevel?: number;
+  /** The highest metadata.version that the broker supports. */
+  readonly supportedLevel: number;
 }
 
 /** Two wall clocks disagree if they differ by more than this. */

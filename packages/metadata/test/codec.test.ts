@@ -13,6 +13,7 @@ const oneOfEachKind: readonly MetadataRecord[] = [
     brokerEpoch: 1,
     incarnationId: uuidOf("process"),
     directoryIds: [uuidOf("disk")],
+    supportedLevel: 1,
     endpoints: [{ listener: "GRPC", host: "localhost", port: 9094 }],
     rack: null,
     fenced: true,

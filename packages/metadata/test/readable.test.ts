@@ -135,6 +135,7 @@ const arbitraryCommand = fc.oneof(
     brokerId: number,
     incarnationId: uuid,
     directoryIds: few(uuid),
+    supportedLevel: fc.constant(1),
     endpoints: few(fc.record({ listener: text, host: text, port: number })),
     rack: fc.oneof(text, fc.constant(null)),
     wasCleanShutdown: fc.boolean(),

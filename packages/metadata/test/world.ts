@@ -279,7 +279,7 @@ function registration(brokerId: NodeId, options: ReadonlyMap<string, string>): C
     rack: options.get("rack") || null,
     hostId: options.get("host"),
     wasCleanShutdown: options.get("clean") === "yes",
-    ...(options.has("level") ? { supportedLevel: Number(options.get("level")) } : {}),
+    supportedLevel: Number(options.get("level") ?? 1),
   };
 }
 

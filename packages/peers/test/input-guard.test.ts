@@ -151,6 +151,7 @@ test("a malformed response closes the client's stream", async () => {
           brokerId: 1,
           incarnationId: "i",
           directoryIds: [],
+          supportedLevel: 1,
           endpoints: [],
           rack: null,
           wasCleanShutdown: true,

@@ -117,6 +117,7 @@ test.each(wrong)("%s is never registered", async (_, part) => {
     brokerId: 7,
     incarnationId: forgedId,
     directoryIds: [forgedId],
+    supportedLevel: 1,
     endpoints: [],
     rack: null,
     wasCleanShutdown: true,

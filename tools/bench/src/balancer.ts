@@ -110,6 +110,7 @@ function registrationOf({ brokerId, rack }: PlacementBroker): MetadataRecord {
     brokerEpoch: 1,
     incarnationId: randomUuid(rng),
     directoryIds: [],
+    supportedLevel: 1,
     endpoints: [],
     rack,
     fenced: false,

@@ -18,7 +18,6 @@ import {
   type ReplyTo,
   type SessionAccepted,
   type SessionHeartbeat,
-  supportedLevelOf,
 } from "@sordini/metadata";
 import type { DegradedBrokers } from "./degraded-brokers.ts";
 import { type CommittedLog, type FeedSink, SessionFeed } from "./session-feed.ts";
@@ -256,7 +255,7 @@ export class BrokerSession implements SessionHandle {
 
 function registerCommand(registration: Registration): RegisterBroker {
   const { brokerId, incarnationId, directoryIds, endpoints, rack, wasCleanShutdown } = registration;
-  const supportedLevel = supportedLevelOf(registration);
+  const { supportedLevel } = registration;
   return {
     kind: "registerBroker",
     brokerId,

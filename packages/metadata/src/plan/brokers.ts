@@ -21,7 +21,7 @@ import type {
 import { isOnlyCompleteReplica } from "../eligibility.ts";
 import { type BrokerImage, type Image, isLive, leadershipsOf, replicasOn } from "../image.ts";
 import { registeredBrokersMax } from "../limits.ts";
-import { metadataVersionOf, supportedLevelOf } from "../metadata-version.ts";
+import { metadataVersionOf } from "../metadata-version.ts";
 import { originalReplicas } from "../reassignments.ts";
 import type { BrokerChanged, PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
@@ -53,7 +53,7 @@ export function* planRegisterBroker(
     command;
   const unsupported = checkSupportedVersion(image, command);
   if (unsupported !== null) return unsupported;
-  const supportedLevel = supportedLevelOf(command);
+  const { supportedLevel } = command;
   const known = image.brokers.get(brokerId);
   const draft = new Draft(image);
   if (known !== undefined) {
@@ -102,7 +102,7 @@ function endOf(known: BrokerImage, { directoryIds, wasCleanShutdown }: RegisterB
 /** Rejects a broker that does not support the finalized level and would fail on newer records. */
 function checkSupportedVersion(image: Image, broker: RegisterBroker): Failure | null {
   const finalized = metadataVersionOf(image);
-  const supported = supportedLevelOf(broker);
+  const supported = broker.supportedLevel;
   if (supported >= finalized) return null;
   return failure(
     "UNSUPPORTED_VERSION",

@@ -1,6 +1,6 @@
 import { type Failure, failure } from "@sordini/base";
 import { brokersOf, type Image } from "../image.ts";
-import { metadataVersionOf, metadataVersionRecord, supportedLevelOf } from "../metadata-version.ts";
+import { metadataVersionOf, metadataVersionRecord } from "../metadata-version.ts";
 import type { Draft } from "./draft.ts";
 
 /**
@@ -14,11 +14,11 @@ export function checkMetadataVersion(image: Image, level: number): Failure | nul
     const message = `metadata.version can only be raised: it is ${finalized}, requested ${level}`;
     return failure("INVALID_UPDATE_VERSION", message);
   }
-  const outdated = brokersOf(image).find((broker) => supportedLevelOf(broker) < level);
+  const outdated = brokersOf(image).find((broker) => broker.supportedLevel < level);
   if (outdated === undefined) return null;
   const message =
     `Broker ${outdated.brokerId} supports metadata.version up to ` +
-    `${supportedLevelOf(outdated)}, not ${level}: upgrade it first, or unregister it if it is ` +
+    `${outdated.supportedLevel}, not ${level}: upgrade it first, or unregister it if it is ` +
     "no longer used";
   return failure("INVALID_UPDATE_VERSION", message);
 }

@@ -104,6 +104,7 @@ function* brokerRecords(cluster: TestCluster): Generator<MetadataRecord> {
       brokerEpoch: brokerId,
       incarnationId: uuidOf(`process-${brokerId}-`),
       directoryIds: [],
+      supportedLevel: 1,
       endpoints: [],
       rack: broker.rack ?? null,
       ...(broker.hostId === undefined ? {} : { hostId: broker.hostId }),

@@ -354,6 +354,7 @@ export function registered(brokerId: NodeId, brokerEpoch = brokerId): MetadataRe
     brokerEpoch,
     incarnationId: `i${brokerEpoch}`,
     directoryIds: [],
+    supportedLevel: 1,
     endpoints: [],
     rack: null,
     fenced: false,

@@ -171,6 +171,7 @@ describe("no stream input crashes a node", () => {
       brokerId: fc.constantFrom(-5, 0, 1, 7, 2 ** 31 - 1),
       incarnationId: uuid,
       directoryIds: fc.array(uuid, { maxLength: 3 }),
+      supportedLevel: fc.nat(3),
       rack: uuid,
       endpoints: fc.array(endpoint, { maxLength: 2 }),
       wasCleanShutdown: fc.boolean(),
