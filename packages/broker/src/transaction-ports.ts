@@ -21,8 +21,8 @@ export interface TransactionVerifier {
    * It retries while the coordinator moves, loads or completes the previous transaction, and fails
    * with COORDINATOR_NOT_AVAILABLE after `timeoutMs`. The other errors are final:
    * INVALID_PRODUCER_EPOCH (the producer is fenced, or its transaction has ended),
-   * INVALID_PRODUCER_ID_MAPPING and TRANSACTION_ABORTABLE (the partition was not added, or there are
-   * too many open transactions).
+   * INVALID_PRODUCER_ID_MAPPING and TRANSACTION_ABORTABLE (the partition was not added, or there
+   * are too many open transactions).
    */
   verify(request: VerifyRequest, timeoutMs: Millis): Promise<Failure | null>;
 }

@@ -20,9 +20,9 @@ export interface ProducerSessionsHost {
 }
 
 /**
- * Tracks the sessions of one shard's producers. An open transaction is abandoned if its producer was
- * initialized with `hasSession` and has no session. It is aborted once it has been abandoned for the
- * grace period, whether the session closed before or after the transaction began.
+ * Tracks the sessions of one shard's producers. An open transaction is abandoned if its producer
+ * was initialized with `hasSession` and has no session. It is aborted once it has been abandoned
+ * for the grace period, whether the session closed before or after the transaction began.
  */
 export class ProducerSessions {
   readonly #host: ProducerSessionsHost;

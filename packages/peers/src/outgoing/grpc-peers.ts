@@ -3,6 +3,7 @@ import {
   type ErrorName,
   errorName,
   failure,
+  type Failure,
   isFailure,
   type Millis,
   type Uuid,
@@ -88,7 +89,7 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
       const client = (node.role === "controller" ? control : transactions).to(node);
       return call({ client, timeoutMs }, eventPeerService.readEvents, query).then(
         toEventPage,
-        toRedirect,
+        toFailure,
       );
     },
     close: () => {
@@ -150,6 +151,11 @@ function toRedirect(error: unknown): Redirect {
     return { error: errorName(refusal.errorCode), message, controllerId: refusal.controllerId };
   }
   return { error: transportErrors[kind] ?? "NETWORK_EXCEPTION", message, controllerId: -1 };
+}
+
+function toFailure(cause: unknown): Failure {
+  const { error, message } = toRedirect(cause);
+  return failure(error, message);
 }
 
 /** BROKER_NOT_AVAILABLE means that the command did not run, so the broker may send it again. */

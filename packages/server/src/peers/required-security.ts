@@ -113,7 +113,7 @@ export async function checkRequiredSecurity(
 
 /**
  * Loads the settings. A node that has been strict stays so unless they say otherwise, so that
- * neither an old configuration file nor an upgrade lets clients act as nodes. Throws ConfigError.
+ * an old configuration file does not let clients act as nodes. Throws ConfigError.
  */
 export async function loadKeepingStrictness(settings: RawSettings): Promise<LoadedConfig> {
   const key = "sordini.node.authentication";
