@@ -56,8 +56,13 @@ export async function change<A extends Api>(
   return response;
 }
 
-/** The errors that say that the controller was not reached, and nothing about an item. */
-const forwardingErrors = new Set(["NOT_CONTROLLER", "NETWORK_EXCEPTION", "REQUEST_TIMED_OUT"]);
+/** The errors that say that the controller was not reached or is busy, and nothing about an item. */
+const forwardingErrors = new Set([
+  "NOT_CONTROLLER",
+  "NETWORK_EXCEPTION",
+  "REQUEST_TIMED_OUT",
+  "THROTTLING_QUOTA_EXCEEDED",
+]);
 
 /** A response without an error field repeats the request's error for each item of its only list. */
 function errorIn(response: object): SordiniError | null {

@@ -10,6 +10,7 @@ import { fetchMetadata, type TopicMetadata } from "./cluster-metadata.ts";
 import {
   type ItemResponse,
   matchOutcomes,
+  type Outcome,
   sendInChunks,
   throwIfFailed,
   valuesOf,
@@ -37,7 +38,7 @@ export async function createTopics(
 ): Promise<CreatedTopic[]> {
   checkArray(newTopics, "topics to create");
   const validateOnly = isValidateOnly(options);
-  const created = await sendInChunks(newTopics.map(toCreation), topicChunks, async (topics) => {
+  const created = await sendMutations(newTopics.map(toCreation), topicChunks, async (topics) => {
     const response = await change(context, {
       api: apis.createTopics,
       body: { topics, validateOnly },
@@ -63,7 +64,7 @@ export async function deleteTopics(
   names: readonly string[],
 ): Promise<void> {
   checkNames(names, "topics to delete");
-  const deleted = await sendInChunks(names, nameChunks, async (topicNames) => {
+  const deleted = await sendMutations(names, nameChunks, async (topicNames) => {
     // Later versions only add deletion by id.
     const request = { api: apis.deleteTopics, body: { topicNames }, maxVersion: 5 };
     return topicOutcomes(topicNames, (await change(context, request)).responses);
@@ -103,7 +104,7 @@ export async function createPartitions(
 ): Promise<void> {
   checkArray(increases, "topics to add partitions to");
   const validateOnly = isValidateOnly(options);
-  const outcomes = await sendInChunks(increases.map(toIncrease), topicChunks, async (topics) => {
+  const outcomes = await sendMutations(increases.map(toIncrease), topicChunks, async (topics) => {
     const request = { api: apis.createPartitions, body: { topics, validateOnly } };
     return topicOutcomes(topics.map(nameOf), (await change(context, request)).results);
   });
@@ -125,6 +126,31 @@ export async function fetchPartitions(context: RequestContext, wanted: readonly 
   const topics = names.length === 0 ? [] : await fetchTopics(context, names);
   const byName = new Map(topics.map(({ name, partitions }) => [name, partitions]));
   return ({ topic, partition }: TopicPartition) => byName.get(topic)?.[partition];
+}
+
+/**
+ * Like `sendInChunks`, but sends a topic again if Kafka's mutation quota ran out in the middle of
+ * the request (KIP-599). `change` retries a request whose topics were all refused.
+ */
+async function sendMutations<Item, Value>(
+  items: readonly Item[],
+  chunks: { readonly countMax: number; readonly nameOf: (item: Item) => string },
+  send: (chunk: Item[]) => Promise<readonly Outcome<Value>[]>,
+): Promise<Outcome<Value>[]> {
+  const outcomes = await sendInChunks(items, chunks, send);
+  const throttled = new Set(
+    outcomes.filter(({ error }) => error?.code === "THROTTLING_QUOTA_EXCEEDED").map(nameOf),
+  );
+  const remaining = items.filter((item) => throttled.has(chunks.nameOf(item)));
+  if (remaining.length === 0 || remaining.length === items.length) return outcomes;
+  try {
+    const retried = await sendMutations(remaining, chunks, send);
+    const byName = new Map(retried.map((outcome) => [outcome.name, outcome]));
+    return outcomes.map((outcome) => byName.get(outcome.name) ?? outcome);
+  } catch (error) {
+    if (!(error instanceof SordiniError)) throw error;
+    return outcomes.map((each) => (throttled.has(each.name) ? { name: each.name, error } : each));
+  }
 }
 
 function topicOutcomes<Result extends ItemResponse & { readonly name: string | null }>(

@@ -233,6 +233,23 @@ describe("the cluster", () => {
     });
   });
 
+  test("sends only the topics again that a mutation quota has refused", async () => {
+    await using w = await setUp(30_000);
+    const requests: string[] = [];
+    for (const { listener } of w.cluster.brokers) {
+      listener.serve(apis.deleteTopics, ({ topicNames }) => {
+        // The quota allows one topic in every other request.
+        const allowed = requests.push(topicNames.join()) % 2;
+        const refusal = errorCode("THROTTLING_QUOTA_EXCEEDED");
+        return {
+          responses: topicNames.map((name, i) => ({ name, errorCode: i < allowed ? 0 : refusal })),
+        };
+      });
+    }
+    await w.admin.deleteTopics(["a", "b", "c"]);
+    expect(requests).toEqual(["a,b,c", "b,c", "b,c", "c", "c"]);
+  });
+
   test("a change on Kafka resolves when the slowest broker has applied it", async () => {
     await using w = await setUp();
     for (const { listener } of w.cluster.brokers) listener.isSordini = false;

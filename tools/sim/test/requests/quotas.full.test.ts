@@ -10,7 +10,7 @@ import type { SimProcess } from "../../src/world/sim-process.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { errorsIn } from "./guarded-cluster.ts";
 
-// Quotas on both protocols, with the production listeners and SDK in virtual time.
+// These tests check quotas with the production listener and SDK in virtual time.
 
 const topic = "limited";
 const rate = 10_000;
@@ -250,7 +250,7 @@ describe("the SDK", () => {
     expectThirtySeconds(await run(consumeAll));
   });
 
-  test("loses its unused credit when a quota is set, and reports why it waits", async () => {
+  test("obeys a quota that is set while it is connected, and reports why it waits", async () => {
     const producer = sdk.producer();
     await run(() => producer.send(topic, { value }));
     await setQuota({ producerByteRate: 200 });
@@ -261,6 +261,8 @@ describe("the SDK", () => {
 
   test("keeps working under the smallest request quota", async () => {
     await setQuota({ requestPercentage: 0.0001 });
+    // The broker responds at once, and then pauses the connection (KIP-219).
+    await run(() => sdk.admin().listTopics());
     expect(await run(() => sdk.admin().listTopics())).toBeGreaterThanOrEqual(250);
     await run(() => produceAll(5));
   });
