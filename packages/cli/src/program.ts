@@ -26,6 +26,7 @@ import { completeWords, completion } from "./commands/completion.ts";
 import { configDelete } from "./commands/config-delete.ts";
 import { configDescribe } from "./commands/config-describe.ts";
 import { configSet } from "./commands/config-set.ts";
+import { webConsole } from "./commands/console.ts";
 import { consume } from "./commands/consume.ts";
 import { dev } from "./commands/dev.ts";
 import { groupDelete } from "./commands/group-delete.ts";
@@ -113,6 +114,7 @@ export function createProgram(context: Context): Command {
 
 function administration(context: Context): Command[] {
   return [
+    webConsole(context),
     noun("topic", "Create, inspect, change and delete topics.", [
       topicCreate(context),
       topicList(context),

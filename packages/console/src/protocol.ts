@@ -3,6 +3,16 @@
 
 export const apiPath = "/ui/api";
 
+/** Carries the secret of the URL that `sordini console` prints. */
+export const secretHeader = "X-Sordini-Secret";
+
+/** The cluster that `sordini console` is connected to. */
+export interface RemoteCluster {
+  readonly bootstrap: string;
+  readonly isSordini: boolean;
+  readonly hasSchemaRegistry: boolean;
+}
+
 /** The longest time for which a healthy stream sends nothing. */
 export const keepAliveMs = 5000;
 

@@ -24,8 +24,8 @@ export interface CallContext {
   readonly admin: Admin;
   /** Aborts when the browser leaves, the deadline passes, a login ends or the console closes. */
   readonly signal: AbortSignal;
-  /** The node that serves the console. */
-  readonly node: { readonly nodeId: number; readonly version: string };
+  /** The node that serves the console. Its id is null for `sordini console`. */
+  readonly node: { readonly nodeId: number | null; readonly version: string };
   /** Returns the console's one instance of a resource, and opens it on first use. */
   readonly use: <T>(resource: SharedResource<T>) => T;
 }

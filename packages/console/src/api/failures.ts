@@ -14,7 +14,11 @@ export class EndpointError extends Error {
 }
 
 /** Converts what a handler threw. An unexpected error is logged, and its text is not revealed. */
-export function failureOf(error: unknown, endpoint: string, log: LogSink): ApiFailure {
+export function failureOf(
+  error: unknown,
+  endpoint: string,
+  log: Pick<LogSink, "error">,
+): ApiFailure {
   if (error instanceof EndpointError) return error.failure;
   if (error instanceof SordiniError) {
     return { status: statusOf(error), code: error.code, message: error.message };

@@ -12,8 +12,9 @@ import { EndpointError, failureOf } from "./failures.ts";
 import { streamBody } from "./stream-body.ts";
 
 export interface ApiOptions {
-  readonly log: LogSink;
-  readonly nodeId: number;
+  readonly log: Pick<LogSink, "error">;
+  /** Null if `sordini console` serves the console. */
+  readonly nodeId: number | null;
   /** The version of Sordini, which the page displays. */
   readonly version: string;
 }

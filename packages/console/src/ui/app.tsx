@@ -1,5 +1,6 @@
 import { SearchX } from "lucide-preact";
 import type { ComponentType } from "preact";
+import { hasView } from "./client/features.ts";
 import { Card, EmptyState, LinkButton, Page, Toasts } from "./components/index.ts";
 import { BrokerPage } from "./pages/cluster/broker-page.tsx";
 import { BrokersPage } from "./pages/cluster/brokers-page.tsx";
@@ -64,7 +65,7 @@ export function App() {
 function CurrentView() {
   const match = currentMatch.value;
   const Component = match && (views[match.view] as ComponentType<object>);
-  if (!Component) return <NotFoundPage />;
+  if (!Component || !hasView(match.view)) return <NotFoundPage />;
   // The key keeps the state of one topic or group from appearing on the page of another.
   return <Component key={JSON.stringify(match)} {...match.props} />;
 }

@@ -7,6 +7,7 @@ import type {
   TransactionDescription,
 } from "@sordini/client";
 import * as v from "valibot";
+import { readConfigs } from "../configs.ts";
 import { change, query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
@@ -30,10 +31,9 @@ export const clusterEndpoints = {
     }));
   }),
 
-  "cluster.configs": query(v.object({ nodeId }), async ({ nodeId }, { admin }) => {
-    const described = await admin.describeConfigs([configResourceOf(nodeId)]);
-    return described.flatMap(({ entries }) => entries);
-  }),
+  "cluster.configs": query(v.object({ nodeId }), ({ nodeId }, { admin }) =>
+    readConfigs(admin, configResourceOf(nodeId)),
+  ),
 
   /** A node id of null means all brokers, and a value of null removes the override. */
   "cluster.setConfig": change(

@@ -16,9 +16,10 @@ export type WorkProgress = Omit<MoveProgress, "moves"> & { readonly runningCount
 
 export const moveEndpoints = {
   "moves.list": query(v.object({}), async (_, { admin }) => {
+    const hasBalancer = await admin.isSordini();
     const [moves, { wasRunning }, { brokers }] = await Promise.all([
       admin.listMoves(),
-      admin.stopBalancing({ validateOnly: true }),
+      hasBalancer ? admin.stopBalancing({ validateOnly: true }) : { wasRunning: false },
       admin.describeCluster(),
     ]);
     return { moves, isBalancing: wasRunning, brokers };

@@ -34,6 +34,11 @@ export const securityEndpoints = {
   /** Every user may check its own access, and the response reveals how ACLs are applied. */
   "security.authorizer": query(v.object({}), async (_, { admin }) => {
     try {
+      if (!(await admin.isSordini())) {
+        // Kafka has no such check, but it refuses to list ACLs if it has no authorizer.
+        await admin.describeAcls({ resourceType: "cluster" });
+        return "enforcing";
+      }
       const { enforced } = await admin.checkAcl({ resourceType: "cluster", operation: "describe" });
       return enforced ? "enforcing" : "auditOnly";
     } catch (error) {

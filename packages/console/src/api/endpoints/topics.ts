@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { readConfigs } from "../configs.ts";
 import { change, query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
 import { wholeNumber } from "../inputs.ts";
@@ -48,10 +49,9 @@ export const topicEndpoints = {
     admin.listMoves({ partitions: [topic] }),
   ),
 
-  "topics.configs": query(ofTopic, async ({ topic }, { admin }) => {
-    const described = await admin.describeConfigs([{ type: "topic", name: topic }]);
-    return described.flatMap(({ entries }) => entries);
-  }),
+  "topics.configs": query(ofTopic, ({ topic }, { admin }) =>
+    readConfigs(admin, { type: "topic", name: topic }),
+  ),
 
   "topics.groups": query(ofTopic, async ({ topic }, { admin }) => {
     // A topic that is missing or hidden must not look like one that no group reads.

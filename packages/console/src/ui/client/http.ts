@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { sleep } from "@sordini/base/waiting";
 import type { ApiFailure } from "../../protocol.ts";
+import { secretHeaders } from "./secret.ts";
 
 /** A failed request. Its message is a sentence that can be shown to the user. */
 export class ApiError extends Error {
@@ -48,7 +49,7 @@ export async function request(path: string, options: RequestOptions): Promise<Re
   const response = await fetch(path, {
     method: options.method,
     // Another site cannot set a custom header, so the listener requires one against CSRF.
-    headers: { "X-Sordini-Console": "1", "Content-Type": "application/json" },
+    headers: { "X-Sordini-Console": "1", "Content-Type": "application/json", ...secretHeaders() },
     body: options.body === undefined ? null : JSON.stringify(options.body),
     signal: options.signal ?? null,
   });

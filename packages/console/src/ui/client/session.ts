@@ -1,15 +1,18 @@
 import { signal } from "@preact/signals";
+import type { RemoteCluster } from "../../protocol.ts";
 import { type ApiError, request, toApiError } from "./http.ts";
 
 /** The response of `/ui/session`, which the HTTP listener serves. */
 export interface Session {
-  /** Null if the user must log in first. */
+  /** Null if the user must log in first, and empty for `sordini console`. */
   readonly principal: string | null;
   readonly loginMethods: readonly ("password" | "token" | "certificate")[];
   /** Whether the cluster requires no login. */
   readonly isAnonymous: boolean;
   /** Why no login is possible on this connection. */
   readonly refusal: string | null;
+  /** Present if `sordini console` serves the page, instead of a broker. */
+  readonly cluster?: RemoteCluster;
 }
 
 export type Credentials = { username: string; password: string } | { token: string };
@@ -35,6 +38,8 @@ export async function loadSession(): Promise<void> {
     sessionError.value = null;
   } catch (error) {
     sessionError.value = toApiError(error);
+    // The secret is no longer valid, because `sordini console` was restarted.
+    if (sessionError.value.status === 401) session.value = null;
   }
 }
 

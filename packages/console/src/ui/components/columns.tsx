@@ -5,7 +5,7 @@ import { formatNumber, unknownValue } from "../text/format.ts";
 import { Button } from "./button.tsx";
 import type { Column } from "./table.tsx";
 
-type ColumnLayout = Pick<Column<unknown>, "width" | "optional" | "wideOnly">;
+type ColumnLayout = Pick<Column<unknown>, "width" | "optional" | "wideOnly" | "sordiniOnly">;
 
 /** Defines a sortable column of texts, some of which may be missing. */
 export function textColumn<Row>(

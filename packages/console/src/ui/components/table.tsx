@@ -1,6 +1,7 @@
 import { ArrowDown, ArrowUp, SearchX } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { isSordini } from "../client/features.ts";
 import { useUrlState } from "../routing/location.ts";
 import { formatNumber } from "../text/format.ts";
 import { Button } from "./button.tsx";
@@ -24,6 +25,8 @@ export interface Column<Row> {
   readonly optional?: boolean;
   /** Hides the column unless the table is wide, so that it is also hidden on a tablet. */
   readonly wideOnly?: boolean;
+  /** Hides the column on Kafka, which does not report its values. */
+  readonly sordiniOnly?: boolean;
   /** Keeps the header only for screen readers, as for a column of buttons. */
   readonly hideHeader?: boolean;
 }
@@ -61,7 +64,8 @@ const overscanRows = 10;
 
 /** A table for a flush `Card`. A long one scrolls by itself, and renders only the visible rows. */
 export function Table<Row>(props: TableProps<Row>) {
-  const { label, columns, filterBy, toolbar, urlPrefix = "" } = props;
+  const { label, filterBy, toolbar, urlPrefix = "" } = props;
+  const columns = props.columns.filter(({ sordiniOnly }) => !sordiniOnly || isSordini());
   const [sort, setSort] = useUrlState(`${urlPrefix}sort`, props.defaultSort);
   const [filter, setFilter] = useUrlState(`${urlPrefix}filter`);
   const sortBy = columns.find(({ id }) => sort === id || sort === `-${id}`)?.sortBy;
@@ -91,7 +95,14 @@ export function Table<Row>(props: TableProps<Row>) {
         />
       )}
       {rows.length > 0 && (
-        <ScrollingTable {...props} key={filter} rows={rows} sort={sort} onSort={setSort} />
+        <ScrollingTable
+          {...props}
+          key={filter}
+          columns={columns}
+          rows={rows}
+          sort={sort}
+          onSort={setSort}
+        />
       )}
     </div>
   );

@@ -1,6 +1,7 @@
 import { FileBraces, Layers, LayoutDashboard, Server, Shield, Users, WifiOff } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
+import { hasView } from "../client/features.ts";
 import { disconnectedAtMs } from "../client/calls.ts";
 import { useQuery } from "../client/hooks.ts";
 import { Button, Notice, Page } from "../components/index.ts";
@@ -60,26 +61,27 @@ function Navigation() {
   const current = currentMatch.value && sectionOf(currentMatch.value.view);
   return (
     <nav class="navigation" aria-label="Main">
-      {sections.map(({ label, view, icon: Icon }) => (
-        <a key={view} href={link(view)} aria-current={sectionOf(view) === current}>
-          <Icon />
-          {label}
-        </a>
-      ))}
+      {sections
+        .filter(({ view }) => hasView(view))
+        .map(({ label, view, icon: Icon }) => (
+          <a key={view} href={link(view)} aria-current={sectionOf(view) === current}>
+            <Icon />
+            {label}
+          </a>
+        ))}
     </nav>
   );
 }
 
-function ConnectionBanner({ nodeId }: { nodeId: number | undefined }) {
+function ConnectionBanner({ nodeId }: { nodeId: number | null | undefined }) {
   if (disconnectedAtMs.value === null) return null;
+  const node = nodeId === undefined ? "the node" : `node ${nodeId}`;
   return (
     <div class="connection-banner" role="alert">
       <WifiOff />
       <p>
-        <strong>
-          Lost the connection to {nodeId === undefined ? "the node" : `node ${nodeId}`}.
-        </strong>{" "}
-        This page shows data from before {formatTime(disconnectedAtMs.value)}. Reconnecting…
+        <strong>Lost the connection to {nodeId === null ? "sordini console" : node}.</strong> This
+        page shows data from before {formatTime(disconnectedAtMs.value)}. Reconnecting…
       </p>
     </div>
   );

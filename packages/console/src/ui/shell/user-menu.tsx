@@ -14,8 +14,9 @@ const themes = [
 
 export function UserMenu({ node }: { node: Output<"shell.node"> | undefined }) {
   const id = useId();
-  const { principal, isAnonymous } = session.value ?? {};
-  const name = isAnonymous ? "Anonymous" : principal?.replace(/^User:/, "");
+  const { principal, isAnonymous, cluster } = session.value ?? {};
+  const userName = isAnonymous ? "Anonymous" : principal?.replace(/^User:/, "");
+  const name = cluster?.bootstrap ?? userName;
   const onLogOut = () =>
     void logOut().catch((error) => toast(`Cannot log out. ${toApiError(error).message}`, "danger"));
   return (
@@ -28,19 +29,21 @@ export function UserMenu({ node }: { node: Output<"shell.node"> | undefined }) {
       <div id={id} class="user-menu" popover="auto">
         <div>
           <p>
-            <strong>{principal}</strong>
+            <strong>{cluster?.bootstrap ?? principal}</strong>
           </p>
+          {cluster && <p class="muted small">This console uses the credentials of the CLI.</p>}
           {isAnonymous && <p class="muted small">This cluster requires no login.</p>}
         </div>
         <SegmentedField label="Theme" options={themes} value={theme.value} onChange={chooseTheme} />
-        {!isAnonymous && (
+        {!isAnonymous && !cluster && (
           <Button icon={LogOut} onClick={onLogOut}>
             Log out
           </Button>
         )}
         {node && (
           <p class="muted small">
-            Sordini {node.version} on node {node.nodeId}
+            Sordini {node.version}
+            {node.nodeId !== null && ` on node ${node.nodeId}`}
           </p>
         )}
       </div>

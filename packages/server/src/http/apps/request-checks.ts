@@ -1,5 +1,5 @@
 import { quoted } from "@sordini/base";
-import type { MiddlewareHandler } from "hono";
+import type { Context, MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import type { HttpConfig } from "../../config/http.ts";
 import { Refusal } from "./refusal.ts";
@@ -10,18 +10,25 @@ import { Refusal } from "./refusal.ts";
  */
 export function checkOrigin({ allowedHosts }: HttpConfig): MiddlewareHandler {
   return (context, next) => {
-    const origin = context.req.header("Origin");
-    if (origin === undefined) return next();
-    // The scheme is not compared, and allowed hosts count too, because of proxies.
+    if (isOwnOrigin(context)) return next();
+    // Allowed hosts count too, because of proxies.
+    const origin = context.req.header("Origin") ?? "";
     const url = URL.parse(origin);
-    const isOwn = url?.host === context.req.header("Host")?.toLowerCase();
-    if (url !== null && (isOwn || allowedHosts?.includes(url.hostname))) return next();
+    if (url !== null && allowedHosts?.includes(url.hostname)) return next();
     throw new Refusal(
       403,
       `A page from ${quoted(origin)} may not call this node. ` +
         "If that is a proxy for this node, add its name to sordini.http.allowed.hosts.",
     );
   };
+}
+
+/** Returns false if a page of another host or port sent the request. The scheme is ignored. */
+export function isOwnOrigin({ req }: Pick<Context, "req">): boolean {
+  const origin = req.header("Origin");
+  if (origin === undefined) return true;
+  const url = URL.parse(origin);
+  return url !== null && url.host === req.header("Host")?.toLowerCase();
 }
 
 /** A page of another origin cannot add a header, because this node never grants CORS. */

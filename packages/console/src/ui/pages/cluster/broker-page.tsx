@@ -1,6 +1,7 @@
 import type { BrokerDescription } from "@sordini/client";
 import { SearchX } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { isSordini } from "../../client/features.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Button,
@@ -37,7 +38,7 @@ export function BrokerPage({ nodeId }: ViewProps<"broker">) {
       title={`Broker ${nodeId}`}
       breadcrumbs={breadcrumbs}
       badges={broker && <BrokerState broker={broker} />}
-      actions={broker && <Actions broker={broker} />}
+      actions={broker && isSordini() && <Actions broker={broker} />}
     >
       <QueryView query={query}>
         {({ controllerId }) =>
@@ -58,13 +59,13 @@ function Details({ broker, isController }: { broker: BrokerDescription; isContro
   const { nodeId } = broker;
   const properties = {
     Address: <span class="mono">{addressOf(broker)}</span>,
-    Host: broker.hostId ?? unknownValue,
+    Host: isSordini() ? (broker.hostId ?? unknownValue) : undefined,
     Rack: broker.rack ?? unknownValue,
     Replicas: formatNumber(broker.partitions),
     Leaders: formatNumber(broker.leaders),
     "Active controller": isController ? "Yes" : "No",
   };
-  const links = (
+  const links = isSordini() && (
     <>
       <LinkButton small href={link("events", { node: nodeId })}>
         Events

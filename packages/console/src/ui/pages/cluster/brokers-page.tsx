@@ -35,7 +35,7 @@ const columns: readonly Column<Row>[] = [
   },
   { id: "state", header: "State", cell: (broker) => <BrokerState broker={broker} /> },
   textColumn("Address", addressOf, { optional: true }),
-  textColumn("Host", ({ hostId }) => hostId, { width: 130, optional: true }),
+  textColumn("Host", ({ hostId }) => hostId, { width: 130, optional: true, sordiniOnly: true }),
   textColumn("Rack", ({ rack }) => rack, { width: 110, optional: true }),
   numberColumn("Replicas", ({ partitions }) => partitions, { width: 88, optional: true }),
   numberColumn("Leaders", ({ leaders }) => leaders, { width: 88 }),

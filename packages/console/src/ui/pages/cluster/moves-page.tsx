@@ -1,6 +1,7 @@
 import type { BrokerDescription, MoveWait, PartitionMove } from "@sordini/client";
 import { ArrowLeftRight, X } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { isSordini } from "../../client/features.ts";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
@@ -70,7 +71,7 @@ export function MovesPage() {
   const close = () => setDialog(null);
   const { data } = query;
   const drainable = data?.brokers.filter(({ mode }) => mode !== "draining") ?? [];
-  const actions = data && (
+  const actions = data && isSordini() && (
     <>
       <Button disabled={drainable.length === 0} onClick={() => setDialog("drain")}>
         Drain a broker
@@ -179,7 +180,8 @@ function RunningMoves(props: Moves) {
         rowKey={partitionName}
         empty={
           <EmptyState title="No partition is moving" icon={ArrowLeftRight}>
-            Balance the cluster after adding a broker, or drain a broker before removing it.
+            {isSordini() &&
+              "Balance the cluster after adding a broker, or drain a broker before removing it."}
           </EmptyState>
         }
       />

@@ -1,5 +1,6 @@
 import { ListChecks } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { isSordini } from "../../client/features.ts";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
@@ -46,7 +47,9 @@ const progressColumns: readonly Column<Replica>[] = [
 
 export function QuorumPage() {
   const query = useQuery("cluster.quorum", {}, { refreshMs: 2000 });
-  const action = <LinkButton href={link("events", { type: "controller" })}>Elections</LinkButton>;
+  const action = isSordini() && (
+    <LinkButton href={link("events", { type: "controller" })}>Elections</LinkButton>
+  );
   return (
     <ClusterLayout actions={action}>
       <QueryView query={query}>

@@ -1,5 +1,6 @@
 import { Eraser, History, Trash2 } from "lucide-preact";
 import { useMemo, useState } from "preact/hooks";
+import { isSordini } from "../../client/features.ts";
 import { useHistory } from "../../client/history.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
@@ -42,7 +43,7 @@ export function GroupPage({ group }: ViewProps<"group">) {
             <Summary group={described} />
             <Partitions group={described} />
             <Members group={described} />
-            <Rebalances group={group} />
+            {isSordini() && <Rebalances group={group} />}
           </>
         )}
       </QueryView>
@@ -85,8 +86,10 @@ function Summary({ group }: { group: Group }) {
   // A partition without a committed offset has an unknown lag, unless it has never had a record.
   const isPartial =
     lag !== null && partitions.some((each) => each.lag === null && each.endOffset !== 0);
-  let outlook =
+  const lastCommit =
     commitAgeMs === undefined ? "No commit yet" : `Last commit ${formatAge(commitAgeMs)}`;
+  // Kafka does not report the time of a commit.
+  let outlook = isSordini() ? lastCommit : undefined;
   if (trend.kind === "catchingUp") outlook = `About ${formatTimeLag(trend.timeLeftMs)} to go`;
   return (
     <Stats>
@@ -95,11 +98,13 @@ function Summary({ group }: { group: Group }) {
         value={formatNumber(lag) + (isPartial ? "+" : "")}
         detail={<Sparkline values={readings.map((each) => each.lag)} />}
       />
-      <Stat
-        label="Time lag"
-        value={formatTimeLag(lagMs)}
-        detail="Age of the oldest unread record"
-      />
+      {isSordini() && (
+        <Stat
+          label="Time lag"
+          value={formatTimeLag(lagMs)}
+          detail="Age of the oldest unread record"
+        />
+      )}
       <Stat label="Trend" value={<TrendBadge trend={trend} />} detail={outlook} />
       <Stat
         label="Members"

@@ -41,6 +41,7 @@ export function lagColumns<Row extends LagSummary>(
     numberColumn("Time lag", (row) => row.lagMs, {
       format: formatTimeLag,
       width: 112,
+      sordiniOnly: true,
       optional: true,
     }),
     { id: "trend", header: "Trend", width: 212, optional: true, cell: trendCell },

@@ -1,4 +1,5 @@
 // Everything that the Messages page shows is derived from the URL's query.
+import { hasSchemaRegistry } from "../../client/features.ts";
 import type { Decoder, Encoding, RecordAddress } from "../../../api/messages/model.ts";
 import type { Input } from "../../client/calls.ts";
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
@@ -29,12 +30,14 @@ export const encodingLabels: Readonly<Record<Encoding, string>> = {
 
 export const originLabels = { newest: "Newest", oldest: "Oldest", offset: "Offset", time: "Time" };
 
-/** Turns labels into the options of a field. */
+/** Turns labels into the options of a field. The option "schema" needs a registry. */
 export function optionsOf<Value extends string>(labels: Partial<Record<Value, string>>) {
-  return Object.entries<string | undefined>(labels).map(([value, label = ""]) => ({
-    value: value as Value,
-    label,
-  }));
+  return Object.entries<string | undefined>(labels)
+    .filter(([value]) => value !== "schema" || hasSchemaRegistry())
+    .map(([value, label = ""]) => ({
+      value: value as Value,
+      label,
+    }));
 }
 
 /** Returns a parameter if it is one of the labeled values, and otherwise the first of those. */

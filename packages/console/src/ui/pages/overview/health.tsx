@@ -86,7 +86,7 @@ function Verdict({ health }: { health: ClusterHealth }) {
       <ToneIcon tone={tone} />
       <div>
         <h2 aria-live="polite">{sentence}</h2>
-        {health.status === "healthy" && (
+        {health.status === "healthy" && health.skipped.length === 0 && (
           <p class="muted">All checks of the nodes, partitions, disks and transactions passed.</p>
         )}
         {health.skipped.map(({ checks, reason }) => (

@@ -1,5 +1,6 @@
 import type { GroupSummary } from "@sordini/client";
 import { CircleCheck, Users } from "lucide-preact";
+import { isSordini } from "../../client/features.ts";
 import type { Output } from "../../client/calls.ts";
 import { type Query, useQuery } from "../../client/hooks.ts";
 import {
@@ -44,7 +45,7 @@ export function OverviewPage() {
         <Notice tone="warning">Cannot count the brokers and topics. {size.error.message}</Notice>
       )}
       {topics === 0 && bootstrap && <FirstSteps bootstrap={bootstrap} />}
-      <Traffic />
+      {isSordini() && <Traffic />}
       <WorstLag query={lag} />
     </Page>
   );
@@ -89,6 +90,7 @@ const lagColumns: readonly Column<GroupSummary>[] = [
   {
     id: "commit",
     header: "Last commit",
+    sordiniOnly: true,
     width: 160,
     align: "end",
     optional: true,
@@ -98,6 +100,7 @@ const lagColumns: readonly Column<GroupSummary>[] = [
   {
     id: "behind",
     header: "Time lag",
+    sordiniOnly: true,
     width: 116,
     align: "end",
     cell: ({ lagMs }) => formatTimeLag(lagMs),

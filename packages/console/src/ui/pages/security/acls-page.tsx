@@ -2,6 +2,7 @@ import { operationsByType } from "@sordini/model/acls";
 import type { Acl } from "@sordini/client";
 import { Plus, Shield, ShieldOff, Trash2 } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { isSordini } from "../../client/features.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   actionsColumn,
@@ -75,7 +76,7 @@ export function AclsPage() {
   );
   return (
     <SecurityLayout actions={actions}>
-      <AccessTest />
+      {isSordini() && <AccessTest />}
       <Card title="ACLs" flush>
         <QueryView query={query}>{(acls) => <AclTable acls={acls} />}</QueryView>
       </Card>

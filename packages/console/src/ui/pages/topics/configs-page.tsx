@@ -160,7 +160,7 @@ function isOverride({ source }: ConfigEntry): boolean {
 /** Shows the value that applies if the topic does not set its own. */
 function defaultValue(entry: ConfigEntry) {
   if (!isOverride(entry)) return configValue(entry.key, entry.value);
-  // Kafka does not always report the overridden value.
+  // Kafka reports no default for some configs that a topic overrides, such as retention.ms.
   if (entry.overriddenValue === undefined) return unknownValue;
   return configValue(entry.key, entry.overriddenValue);
 }

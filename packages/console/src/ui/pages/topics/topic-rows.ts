@@ -1,5 +1,6 @@
 import type { TopicSummary } from "@sordini/client";
 import { useEffect, useMemo } from "preact/hooks";
+import { isSordini } from "../../client/features.ts";
 import type { Output } from "../../client/calls.ts";
 import { refreshMsFor, useHistory } from "../../client/history.ts";
 import { useQuery } from "../../client/hooks.ts";
@@ -30,7 +31,9 @@ export function useTopicRows(listing: readonly Listing[]) {
 }
 
 function useRates(refreshMs: number) {
-  const { data, error, refresh } = useQuery("topics.traffic", {}, { refreshMs });
+  const { data, error, refresh } = useQuery("topics.traffic", isSordini() ? {} : null, {
+    refreshMs,
+  });
   const readings = useHistory(data, 2);
   useEffect(() => {
     if (readings.length !== 1) return;

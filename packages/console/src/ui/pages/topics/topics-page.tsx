@@ -100,7 +100,11 @@ const columns: readonly Column<TopicRow>[] = [
   numberColumn("Partitions", (row) => row.partitions, { wideOnly: true }),
   numberColumn("Replicas", (row) => row.replicationFactor, { wideOnly: true }),
   numberColumn("Size", (row) => row.sizeBytes, { format: formatBytes, width: 90 }),
-  numberColumn("Records/s", (row) => row.rate, { format: formatCompact, optional: true }),
+  numberColumn("Records/s", (row) => row.rate, {
+    format: formatCompact,
+    optional: true,
+    sordiniOnly: true,
+  }),
   numberColumn("Lag", (row) => row.lag, { format: formatCompact, width: 80 }),
 ];
 
