@@ -18,9 +18,10 @@ export const updateFeatures = handler({
   versions: [0, 2],
   operations: ["updateFeatures"],
   async handle(request, context) {
-    // A request that changes nothing never reaches the broker, but needs the permission too.
-    const refusal = denialOf(context, "alter") ?? checkUpdates(request);
-    const outcome = refusal ?? (await update(request, context));
+    const invalid = checkUpdates(request);
+    if (invalid !== null)
+      return { ...outcomeOf(denialOf(context, "alter") ?? invalid), results: [] };
+    const outcome = await update(request, context);
     if (isFailure(outcome)) return { ...outcomeOf(outcome), results: [] };
     const success = outcomeOf(outcome);
     const results = request.featureUpdates.map(({ feature }) => ({ feature, ...success }));
@@ -50,7 +51,8 @@ async function update(
 ): Promise<object | Failure> {
   const metadata = featureUpdates.find(({ feature }) => feature === metadataVersionFeature);
   const transaction = featureUpdates.find(({ feature }) => feature === transactionVersionFeature);
-  if (metadata === undefined && transaction === undefined) return {};
+  // A request that changes nothing never reaches the broker, but needs the permission too.
+  if (metadata === undefined && transaction === undefined) return denialOf(context, "alter") ?? {};
   const command: UpdateFeatures = {
     kind: "updateFeatures",
     metadataVersion: metadata?.maxVersionLevel,

@@ -200,7 +200,16 @@ test("a denied abortTransaction is recorded", async () => {
 const featureUpdates = [{ feature: "transaction.version", maxVersionLevel: 1, upgradeType: 2 }];
 const voter = { clusterId: null, voterId: 2, voterDirectoryId: "AAAAAAAAAAAAAAAAAAAAAg" };
 
-// These handlers check the permission themselves, so the authorizer records a denial.
+test("a denied change of a feature or of the voters is recorded with its details", async () => {
+  cluster.allows = () => false;
+  await cluster.kafka(apis.updateFeatures, 2, { featureUpdates });
+  await cluster.kafka(apis.removeRaftVoter, 0, voter);
+  expect(cluster.audited).toMatchObject([
+    { detail: "transaction.version=1", result: "denied" },
+    { detail: "remove voter 2", result: "denied" },
+  ]);
+});
+
 test.each<[keyof typeof apis, object, string]>([
   ["deleteRecords", { topics: [{ name, partitions: [{ offset: 7 }] }] }, "partition 0, before 7"],
   ["updateFeatures", { featureUpdates }, "transaction.version=1"],
