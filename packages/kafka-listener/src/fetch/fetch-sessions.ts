@@ -3,6 +3,7 @@ import type { Caller, ClientCursor, ListenerSupport } from "@sordini/broker";
 import { topicNameLengthMax } from "@sordini/metadata";
 import { ClosingError } from "../connections/closing-error.ts";
 import { fetchSessionsPerConnectionMax, fetchSessionUnknownPartitionsMax } from "../limits.ts";
+import { withoutHiddenName } from "../translate/denials.ts";
 import {
   type AssignedPartition,
   type Change,
@@ -26,7 +27,7 @@ export interface OpenSession {
   readonly session: FetchSession;
 }
 
-type Broker = Pick<ListenerSupport, "openCursor" | "resolveTopic" | "metadata">;
+type Broker = Pick<ListenerSupport, "openCursor" | "resolveTopic" | "isAllowed" | "metadata">;
 /** A connection's caller is known only after its client has logged in. */
 type Login = { readonly caller: Caller };
 
@@ -142,7 +143,9 @@ function resolvePartition(broker: Broker, caller: Caller, named: NamedPartition)
   const topicName = name === "" ? broker.metadata.topicName(topicId) : name;
   if (topicName === undefined) return failure("UNKNOWN_TOPIC_ID", `No topic has the id ${topicId}`);
   const topic = broker.resolveTopic(topicName, caller, "read");
-  if ("error" in topic) return topic;
+  if ("error" in topic) {
+    return name === "" ? withoutHiddenName({ broker, caller }, topicName, topic) : topic;
+  }
   if (partition >= 0 && partition < topic.partitions.size) return topic.topicId;
   return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic ${topic.name} has no partition ${partition}`);
 }

@@ -2,6 +2,7 @@ import { errorCode, type Failure, isFailure } from "@sordini/base";
 import type { GroupOffsetsRequest } from "@sordini/broker";
 import type { FetchedOffset } from "@sordini/coordinators";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
+import { withoutHiddenName } from "../translate/denials.ts";
 import { byTopic, nameOf, type OffsetTopic, topicIdsSince } from "../translate/offset-topics.ts";
 import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import type { Substitutes } from "../translate/partition-errors.ts";
@@ -86,7 +87,9 @@ function toResponse(group: Group, offsets: readonly FetchedOffset[] | Failure, c
     }
     return toPartition(each, committed, 0);
   });
-  const { errorMessage } = outcomeOf(offsets.find(({ failure }) => failure)?.failure ?? offsets);
+  const { topic = "", failure: first } = offsets.find(({ failure }) => failure) ?? {};
+  const shown = first && usesTopicIds ? withoutHiddenName(context, topic, first) : first;
+  const { errorMessage } = outcomeOf(shown ?? offsets);
   return { groupId, errorCode: 0, errorMessage, topics: byTopic(partitions) };
 }
 

@@ -1,6 +1,11 @@
 import type { Failure } from "@sordini/base";
 import type { Caller, ListenerSupport } from "@sordini/broker";
-import { type AclOperation, clusterResource, type Resource } from "@sordini/metadata";
+import {
+  type AclOperation,
+  clusterResource,
+  type Resource,
+  topicResource,
+} from "@sordini/metadata";
 
 /** The part of a request's context that its authorization needs. */
 export interface CallerContext {
@@ -19,4 +24,21 @@ export function denialOf(
   resource: Resource = clusterResource,
 ): Failure | null {
   return broker.checkPermission(caller, needed, resource);
+}
+
+/**
+ * Returns the error for a topic that the request has identified by its id. A denial reveals the
+ * topic's name only to a caller that may describe the topic.
+ */
+export function withoutHiddenName(
+  {
+    broker,
+    caller,
+  }: { readonly broker: Pick<ListenerSupport, "isAllowed">; readonly caller: Caller },
+  topicName: string,
+  refusal: Failure,
+): Failure {
+  if (refusal.error !== "TOPIC_AUTHORIZATION_FAILED") return refusal;
+  if (broker.isAllowed(caller, "describe", topicResource(topicName))) return refusal;
+  return { ...refusal, message: "The client lacks the permission to access this topic" };
 }
