@@ -52,6 +52,7 @@ type State =
   | { readonly kind: "investigating"; readonly ending: Ending }
   | { readonly kind: "failed"; readonly error: SordiniError };
 
+const committedStates: ReadonlySet<string> = new Set(["PrepareCommit", "CompleteCommit"]);
 const abortedStates: ReadonlySet<string> = new Set(["PrepareAbort", "CompleteAbort"]);
 
 /**
@@ -279,6 +280,9 @@ export class TransactionManager {
     if (known === null || found === null) return true;
     const { state, epochsAhead } = found;
     if (epochsAhead > (state === "Ongoing" ? 0 : 1))
+      throw fencedError(this.#options.transactionalId);
+    // A version 1 commit keeps the epoch, so a commit in the next epoch is a successor's.
+    if (this.version === 1 && epochsAhead === 1 && committedStates.has(state))
       throw fencedError(this.#options.transactionalId);
     if (state === "Ongoing") {
       await this.#callEnd(broker, { producer: known, result: "abort" }).catch(
