@@ -2,7 +2,7 @@ import { errorName } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { inChunks } from "../cluster/chunks.ts";
 import { type CoordinatorContext, throwIfError, withCoordinator } from "../cluster/coordinators.ts";
-import { isRealTopicId } from "../cluster/topic-ids.ts";
+import { isRealTopicId, withoutRecreated } from "../cluster/topic-ids.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { errorOf } from "../errors.ts";
 import { namesPerRequestMax } from "../limits.ts";
@@ -78,7 +78,13 @@ export interface MemberCommit extends Pick<Commit, "offsets"> {
 
 /** Sends one commit, and throws its first error. The offsets of deleted topics are dropped. */
 export async function sendCommit(channel: CoordinatorChannel, commit: MemberCommit): Promise<void> {
-  const { group, member, offsets } = commit;
+  const { group, member } = commit;
+  const versions = versionsFor(commit.offsets);
+  const version = channel.connection.capabilities?.versionOf(apis.offsetCommit, versions) ?? 0;
+  const offsets =
+    version >= topicIdsSince
+      ? commit.offsets
+      : await withoutRecreated(commit.offsets, (body) => channel.send(apis.metadata, body));
   const topics = [...Map.groupBy(offsets, ({ topicId }) => topicId)].map(([topicId, ofTopic]) => ({
     name: ofTopic[0]?.topic ?? "",
     topicId,
@@ -96,7 +102,7 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
     generationIdOrMemberEpoch: member.epoch,
     topics,
   };
-  const response = await channel.send(apis.offsetCommit, body, versionsFor(offsets));
+  const response = await channel.send(apis.offsetCommit, body, versions);
   const { errorMessage } = response;
   for (const received of response.topics) {
     const { name } = requestedTopic(topics, received);
@@ -104,10 +110,12 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
   }
 }
 
-/** Since version 10, both APIs name topics by id. */
+/** Since this version, both APIs name topics by id. */
+const topicIdsSince = 10;
+
 function versionsFor(partitions: readonly QueriedPartition[]) {
   const hasIds = partitions.every(({ topicId }) => topicId !== undefined && isRealTopicId(topicId));
-  return hasIds ? {} : { maxVersion: 9 };
+  return hasIds ? {} : { maxVersion: topicIdsSince - 1 };
 }
 
 function requestedTopic(

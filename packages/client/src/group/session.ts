@@ -198,11 +198,7 @@ export class Session {
   }
 
   async #commit(channel: CoordinatorChannel, member: MemberIdentity, commit: Commit) {
-    const { byName } = this.#host.topics;
-    // Where commits name topics, the offsets of a deleted topic would apply to its successor.
-    const offsets = commit.offsets.filter(
-      ({ topic, topicId }) => (byName.get(topic)?.topicId ?? topicId) === topicId,
-    );
+    const { offsets } = commit;
     try {
       await sendCommit(channel, { group: this.#options.group, member, offsets });
       commit.settle(null);

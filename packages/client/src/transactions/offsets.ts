@@ -4,7 +4,7 @@ import { apis } from "@sordini/wire";
 import { withCoordinator } from "../cluster/coordinators.ts";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
 import { splitIntoRequests, checkOffsetToCommit } from "../cluster/offset-commits.ts";
-import { isRealTopicId } from "../cluster/topic-ids.ts";
+import { isRealTopicId, withoutRecreated } from "../cluster/topic-ids.ts";
 import type { Response } from "../connection/request.ts";
 import { ConnectionError, errorOf, isUnknownTopic, SordiniError, TimeoutError } from "../errors.ts";
 import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
@@ -48,6 +48,8 @@ export interface OffsetSenderOptions extends LeadersContext {
   /** When the transaction's first write began. */
   readonly firstWriteMs: Millis;
 }
+
+const topicIdsSince = 6;
 
 /** Adds offsets to one transaction, in the order of the calls. */
 export class OffsetSender {
@@ -94,7 +96,7 @@ export class OffsetSender {
 
   async #send(group: GroupOffsets): Promise<void> {
     const { groupId, claims, offsets: all } = group;
-    const { manager, brokers, metadata, signal } = this.#options;
+    const { manager, brokers, signal } = this.#options;
     if (all.length === 0) return;
     // An unanswered request could arrive after this one, and overwrite the newer offsets.
     const unanswered = this.#unanswered.get(groupId);
@@ -106,19 +108,22 @@ export class OffsetSender {
       manager.onRequestLost();
     };
     await manager.includeGroup(groupId, signal);
-    // Where requests name topics, the offsets of a deleted topic would apply to its successor.
-    const isStale = all.some(
-      ({ topic, topicId }) => (metadata.topic(topic)?.topicId ?? topicId) !== topicId,
-    );
-    if (isStale && brokers.connections.latestCapabilities?.isSordini === false)
-      throw partitionsLost();
     for (const offsets of splitIntoRequests(all)) {
       const request = this.#requestFor({ ...group, offsets });
       await withCoordinator(
         { ...this.#options, onRetry },
         { groupId },
         async (address, timeoutMs) => {
-          const response = await brokers.connections.request(address, { ...request, timeoutMs });
+          const { connections } = brokers;
+          const version = connections.latestCapabilities?.versionOf(request.api, request) ?? 0;
+          if (version < topicIdsSince) {
+            const current = await withoutRecreated(offsets, (body) =>
+              connections.request(address, { api: apis.metadata, body, timeoutMs }),
+            );
+            if (current.length < offsets.length) throw partitionsLost();
+            signal?.throwIfAborted();
+          }
+          const response = await connections.request(address, { ...request, timeoutMs });
           await this.#check(response, group);
         },
       );

@@ -76,7 +76,7 @@ export function sorted(values: readonly (string | null)[]): (string | null)[] {
 export type Interceptor = (api: Api, send: () => Promise<object>) => Promise<object>;
 
 const heartbeats: readonly Api[] = [apis.consumerGroupHeartbeat, apis.heartbeat];
-const intercepted: readonly Api[] = [apis.endTxn, apis.txnOffsetCommit, ...heartbeats];
+const transactionApis: readonly Api[] = [apis.endTxn, apis.txnOffsetCommit, ...heartbeats];
 
 export function isHeartbeat(api: Api): boolean {
   return heartbeats.includes(api);
@@ -87,8 +87,12 @@ export function withError(response: object, error: ErrorName): object {
   return { ...response, errorCode: errorCode(error) };
 }
 
-/** Creates a client that passes EndTxn, TxnOffsetCommit and heartbeats to `intercept`. */
-export function interceptedClient(bootstrap: string, intercept: Interceptor): ClientApi {
+/** Creates a client that passes the requests of the `intercepted` APIs to `intercept`. */
+export function interceptedClient(
+  bootstrap: string,
+  intercept: Interceptor,
+  intercepted = transactionApis,
+): ClientApi {
   const real = systemRuntime({ connectTimeoutMs: 3_000 });
   const connect: Sockets["connect"] = (address, handlers) => {
     const awaiting: ((frame: Uint8Array) => void)[] = [];
@@ -105,7 +109,7 @@ export function interceptedClient(bootstrap: string, intercept: Interceptor): Cl
           awaiting.push(resolve);
           socket.write(parts);
         });
-      delivered = Promise.all([respond(header, send, intercept), delivered]).then(
+      delivered = Promise.all([respond(header, send, { intercept, intercepted }), delivered]).then(
         ([response]) => handlers.onData(Buffer.concat(response)),
         (error: Error) => handlers.onClosed(new ConnectError(null, error.message)),
       );
@@ -118,7 +122,7 @@ export function interceptedClient(bootstrap: string, intercept: Interceptor): Cl
 async function respond(
   header: RequestHeader,
   send: () => Promise<Uint8Array>,
-  intercept: Interceptor,
+  { intercept, intercepted }: { intercept: Interceptor; intercepted: readonly Api[] },
 ): Promise<Uint8Array[]> {
   const api = intercepted.find(({ key }) => key === header.apiKey);
   if (api === undefined) {
