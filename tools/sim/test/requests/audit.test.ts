@@ -203,11 +203,9 @@ const voter = { clusterId: null, voterId: 2, voterDirectoryId: "AAAAAAAAAAAAAAAA
 test("a denied change of a feature or of the voters is recorded with its details", async () => {
   cluster.allows = () => false;
   await cluster.kafka(apis.updateFeatures, 2, { featureUpdates });
+  expect(cluster.audited).toMatchObject([{ detail: "transaction.version=1", result: "denied" }]);
   await cluster.kafka(apis.removeRaftVoter, 0, voter);
-  expect(cluster.audited).toMatchObject([
-    { detail: "transaction.version=1", result: "denied" },
-    { detail: "remove voter 2", result: "denied" },
-  ]);
+  expect(cluster.audited).toMatchObject([{ detail: "remove voter 2", result: "denied" }]);
 });
 
 test.each<[keyof typeof apis, object, string]>([
