@@ -56,7 +56,7 @@ export async function change<A extends Api>(
   return response;
 }
 
-/** The errors that say that the controller was not reached or is busy, and nothing about an item. */
+/** These errors say that the controller was not reached or is busy, and nothing about an item. */
 const forwardingErrors = new Set([
   "NOT_CONTROLLER",
   "NETWORK_EXCEPTION",
