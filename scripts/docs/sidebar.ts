@@ -13,6 +13,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   SDK: {
     Guide: "sdk/guide",
+    "With Apache Kafka": "sdk/kafka",
     "Typed topics": "sdk/typed-topics",
     "Avro, Protobuf and JSON Schema": "sdk/schemas",
     "Retries and dead letters": "sdk/dead-letters",

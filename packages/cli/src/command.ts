@@ -5,6 +5,7 @@ import { withConnectionOptions } from "./connection/options.ts";
 import { resolveConnection } from "./connection/resolve.ts";
 import type { Context } from "./context.ts";
 import { withDeadline } from "./deadline.ts";
+import { UserError } from "./errors.ts";
 import { waitingLines } from "./output/waiting.ts";
 import { type WatchOptions, watch, withWatch } from "./watch.ts";
 
@@ -120,4 +121,10 @@ export function withAdmin(
     const admin = client.admin();
     return options.watch === true ? watch(context, options, () => action(admin)) : action(admin);
   });
+}
+
+/** Throws UserError on Kafka, for a command that would otherwise fail only after other steps. */
+export async function requireSordini(admin: Admin, feature: string): Promise<void> {
+  if (await admin.isSordini()) return;
+  throw new UserError(`${feature} needs a Sordini cluster, and this cluster is not one`);
 }

@@ -97,6 +97,9 @@ function withHint({ code, message }: { readonly code: string; readonly message: 
   if (message.endsWith("which the request does not allow")) {
     return `${message} (add --allow-replication-factor-change if that is intended)`;
   }
+  if (code === "NETWORK_EXCEPTION" && message.startsWith("The schema registry at")) {
+    return `${message} (check --registry-url or SORDINI_REGISTRY_URL)`;
+  }
   const hint = hints.get(code);
   return hint === undefined ? message : `${message} (${hint})`;
 }

@@ -1,5 +1,5 @@
 import { findMissingVoter, findReplacedVoters } from "@sordini/model/health";
-import type { ClusterDescription, QuorumDescription } from "@sordini/client";
+import type { Admin, ClusterDescription, QuorumDescription } from "@sordini/client";
 import type { Context } from "./context.ts";
 
 /** Returns a warning for each voter whose node has returned with a new disk, as an observer. */
@@ -22,8 +22,19 @@ export function missingVoter(quorum: QuorumDescription, wanted?: number): string
  * Prints a warning if there is no active controller. Only a controller fences brokers, so dead
  * brokers may then appear active and in sync.
  */
-export function warnWithoutController({ stderr }: Context, cluster: ClusterDescription): void {
+export async function warnWithoutController(
+  { stderr }: Context,
+  admin: Admin,
+  cluster: ClusterDescription,
+): Promise<void> {
   if (cluster.controllerId !== null) return;
+  if (!(await admin.isSordini())) {
+    stderr.write(
+      "sordini: the active controller is unknown. The controllers are slow or down, or you may " +
+        "not describe the cluster (see `sordini quorum status`).\n",
+    );
+    return;
+  }
   stderr.write(
     "sordini: there is no active controller. A majority of controllers may be down, and the " +
       "state of the brokers may be out of date.\n",

@@ -38,7 +38,6 @@ const registryOptions: Replacements = [
   ["the client option schemaRegistry: { url }", "--registry-url or SORDINI_REGISTRY_URL"],
   ["schemaRegistry.url and schemaRegistry.tls", "--registry-url and --registry-ca"],
   ["check schemaRegistry.auth", "check --registry-user and its password, or --registry-token-file"],
-  ["a client without schemaRegistry", "no --registry-url"],
 ];
 
 /** The SDK appends its advice to a cause. The cause may quote a topic's name, so it is kept. */

@@ -62,3 +62,9 @@ describe("explain", () => {
 test("messages are one line without control codes", () => {
   expect(oneLine("a\n\tb\u001b[31m c\u0000")).toBe("a b [31m c");
 });
+
+test("an unreachable registry is not blamed on the bootstrap address", () => {
+  const message = "The schema registry at http://registry cannot be reached: ECONNREFUSED";
+  const { text } = explain(new SordiniError("NETWORK_EXCEPTION", message), { debug: false });
+  expect(text).toContain("check --registry-url");
+});

@@ -32,8 +32,8 @@ export function clusterInfo(context: Context): Command {
     .action(async ({ output }: { readonly output: OutputFormat }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const cluster = await admin.describeCluster();
-        warnWithoutController(context, cluster);
-        const controller = cluster.controllerId ?? "none";
+        await warnWithoutController(context, admin, cluster);
+        const controller = cluster.controllerId ?? ((await admin.isSordini()) ? "none" : "unknown");
         const heading =
           `cluster ${cluster.clusterId}, active controller ${controller}, ` +
           `metadata.version ${cluster.metadataVersion}${offlineNote(cluster)}`;

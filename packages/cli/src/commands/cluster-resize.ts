@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import type { Admin, BrokerDescription } from "@sordini/client";
 import { parseNodeId } from "../arguments.ts";
-import { adminCommand, withAdmin } from "../command.ts";
+import { adminCommand, requireSordini, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { withProgress } from "../moves/command.ts";
@@ -33,6 +33,7 @@ export function clusterResize(context: Context): Command {
     .option("--prepare", "Only drain the other brokers, and cancel the drains of the given ones")
     .action(async (wanted: number[], options: { readonly prepare?: true }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
+        await requireSordini(admin, "Resizing");
         const resize = { context, admin, wanted };
         await (options.prepare ? prepare(resize) : complete(resize));
       });

@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import type { Admin, BrokerDescription, TopicPartition } from "@sordini/client";
 import { parseNodeId } from "../arguments.ts";
-import { adminCommand, withAdmin } from "../command.ts";
+import { adminCommand, requireSordini, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
@@ -32,6 +32,8 @@ export function clusterUnregister(context: Context): Command {
       await withAdmin(context, command, async (admin) => {
         const { brokers } = await admin.describeCluster();
         const { partitions: replicaCount } = stoppedBroker(brokers, broker);
+        // Kafka's unclean election does not choose the most complete replica, as promised below.
+        if (replicaCount > 0) await requireSordini(admin, "Unregistering a broker with replicas");
         const atRisk = await findAtRisk(admin, broker, brokers);
         if (replicaCount > 0) context.stderr.write(leftBehind(broker, replicaCount));
         if (atRisk.length > 0) await write(context.stdout, description(broker, atRisk));

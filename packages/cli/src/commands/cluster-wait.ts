@@ -68,7 +68,9 @@ async function checkReadiness(
   const notYet = (state: string) => ({ isReady: false, state });
   const { brokers, controllerId } = await admin.describeCluster();
   // Only a controller fences brokers, so without one, dead brokers look active and in sync.
-  if (controllerId === null) return notYet("there is no active controller");
+  // On Kafka, a missing permission also hides the controller. Describing the quorum reports that.
+  if (controllerId === null && (await admin.isSordini()))
+    return notYet("there is no active controller");
   if (brokers.length < wanted) return notYet(`${brokers.length} of ${wanted} brokers registered`);
   const fenced = brokers.find((broker) => broker.fenced);
   if (fenced !== undefined) return notYet(`broker ${fenced.nodeId} is fenced (down, or starting)`);

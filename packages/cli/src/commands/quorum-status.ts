@@ -35,7 +35,9 @@ export function quorumStatus(context: Context): Command {
     .addOption(outputOption())
     .action(async ({ output }: { readonly output: OutputFormat }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        warnWithoutController(context, await admin.describeCluster());
+        // On Kafka, only the description of the quorum tells whether there is a controller.
+        if (await admin.isSordini())
+          await warnWithoutController(context, admin, await admin.describeCluster());
         const quorum = await admin.describeQuorum();
         const { leaderId, leaderEpoch, highWatermark } = quorum;
         const heading = `leader ${leaderId}, epoch ${leaderEpoch}, high watermark ${highWatermark}`;

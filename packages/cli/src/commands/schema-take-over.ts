@@ -15,7 +15,7 @@ export function schemaTakeOver(context: Context): Command {
   })
     .option("--yes", "Confirm that the other registry has stopped")
     .action(async ({ yes = false }: { readonly yes?: boolean }, command: Command) => {
-      await withRegistry(context, command, async (registry) => {
+      await withRegistry(withBuiltInRegistry(context), command, async (registry) => {
         const { hasOtherWriter, readOnlyReason } = await registry.describe();
         if (!hasOtherWriter) {
           if (readOnlyReason !== null) throw new UserError(readOnlyReason);
@@ -30,4 +30,15 @@ export function schemaTakeOver(context: Context): Command {
         await write(context.stdout, "took over _schemas; the registry accepts changes again\n");
       });
     });
+}
+
+/** The REST API does not report other writers, so the command would claim that there are none. */
+function withBuiltInRegistry(context: Context): Context {
+  return {
+    ...context,
+    async connect(bootstrap, settings) {
+      if (settings.schemaRegistry === undefined) return context.connect(bootstrap, settings);
+      throw new UserError("A takeover needs a Sordini cluster, and no --registry-url");
+    },
+  };
 }

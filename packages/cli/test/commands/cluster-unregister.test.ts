@@ -16,12 +16,16 @@ const broker = (nodeId: number, fenced: boolean) => ({
 });
 
 /** Unregisters broker 2, which by default has the only in-sync replica of orders-0. */
-async function unregister(others: readonly number[], { isr = [2], flags = ["--yes"] } = {}) {
+async function unregister(
+  others: readonly number[],
+  { isr = [2], flags = ["--yes"], isSordini = true } = {},
+) {
   const done: string[] = [];
   const partitions = [
     { partition: 0, leader: null, leaderEpoch: 3, replicas: [2, ...others], isr },
   ].map((partition) => ({ ...partition, adding: [], removing: [], elr: [], lastKnownElr: [] }));
   const admin: Partial<Admin> = {
+    isSordini: async () => isSordini,
     listTopics: async () => [
       { name: "orders", topicId: "id", partitions: 1, replicationFactor: 2 },
     ],
@@ -64,5 +68,11 @@ test("warns about replicas left behind, and changes nothing without --yes", asyn
   const { done, stdout, stderr } = await unregister([1], { isr: [1], flags: [] });
   expect(stderr).toContain("leaves 1 replica assigned to broker 2");
   expect(stdout).toContain("Nothing was changed.");
+  expect(done).toEqual([]);
+});
+
+test("forces no election on Kafka, which would not choose the most complete replica", async () => {
+  const { done, stderr } = await unregister([1], { isSordini: false });
+  expect(stderr).toContain("Unregistering a broker with replicas needs a Sordini cluster");
   expect(done).toEqual([]);
 });

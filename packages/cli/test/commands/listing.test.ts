@@ -338,3 +338,14 @@ describe("errors", () => {
     expect(version.stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
   });
 });
+
+test("on Kafka, a user who may not describe the quorum is not told that it is down", async () => {
+  const cluster = { clusterId: "c", controllerId: null, metadataVersion: 21, offlinePartitions: 0 };
+  const admin = {
+    isSordini: async () => false,
+    describeCluster: async () => ({ ...cluster, brokers: [] }),
+  };
+  const { stdout, stderr } = await runWith(admin, "cluster", "info");
+  expect(stdout).toContain("active controller unknown");
+  expect(stderr).toContain("you may not describe the cluster");
+});

@@ -86,7 +86,7 @@ export class FakeClient implements ClientApi {
   }
 
   admin(): Admin {
-    return (this.#parts.admin ?? {}) as Admin;
+    return { isSordini: async () => true, ...this.#parts.admin } as Admin;
   }
 
   schemaRegistry(): SchemaRegistry {

@@ -7,6 +7,7 @@ import {
 } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
+import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, changesPerRequestMax } from "../limits.ts";
 import { checkArray, invalid } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
@@ -24,6 +25,9 @@ import {
 } from "./items.ts";
 import { change, isSordini, read, type RequestContext } from "./requests.ts";
 import { brokerIn, checkChange, checkResource, isValidateOnly, resourceName } from "./translate.ts";
+
+/** The first `metadata.version` of Kafka 4, which is 4.0-IV0. */
+const kafka4Level = 22;
 
 /** A config resource as Kafka's protocol encodes it. */
 interface WireResource {
@@ -99,6 +103,13 @@ async function sendResources<
   resources: readonly Resource[],
   { routesBrokers, send }: Sender<Resource, Result>,
 ): Promise<Outcome<Result>[]> {
+  if (resources.some((each) => toResource(each).type === "group")) {
+    const capabilities = await brokers.capabilities(wait?.failed.bind(wait));
+    // Kafka 3 would only call the request malformed.
+    if (!capabilities.isSordini && capabilities.featureLevel("metadata.version") < kafka4Level) {
+      throw new SordiniError("UNSUPPORTED_VERSION", "Group configs need Kafka 4 or Sordini");
+    }
+  }
   const { own = [], shared = [] } = Object.groupBy(resources, (each) =>
     routesBrokers && toResource(each).type === "broker" ? "own" : "shared",
   );

@@ -101,7 +101,8 @@ async function identify(context: RequestContext, voter: QuorumVoter) {
   if (other !== undefined)
     throw invalid(`Node ${nodeId} has several directory ids. Give the whole id.`);
   if (found === undefined) {
-    const message = `Node ${nodeId} with the directory id "${directoryId}" not found in the quorum`;
+    const directory = directoryId === "" ? "" : ` with the directory id "${directoryId}"`;
+    const message = `Node ${nodeId}${directory} not found in the quorum`;
     throw new SordiniError("VOTER_NOT_FOUND", message);
   }
   const listenerName = nodes[0]?.listeners[0]?.name ?? "";
