@@ -1,5 +1,5 @@
 import { readinessWaitMsMax } from "@sordini/base";
-import { apis, sdkSoftwareName } from "@sordini/wire";
+import { type Api, apis, sdkSoftwareName } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { sdkSoftwareVersion } from "../connection/broker-connection.ts";
@@ -17,12 +17,28 @@ export const metadataLog = {
 
 /** The longest time between two fetches of the metadata log by a healthy Kafka broker. */
 const metadataFetchWaitMs = 500;
+const pollIntervalMs = 40;
+
+/**
+ * A Kafka broker reports a metadata offset before it applies the changes of these APIs, so only a
+ * later offset proves that it has them. An idle controller writes a record every 500 ms (KIP-835).
+ */
+const appliedLate: readonly Api[] = [
+  apis.incrementalAlterConfigs,
+  apis.createAcls,
+  apis.deleteAcls,
+  apis.alterUserScramCredentials,
+];
 
 /**
  * Waits until Kafka's brokers have applied every change that its controllers have committed. The
  * wait is bounded, and skips a broker that does not respond, because the change itself succeeded.
  */
-export async function awaitPropagation(context: Context, live: readonly Address[]): Promise<void> {
+export async function awaitPropagation(
+  context: Context,
+  api: Api,
+  live: readonly Address[],
+): Promise<void> {
   const { runtime, brokers } = context;
   const times = { attemptMs: surveyCallMs, timeoutMs: surveyCallMs };
   const quorum = await settled("quorum", brokers.request(apis.describeQuorum, metadataLog, times));
@@ -31,12 +47,19 @@ export async function awaitPropagation(context: Context, live: readonly Address[
   if (log?.errorCode !== 0) return pause(runtime, metadataFetchWaitMs);
   const awaitBroker = async (address: Address): Promise<void> => {
     const backoff = new Backoff({ runtime }, readinessWaitMsMax);
+    let wantedOffset = log.highWatermark - 1;
+    let needsLaterOffset = appliedLate.includes(api);
     while (!backoff.isExpired) {
       const features = await settled("broker", fetchFeatures(context, address));
       if (features.error !== null) return;
       // The epoch of the features is the offset of the last metadata record that was applied.
-      if (features.value.finalizedFeaturesEpoch >= log.highWatermark - 1) return;
-      await backoff.pause();
+      const offset = features.value.finalizedFeaturesEpoch;
+      if (offset >= wantedOffset) {
+        if (!needsLaterOffset) return;
+        needsLaterOffset = false;
+        wantedOffset = offset + 1;
+      }
+      await pause(runtime, pollIntervalMs);
     }
   };
   await Promise.all(live.map(awaitBroker));

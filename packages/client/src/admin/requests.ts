@@ -52,7 +52,7 @@ export async function change<A extends Api>(
     { onFailed: wait?.failed.bind(wait), errorIn },
   );
   const isDryRun = "validateOnly" in body && body.validateOnly === true;
-  if (lagging.length > 0 && !isDryRun) await awaitPropagation(context, lagging);
+  if (lagging.length > 0 && !isDryRun) await awaitPropagation(context, request.api, lagging);
   return response;
 }
 
