@@ -20,6 +20,13 @@ const commonSettings: Settings = {
   "offsets.topic.num.partitions": "3",
   "transaction.state.log.num.partitions": "3",
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "500",
+  "replica.fetch.backoff.ms": "100",
+  "replica.fetch.wait.max.ms": "200",
+  "num.network.threads": "1",
+  "log.cleaner.dedupe.buffer.size": "2097152",
+  "broker.heartbeat.interval.ms": "500",
+  "broker.session.timeout.ms": "5000",
+  "group.initial.rebalance.delay.ms": "0",
   "group.min.session.timeout.ms": "1000",
   "group.consumer.min.session.timeout.ms": "3000",
   "group.consumer.session.timeout.ms": "10000",
@@ -34,7 +41,7 @@ let shared: Promise<Kafka> | null = null;
 
 /**
  * Returns three nodes of Apache Kafka, as seen through the listener that `secure` selects. Closing
- * the result deletes all topics. A test with settings of its own gets a cluster of its own.
+ * the result deletes all topics and ACLs. A test with settings of its own gets a separate cluster.
  */
 export async function borrowKafka(version: string, options: ClusterOptions) {
   const { secure = false, settings = {} } = options;
@@ -69,6 +76,7 @@ async function reset({ bootstrap, nodes }: Kafka): Promise<void> {
     .map(({ name }) => name)
     .filter((name) => !name.startsWith("__"));
   if (names.length > 0) await client.admin().deleteTopics(names);
+  await client.admin().deleteAcls([{ host: "*" }]);
 }
 
 /** Each node has a PLAINTEXT listener, a SASL_SSL listener and one for mutual TLS. */

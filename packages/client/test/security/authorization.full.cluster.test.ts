@@ -1,4 +1,4 @@
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Client, type NewAcl, type SordiniError } from "../../src/index.ts";
 import { clientFor, collect, eventually, failureOf } from "./support.ts";
@@ -159,7 +159,8 @@ test("a producer that may write to no topic is denied a producer id", async () =
   expectDenied(failure, ["idempotentWrite", "cluster"]);
 });
 
-test("deleting a user ends its consumer", async () => {
+// Kafka keeps the connections of a deleted user open.
+test.skipIf(isKafka)("deleting a user ends its consumer", async () => {
   const name = "deleted";
   await superUser.admin().createTopics([{ name }]);
   await superUser.producer().send(name, { value: "x" });

@@ -23,6 +23,7 @@ if (mode === "hold") {
       await setTimeout(5);
       process.stdout.write("handled\n");
     },
-    { transactionalId, concurrency: 3, orderBy: "key" },
+    // On Kafka, the transaction of a killed worker stays open until it times out.
+    { transactionalId, transactionTimeoutMs: 15_000, concurrency: 3, orderBy: "key" },
   );
 }

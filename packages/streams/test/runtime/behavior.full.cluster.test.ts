@@ -352,7 +352,8 @@ test.each(["aborted", "unknown at first", "unknown but committed", "unknown and 
     await createTopics(client, 2, [words, counts]);
     let commitCount = 0;
     const faulty = withCommit(async (tx, commit) => {
-      if (++commitCount % 3 !== 0) return commit();
+      // Restarting the tasks can take two commits, so endless faults could prevent all progress.
+      if (++commitCount % 3 !== 0 || commitCount > 15) return commit();
       await (fault.endsWith("aborted") ? tx.abort() : commit());
       if (fault === "aborted") throw new TransactionAbortedError(fault, { retriable: true });
       throw new TransactionOutcomeUnknownError(fault, { retriable: fault.endsWith("first") });
