@@ -268,6 +268,25 @@ describe("the cluster", () => {
     await w.admin.deleteTopics(["t"]);
     expect(offsets).toEqual([41, 41]);
   });
+
+  test("a change of ACLs on Kafka resolves when each broker has a later offset", async () => {
+    await using w = await setUp();
+    serveQuorum(w.cluster);
+    const offsets = [36, 30];
+    const apiKeys = [apis.apiVersions, apis.metadata, apis.createAcls, apis.describeQuorum].map(
+      ({ key, versions: [minVersion, maxVersion] }) => ({ apiKey: key, minVersion, maxVersion }),
+    );
+    for (const { listener, nodeId } of w.cluster.brokers) {
+      listener.isSordini = false;
+      listener.serve(apis.createAcls, () => ({ results: [{ errorCode: 0, errorMessage: null }] }));
+      listener.serve(apis.apiVersions, () => {
+        const offset = (offsets[nodeId] = (offsets[nodeId] ?? 0) + 1);
+        return { errorCode: 0, apiKeys, finalizedFeaturesEpoch: offset };
+      });
+    }
+    await w.admin.createAcls([{ principal: "User:a", operation: "all", resourceType: "cluster" }]);
+    expect(offsets).toEqual([42, 42]);
+  });
 });
 
 function serveQuorum({ brokers }: FakeCluster): void {
