@@ -113,6 +113,9 @@ async function startRoles(
 ): Promise<RunningServer | null> {
   const { promise: failed, resolve: onFailed } = Promise.withResolvers<string>();
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
+  // A broker may see its first client during a failover, which must not wait for this code. Loading
+  // it blocks the event loop, so it happens before the node has heartbeats to send.
+  if (config.isBroker) await import("@sordini/kafka-listener");
   spareDescriptors.fill();
   const rng = systemRng();
   const listenerContext = createListenerContext(config, { log, audit: audit.sink, tls, nodes });

@@ -26,7 +26,7 @@ const tracingHook = `
   registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
 `;
 
-test("the Kafka protocol and RE2 are loaded on first use, not at startup", () => {
+test("the Kafka protocol and RE2 are not loaded with the server's entry point", () => {
   const server = join(import.meta.dirname, "../bin/server.js"); // It prints its usage and exits.
   const hook = `data:text/javascript,${encodeURIComponent(tracingHook)}`;
   const { stdout } = spawnSync(process.execPath, ["--import", hook, server], { encoding: "utf8" });

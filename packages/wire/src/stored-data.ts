@@ -1,5 +1,5 @@
 // The entry point `@sordini/wire/data`. It has what is needed to declare and read stored data. It
-// omits the request schemas, which a server loads only when the first Kafka client connects.
+// omits the request schemas, which a controller loads only when the first Kafka client connects.
 
 export * from "./consumer-protocol.ts";
 export * from "./data.ts";

@@ -14,8 +14,8 @@ type KafkaOptions = Omit<KafkaServerOptions, "budgets" | "clock" | "timers"> & {
 let requestBudget: Budget<object> | undefined;
 
 /**
- * The Kafka server of one listener, loaded when its first client connects. Its schemas and handlers
- * are a quarter of all modules and would slow down the start of every node (docs/non-obvious.md).
+ * The Kafka server of one listener, created when its first client connects. Its schemas and
+ * handlers are a quarter of all modules, so only a broker loads them earlier (docs/non-obvious.md).
  */
 export class LazyKafkaServer {
   readonly #options: KafkaOptions;

@@ -1,0 +1,20 @@
+import { startCluster } from "@sordini/testing";
+import { expect, onTestFinished, test, vi } from "vitest";
+
+const tracingHook = `
+  import { registerHooks } from "node:module";
+  registerHooks({
+    load(url, context, next) {
+      if (url.endsWith("/kafka-listener/src/index.ts")) console.error("Loaded the Kafka listener");
+      return next(url, context);
+    },
+  });
+`;
+
+test("a broker loads the Kafka listener before its first client, which may be failing over", async () => {
+  vi.stubEnv("NODE_OPTIONS", `--import=data:text/javascript,${encodeURIComponent(tracingHook)}`);
+  const lines: string[] = [];
+  const cluster = await startCluster({ brokers: 1, onLogLine: (_, line) => void lines.push(line) });
+  onTestFinished(() => cluster.close());
+  await expect.poll(() => lines).toContain("Loaded the Kafka listener");
+});
