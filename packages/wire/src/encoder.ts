@@ -36,21 +36,30 @@ export function structEncoder(fields: Fields, format: Format): Encode {
   };
 }
 
+/** The sizes in bytes of common tagged values. The SDK sends one in every Produce and Fetch. */
+const fixedSizes: Partial<Record<FieldType["kind"], number>> = { bool: 1, int32: 4, int64: 8 };
+
 function taggedEncoder(tagged: ReadonlyMap<number, ResolvedField>, format: Format) {
   const encoders = [...tagged].map(([tag, field]) => ({
     ...field,
     tag,
+    size: fixedSizes[field.type.kind],
     encode: fieldEncoder(field, format),
   }));
+  if (encoders.length === 0) return (writer: MessageWriter): void => void writer.uvarint(0);
   return (writer: MessageWriter, struct: Struct): void => {
     const present = encoders.filter((field) => !isDefault(struct[field.name], field));
     writer.uvarint(present.length);
-    for (const { name, tag, encode } of present) {
-      // The size prefix has a variable length, so the value is encoded separately first. That is
-      // cheap, because tagged fields are small and rare.
+    for (const { name, tag, size, encode } of present) {
+      writer.uvarint(tag);
+      if (size !== undefined) {
+        encode(writer.uvarint(size), struct[name]);
+        continue;
+      }
+      // The size prefix has a variable length, so the value is encoded separately first.
       const content = new MessageWriter(64);
       encode(content, struct[name]);
-      writer.uvarint(tag).uvarint(content.size);
+      writer.uvarint(content.size);
       for (const piece of content.pieces()) writer.append(piece);
     }
   };

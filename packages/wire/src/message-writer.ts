@@ -32,6 +32,7 @@ export class MessageWriter extends ByteWriter {
 
   /** Returns the whole message as a list of pieces. */
   pieces(): Uint8Array[] {
+    if (this.#insertions.length === 0) return [this.written];
     const pieces: Uint8Array[] = [];
     let start = 0;
     for (const { position, bytes } of this.#insertions) {

@@ -17,8 +17,19 @@ export function uuidOfBytes(bytes: Uint8Array): Uuid {
   return String.fromCharCode(...codes);
 }
 
+/** The UUID that was written last. Consecutive messages usually name the same topic. */
+const latest = { uuid: uuidOfBytes(new Uint8Array(16)), bytes: new Uint8Array(16) };
+
 /** Writes the 16 bytes of `uuid`. */
 export function writeUuid(uuid: Uuid, into: Uint8Array): void {
+  if (uuid !== latest.uuid) {
+    parseUuid(uuid, latest.bytes);
+    latest.uuid = uuid;
+  }
+  into.set(latest.bytes);
+}
+
+function parseUuid(uuid: Uuid, into: Uint8Array): void {
   assert(isUuid(uuid), () => `not a uuid: ${uuid}`);
   for (let i = 0, from = 0; i < 16; i += 3, from += 4) {
     const word =

@@ -150,6 +150,7 @@ export class FetchLoop {
     if (!this.#connection?.capabilities || this.#unreadBytes + maxBytes > bufferBytes) return;
     const isShort = runtime.clock.monotonicMs() < this.#shortWaitsUntilMs;
     const maxWaitMs = Math.min(settings.maxWaitMs, isShort ? shortFetchWaitMs : fetchWaitMsMax);
+    const session = this.#session.nextRequest(partitionFetchBytesMax);
     const body = {
       maxWaitMs,
       minBytes: Math.max(1, Math.min(settings.minBytes, maxBytes, partitionFetchBytesMax)),
@@ -157,7 +158,11 @@ export class FetchLoop {
       isolationLevel: Number(settings.isolation === "read_committed"),
       rackId: rack,
       isInterruptible: true,
-      ...this.#session.nextRequest(partitionFetchBytesMax),
+      // V8 copies a spread in this position with a slow runtime call.
+      sessionId: session.sessionId,
+      sessionEpoch: session.sessionEpoch,
+      topics: session.topics,
+      forgottenTopicsData: session.forgottenTopicsData,
     };
     const inFlight = { mayWaitLong: maxWaitMs > shortFetchWaitMs };
     this.#inFlight = inFlight;

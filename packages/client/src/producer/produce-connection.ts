@@ -1,7 +1,7 @@
 import type { Clock, Millis } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import type { Connections } from "../cluster/connections.ts";
-import type { Leader } from "../cluster/metadata.ts";
+import type { Leader, TopicInfo } from "../cluster/metadata.ts";
 import { isRealTopicId } from "../cluster/topic-ids.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import type { Response } from "../connection/request.ts";
@@ -179,17 +179,21 @@ export class ProduceConnection {
   }
 }
 
-function topicDataOf(attempts: readonly Attempt[]) {
-  const byTopic = Map.groupBy(attempts, ({ topic }) => topic);
-  return Array.from(byTopic, ([{ name, topicId }, ofTopic]) => ({
-    name,
-    topicId,
-    partitionData: ofTopic.map(({ queue, leader, bytes }) => ({
-      index: queue.topicPartition.partition,
-      records: bytes,
-      currentLeaderEpoch: leader.epoch,
-    })),
-  }));
+interface TopicData extends Pick<TopicInfo, "name" | "topicId"> {
+  readonly partitionData: { index: number; records: Uint8Array; currentLeaderEpoch: number }[];
+}
+
+/** This runs for every request, so it avoids the slower `Map.groupBy` and `Array.from`. */
+function topicDataOf(attempts: readonly Attempt[]): TopicData[] {
+  const byTopic = new Map<Attempt["topic"], TopicData>();
+  for (const { topic, queue, leader, bytes } of attempts) {
+    const { name, topicId } = topic;
+    const data: TopicData = byTopic.get(topic) ?? { name, topicId, partitionData: [] };
+    byTopic.set(topic, data);
+    const index = queue.topicPartition.partition;
+    data.partitionData.push({ index, records: bytes, currentLeaderEpoch: leader.epoch });
+  }
+  return [...byTopic.values()];
 }
 
 /** Indexes the results by the topic's name or id, whichever the version has, and by partition. */

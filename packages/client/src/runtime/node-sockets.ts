@@ -60,6 +60,7 @@ function open(
     write(parts, onWritten) {
       const onLast =
         onWritten && ((error?: Error | null) => (error ? onClosed(error) : onWritten()));
+      if (parts.length === 1) return void socket.write(parts[0] as Uint8Array, onLast);
       socket.cork();
       for (const [index, part] of parts.entries()) {
         socket.write(part, index === parts.length - 1 ? onLast : undefined);
