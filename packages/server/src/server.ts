@@ -87,6 +87,9 @@ export async function startServer(
             discoverControllers(config, { log, stop, channelTo: nodes.channelTo }),
           );
     if (voters === null) return null;
+    // A broker may see its first client during a failover, which must not wait for this code.
+    // Loading it blocks the event loop, so it happens before the node has heartbeats to send.
+    if (config.isBroker) await import("@sordini/kafka-listener");
     const options = { log, warnings, stop, audit, tls, httpsTls, nodes, storeRequiredSecurity };
     server = await startRoles(directories, { ...config, voters }, options);
     return server;
@@ -113,9 +116,6 @@ async function startRoles(
 ): Promise<RunningServer | null> {
   const { promise: failed, resolve: onFailed } = Promise.withResolvers<string>();
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
-  // A broker may see its first client during a failover, which must not wait for this code. Loading
-  // it blocks the event loop, so it happens before the node has heartbeats to send.
-  if (config.isBroker) await import("@sordini/kafka-listener");
   spareDescriptors.fill();
   const rng = systemRng();
   const listenerContext = createListenerContext(config, { log, audit: audit.sink, tls, nodes });
