@@ -11,7 +11,7 @@ import {
   type TransactionalProducerOptions,
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
-import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { systemClock, systemRng, systemTimers } from "@sordini/platform/system";
 import { type StartOptions, topology, tumbling } from "../../src/index.ts";
@@ -139,6 +139,8 @@ describe("an instance stops", () => {
     await using producer = client.producer();
     await producer.sendMany("copied-in", tenWords(10));
     await until(() => runningTasks(second) === 2);
+    // On Kafka, an instance learns that it is fenced only when it has a task to commit.
+    if (isKafka) await second.close();
     expect(await stopped).toMatchObject(failure("PRODUCER_FENCED", "probably copied"));
   });
 });
