@@ -5,7 +5,7 @@ import type { Millis } from "./types.ts";
 export function sleep(
   timers: Pick<Timers, "after">,
   delayMs: Millis,
-  signal?: AbortSignal,
+  signal?: AbortSignalLike,
 ): Promise<void> {
   if (signal?.aborted) return Promise.resolve();
   return new Promise((resolve) => {
@@ -22,7 +22,7 @@ export function sleep(
 }
 
 /** Settles like `promise`, but rejects with `signal.reason` as soon as the signal is aborted. */
-export async function abortable<T>(promise: Promise<T>, signal?: AbortSignal): Promise<T> {
+export async function abortable<T>(promise: Promise<T>, signal?: AbortSignalLike): Promise<T> {
   if (signal === undefined) return promise;
   const aborted = Promise.withResolvers<never>();
   const onAbort = (): void => aborted.reject(signal.reason as Error);
@@ -51,4 +51,13 @@ export async function within(
   } finally {
     timer?.cancel();
   }
+}
+
+/** The part of an `AbortSignal` that is used here. Ported code cannot see Node's types. */
+export interface AbortSignalLike {
+  readonly aborted: boolean;
+  readonly reason: unknown;
+  throwIfAborted(): void;
+  addEventListener(type: "abort", listener: () => void, options: { once: boolean }): void;
+  removeEventListener(type: "abort", listener: () => void): void;
 }

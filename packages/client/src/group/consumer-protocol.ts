@@ -21,7 +21,7 @@ const quickPolling = { intervalMs: 200, forMs: 5_000 };
  * member is also bound to its connection, and is notified of changes (docs/adr/0094).
  */
 export class ConsumerProtocol implements GroupProtocol {
-  /** Kafka does not tell a member its session timeout, so the default is assumed there. */
+  /** Kafka does not report the session timeout, so a member of its groups assumes the default. */
   sessionTimeoutMs = kafkaSessionTimeoutMs;
   graceMs = Infinity;
   readonly #host: ProtocolHost;
