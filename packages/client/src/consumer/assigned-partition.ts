@@ -1,4 +1,4 @@
-import type { Millis } from "@sordini/base";
+import { EpochHistory, type Millis } from "@sordini/base";
 import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
 import type { Stuck } from "../wait-reporter.ts";
@@ -27,6 +27,9 @@ export interface ReplicaChoice {
  */
 export type PauseReason = "application" | "rebalance" | "backlog";
 
+/** How many leader epochs a partition remembers. */
+const epochsMax = 64;
+
 /** The fetch state of one partition that the consumer is reading. */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
@@ -50,6 +53,8 @@ export class AssignedPartition implements TopicPartition {
    * lower than the epoch of the record before `position`, which would look like a truncation.
    */
   leaderEpoch = -1;
+  /** Where the latest epochs began among the batches that were consumed up to `nextOffset`. */
+  epochs = EpochHistory.empty;
   /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
   endOffset: number;
   /** Increases with each seek or leader change. Batches with an older id are stale. */
@@ -119,14 +124,24 @@ export class AssignedPartition implements TopicPartition {
   switchToRecreated(topicId: string): void {
     this.topicId = topicId;
     this.leaderEpoch = -1;
+    this.epochs = EpochHistory.empty;
     this.unknownSinceMs = null;
     this.retryAtMs = 0;
+  }
+
+  /** Notes the epoch of a batch that is consumed from `start`, which is at most `nextOffset`. */
+  noteEpoch(epoch: number, start = this.nextOffset): void {
+    this.leaderEpoch = epoch;
+    if (epoch === this.epochs.lastEpoch) return;
+    const earlier = this.epochs.entries.filter((each) => each.epoch < epoch && each.start < start);
+    this.epochs = new EpochHistory([...earlier, { epoch, start }].slice(-epochsMax));
   }
 
   /** Continues at `offset`, regardless of what was delivered before. */
   moveTo(offset: number, leaderEpoch?: number): void {
     if (leaderEpoch !== undefined) this.leaderEpoch = leaderEpoch;
     else if (offset > this.nextOffset) this.leaderEpoch = -1;
+    this.epochs = offset > this.nextOffset ? EpochHistory.empty : this.epochs.truncateTo(offset);
     this.position = offset;
     this.nextOffset = offset;
     this.isAtStart = false;

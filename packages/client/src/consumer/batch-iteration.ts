@@ -389,11 +389,18 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     });
   }
 
-  /** Continues where the leader's log and the consumed records last agree (KIP-320). */
+  /**
+   * Continues where the leader's log and the consumed records last agree (KIP-320). As on a
+   * follower, that is where the diverging epoch ends in either of them, and the next fetch checks
+   * the epoch before that offset (KIP-279).
+   */
   #rewind(assigned: AssignedPartition, { divergingEpoch, highWatermark }: FetchedPartition): void {
-    const { epoch, endOffset } = divergingEpoch;
-    const { topic, partition, position } = assigned;
-    assigned.leaderEpoch = Math.min(assigned.leaderEpoch, epoch);
+    const { epoch } = divergingEpoch;
+    const { topic, partition, position, epochs } = assigned;
+    const firstLost = epochs.entries.find((each) => each.epoch > epoch);
+    const endOffset = Math.min(divergingEpoch.endOffset, firstLost?.start ?? Infinity);
+    const lastKept = epochs.entries.findLast((each) => each.start < endOffset);
+    assigned.leaderEpoch = Math.min(assigned.leaderEpoch, lastKept?.epoch ?? epoch);
     if (this.#context.settings.stopAtEnd) {
       assigned.endOffset = Math.min(assigned.endOffset, Math.max(endOffset, highWatermark));
     }

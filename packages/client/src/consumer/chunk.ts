@@ -69,8 +69,8 @@ export class Chunk {
       const isAborted = this.#aborted?.check(header) ?? false;
       const firstOffset = Math.max(header.baseOffset, partition.nextOffset);
       if (header.nextOffset <= partition.nextOffset) continue;
+      partition.noteEpoch(header.leaderEpoch);
       partition.nextOffset = header.nextOffset;
-      partition.leaderEpoch = header.leaderEpoch;
       const hasUserRecords = !isAborted && !header.isControl && header.recordCount > 0;
       if (hasUserRecords) return this.#batch({ position, header, firstOffset });
       partition.position = header.nextOffset;

@@ -92,6 +92,36 @@ test("stopAtEnd does not wait for records that were truncated", async () => {
 });
 
 test.each([
+  { before: [0, 2, 3, 3], after: [0, 2, 2, 2, 2], firstReplaced: 2 },
+  { before: [0, 0, 3, 3], after: [0, 2, 2, 2, 2], firstReplaced: 1 },
+  { before: [3, 3, 4, 4], after: [2, 2, 2, 2, 2], firstReplaced: 0 },
+])("nothing is skipped if the epochs $after replace $before (KIP-279)", async (each) => {
+  await using w = await setUp();
+  const log = w.cluster.log("t");
+  const replaceLog = (epochs: number[]) => {
+    log.batches.length = 0;
+    log.logEnd = 0;
+    for (const epoch of epochs) {
+      log.leaderEpoch = epoch;
+      log.write([{ value: "" }]);
+    }
+    log.leaderEpoch = 5;
+  };
+  replaceLog(each.before);
+  const records = w.client.consumer({ from: 0 }).subscribe(topic);
+  for (const _ of each.before) await records.next();
+  replaceLog(each.after);
+  w.leader.fetches.override = ({ fetchOffset, lastFetchedEpoch }) => {
+    const endOffset = each.after.findLastIndex((epoch) => epoch <= lastFetchedEpoch) + 1;
+    const epoch = each.after[endOffset - 1]!;
+    if (epoch === lastFetchedEpoch && endOffset >= fetchOffset) return null;
+    return { divergingEpoch: { epoch, endOffset } };
+  };
+  w.leader.fetches.pump();
+  expect((await records.next()).value?.offset).toBe(each.firstReplaced);
+});
+
+test.each([
   ["Sordini", 1],
   ["Kafka", 2],
 ])("repeated seeks on %s take %i connections", async (product, count) => {
