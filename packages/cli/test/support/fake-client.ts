@@ -111,6 +111,7 @@ export class FakeClient implements ClientApi {
         nextOffset: (consumed.at(-1)?.offset ?? -1) + 1,
         highWatermark: 100,
         lastStableOffset: 100,
+        leaderEpoch: 0,
         timestampType: "createTime" as const,
         sizeBytes: 100,
       });

@@ -73,12 +73,12 @@ export class ProgressReporter {
     for (const assigned of this.#changed) {
       this.#changed.delete(assigned);
       if (iteration.find(assigned) !== assigned) continue;
-      const { topic, partition, position } = assigned;
+      const { topic, partition, position, leaderEpoch } = assigned;
       const state = this.#stateOf(assigned);
       const isAtEnd = position >= state.highWatermark;
       if (state.reported?.position === position && state.reported.isAtEnd === isAtEnd) continue;
       const { lastStableOffset } = state;
-      state.reported = { topic, partition, position, isAtEnd, lastStableOffset };
+      state.reported = { topic, partition, position, isAtEnd, lastStableOffset, leaderEpoch };
       onProgress(state.reported);
     }
   }

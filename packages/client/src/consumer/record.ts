@@ -53,6 +53,10 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
     return this.#source.highWatermark;
   }
 
+  get leaderEpoch(): number {
+    return this.#source.header.leaderEpoch;
+  }
+
   get lastStableOffset(): number {
     return this.#source.lastStableOffset;
   }

@@ -9,7 +9,12 @@ import {
 } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { consumerTickMs, startTogetherMs } from "../limits.ts";
-import { type ConsumerSettings, checkOptionNames, outOfRangePolicyOf } from "../options.ts";
+import {
+  type ConsumerSettings,
+  checkNumbers,
+  checkOptionNames,
+  outOfRangePolicyOf,
+} from "../options.ts";
 import type { PartitionSource, Source, StartPosition } from "../types/consumer.ts";
 import type { Topic, TopicDefinition, TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
@@ -20,6 +25,8 @@ export interface PartitionStart extends TopicPartition {
   readonly from: StartPosition;
   /** The leader epoch that the group committed with `from`. */
   readonly leaderEpoch?: number;
+  /** The epoch of the record before `from`. A committed epoch is only an upper bound of it. */
+  readonly recordEpoch?: number;
 }
 
 /** Expands the sources to partitions. Rejects if a partition is missing or listed twice. */
@@ -73,6 +80,10 @@ export async function findStarts(
       });
       assigned.leaderEpoch =
         search.start === null ? (topicPartition.leaderEpoch ?? -1) : start.leaderEpoch;
+      const { recordEpoch = -1 } = topicPartition;
+      if (search.start === null && recordEpoch >= 0 && start.offset > 0) {
+        assigned.noteEpoch(recordEpoch, start.offset - 1);
+      }
       const limit = search.limit && found.get(search.limit);
       if (limit && start.offset > limit.offset && limit.leaderEpoch >= assigned.leaderEpoch)
         resetBeyondEnd(assigned, outOfRange);
@@ -158,11 +169,14 @@ async function startsOf(
   if (!isPartitionSource(source)) {
     return partitions.map(({ partition }) => ({ topic: name, partition, definition, from }));
   }
-  const { partition } = source;
-  const known = ["topic", "partition", "from"];
+  const { partition, leaderEpoch = -1 } = source;
+  const known = ["topic", "partition", "from", "leaderEpoch"];
   checkOptionNames(source, { subject: "a partition source", known });
+  checkNumbers({ leaderEpoch }, { leaderEpoch: -1 });
   if (partitions[partition] === undefined) throw noPartition({ topic: name, partition });
-  return [{ topic: name, partition, definition, from: source.from ?? from }];
+  return [
+    { topic: name, partition, definition, from: source.from ?? from, recordEpoch: leaderEpoch },
+  ];
 }
 
 function checkNoDuplicates(wanted: readonly TopicPartition[]): void {

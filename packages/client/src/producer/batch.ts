@@ -7,7 +7,12 @@ import { callBack } from "../waiting.ts";
 
 /** The delivery result of a batch, or of one of its records. */
 export type Outcome =
-  | { readonly error: null; readonly offset: number; readonly partition: number }
+  | {
+      readonly error: null;
+      readonly offset: number;
+      readonly partition: number;
+      readonly leaderEpoch?: number | undefined;
+    }
   | { readonly error: SordiniError; readonly offset: -1 };
 
 /**
@@ -88,7 +93,9 @@ export class Batch {
     this.#shared?.resolve();
     for (const [index, callback] of this.#callbacks.entries()) {
       if (callback === null) continue;
-      callBack(() => callback(this.errorOf(index), this.metadataOf(index)));
+      const own = this.#outcomes?.[index] ?? outcome;
+      const leaderEpoch = own.error === null ? own.leaderEpoch : undefined;
+      callBack(() => callback(own.error, this.metadataOf(index), leaderEpoch));
     }
     for (const wake of this.#waiting) wake();
   }

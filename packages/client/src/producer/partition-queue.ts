@@ -217,7 +217,8 @@ export class PartitionQueue {
     if (this.isInFlight) this.#stuckSinceMs = now;
     // The retry of a stored batch is quick even in a slow partition.
     else if (!batch.isInDoubt && now - sentMs < slowPartitionMs) this.isSlow = false;
-    this.#settle(batch, { error: null, offset, partition: this.topicPartition.partition });
+    const { partition } = this.topicPartition;
+    this.#settle(batch, { error: null, offset, partition, leaderEpoch: attempt.leader.epoch });
   }
 
   /** Moves everything in flight back to the front of the queue, in the same order. */

@@ -79,8 +79,11 @@ function regroup(
     const fits = part.builder.append({ key, value, headers: record.readHeaders() }, timestamp);
     assert(fits, "a part of a batch is not larger than the batch");
     if (batch.isPinned(index)) part.batch.pinNext();
-    part.batch.add((error, { partition, offset }) =>
-      report(index, error === null ? { error, offset, partition } : { error, offset: -1 }),
+    part.batch.add((error, { partition, offset }, leaderEpoch) =>
+      report(
+        index,
+        error === null ? { error, offset, partition, leaderEpoch } : { error, offset: -1 },
+      ),
     );
   }
   shareSpace(batch, [...parts.values()]);

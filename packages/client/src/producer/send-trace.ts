@@ -34,9 +34,9 @@ export class SendTrace extends Trace<SendEvent> {
 
   /** Returns a callback that ends the trace and then calls `onDelivery`. */
   endBefore(onDelivery: OnDelivery): OnDelivery {
-    return (error, result) => {
+    return (error, result, leaderEpoch) => {
       this.end(error === null ? { result } : { error });
-      onDelivery(error, result);
+      onDelivery(error, result, leaderEpoch);
     };
   }
 }

@@ -216,9 +216,9 @@ export class ProducerTransaction implements Transaction {
   };
 
   #counted(onDelivery: OnDelivery): OnDelivery {
-    return (error, metadata) => {
+    return (error, metadata, leaderEpoch) => {
       this.#onDelivery(error);
-      onDelivery(error && this.#failure, metadata);
+      onDelivery(error && this.#failure, metadata, leaderEpoch);
     };
   }
 

@@ -31,6 +31,11 @@ export interface PartitionSource<T extends Topic = Topic> {
   readonly partition: number;
   /** Where to start in this partition. Default: the consumer's `from`. */
   readonly from?: StartPosition;
+  /**
+   * The leader epoch of the record before the offset `from`. If that record has been truncated, the
+   * consumer logs a warning and moves below `from` (KIP-320). Default: -1, for unknown.
+   */
+  readonly leaderEpoch?: number;
 }
 
 /**
@@ -96,6 +101,8 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
   readonly firstOffset: number;
   /** The offset after this batch. Store it to resume from here. */
   readonly nextOffset: number;
+  /** The epoch of the leader that wrote the batch. See `PartitionSource.leaderEpoch`. */
+  readonly leaderEpoch: number;
   /** The high watermark when the batch was fetched. */
   readonly highWatermark: number;
   /** The offset below which every transaction had ended when the batch was fetched. */
@@ -198,6 +205,8 @@ export interface PartitionProgress extends PartitionPosition {
   readonly isAtEnd: boolean;
   /** The last stable offset in the leader's latest fetch response, or 0 before the first one. */
   readonly lastStableOffset: number;
+  /** The leader epoch of the last consumed batch or marker, or of the start position, or -1. */
+  readonly leaderEpoch: number;
 }
 
 /** A result of `consumer.lag()`. */

@@ -37,8 +37,15 @@ export interface RecordMetadata {
   readonly offset: number;
 }
 
-/** Called once per record. `error` is null if the record was acknowledged. */
-export type OnDelivery = (error: SordiniError | null, metadata: RecordMetadata) => void;
+/**
+ * Called once per record. `error` is null if the record was acknowledged. `leaderEpoch` is then the
+ * epoch of the acknowledging leader, according to the producer's metadata.
+ */
+export type OnDelivery = (
+  error: SordiniError | null,
+  metadata: RecordMetadata,
+  leaderEpoch?: number,
+) => void;
 
 /** Returns a partition from 0 to `partitionCount - 1` for a record. */
 export type Partitioner = (choice: PartitionChoice) => number;

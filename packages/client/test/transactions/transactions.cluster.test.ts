@@ -86,6 +86,7 @@ describe.concurrent("a consumer", () => {
       position: 0,
       isAtEnd: true,
       lastStableOffset: 0,
+      leaderEpoch: expect.any(Number),
     });
     await consumer.close();
     await next;

@@ -24,7 +24,7 @@ export interface LocalStore extends CommittedStore {
   /** The offset of the first changelog record that the copy may not contain. */
   readonly nextOffset: number;
   /** Applies committed changes and `nextOffset` atomically. Calls must not overlap. */
-  apply(changes: StoreChanges, nextOffset: number): Promise<void>;
+  apply(changes: StoreChanges, nextOffset: number, leaderEpoch?: number): Promise<void>;
 }
 
 /** Keeps the local copies of an app's stores, on disk or in memory. */
@@ -67,12 +67,17 @@ export interface CopyStamp {
   /** The `layout` of the store's definition. */
   readonly layout: string;
   readonly nextOffset: number;
+  /** The leader epoch of the record before `nextOffset`, if known. It reveals a truncation. */
+  readonly leaderEpoch?: number | undefined;
   /**
    * The last wall-clock time at which the copy was known to be up to date. Once that is more than
    * `delete.retention.ms` ago, compaction may have removed tombstones that the copy still needs.
    */
   readonly currentAtMs: number;
 }
+
+/** Where the records of a commit end in a changelog. */
+export type ChangelogEnd = Pick<CopyStamp, "nextOffset" | "leaderEpoch">;
 
 /** The shortest `delete.retention.ms` of a changelog with which copies miss no tombstone. */
 export const deleteRetentionMsMin = 3_600_000;

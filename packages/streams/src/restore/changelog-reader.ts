@@ -140,14 +140,15 @@ export class ChangelogReader {
 
   async #consume({ consumer, followers }: Session): Promise<void> {
     const sources = [...followers.values()].map(({ changelog, writer }) => {
-      return { ...changelog, from: writer.stamp?.nextOffset ?? 0 };
+      const { nextOffset = 0, leaderEpoch = -1 } = writer.stamp ?? {};
+      return { ...changelog, from: nextOffset, leaderEpoch };
     });
     // Markers, aborted records and compacted ranges yield no batch, but they move the position.
     const onProgress = (progress: PartitionProgress): void => {
       const follower = followers.get(nameOf(progress));
       if (follower === undefined || !this.#admit(follower, progress.position)) return;
       follower.onFetched(progress.lastStableOffset);
-      follower.writer.advance(progress.position);
+      follower.writer.advance(progress.position, progress.leaderEpoch);
       follower.onAdvanced(0);
     };
     let decodedBytes = 0;
@@ -193,7 +194,7 @@ export class ChangelogReader {
       bytes += changeBytes + key.length + (value?.length ?? 0);
       recordCount++;
     }
-    writer.advance(batch.nextOffset);
+    writer.advance(batch.nextOffset, batch.leaderEpoch);
     this.#staged.set(writer, (this.#staged.get(writer) ?? 0) + bytes);
     this.#stagedBytes += bytes;
     if (this.#writing === null) this.#writeNext();

@@ -17,6 +17,8 @@ export interface Changelog {
   readonly startOffset: number;
   /** The high watermark. It may be stale, because a deposed leader also reports one. */
   readonly endOffset: number;
+  /** The epoch of the leader that has reported `endOffset`. */
+  readonly leaderEpoch: number;
   /** The topic's `delete.retention.ms`. */
   readonly deleteRetentionMs: number;
   /** The wall-clock time just before the lookup. */
@@ -108,6 +110,7 @@ export class Changelogs {
       topicId: topic?.topicId as string,
       startOffset: start?.offset as number,
       endOffset: end?.offset as number,
+      leaderEpoch: end?.leaderEpoch as number,
       deleteRetentionMs,
       atMs,
     };

@@ -74,8 +74,8 @@ export class CopyWriter {
     this.#staged.set(key, value);
   }
 
-  /** Notes that all changes below `offset` have been staged or written. */
-  advance(offset: number): void {
+  /** Notes that all changes below `offset` have been staged or written. `epoch` wrote the last. */
+  advance(offset: number, epoch?: number): void {
     const stamp = this.#stamp;
     assert(stamp !== null, "A new copy must be reset before it is written");
     const nextOffset = Math.max(offset, stamp.nextOffset);
@@ -85,7 +85,8 @@ export class CopyWriter {
       this.#goal = null;
     }
     if (nextOffset === stamp.nextOffset && currentAtMs === stamp.currentAtMs) return;
-    this.#stamp = { ...stamp, nextOffset, currentAtMs };
+    const leaderEpoch = nextOffset > stamp.nextOffset ? epoch : stamp.leaderEpoch;
+    this.#stamp = { ...stamp, nextOffset, leaderEpoch, currentAtMs };
   }
 
   /**
@@ -107,9 +108,9 @@ export class CopyWriter {
   }
 
   /** Writes the changes of a task's commit. */
-  apply(changes: StoreChanges, nextOffset: number): Promise<void> {
+  apply(changes: StoreChanges, nextOffset: number, leaderEpoch?: number): Promise<void> {
     assert(this.#staged.size === 0, "A task writes to a store that is being restored");
-    this.advance(nextOffset);
+    this.advance(nextOffset, leaderEpoch);
     return this.#write(changes);
   }
 

@@ -167,7 +167,10 @@ export class StoreReplica implements Follower {
         ? await this.#context.changelogs.writeBarrier(this.changelog, signal)
         : changelog.endOffset;
     signal.throwIfAborted();
-    this.#beginRestore(lease, endOffset);
+    // Only a fetch reveals a truncation, so after an election a task reads at least its barrier.
+    const { nextOffset, leaderEpoch = changelog.leaderEpoch } = this.#stamp;
+    const mustFetch = lease.user === "task" && leaderEpoch !== changelog.leaderEpoch;
+    this.#beginRestore(lease, mustFetch && endOffset === nextOffset ? endOffset + 1 : endOffset);
     await abortable(lease.restored.promise, signal);
     await abortable(this.writer.flush(), signal);
     signal.throwIfAborted();
@@ -208,8 +211,8 @@ export class StoreReplica implements Follower {
         }
       },
       scan: (range) => copy.scan(range).catch(fail),
-      async apply(changes, nextOffset) {
-        if (!signal.aborted) await writer.apply(changes, nextOffset).catch(fail);
+      async apply(changes, nextOffset, leaderEpoch) {
+        if (!signal.aborted) await writer.apply(changes, nextOffset, leaderEpoch).catch(fail);
       },
     };
   }

@@ -7,7 +7,7 @@ import {
   type TopicPartition,
 } from "@sordini/client";
 import type { InputRecord, Subtopology } from "../contracts/plan.ts";
-import type { LocalStore } from "../contracts/store.ts";
+import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
 import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
 import { createTask } from "../task/task.ts";
 import { stepsPerRunMax } from "./limits.ts";
@@ -160,12 +160,15 @@ export class ActiveTask {
    * Writes a committed checkpoint to the stores. After `close`, they may belong to another task,
    * which restores these changes from the changelogs.
    */
-  async apply(checkpoint: Checkpoint, changelogEnds: ReadonlyMap<string, number>): Promise<void> {
+  async apply(
+    checkpoint: Checkpoint,
+    changelogEnds: ReadonlyMap<string, ChangelogEnd>,
+  ): Promise<void> {
     this.committedOffsets = checkpoint.offsets;
     if (this.#state === "closed") return;
     const writes = [...checkpoint.changes].map(async ([store, changes]) => {
-      const nextOffset = changelogEnds.get(store);
-      if (nextOffset !== undefined) await this.store(store)?.apply(changes, nextOffset);
+      const end = changelogEnds.get(store);
+      if (end) await this.store(store)?.apply(changes, end.nextOffset, end.leaderEpoch);
     });
     await Promise.all(writes);
     if (this.isOwned) checkpoint.release();

@@ -8,7 +8,7 @@ import {
   type Transaction,
 } from "@sordini/client";
 import type { StoreDefinition } from "../contracts/plan.ts";
-import type { StoreChanges } from "../contracts/store.ts";
+import type { ChangelogEnd, StoreChanges } from "../contracts/store.ts";
 import { type Checkpoint, type DeadLetter, type OriginId, originIdOf } from "../contracts/task.ts";
 import { describeError } from "../task/record-failed.ts";
 import type { InstanceContext } from "./context.ts";
@@ -31,7 +31,7 @@ interface TaskCheckpoint {
 /** A record to send, and the input record or store entry that caused it. */
 interface Write extends RefusedRecord {
   readonly record: OutgoingRecord;
-  readonly onStored?: ((offset: number) => void) | undefined;
+  readonly onStored?: ((end: ChangelogEnd) => void) | undefined;
 }
 
 /** Adds the records of checkpoints to one transaction, without a promise for each record. */
@@ -51,8 +51,8 @@ export class CheckpointWriter {
   }
 
   /** Resolves to the end of each changelog, by store. The map is complete after the commit. */
-  async write(tx: Transaction, source: TaskCheckpoint): Promise<ReadonlyMap<string, number>> {
-    const changelogEnds = new Map<string, number>();
+  async write(tx: Transaction, source: TaskCheckpoint): Promise<ReadonlyMap<string, ChangelogEnd>> {
+    const changelogEnds = new Map<string, ChangelogEnd>();
     for (const write of this.#writesOf(source, changelogEnds)) {
       const { topic, record } = write;
       const onDelivery = this.#callbackOf(write);
@@ -71,11 +71,11 @@ export class CheckpointWriter {
 
   *#writesOf(
     { task: { partition, subtopology }, checkpoint }: TaskCheckpoint,
-    changelogEnds: Map<string, number>,
+    changelogEnds: Map<string, ChangelogEnd>,
   ): Generator<Write> {
     for (const store of subtopology.stores) {
       const changes = checkpoint.changes.get(store.name);
-      const onLastStored = (offset: number) => changelogEnds.set(store.name, offset + 1);
+      const onLastStored = (end: ChangelogEnd) => changelogEnds.set(store.name, end);
       if (changes === undefined) continue;
       yield* changelogWrites(changes, { store, partition, onLastStored });
     }
@@ -92,8 +92,8 @@ export class CheckpointWriter {
 
   #callbackOf(write: Write): OnDelivery | undefined {
     if (write.onStored === undefined && !this.#options.tracesRecords) return undefined;
-    return (error, { offset }) => {
-      if (error === null) write.onStored?.(offset);
+    return (error, { offset }, leaderEpoch) => {
+      if (error === null) write.onStored?.({ nextOffset: offset + 1, leaderEpoch });
       else this.refused ??= write;
     };
   }
@@ -102,7 +102,7 @@ export class CheckpointWriter {
 interface Changelog {
   readonly store: StoreDefinition;
   readonly partition: number;
-  readonly onLastStored: (offset: number) => void;
+  readonly onLastStored: (end: ChangelogEnd) => void;
 }
 
 function* changelogWrites(

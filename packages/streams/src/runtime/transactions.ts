@@ -6,6 +6,7 @@ import {
   type TransactionalProducer,
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
+import type { ChangelogEnd } from "../contracts/store.ts";
 import type { Checkpoint } from "../contracts/task.ts";
 import { isMissingTopic } from "../topics.ts";
 import { isRetriable } from "../waiting.ts";
@@ -31,7 +32,7 @@ export interface PendingCheckpoint {
 
 export interface CommittedCheckpoint extends PendingCheckpoint {
   /** The offset after the last changelog record of each store that has changed. */
-  readonly changelogEnds: ReadonlyMap<string, number>;
+  readonly changelogEnds: ReadonlyMap<string, ChangelogEnd>;
 }
 
 /** Commits checkpoints in one transaction, and repeats it until it succeeds (docs/adr/0063). */

@@ -15,7 +15,7 @@ test.each([
   const changelog = { topicId: "id", startOffset: 0, endOffset, deleteRetentionMs: 1, atMs: 0 };
 
   // The reader stages changes without waiting for the reset.
-  const reset = writer.reset(changelog, "layout");
+  const reset = writer.reset({ ...changelog, leaderEpoch: 0 }, "layout");
   writer.stage("key", "value");
   writer.advance(1);
   await Promise.all([reset, writer.flush()]);
