@@ -11,7 +11,7 @@ const tracingHook = `
   });
 `;
 
-test("a broker loads the Kafka listener before its first client, which may be failing over", async () => {
+test("a broker loads the Kafka listener before its first client connects", async () => {
   vi.stubEnv("NODE_OPTIONS", `--import=data:text/javascript,${encodeURIComponent(tracingHook)}`);
   const lines: string[] = [];
   const cluster = await startCluster({ brokers: 1, onLogLine: (_, line) => void lines.push(line) });

@@ -307,9 +307,21 @@ export class Sender {
       queue.unknownSinceMs = null;
       // This counts as a failed attempt even for a queue that sent nothing on the connection.
       if (queue.lastError !== error) queue.failed(error);
+      this.#connectToFollowers(queue, nodeId);
     }
     this.#options.metadata.refreshSoon();
     this.#dispatchSoon();
+  }
+
+  /** Negotiates versions and logs in during the election, which a follower in the ISR will win. */
+  #connectToFollowers(queue: PartitionQueue, leaderId: number): void {
+    const { metadata, topicOf } = this.#options;
+    const { topic, partition } = queue.topicPartition;
+    for (const nodeId of topicOf(topic).partitions[partition]?.isr ?? []) {
+      const address = metadata.addressOf(nodeId);
+      if (nodeId === leaderId || address === undefined) continue;
+      this.#connectionTo({ nodeId, epoch: -1, address }, queue, this.#clock.monotonicMs());
+    }
   }
 
   #onStored(attempt: Attempt, baseOffset: number): void {
