@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { cp, mkdtemp, rm } from "node:fs/promises";
+import { cp, mkdtemp, open, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -30,6 +30,11 @@ export async function prepareLoss(node: Machine, loss: DiskLoss): Promise<() => 
     if (snapshot !== null) {
       await cp(snapshot, dataDirectory, { recursive: true });
       await rm(snapshot, { recursive: true });
+      // Otherwise a later power failure would empty these files, as a fault of a second disk.
+      for (const path of filesIn(dataDirectory, /./)) {
+        await using file = await open(path, "r+");
+        await file.sync();
+      }
     }
     return `the segments shrank from ${before} to ${segmentBytesIn(dataDirectory)} bytes`;
   };
