@@ -285,3 +285,20 @@ class NodeRaftFiles implements RaftFiles {
     // Nothing is held open.
   }
 }
+
+test.each([0, 20])("a LevelDB table that has shrunk to %i bytes is corruption", async (size) => {
+  const directory = join(root, "raft");
+  const location = new StoreDirectory(directory, {});
+  const reopen = async () => (await location.open({ createIfMissing: true })) as KeyValueStore;
+  const key = Uint8Array.of(1);
+  const written = await reopen();
+  await written.batch([{ kind: "put", key, value: key }]);
+  await written.close();
+  await (await reopen()).close(); // Opening converts LevelDB's log to a table.
+  const table = (await readdir(directory)).find((name) => name.endsWith(".ldb"));
+  await truncate(join(directory, table ?? ""), size);
+  const store = await reopen();
+  await expect(store.get(key).finally(() => store.close())).rejects.toMatchObject({
+    code: "CORRUPTED",
+  });
+});

@@ -169,6 +169,7 @@ function codeOf(error: Error): KeyValueStoreErrorCode {
 const systemErrors: readonly (readonly [string, KeyValueStoreErrorCode])[] = [
   ["Corruption:", "CORRUPTED"],
   ["No such file or directory", "CORRUPTED"], // CURRENT or the manifest names a missing file.
+  [".ldb: Invalid argument", "CORRUPTED"], // A table is shorter than the manifest says.
   ["No space left on device", "ENOSPC"],
   ["Disk quota exceeded", "ENOSPC"],
   ["Too many open files", "EMFILE"],
