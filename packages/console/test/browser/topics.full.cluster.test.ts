@@ -49,8 +49,8 @@ function testTopicList(fixture: ConsoleFixture): void {
     await expect
       .poll(() => rowsOf(page, "Topics"))
       .toEqual([
-        expect.stringMatching(/^orders Online 2 2 [\d.]+ K?i?B 0 14$/),
-        expect.stringMatching(/^refunds Online 2 2 [\d.]+ K?i?B 0 –$/),
+        expect.stringMatching(/^orders Online 2 2 [\d.]+ (bytes|kB) 0 14$/),
+        expect.stringMatching(/^refunds Online 2 2 [\d.]+ (bytes|kB) 0 –$/),
       ]);
     await page.getByRole("button", { name: "Add refunds to favorites" }).click();
     await page.reload();
@@ -69,7 +69,7 @@ function testTopicList(fixture: ConsoleFixture): void {
         },
         { interval: 500 },
       )
-      .toMatch(/B [1-9][\d.]* –$/);
+      .toMatch(/(bytes|kB) [1-9][\d.]* –$/);
     await inspect(page, "topics");
   });
 }
@@ -81,7 +81,7 @@ function testPartitions(fixture: ConsoleFixture): void {
     const page = await fixture.open("/ui/topics/growing/partitions");
     await expect
       .poll(() => rowsOf(page, "Partitions"))
-      .toContainEqual(expect.stringMatching(/^1 \d \d \d \d, \d 0 10 [\d.]+ K?i?B$/));
+      .toContainEqual(expect.stringMatching(/^1 \d \d \d \d, \d 0 10 [\d.]+ (bytes|kB)$/));
     await (await openDialog(page, "Add partitions")).getByLabel("Total number").fill("3");
     expect(await submit(page, "Add partitions")).toBe("sordini topic alter growing --partitions 3");
     await page.getByText("3 fully replicated").waitFor();
