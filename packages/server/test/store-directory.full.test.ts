@@ -298,7 +298,6 @@ test.each([0, 20])("a LevelDB table that has shrunk to %i bytes is corruption", 
   const table = (await readdir(directory)).find((name) => name.endsWith(".ldb"));
   await truncate(join(directory, table ?? ""), size);
   const store = await reopen();
-  await expect(store.get(key).finally(() => store.close())).rejects.toMatchObject({
-    code: "CORRUPTED",
-  });
+  await expect(store.get(key)).rejects.toMatchObject({ code: "CORRUPTED" });
+  await store.close();
 });
