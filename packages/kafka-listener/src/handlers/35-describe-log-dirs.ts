@@ -26,12 +26,17 @@ export const describeLogDirs = handler({
       errorCode: directory.isOnline ? 0 : errorCode("KAFKA_STORAGE_ERROR"),
       logDir: directory.path,
       topics: topicsIn(directory, topics, broker),
-      totalBytes: directory.space?.totalBytes ?? -1,
-      usableBytes: directory.space?.usableBytes ?? -1,
+      totalBytes: sizeOrUnknown(directory.space?.totalBytes),
+      usableBytes: sizeOrUnknown(directory.space?.usableBytes),
     }));
     return { errorCode: 0, results };
   },
 });
+
+/** Elastic file systems report sizes of exabytes, which cannot be encoded (docs/adr/0003). */
+function sizeOrUnknown(bytes = -1): number {
+  return Number.isSafeInteger(bytes) ? bytes : -1;
+}
 
 function topicsIn({ logs }: DirectoryDescription, topics: Topics, { metadata }: Context["broker"]) {
   const wanted =
