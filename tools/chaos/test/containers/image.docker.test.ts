@@ -23,6 +23,17 @@ describe.skipIf(!(await hasEngineFor("the image alone")))("the image", () => {
     expect(ours - base).toBeLessThan(19);
   });
 
+  test("names the variant in which a script can create key stores", async () => {
+    const variant = `${imageName}:keytool`;
+    const script =
+      "cd /etc/kafka/secrets && openssl req -x509 -nodes -subj /CN=ca -keyout key -out ca.pem && " +
+      "keytool -import -file ca.pem -keystore truststore.jks -storepass secret -noprompt && ls";
+    await expect(docker("run", "--rm", imageName, "keytool")).rejects.toThrow("sordini:keytool");
+    const base = `--build-arg=BASE=${imageName}`;
+    await docker("build", "--file", "deploy/keytool.Dockerfile", base, "--tag", variant, "deploy");
+    expect(await docker("run", "--rm", variant, "bash", "-c", script)).toContain("truststore.jks");
+  });
+
   test("becomes healthy, and exits with 0 on SIGTERM", async ({ annotate }) => {
     await using started = await container().start();
     await docker("stop", "-t", "35", started.getId());
