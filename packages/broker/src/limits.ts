@@ -223,3 +223,5 @@ export const schemaCheckOverheadBytes = 16 * 1024;
 export const registrationAttemptsMax = 8;
 /** The most incompatibilities that a response lists. */
 export const incompatibilitiesReportedMax = 20;
+/** How long a Metadata request waits for a failover. Most take less than half of this. */
+export const fencingWaitMsMax = 200;

@@ -1,7 +1,7 @@
 import { isFailure, readinessWaitMsMax } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { metadataCatchUpMsMax } from "../src/limits.ts";
+import { fencingWaitMsMax, metadataCatchUpMsMax } from "../src/limits.ts";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -154,4 +154,17 @@ test("acks=1 on the only replica is acknowledged at the high watermark", async (
   void broker.api.produce({ acks: 1, partitions, onResult }, call);
   await cluster.time.until(() => highWatermarks.length > 0);
   expect(highWatermarks).toEqual([1]);
+});
+
+test("a wait for a failover ends when the broker is fenced, or after a short time", async () => {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const waits = [2, 3, 9].map((id) => watch(cluster.broker(1).api.awaitFencing(id)));
+  const settled = () => waits.map(({ isSettled }) => isSettled);
+  await cluster.time.advance(20);
+  expect(settled()).toEqual([false, false, true]);
+  cluster.killAndFence(2);
+  await cluster.time.advance(20);
+  expect(settled()).toEqual([true, false, true]);
+  await cluster.time.advance(fencingWaitMsMax);
+  expect(settled()).toEqual([true, true, true]);
 });

@@ -12,7 +12,8 @@ import type { RequestedTopic } from "../api.ts";
 import { type Call, type CallerId, callerIdOf, principalOf } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { clientShare, pendingEntriesMax } from "../limits.ts";
+import { Conditions } from "../coordinator/conditions.ts";
+import { clientShare, fencingWaitMsMax, pendingEntriesMax } from "../limits.ts";
 import type { PartitionWithEpoch, ReplicaLookup } from "./find-leader.ts";
 
 export interface LeaderWaitsOptions extends ReplicaLookup {
@@ -49,9 +50,11 @@ export class LeaderWaits {
   });
   /** Partitions whose waits are checked at the end of this event-loop tick. */
   readonly #changed = new Set<PartitionKey>();
+  readonly #fencing: Conditions;
 
   constructor(options: LeaderWaitsOptions) {
     this.#options = options;
+    this.#fencing = new Conditions(options.wheel);
   }
 
   /** Returns true if a request for the partition must `wait` before it is served or refused. */
@@ -107,6 +110,12 @@ export class LeaderWaits {
     return topics.every(isReady) ? null : this.#awaitLeaders(topics, call);
   }
 
+  /** Implements `BrokerApi.awaitFencing`. */
+  awaitFencing(brokerId: NodeId): Promise<void> {
+    const isFenced = () => this.#options.view.image.brokers.get(brokerId)?.fenced !== false;
+    return this.#fencing.until(isFenced, fencingWaitMsMax);
+  }
+
   /** Rechecks the partition's waits at the end of this tick, since its role may have changed. */
   onReplicaChanged(ref: PartitionRef): void {
     if (this.#waits.size > 0) this.#checkSoon(partitionKey(ref));
@@ -114,6 +123,7 @@ export class LeaderWaits {
 
   /** Rechecks all waits after the broker has replayed more metadata. */
   onMetadata(): void {
+    this.#fencing.recheck();
     for (const key of this.#waits.keys()) this.#checkSoon(key);
   }
 

@@ -1,4 +1,4 @@
-import type { Failure } from "@sordini/base";
+import type { Failure, NodeId } from "@sordini/base";
 import {
   type AclOperation,
   clusterResource,
@@ -118,6 +118,8 @@ export interface ListenerSupport {
    * `deleteRecords` wait in the same way for the topic ids and leader epochs that they are given.
    */
   awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null;
+  /** Resolves when the metadata shows a broker as fenced or unknown, or after a short time. */
+  awaitFencing(brokerId: NodeId): Promise<void>;
   /** If false, the listener must accept no more batches until `onceAccepting` calls back. */
   canAccept(caller: Caller): boolean;
   /**
@@ -173,6 +175,7 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
   return {
     ...createMetadataSupport(view, authorizer),
     awaitLeaders: (topics, call) => waits.awaitLeaders(topics, call),
+    awaitFencing: (brokerId) => waits.awaitFencing(brokerId),
     canAccept: (caller) => produceBudget.hasCapacity(callerIdOf(caller)),
     onceAccepting: (caller, callback) =>
       produceBudget.onceAvailable(callerIdOf(caller), () => timers.soon(callback)),

@@ -117,6 +117,7 @@ export function createControllerApi(
     controllers: () => controller.knownControllers,
     // A controller has no partitions, and so nothing to wait for.
     awaitLeaders: () => null,
+    awaitFencing: () => Promise.resolve(),
     canAccept: () => true,
     onceAccepting: (_, callback) => timers.soon(callback),
     throttleIfInDebt: () => undefined,

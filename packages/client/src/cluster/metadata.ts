@@ -211,7 +211,7 @@ export class Metadata {
    * Callers with a longer deadline must retry.
    */
   refresh(): Promise<void> {
-    this.#refreshing ??= this.#refreshOnce();
+    this.#refreshing ??= this.#refreshOnce(-1);
     return this.#refreshing;
   }
 
@@ -240,6 +240,16 @@ export class Metadata {
     if (this.ageMs < this.#refreshDelayMs) return;
     if (this.#refreshing === null) this.#brokers.avoid(failing.map(({ address }) => address));
     this.refresh().catch(() => {});
+  }
+
+  /**
+   * Like `refreshSoon`, after the connection to a leader has failed. Sordini delays its response
+   * until it has replaced that leader, for at most 200 ms, so the client need not poll.
+   */
+  refreshAfterFailover(leaderId: number): void {
+    if (this.ageMs < this.#refreshDelayMs) return;
+    this.#refreshing ??= this.#refreshOnce(leaderId);
+    this.refreshSoon();
   }
 
   /**
@@ -296,16 +306,16 @@ export class Metadata {
     return this.#topics.get(name) ?? this.#reportedMissing.get(name);
   }
 
-  async #refreshOnce(): Promise<void> {
+  async #refreshOnce(unreachableLeaderId: number): Promise<void> {
     try {
-      await this.#fetch();
+      await this.#fetch(unreachableLeaderId);
       this.lastError = null;
     } finally {
       this.#refreshing = null;
     }
   }
 
-  async #fetch(): Promise<void> {
+  async #fetch(unreachableLeaderId: number): Promise<void> {
     const names = [...new Set([...this.#interests, ...this.#transient])];
     const onFailed: OnFailed = (error, target) => {
       this.lastError = error;
@@ -313,7 +323,11 @@ export class Metadata {
     };
     const options = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax, onFailed };
     await inChunks(names, namesPerRequestMax, async (topics) => {
-      const request = { topics: topics.map((name) => ({ name })), allowAutoTopicCreation: false };
+      const request = {
+        topics: topics.map((name) => ({ name })),
+        allowAutoTopicCreation: false,
+        unreachableLeaderId: topics[0] === names[0] ? unreachableLeaderId : -1,
+      };
       this.#apply(await this.#brokers.request(apis.metadata, request, options));
       return [];
     });

@@ -296,8 +296,8 @@ export class Sender {
   /** Retries the unanswered batches in order, because their outcome is unknown. */
   #onClosed(nodeId: number, error: SordiniError, unanswered: readonly Attempt[]): void {
     const failures = (this.#broken.get(nodeId)?.failures ?? 0) + 1;
-    // Each failure also refreshes the metadata, so this delay determines how soon the producer
-    // finds a new leader.
+    // Each failure also refreshes the metadata, so on Kafka this delay determines how soon the
+    // producer finds a new leader.
     const delayMs = this.#retryDelayMs(Math.ceil(failures / reconnectsPerBackoffStep));
     const retryAtMs = this.#clock.monotonicMs() + delayMs;
     this.#broken.set(nodeId, { failures, retryAtMs });
@@ -307,6 +307,7 @@ export class Sender {
       queue.unknownSinceMs = null;
       // This counts as a failed attempt even for a queue that sent nothing on the connection.
       if (queue.lastError !== error) queue.failed(error);
+      this.#options.metadata.refreshAfterFailover(nodeId);
       this.#connectToFollowers(queue, nodeId);
     }
     this.#options.metadata.refreshSoon();

@@ -36,6 +36,8 @@ export const metadata = handler({
   async handle(request, context) {
     const { broker, caller } = context;
     await awaitBrokers(context);
+    const { unreachableLeaderId = -1 } = request;
+    if (unreachableLeaderId >= 0) await broker.awaitFencing(unreachableLeaderId);
     // The offset is read first, so that it never claims newer metadata than the response has.
     const { metadataOffset } = broker.metadata;
     let topics = await describeTopics(request, context);

@@ -15,6 +15,8 @@ export const metadata = api({
     allowAutoTopicCreation: bool({ since: 4, default: true }),
     includeClusterAuthorizedOperations: bool({ since: 8, until: 10 }),
     includeTopicAuthorizedOperations: bool({ since: 8 }),
+    /** A leader that the client cannot reach. The response waits briefly for it to be fenced. */
+    unreachableLeaderId: privateField(0, int32({ default: -1 })),
   },
   response: {
     throttleTimeMs: int32({ since: 3 }),

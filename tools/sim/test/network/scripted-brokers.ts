@@ -123,7 +123,7 @@ export class ScriptedBrokers {
       clock: time,
       timers: time,
       view: this.#metadata(brokerId),
-      waits: { waitForAll: () => null, awaitLeaders: () => null },
+      waits: { waitForAll: () => null, awaitLeaders: () => null, awaitFencing: async () => {} },
       produceBudget: new Budget({ total: 1 }),
       produce: { scheduler: new FairScheduler({ timers: time }), path: { produce } },
       producerIds: { init: () => ({ producerId: this.#producers++, producerEpoch: 0 }) },
