@@ -106,6 +106,7 @@ export interface SessionEvents {
    * The parts of a snapshot arrive in order, and `more` is false on the last. `records` is encoded.
    */
   onSnapshot(part: {
+    readonly leadershipId?: number | undefined;
     readonly nextOffset: Offset;
     readonly records: Uint8Array;
     readonly more: boolean;

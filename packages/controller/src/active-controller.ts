@@ -122,6 +122,7 @@ export class ActiveController {
       voterClocks: options.voterClocks,
       onIsolated: options.onIsolated,
       committed: () => ({ log: node.entries, applied: metadata.applied, image: metadata.image }),
+      idAt: (index) => (node.core.log.termOf(index) === null ? null : node.core.log.idAt(index)),
       voters: () => voterAddresses(node.core),
       submit: (command) => this.#planner.submit(command),
     });

@@ -2,10 +2,10 @@ import { AssertionError, type Offset } from "@sordini/base";
 import { type Image, type MetadataRecord, replayAll } from "@sordini/metadata";
 
 /**
- * A committed entry is inconsistent with the entries before it. This can happen after voters were
- * restored from old backups: they reuse terms that they have forgotten, so one (index, term) pair
- * identifies two different entries, and a log can mix both histories. Every checksum is still
- * valid, so only the assertions in `replay` detect it.
+ * A committed entry is inconsistent with the entries before it. This can happen after a voter's
+ * memory was restored from a snapshot of its machine: it continues a leadership whose entries it
+ * has forgotten, so a log can mix both histories. Every checksum is still valid, so only the
+ * assertions in `replay` detect it.
  */
 export class ContradictionError extends Error {
   override readonly name = "ContradictionError";

@@ -266,9 +266,11 @@ export class Controller {
     this.#node.peerLost(nodeId, directoryId);
   }
 
-  /** Records the metadata.version that a controller reported when it connected. */
-  peerFound(nodeId: NodeId, supportedLevel: number): void {
+  /** Records what a controller can read, as it reported when it connected. */
+  peerFound(nodeId: NodeId, supportedLevel: number, readsLeadershipIds = true): void {
     this.#peerLevels.record(nodeId, supportedLevel);
+    if (readsLeadershipIds) this.#node.olderPeers.delete(nodeId);
+    else this.#node.olderPeers.add(nodeId);
   }
 
   /**

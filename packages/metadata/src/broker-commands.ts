@@ -93,7 +93,7 @@ export interface Progress {
 export interface RegisterBroker
   extends Omit<
     Registration,
-    "clusterId" | "metadataOffset" | "previousBrokerEpoch" | "recordedBrokerEpoch"
+    "clusterId" | "metadataOffset" | "leadershipId" | "previousBrokerEpoch" | "recordedBrokerEpoch"
   > {
   readonly kind: "registerBroker";
 }

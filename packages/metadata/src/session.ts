@@ -39,6 +39,8 @@ export interface Registration {
   readonly replicaDefaults?: ReplicaDefaults | undefined;
   readonly wasCleanShutdown: boolean;
   readonly metadataOffset: Offset;
+  /** The leadership id of the entry before `metadataOffset`. */
+  readonly leadershipId?: number | undefined;
   /** The epoch of this incarnation's previous session, or -1 for its first session. */
   readonly previousBrokerEpoch: BrokerEpoch;
   /** The highest broker epoch recorded in the log directories, or 0 if they are new (B25). */
@@ -93,6 +95,8 @@ export interface SessionAccepted {
 export interface CommittedEntry {
   readonly offset: Offset;
   readonly epoch: number;
+  /** Tells apart two leaders of one epoch (docs/adr/0077). It is absent or 0 if unknown. */
+  readonly leadershipId?: number | undefined;
   readonly records: Uint8Array;
 }
 

@@ -1,6 +1,5 @@
 import { requestVotes, countVote, hasWon } from "./elections.ts";
 import { voteWaitFactorMax } from "./limits.ts";
-import { takeTermsToSkip } from "./restart.ts";
 import type { Candidate, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout, randomRetryDelay } from "./state.ts";
 import type { Peer, VoteReply } from "./types.ts";
@@ -15,8 +14,7 @@ export function becomeCandidate(
   { transfer, reason }: { readonly transfer: boolean; readonly reason: string },
 ): void {
   const { state, now } = context;
-  const next = currentTerm(state) + 1;
-  const term = next + takeTermsToSkip(context, { term: next, last: state.log.last });
+  const term = currentTerm(state) + 1;
   context.setHardState({ term, vote: state.self });
   const votes = requestVotes(context, { kind: "vote", term, last: state.log.last, transfer });
   const electionAt = now + randomElectionTimeout(state);

@@ -1,7 +1,7 @@
 import { assert, type Millis } from "@sordini/base";
 import { becomeFollower } from "./follower.ts";
 import { electionBackoffMax } from "./limits.ts";
-import { maySupport, surveyVote, takeTermsToSkip } from "./restart.ts";
+import { maySupport } from "./restart.ts";
 import type { Votes } from "./roles.ts";
 import { isQuorum } from "./quorum.ts";
 import {
@@ -84,18 +84,6 @@ export function handleVote(context: StepContext, from: Peer, message: VoteMessag
     state.log.isUpToDate(message.last) &&
     maySupport(context, message);
   if (granted && vote === null) {
-    surveyVote(context, from, message);
-    const unused = term + takeTermsToSkip(context, message);
-    if (unused > term) {
-      // The candidate adopts the higher term from the rejection, and the election is repeated.
-      becomeFollower(context, {
-        term: unused,
-        leader: null,
-        reason: "skipped terms after a restart",
-      });
-      context.send(from, { kind: "voteReply", term: unused, granted: false });
-      return;
-    }
     // Granting a vote restarts the election timer.
     const reason = `voted for ${from.nodeId}`;
     const waiting = becomeFollower(context, { term, leader: null, reason });

@@ -6,6 +6,7 @@ import type {
   AppendRejected,
   Index,
   IndexRange,
+  LogId,
   Peer,
   SnapshotChunkReply,
 } from "./types.ts";
@@ -180,18 +181,15 @@ function sendAppend(
   const prev = previousOf(state, progress);
   const { commit } = state;
   const term = currentTerm(state);
-  context.send(progress.peer, { kind: "append", term, prev, commit, round, range });
+  const leadershipId = state.log.leadershipOf(term);
+  context.send(progress.peer, { kind: "append", term, leadershipId, prev, commit, round, range });
   progress.sentAt = now;
   progress.commitSent = commit;
   progress.roundSent = round;
 }
 
-function previousOf(state: RaftState, { next, mode }: Progress): { index: Index; term: number } {
-  const { log } = state;
-  const index = mode.kind === "snapshot" ? log.snapshot.index : next - 1;
-  const term = log.termOf(index);
-  assert(term !== null, `index ${index} is not in the log`);
-  return { index, term };
+function previousOf({ log }: RaftState, { next, mode }: Progress): LogId {
+  return log.idAt(mode.kind === "snapshot" ? log.snapshot.index : next - 1);
 }
 
 function startSnapshot(context: StepContext, progress: Progress): void {
@@ -207,6 +205,7 @@ function flushSnapshot(context: StepContext, progress: Progress, mode: SnapshotM
   context.send(progress.peer, {
     kind: "snapshotChunk",
     term: currentTerm(context.state),
+    leadershipId: context.state.log.leadershipOf(currentTerm(context.state)),
     snapshot: mode.snapshot,
     position: Math.max(0, mode.position),
   });

@@ -1,4 +1,5 @@
 import { assert, type NodeId } from "@sordini/base";
+import { isOtherLeadership, type OfLeadership } from "./leadership.ts";
 import { requestToObserve } from "./observing.ts";
 import type { Follower, Transition } from "./roles.ts";
 import { refuseReads } from "./reads.ts";
@@ -38,14 +39,18 @@ export function becomeFollower(
 }
 
 /** Handles contact from the leader of the current term: follows it and resets the timer. */
-export function followLeader(context: StepContext, from: Peer): Follower {
+export function followLeader(context: StepContext, from: Peer, message: OfLeadership): Follower {
   const { state, now } = context;
   const term = currentTerm(state);
   assert(state.role.kind !== "leader", `I1: ${from.nodeId} also leads term ${term}`);
   const role = state.role;
-  if (role.kind !== "follower" || role.leader === null) {
-    return becomeFollower(context, { term, leader: from, reason: "message from the leader" });
+  // A node that was rolled back can lead the same term again, with a different log.
+  if (role.kind !== "follower" || role.leader === null || isOtherLeadership(role, message)) {
+    const next = becomeFollower(context, { term, leader: from, reason: "message from the leader" });
+    next.leadershipId = message.leadershipId;
+    return next;
   }
+  role.leadershipId ??= message.leadershipId;
   assert(
     role.leader.nodeId === from.nodeId && role.leader.directoryId === from.directoryId,
     `I1: ${role.leader.nodeId} and ${from.nodeId} both lead term ${term}`,
@@ -94,8 +99,6 @@ export function followerAppend(context: StepContext, role: Follower, message: Ap
   const leader = role.leader as Peer;
   const end = message.prev.index + message.entries.length;
   role.round = Math.max(role.round, message.round);
-  // Entries covered by the snapshot are committed, so they match the leader's log (I4) and need no
-  // consistency check.
   const isBelowSnapshot = message.prev.index < log.snapshot.index;
   if (!isBelowSnapshot && !log.holds(message.prev)) {
     // The logs diverge within the snapshot, so a probe at an earlier index cannot succeed.
@@ -110,29 +113,34 @@ export function followerAppend(context: StepContext, role: Follower, message: Ap
     });
     return;
   }
-  const contradicted = message.entries.find((entry) => contradicts(context.state, entry));
+  const contradicted = [message.prev, ...message.entries].find((entry) =>
+    contradicts(context.state, entry),
+  );
   if (contradicted !== undefined) return refuseConflict(context, leader, contradicted);
   const appended = followerStore(
     context,
     message.entries.filter((entry) => entry.index > log.snapshot.index),
   );
-  role.verified = Math.max(role.verified, end, isBelowSnapshot ? log.snapshot.index : 0);
+  role.verified = Math.max(role.verified, end);
   followerCommit(context, Math.min(message.commit, role.verified));
   // New entries are acknowledged once they are synced. Any other append is acknowledged
   // immediately, so that the leader does not mistake a slow disk for a lost follower.
-  if (!appended)
-    acknowledge(context, role, Math.max(end, isBelowSnapshot ? log.snapshot.index : 0));
+  if (!appended) acknowledge(context, role, end);
 }
 
 /** Committed entries are never truncated, even at the leader's request (I5). */
-function refuseConflict(context: StepContext, leader: Peer, { index, term }: LogId): void {
+export function refuseConflict(context: StepContext, leader: Peer, { index, term }: LogId): void {
   const reason = `I5: entry ${index} of term ${term} conflicts with a committed entry`;
   context.events.push({ kind: "refused", from: leader, reason, conflictAt: index });
   context.send(leader, { kind: "diverged", term: currentTerm(context.state), index });
 }
 
-function contradicts({ log, commit }: RaftState, entry: Entry): boolean {
-  if (entry.index > commit || entry.index < log.snapshot.index) return false;
+/** Returns true if this node is known to have committed a different entry at that index. */
+export function contradicts({ log, commit }: RaftState, entry: LogId): boolean {
+  if (entry.index > commit) return false;
+  // This detects every entry of the leader's own term, and only those count towards a commit (I4).
+  if (entry.index < log.snapshot.index)
+    return entry.term > log.snapshot.term || log.isTermReused(entry);
   return !log.holds(entry);
 }
 
@@ -173,6 +181,7 @@ export function acknowledge(context: StepContext, role: Follower, end: Index): v
   context.send(role.leader as Peer, {
     kind: "appendAccepted",
     term: currentTerm(context.state),
+    leadershipId: role.leadershipId,
     round: role.round,
     match,
   });

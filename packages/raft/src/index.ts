@@ -1,3 +1,4 @@
+export { isOtherLeadership, type LeadershipId, type OfLeadership } from "./leadership.ts";
 export * from "./limits.ts";
 export { isChanging } from "./membership.ts";
 export { quorumSize } from "./quorum.ts";

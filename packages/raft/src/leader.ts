@@ -122,6 +122,18 @@ export function hasSlowDisk({ state, now }: StepContext, { overtaken }: Leader):
 }
 
 /**
+ * Returns true if this leader cannot commit, because too many voters have committed other entries.
+ * That happens if it returns with a longer log than a quorum that has forgotten that log. Voters
+ * keep reporting a divergence after its repair, so the leader first gets time to commit.
+ */
+function lacksMatchingQuorum({ state, now }: StepContext, role: Leader): boolean {
+  const dueAt = role.electedAt + role.electionMs + state.options.electionTimeoutMs.max;
+  if (role.ready || now < dueAt) return false;
+  const matches = (voter: Voter) => (role.followers.get(peerKey(voter))?.divergedAt ?? 0) === 0;
+  return !isQuorum(currentVoters(state), matches);
+}
+
+/**
  * Steps down after its own removal, on a slow disk or after a failed check-quorum. Also aborts a
  * transfer that has timed out, and drops unresponsive observers.
  */
@@ -131,6 +143,9 @@ export function leaderTick(context: StepContext, role: Leader): Transition | nul
   if (hasLeft(state)) return leaderResign(context, role, "removed from the voter set");
   if (hasSlowDisk(context, role)) {
     return leaderResign(context, role, "its disk is much slower than those of the other voters");
+  }
+  if (lacksMatchingQuorum(context, role)) {
+    return leaderResign(context, role, "the other voters have committed different entries");
   }
   if (now >= quorumContactAt(state, role) + electionTimeoutMs.max) {
     // A leader without contact to a quorum may already have a successor (I11, B19). It waits for
@@ -210,6 +225,7 @@ export function leaderResign(context: StepContext, role: Leader, reason: string)
   const { state } = context;
   const successors = otherVoters(state)
     .map((voter) => role.followers.get(peerKey(voter)) as Progress)
+    .filter(({ divergedAt }) => divergedAt > 0 || !lacksMatchingQuorum(context, role))
     .toSorted((a, b) => b.match - a.match);
   const [successor] = successors;
   const term = currentTerm(state);

@@ -4,13 +4,6 @@ import type { RaftOptions } from "./types.ts";
 export const votersMax = 15;
 /** The maximum term or index that a message may carry. It leaves headroom below 2^53. */
 export const termMax = 2 ** 48;
-/**
- * How many terms an election skips if a voter may have forgotten some (restart.ts). A quorum
- * recovery must get ahead of skips that it cannot see, so they stay well below `recoveryEpochGap`.
- */
-export const skippedTerms = { min: 100, max: 1_100 };
-/** No terms are skipped above this one, because Kafka's protocol reports the term as an int32. */
-export const skippingTermMax = 2 ** 30;
 /** The maximum number of directory ids per node that a leader tracks: old, new and one spare. */
 export const directoriesPerNodeMax = 3;
 /** The maximum number of entries in one proposal. */

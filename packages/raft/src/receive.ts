@@ -3,6 +3,7 @@ import { handlePreVote, handleVote } from "./elections.ts";
 import { candidateReply } from "./candidate.ts";
 import { becomeFollower, followerAppend, followLeader } from "./follower.ts";
 import { leaderAdvance, leaderObserve } from "./leader.ts";
+import { isOtherLeadership } from "./leadership.ts";
 import { progressAccepted, progressChunkReply, progressRejected } from "./follower-progress.ts";
 import { noteLeaderHint, redirectObserver } from "./observing.ts";
 import { candidacyOf, prospectiveReply } from "./prospective.ts";
@@ -102,7 +103,7 @@ function receiveFromLeader(
       reason: "leader with a higher term",
     });
   }
-  const role = followLeader(context, from);
+  const role = followLeader(context, from, message.kind === "timeoutNow" ? {} : message);
   switch (message.kind) {
     case "append":
       followerAppend(context, role, message);
@@ -125,7 +126,7 @@ function idOf({ index, term }: { readonly index: number; readonly term: number }
   return { index, term };
 }
 
-/** The report only informs the operator. It does not affect replication. */
+/** The report informs the operator, and a leader that no quorum can follow (leader.ts). */
 function receiveDiverged({ state }: StepContext, from: Peer, message: DivergedMessage): null {
   if (state.role.kind !== "leader" || message.term !== currentTerm(state)) return null;
   const progress = state.role.followers.get(peerKey(from));
@@ -222,6 +223,11 @@ function receiveProgress(
   const { role } = context.state;
   const progress = role.kind === "leader" ? role.followers.get(peerKey(from)) : undefined;
   if (role.kind !== "leader" || progress === undefined) return;
+  const leadershipId = context.state.log.leadershipOf(message.term);
+  if (message.kind === "appendAccepted" && isOtherLeadership(message, { leadershipId })) {
+    refuse(context, from, "I8: the acknowledgement is for another leadership of this term");
+    return;
+  }
   if (message.kind === "appendAccepted" && message.match > context.state.log.last.index) {
     refuse(context, from, `I8: acknowledged index ${message.match} is beyond the log`);
     return;

@@ -1,4 +1,5 @@
 import type { Millis, NodeId } from "@sordini/base";
+import type { LeadershipId } from "./leadership.ts";
 import type { Index, LogId, Peer, Snapshot, Term } from "./types.ts";
 
 // The state of the four roles. The behaviour of each role is in the file with its name.
@@ -7,6 +8,8 @@ import type { Index, LogId, Peer, Snapshot, Term } from "./types.ts";
 export interface Follower {
   readonly kind: "follower";
   leader: Peer | null;
+  /** The leadership that `verified`, `acked`, `round` and `receiving` refer to. */
+  leadershipId?: LeadershipId | undefined;
   /** When to campaign, unless a message from a leader arrives first. */
   electionAt: Millis;
   /** When the leader's last message arrived. While it is recent, votes are refused (B18). */
@@ -54,8 +57,6 @@ export interface Survey {
   readonly campaigns: Map<NodeId, { readonly term: Term; readonly last: LogId }>;
   /** When the wait began. It is null until this node has heard from another voter. */
   startedAt: Millis | null;
-  /** True once this node has skipped the terms that it may have forgotten. */
-  hasSkipped: boolean;
 }
 
 /** The peers that granted their vote, by node id. */

@@ -1,5 +1,5 @@
 import { assert } from "@sordini/base";
-import { acknowledge, becomeFollower } from "./follower.ts";
+import { acknowledge, becomeFollower, contradicts, refuseConflict } from "./follower.ts";
 import type { Follower } from "./roles.ts";
 import { currentTerm, isEligible } from "./state.ts";
 import type { Index, LogId, Peer, Snapshot, SnapshotChunkMessage } from "./types.ts";
@@ -18,6 +18,10 @@ export function followerChunk(
 ): void {
   const { state } = context;
   const { index, term } = chunk.snapshot;
+  if (contradicts(state, chunk.snapshot)) {
+    refuseConflict(context, role.leader as Peer, chunk.snapshot);
+    return;
+  }
   if (index <= state.commit) {
     // The local log is committed up to the snapshot's index, so the two agree (I4).
     role.verified = Math.max(role.verified, index);
@@ -31,7 +35,7 @@ export function followerChunk(
     return;
   }
   const position = chunk.done ? -1 : chunk.position + chunk.bytes.length;
-  role.receiving = { snapshot: { index, term }, position };
+  role.receiving = { snapshot: chunk.snapshot, position };
   context.received = {
     snapshot: chunk.snapshot,
     position: chunk.position,
@@ -78,10 +82,13 @@ export function snapshotLoaded(context: StepContext, snapshot: Snapshot): void {
     if (!isEligible(state)) becomeFollower(context, next);
   }
   if (role.kind !== "follower") return;
+  // An earlier leader's snapshot proves nothing about this leader's log. The next append checks it.
+  const isFromLeader =
+    role.receiving?.snapshot.index === snapshot.index && log.holds(role.receiving.snapshot);
   if (role.receiving !== null && role.receiving.snapshot.index <= snapshot.index) {
     role.receiving = null;
   }
-  if (role.leader === null) return;
+  if (role.leader === null || !isFromLeader) return;
   role.verified = Math.max(role.verified, snapshot.index);
   if (log.syncedIndex >= snapshot.index) acknowledge(context, role, snapshot.index);
 }

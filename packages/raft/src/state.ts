@@ -47,7 +47,7 @@ export function createRaft(start: RaftStart): RaftState {
   assert(recovered.hardState.term >= log.last.term, "I2: the log is ahead of the stored term");
   const surveys = recovered.hardState.term > 0 && options.restartWaitMs > 0;
   return {
-    survey: surveys ? { campaigns: new Map(), startedAt: null, hasSkipped: false } : null,
+    survey: surveys ? { campaigns: new Map(), startedAt: null } : null,
     self: start.self,
     canVote: start.canVote,
     bootstrapVoters: start.bootstrapVoters,
@@ -86,13 +86,14 @@ function createRaftLog({ recovered, bootstrapVoters }: RaftStart): LogView {
   return LogView.recover({
     snapshot,
     terms: recovered.terms.reduce(
-      (terms, start) => terms.assign(start),
+      (terms, { epoch, start }) => terms.assign({ epoch, start }),
       new EpochHistory([{ epoch: term, start: index }]),
     ),
     voters: recovered.voters.reduce(
       (history, entry) => history.append(entry),
       new VoterHistory([{ index, voters }]),
     ),
+    leaderships: recovered.terms,
     lastIndex: recovered.lastIndex,
   });
 }

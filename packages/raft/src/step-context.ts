@@ -1,4 +1,5 @@
 import { assert, type Millis } from "@sordini/base";
+import { randomLeadershipId } from "./leadership.ts";
 import { currentVoters, type RaftState } from "./state.ts";
 import type {
   VoterChangeResult,
@@ -60,7 +61,9 @@ export class StepContext {
   create(bodies: readonly EntryBody[]): Index {
     const from = this.state.log.last.index + 1;
     const { term } = this.state.disk.hardState;
-    this.append(bodies.map((body, i) => ({ index: from + i, term, body })));
+    // The first entry of a term starts the leadership.
+    const leadershipId = this.state.log.leadershipOf(term) ?? randomLeadershipId(this.state.random);
+    this.append(bodies.map((body, i) => ({ index: from + i, term, leadershipId, body })));
     return from;
   }
 

@@ -1,7 +1,8 @@
 import type { DirectoryId, Endpoint, EpochStart, Millis, NodeId, Rng } from "@sordini/base";
+import type { OfLeadership } from "./leadership.ts";
 
 // The inputs and outputs of `step`. The driver is the code that calls `step` and performs the I/O.
-// The core knows the log only as (index, term) pairs and voter sets, and never reads payloads or
+// The core knows the log only as entry ids and voter sets, and never reads payloads or
 // snapshot bytes. Section numbers refer to the extended Raft paper (Ongaro and Ousterhout), and
 // "thesis" to Ongaro's dissertation.
 
@@ -32,7 +33,7 @@ export interface Voter {
 }
 
 /** Identifies an entry. Two logs that share an entry are identical up to that entry (I3). */
-export interface LogId {
+export interface LogId extends OfLeadership {
   readonly index: Index;
   readonly term: Term;
 }
@@ -60,9 +61,7 @@ export interface HardState {
   readonly vote: Peer | null;
 }
 
-/**
- * Describes a snapshot: its last entry and the voter set there. It covers only committed data (I9).
- */
+/** A snapshot's last entry and the voter set there. It covers only committed data (I9). */
 export interface Snapshot extends LogId {
   readonly voters: readonly Voter[];
 }
@@ -103,7 +102,7 @@ export interface VoteReply {
 }
 
 /** The fields of an append other than its entries. An append without entries is a heartbeat. */
-export interface AppendHeader {
+export interface AppendHeader extends OfLeadership {
   readonly kind: "append";
   readonly term: Term;
   readonly prev: LogId;
@@ -120,7 +119,7 @@ export interface AppendMessage extends AppendHeader {
 }
 
 /** The follower's log matches the leader's up to `match` and is synced that far (I8). */
-export interface AppendAccepted {
+export interface AppendAccepted extends OfLeadership {
   readonly kind: "appendAccepted";
   readonly term: Term;
   readonly round: number;
@@ -134,12 +133,12 @@ export interface AppendRejected {
   readonly round: number;
   /** `prev.index` of the refused append. */
   readonly prevIndex: Index;
-  /** The follower's last entry whose index and term are both at most those of `prev`. */
+  /** The follower's last entry that may match, given `prev` (see `LogView.lastNotAbove`). */
   readonly hint: LogId;
 }
 
 /** The fields of a snapshot chunk other than its bytes. */
-export interface SnapshotChunkHeader {
+export interface SnapshotChunkHeader extends OfLeadership {
   readonly kind: "snapshotChunk";
   readonly term: Term;
   readonly snapshot: Snapshot;
@@ -465,8 +464,8 @@ export interface Recovered {
    * The newest snapshot reported by `snapshotWritten` or `snapshotLoaded`; null before the first.
    */
   readonly snapshot: Snapshot | null;
-  /** The first index of each term among the entries after the snapshot. */
-  readonly terms: readonly EpochStart[];
+  /** The first index and the leadership of each term among the entries after the snapshot. */
+  readonly terms: readonly (EpochStart & OfLeadership)[];
   /** The index of the last entry. Without entries it is the snapshot's index, or 0. */
   readonly lastIndex: Index;
   /** The `voters` entries after the snapshot, in order. */
@@ -492,7 +491,7 @@ export interface RaftStart {
    * False if the log or the vote failed verification. The node then follows without voting (I13).
    */
   readonly canVote: boolean;
-  /** For election jitter only. */
+  /** For election jitter and leadership ids. It must differ after each start. */
   readonly random: Rng;
   readonly options: RaftOptions;
   readonly now: Millis;

@@ -65,6 +65,8 @@ export class Host {
   loadable: Snapshot | null = null;
   /** The messages that are ready to be sent. */
   outbox: Envelope[] = [];
+  #backup: Durable | null = null;
+  #restoreCount = 0;
 
   constructor(options: HostOptions) {
     this.options = options;
@@ -90,7 +92,7 @@ export class Host {
         voters: voterEntries(entries),
       },
       canVote,
-      random: new Prng(this.peer.nodeId),
+      random: new Prng(this.peer.nodeId + 1_000 * this.#restoreCount),
       options: this.options.raft,
       now,
     });
@@ -105,6 +107,17 @@ export class Host {
     this.outbox = [];
     this.#staging = [];
     this.loadable = null;
+  }
+
+  backUp(): void {
+    this.#backup = structuredClone(this.durable);
+  }
+
+  /** Rolls the disk back to the backup. The next start draws different random numbers. */
+  restore(): void {
+    assert(this.#backup !== null && this.state === null, "a restore needs a backup and a crash");
+    this.durable = structuredClone(this.#backup);
+    this.#restoreCount += 1;
   }
 
   handle(input: Input, now: number): Output {
@@ -150,9 +163,7 @@ export class Host {
   /** Writes a snapshot of the state after `index` and reports it. */
   snapshot(index: Index, now: number): Output {
     assert(this.state !== null, "the node is down");
-    const term = this.state.log.termOf(index);
-    assert(term !== null, `no entry ${index}`);
-    const meta = { index, term, voters: this.state.log.voters.at(index) };
+    const meta = { ...this.state.log.idAt(index), voters: this.state.log.voters.at(index) };
     this.#saveSnapshot({ meta, applied: this.applied.slice(0, index) });
     return this.handle({ kind: "snapshotWritten", index }, now);
   }
@@ -250,7 +261,9 @@ function voterEntries(entries: readonly Entry[]): VotersAt[] {
 
 function termStarts(entries: readonly Entry[]): EpochStart[] {
   return entries.flatMap((entry, i) =>
-    entries[i - 1]?.term === entry.term ? [] : [{ epoch: entry.term, start: entry.index }],
+    entries[i - 1]?.term === entry.term
+      ? []
+      : [{ epoch: entry.term, start: entry.index, leadershipId: entry.leadershipId }],
   );
 }
 

@@ -234,6 +234,8 @@ const commands: Record<string, Command> = {
   },
   persist: (call) => call.cluster.persistNext(hostOf(call)),
   crash: (call) => call.cluster.crash(hostOf(call)),
+  "back-up": (call) => hostOf(call).backUp(),
+  restore: (call) => hostOf(call).restore(),
   // restart N [empty | unverified | keep=I]: `empty` uses a new directory, `unverified` starts
   // without the right to vote (I13), and `keep=I` loses the synced entries after index I.
   restart: (call) => {

@@ -355,10 +355,11 @@ class Attempt {
   open(previousBrokerEpoch: BrokerEpoch): void {
     const { identity, feed, peers } = this.#options;
     const recordedBrokerEpoch = this.#options.recordedBrokerEpoch();
+    const position = { metadataOffset: feed.nextOffset, leadershipId: feed.leadershipId };
     feed.beginSession();
     this.#stream = peers.openSession(
       this.node,
-      { ...identity, metadataOffset: feed.nextOffset, previousBrokerEpoch, recordedBrokerEpoch },
+      { ...identity, ...position, previousBrokerEpoch, recordedBrokerEpoch },
       {
         onRejected: (redirect) => this.#receive(() => this.#reject(redirect)),
         onAccepted: (accepted) => this.#receive(() => this.#accept(accepted)),

@@ -37,6 +37,7 @@ export class MetadataFeed {
   readonly #applyEntries: typeof applyEntries;
   #image: Image = emptyImage;
   #nextOffset: Offset = 0;
+  #leadershipId: number | undefined;
   #snapshot: PartialSnapshot | undefined;
 
   constructor(onChange: (change: MetadataChange) => void, options: MetadataFeedOptions = {}) {
@@ -50,6 +51,11 @@ export class MetadataFeed {
     return this.#nextOffset;
   }
 
+  /** The leadership id of the last applied entry, which the controller compares with its log. */
+  get leadershipId(): number | undefined {
+    return this.#leadershipId;
+  }
+
   /** Discards any partial snapshot from the previous session. */
   beginSession(): void {
     this.#snapshot = undefined;
@@ -59,7 +65,12 @@ export class MetadataFeed {
    * Adds one part of a snapshot. The snapshot becomes visible only after its last part (B25).
    * Throws MalformedError if the part is invalid.
    */
-  onSnapshot(part: { nextOffset: Offset; records: Uint8Array; more: boolean }): void {
+  onSnapshot(part: {
+    nextOffset: Offset;
+    leadershipId?: number | undefined;
+    records: Uint8Array;
+    more: boolean;
+  }): void {
     this.#snapshot ??= { nextOffset: part.nextOffset, image: emptyImage, sizeBytes: 0 };
     const snapshot = this.#snapshot;
     if (part.nextOffset !== snapshot.nextOffset) {
@@ -76,6 +87,7 @@ export class MetadataFeed {
     const before = this.#image;
     this.#image = snapshot.image;
     this.#nextOffset = snapshot.nextOffset;
+    this.#leadershipId = part.leadershipId;
     this.#publish(deltaBetween({ before, after: this.#image }), { isSnapshot: true });
     this.#onReplayed(this.#nextOffset);
   }
@@ -95,6 +107,7 @@ export class MetadataFeed {
     }
     const applied = this.#applyEntries(this.#image, newEntries);
     this.#nextOffset = nextOffset;
+    if (newEntries.length > 0) this.#leadershipId = newEntries.at(-1)?.leadershipId;
     if (applied !== null) {
       this.#image = applied.image;
       this.#publish(applied.delta, { isSnapshot: false });

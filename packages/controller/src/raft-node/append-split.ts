@@ -3,7 +3,7 @@ import { appendBytesMax } from "../limits.ts";
 
 /** Adds the entries to an append, and splits it into several if it exceeds `appendBytesMax`. */
 export function fillAppend(
-  { kind, term, commit, round, prev: first }: AppendSend,
+  { kind, term, leadershipId, commit, round, prev: first }: AppendSend,
   entries: readonly Entry[],
 ): readonly AppendMessage[] {
   const messages: AppendMessage[] = [];
@@ -13,9 +13,9 @@ export function fillAppend(
     const count = countWithin(rest, appendBytesMax);
     const taken = rest.slice(0, count);
     rest = rest.slice(count);
-    messages.push({ kind, term, commit, round, prev, entries: taken });
+    messages.push({ kind, term, leadershipId, commit, round, prev, entries: taken });
     const last = taken.at(-1);
-    if (last !== undefined) prev = { index: last.index, term: last.term };
+    if (last !== undefined) prev = last;
   } while (rest.length > 0);
   return messages;
 }

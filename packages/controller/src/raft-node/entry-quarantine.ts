@@ -65,8 +65,8 @@ export class EntryQuarantine {
    */
   beforeSnapshot(snapshot: LogId, write: () => void): void {
     const { core, disk } = this.#parts;
-    const isSameHistory = core.log.holds(snapshot) || core.log.last.term === snapshot.term;
-    if (!isSameHistory) this.#keepFrom(1, "unconfirmed");
+    const isSameTerm = core.log.holds(snapshot) || core.log.last.term === snapshot.term;
+    if (!isSameTerm || core.log.isTermReused(snapshot)) this.#keepFrom(1, "unconfirmed");
     disk.afterQuarantines(write);
   }
 

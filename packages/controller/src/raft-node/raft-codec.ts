@@ -3,6 +3,7 @@ import {
   type Entry,
   type LogId,
   type Message,
+  type OfLeadership,
   type Snapshot,
   termMax,
   type Voter,
@@ -23,9 +24,12 @@ import {
 // the sender. The message identifies the addressee, because a node must refuse messages that are
 // addressed to its former directory (I14).
 //
-//   int8 version | addressee | int8 kind | int64 term | fields of the kind
+//   int8 version | addressee | int8 kind | int64 term | fields of the kind | leadership ids
+//
+// Only a message with a `leadershipId` has version 2 and ends with ids: its own, followed by those
+// of `prev` and each entry, or by that of the snapshot. Each is an int64, and 0 if it is unknown.
 
-const version = 1;
+const versions = { plain: 1, withLeaderships: 2 };
 
 const kinds = {
   preVote: 0,
@@ -52,10 +56,12 @@ export interface Addressed {
 
 export function encodeMessage({ to, message }: Addressed): Uint8Array {
   const writer = new ByteWriter(sizeHint(message));
-  writer.int8(version);
+  const leaderships = leadershipsOf(message);
+  writer.int8(leaderships.length > 0 ? versions.withLeaderships : versions.plain);
   writeVoter(writer, to);
   writer.int8(kinds[message.kind]).int64(message.term);
   writeFields(writer, message);
+  for (const { leadershipId } of leaderships) writer.int64(leadershipId ?? 0);
   return writer.written;
 }
 
@@ -76,14 +82,38 @@ export function decodeMessage(bytes: Uint8Array): Addressed {
   }
   const reader = new ByteReader(bytes);
   const found = reader.int8();
-  if (found !== version) throw new MalformedError(`Raft message of unknown version ${found}`);
+  if (found !== versions.plain && found !== versions.withLeaderships) {
+    throw new MalformedError(`Raft message of unknown version ${found}`);
+  }
   const to = readVoter(reader);
   const kind = kindNames[reader.int8()];
   if (kind === undefined) throw new MalformedError("Raft message of unknown kind");
   const term = readCount(reader);
-  const message = readMessage(reader, { kind, term });
+  const plain = readMessage(reader, { kind, term });
+  const message = found === versions.plain ? plain : readLeaderships(reader, plain);
   if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} trailing bytes`);
   return { to, message };
+}
+
+function leadershipsOf(message: Message): readonly OfLeadership[] {
+  if (!("leadershipId" in message) || message.leadershipId === undefined) return [];
+  if (message.kind === "append") return [message, message.prev, ...message.entries];
+  return message.kind === "snapshotChunk" ? [message, message.snapshot] : [message];
+}
+
+function readLeaderships(reader: ByteReader, message: Message): Message {
+  const withId = <T extends OfLeadership>(value: T): T => {
+    const leadershipId = readCount(reader);
+    return leadershipId === 0 ? value : { ...value, leadershipId };
+  };
+  if (message.kind === "append") {
+    return { ...withId(message), prev: withId(message.prev), entries: message.entries.map(withId) };
+  }
+  if (message.kind === "snapshotChunk") {
+    return { ...withId(message), snapshot: withId(message.snapshot) };
+  }
+  if (message.kind === "appendAccepted") return withId(message);
+  throw new MalformedError(`A Raft message of kind ${message.kind} has no leadership id`);
 }
 
 function writeFields(writer: ByteWriter, message: Message): void {

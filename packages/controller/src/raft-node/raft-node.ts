@@ -80,7 +80,7 @@ export interface RaftNodeOptions {
   readonly send: (to: Voter, message: Uint8Array) => void;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** For election jitter. */
+  /** For election jitter and leadership ids. */
   readonly rng: Rng;
   readonly log: LogSink;
   readonly events: EventSink;
@@ -111,6 +111,8 @@ type Transmission = () => void;
 export class RaftNode {
   readonly self: Peer;
   readonly entries: EntryLog;
+  /** The controllers whose release cannot decode leadership ids. */
+  readonly olderPeers = new Set<NodeId>();
   readonly #options: RaftNodeOptions;
   readonly #store: RaftStore;
   readonly #disk: DiskQueue;
@@ -347,7 +349,8 @@ export class RaftNode {
   }
 
   #transmit(to: Voter, message: Message): void {
-    this.#options.send(to, encodeMessage({ to, message }));
+    const sent = this.olderPeers.has(to.nodeId) ? { ...message, leadershipId: undefined } : message;
+    this.#options.send(to, encodeMessage({ to, message: sent }));
   }
 
   /** If the chunk cannot be sent, the core requests it again after a timeout. */
@@ -400,7 +403,7 @@ export class RaftNode {
     const { machine, timers } = this.#options;
     const index = this.#applied;
     const voters = this.#core.log.voters.at(index);
-    const snapshot = { index, term: this.#appliedTerm, voters };
+    const snapshot = { ...this.#core.log.idAt(index), voters };
     this.#snapshots.begin();
     const payload = await runAcrossTicks(machine.snapshot(), timers);
     if (this.#stopped) return;

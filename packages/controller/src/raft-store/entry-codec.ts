@@ -8,13 +8,21 @@ import {
   utf8Encode,
   viewOf,
 } from "@sordini/base";
-import { type Entry, type EntryBody, type Index, type Voter, votersMax } from "@sordini/raft";
+import {
+  type Entry,
+  type EntryBody,
+  type Index,
+  type OfLeadership,
+  type Voter,
+  votersMax,
+} from "@sordini/raft";
 
 // The CRC of a stored entry covers its index, term and body, and the CRC of the previous entry. If
 // the chain leads to the known last CRC, the log is exactly the one that was written, without gaps,
 // stale entries or swapped entries (I13).
 //
 //   uint32 crc | uint32 crc of the previous entry | int64 index | int64 term | body
+//   int64 leadership id, if it is known
 
 const crcBytes = 4;
 
@@ -30,6 +38,7 @@ export function encodeEntry(
   const writer = new ByteWriter(64);
   writer.uint32(0).uint32(options.previousCrc).int64(entry.index).int64(entry.term);
   writeBody(writer, entry.body);
+  writeTrailingLeadership(writer, entry);
   const bytes = writer.written;
   const crc = options.crc32c(bytes.subarray(crcBytes));
   viewOf(bytes).setUint32(0, crc);
@@ -51,8 +60,19 @@ export function decodeEntry(
   if (index !== expected.index) throw new MalformedError(`it is entry ${index}`);
   const term = reader.int64();
   const body = readBody(reader);
+  const leadership = readTrailingLeadership(reader);
   if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} trailing bytes`);
-  return { entry: { index, term, body }, crc };
+  return { entry: { index, term, ...leadership, body }, crc };
+}
+
+/** Writes the optional last field of a stored entry or a snapshot file. */
+export function writeTrailingLeadership(writer: ByteWriter, { leadershipId }: OfLeadership): void {
+  if (leadershipId !== undefined) writer.int64(leadershipId);
+}
+
+/** Reads what `writeTrailingLeadership` wrote. */
+export function readTrailingLeadership(reader: ByteReader): OfLeadership {
+  return reader.remaining < 8 ? {} : { leadershipId: reader.int64() };
 }
 
 const bodyKinds = { noop: 0, records: 1, voters: 2 } as const;

@@ -5,9 +5,10 @@ import { quarantinedCopiesMax } from "../limits.ts";
 import type { RaftFiles } from "./raft-files.ts";
 import { snapshotName } from "./snapshot-file.ts";
 
-// A copy is the file `quarantine-<last term>-<last index>-<entry count>-<status>.jsonl`, and may
-// have a `.snapshot` file too. The name identifies the entries, so a copy that a crash has
-// interrupted is overwritten when the truncation is repeated (docs/adr/0077).
+// A copy is the file `quarantine-<term>-<index>-<leadership id>-<entry count>-<status>.jsonl`,
+// named after its last entry, and may have a `.snapshot` file too. The name identifies the entries,
+// so a copy that a crash has interrupted is overwritten when the truncation is repeated
+// (docs/adr/0077).
 
 /** The end of a Raft log, which the leader may lack. */
 export interface EntriesAtRisk extends Pick<QuarantinedRecords, "status"> {
@@ -22,7 +23,8 @@ const prefix = "quarantine-";
 /** Returns the name of a copy without its extension. Names sort from the oldest to the newest. */
 export function quarantineName({ last, entries, status }: EntriesAtRisk): string {
   const padded = (value: number) => String(value).padStart(16, "0");
-  return `${prefix}${padded(last.term)}-${padded(last.index)}-${entries.length}-${status}`;
+  const lastId = `${padded(last.term)}-${padded(last.index)}-${last.leadershipId ?? 0}`;
+  return `${prefix}${lastId}-${entries.length}-${status}`;
 }
 
 /**

@@ -1,4 +1,3 @@
-import { EpochHistory } from "@sordini/base";
 import type { Entry, HardState, Recovered, Snapshot } from "@sordini/raft";
 
 /** Summarizes a stored log in the form that the Raft core needs at startup. */
@@ -9,14 +8,13 @@ export function recoveredFrom(found: {
   readonly entries: readonly Entry[];
 }): Recovered {
   const { hardState, snapshot, entries } = found;
-  const terms = entries.reduce(
-    (history, { index, term }) => history.assign({ epoch: term, start: index }),
-    EpochHistory.empty,
-  );
+  const terms = entries
+    .filter(({ term }, i) => term !== entries[i - 1]?.term)
+    .map(({ index, term, leadershipId }) => ({ epoch: term, start: index, leadershipId }));
   return {
     hardState,
     snapshot,
-    terms: terms.entries,
+    terms,
     lastIndex: entries.at(-1)?.index ?? snapshot?.index ?? 0,
     voters: entries.flatMap(({ index, body }) =>
       body.kind === "voters" ? [{ index, voters: body.voters }] : [],

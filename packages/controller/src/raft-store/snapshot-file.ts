@@ -1,12 +1,17 @@
 import { ByteReader, ByteWriter, type Crc32c, MalformedError } from "@sordini/base";
 import type { LogId, Snapshot } from "@sordini/raft";
-import { readVoters, writeVoters } from "./entry-codec.ts";
+import {
+  readTrailingLeadership,
+  readVoters,
+  writeTrailingLeadership,
+  writeVoters,
+} from "./entry-codec.ts";
 
 // A snapshot is stored and transferred as one checksummed file, so that a partial snapshot is never
 // mistaken for the metadata of a smaller cluster (B25).
 //
 //   uint32 magic | int16 version | int64 index | int64 term | voters
-//   uint32 length | payload | uint32 crc
+//   uint32 length | payload | int64 leadership id, if it is known | uint32 crc
 
 const magic = 0x534f5253; // "SORS"
 const version = 1;
@@ -33,6 +38,7 @@ export function encodeSnapshot(
   writer.uint32(magic).int16(version).int64(snapshot.index).int64(snapshot.term);
   writeVoters(writer, snapshot.voters);
   writer.uint32(payload.length).raw(payload);
+  writeTrailingLeadership(writer, snapshot);
   writer.uint32(crc32c(writer.written));
   return writer.written;
 }
@@ -58,6 +64,7 @@ export function decodeSnapshot(
   }
   const voters = readVoters(reader);
   const payload = reader.view(reader.uint32());
+  const leadership = readTrailingLeadership(reader);
   if (reader.remaining > 0) throw new MalformedError(`${reader.remaining} trailing bytes`);
-  return { snapshot: { index, term, voters }, payload };
+  return { snapshot: { index, term, ...leadership, voters }, payload };
 }

@@ -1,5 +1,5 @@
 import { type Crc32c, MalformedError } from "@sordini/base";
-import type { Entry, LogId, Snapshot } from "@sordini/raft";
+import { type Entry, isOtherLeadership, type LogId, type Snapshot } from "@sordini/raft";
 import { Chain } from "./chain.ts";
 import type { VerifiedLog } from "./verify-log.ts";
 import type { RaftFiles } from "./raft-files.ts";
@@ -43,7 +43,10 @@ export async function verifySnapshot(
   // If the process was killed while writing the file, it may exist only in the page cache. The
   // entries that it covers are deleted next, so it is rewritten to make sure that it is durable.
   if (index > state.base.index) await files.write(snapshotName(newest.snapshot), newest.bytes);
-  const isInLog = index <= chain.last.index && chain.at(index).term === term;
+  const isTermReused = entries.some(
+    (entry) => entry.term === term && isOtherLeadership(entry, newest.snapshot),
+  );
+  const isInLog = !isTermReused && index <= chain.last.index && chain.at(index).term === term;
   if (isInLog) chain.compactTo(index);
   else chain.restartAfter({ index, term });
   const following = isInLog ? entries.filter((entry) => entry.index > index) : [];

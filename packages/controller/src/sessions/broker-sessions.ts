@@ -21,6 +21,7 @@ import {
   type ReplyTo,
 } from "@sordini/metadata";
 import type { Clock, LogSink, Timers } from "@sordini/base";
+import { type Index, isOtherLeadership, type LogId } from "@sordini/raft";
 import { AbsentBrokers, type BrokerProbe } from "./absent-brokers.ts";
 import { BrokerLeases, type ExpiredLease } from "./broker-leases.ts";
 import {
@@ -50,6 +51,8 @@ export interface BrokerSessionsOptions {
   /** Called when all brokers on other nodes are silent, although this process is not stalled. */
   readonly onIsolated: () => void;
   readonly committed: () => CommittedLog;
+  /** Identifies an entry of the log, or the last entry of its snapshot. Otherwise it is null. */
+  readonly idAt: (index: Index) => LogId | null;
   /** The voters whose endpoints are in the Raft log. */
   readonly voters: () => readonly ControllerAddress[];
   /** Submits a command in the current term. It is never throttled. */
@@ -160,7 +163,7 @@ export class BrokerSessions implements SessionHost {
   snapshot(): SharedSnapshot {
     this.#dropOutdatedSnapshot();
     const { image, applied } = this.committed();
-    this.#snapshot ??= new SharedSnapshot(image, applied + 1);
+    this.#snapshot ??= new SharedSnapshot(image, applied + 1, this.#options.idAt(applied) ?? {});
     return this.#snapshot;
   }
 
@@ -248,11 +251,23 @@ export class BrokerSessions implements SessionHost {
         "DIRECTORY... --rebuild-topics`. Emptying this broker would discard all its records";
       return { ...failure("INVALID_REQUEST", message), controllerId: nodeId };
     }
+    if (this.#hasDiverged(registration)) {
+      const message =
+        `Broker ${brokerId} has applied a metadata entry at offset ${metadataOffset - 1} that ` +
+        "this quorum has lost. Restart the broker to continue without the lost changes";
+      return { ...failure("INVALID_REQUEST", message), controllerId: nodeId };
+    }
     if (this.#sessions.size >= registeredBrokersMax && !this.#sessions.has(brokerId)) {
       const message = `The limit of ${registeredBrokersMax} broker sessions has been reached`;
       return { ...failure("THROTTLING_QUOTA_EXCEEDED", message), controllerId: nodeId };
     }
     return this.#checkDuplicate(registration);
+  }
+
+  /** A broker whose offset has been compacted gets a snapshot, which replaces all its metadata. */
+  #hasDiverged(registration: Registration): boolean {
+    const last = this.#options.idAt(registration.metadataOffset - 1);
+    return last !== null && isOtherLeadership(registration, last);
   }
 
   #checkDuplicate(registration: Registration): Redirect | null {

@@ -113,7 +113,7 @@ export class SessionFeed {
 }
 
 /** Raft control entries are sent as empty batches, so that the offsets have no gaps. */
-function toCommittedEntry({ index, term, body }: Entry): CommittedEntry {
+function toCommittedEntry({ index, term, leadershipId, body }: Entry): CommittedEntry {
   const records = body.kind === "records" ? body.payload : noRecords;
-  return { offset: index, epoch: term, records };
+  return { offset: index, epoch: term, leadershipId, records };
 }

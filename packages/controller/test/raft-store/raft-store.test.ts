@@ -401,3 +401,23 @@ describe("properties", () => {
     }
   });
 });
+
+test.each([
+  { leadershipId: 7, terms: [{ epoch: 2, start: 3, leadershipId: 7 }] },
+  { leadershipId: 8, terms: [] },
+])(
+  "only entries of a snapshot's leadership continue it ($leadershipId)",
+  async ({ leadershipId, terms }) => {
+    const disk = newDisk();
+    const { store } = await openDisk(disk);
+    const log = entries({ from: 1, to: 4, term: 2 }).map((entry) => ({
+      ...entry,
+      leadershipId: 7,
+    }));
+    await store.persist([unit({ hardState: { term: 2, vote: null }, entries: log })]);
+    const snapshot = { index: 2, term: 2, leadershipId, voters };
+    await store.writeSnapshot(snapshot, utf8Encode("two"));
+    await store.close();
+    expect((await openDisk(disk)).recovered).toMatchObject({ snapshot, terms });
+  },
+);

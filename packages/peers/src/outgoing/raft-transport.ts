@@ -109,6 +109,7 @@ export class GrpcRaftTransport {
         fromDirectoryId: directoryId,
         fromHost: endpoint?.host ?? "",
         fromPort: endpoint?.port ?? 0,
+        readsLeadershipIds: true,
         toNodeId: address.nodeId,
         supportedLevel: newestMetadataVersion,
       },

@@ -30,6 +30,7 @@ export function openSessionStream(
   stream.write({
     registration: {
       ...rest,
+      leadershipId: registration.leadershipId ?? 0,
       directoryIds: [...directoryIds],
       endpoints: [...endpoints],
       rack: rack ?? "",

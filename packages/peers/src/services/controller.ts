@@ -138,6 +138,7 @@ function toRegistration(message: NonNullable<SessionRequest["registration"]>): R
     directoryIds,
     wasCleanShutdown,
     metadataOffset,
+    leadershipId: message.leadershipId,
     previousBrokerEpoch,
     recordedBrokerEpoch,
     supportedLevel,
@@ -169,8 +170,13 @@ function sinkOf(stream: SessionStream): SessionSink {
     heartbeatReply: ({ voters = [], time = null, ...reply }) => {
       stream.write({ heartbeatReply: { ...reply, time, voters: [...voters] } });
     },
-    snapshot: (snapshot) => stream.write({ snapshot }),
+    snapshot: (snapshot) => stream.write({ snapshot: withLeadershipId(snapshot) }),
     entries: (entries, highWatermark) =>
-      stream.write({ entries: { entries: [...entries], highWatermark } }),
+      stream.write({ entries: { entries: entries.map(withLeadershipId), highWatermark } }),
   };
+}
+
+/** Protobuf represents an unknown leadership id as 0. */
+function withLeadershipId<T extends { readonly leadershipId?: number | undefined }>(value: T) {
+  return { ...value, leadershipId: value.leadershipId ?? 0 };
 }

@@ -93,6 +93,7 @@ function checkLogsMatch(node: SimNode, other: SimNode): void {
   for (const entry of entriesOf(node)) {
     const copy = byIndex.get(entry.index);
     if (copy?.term !== entry.term || contentOf(copy) === contentOf(entry)) continue;
+    if (copy.leadershipId !== entry.leadershipId) continue;
     throw new InvariantViolation(
       "I3",
       `entry ${entry.index} of term ${entry.term} has two contents`,

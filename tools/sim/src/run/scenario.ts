@@ -1,5 +1,4 @@
 import type { Millis } from "@sordini/base";
-import { defaultRaftOptions } from "@sordini/raft";
 import { Chance } from "../chance.ts";
 import { drawShape, type Shape, withManyPartitions } from "../cluster/shape.ts";
 import type { Action } from "../faults/fault.ts";
@@ -49,9 +48,7 @@ export function drawDisasterScenario(seed: number): Scenario {
     deleters: losesMetadata ? 0 : chance.pick([0, 1]),
     moveIntervalMs: 0,
   });
-  // Without the wait, which a server always has, a rolled-back voter skips no terms either.
-  const raft = { ...shape.raft, restartWaitMs: defaultRaftOptions.restartWaitMs };
-  return { seed, shape: { ...shape, raft }, faultsMs: 0, actions: [], hasDisasters: true };
+  return { seed, shape, faultsMs: 0, actions: [], hasDisasters: true };
 }
 
 /** Returns a scenario within the fault model. */

@@ -1,5 +1,6 @@
 import { utf8Decode } from "@sordini/base";
 import { defaultControllerConfig } from "@sordini/controller";
+import { encodeRecords } from "@sordini/metadata";
 import { defaultRaftOptions } from "@sordini/raft";
 import { expect, test } from "vitest";
 import { DisasterRun } from "../../src/disasters/disaster-run.ts";
@@ -76,4 +77,38 @@ test("a forgotten move back to a former replica does not delete the only copy", 
   for (const node of cluster.machines.values()) node.start();
   await run.advance(15_000);
   expect(() => checkLogKept(cluster.node(3), topicId)).not.toThrow();
+});
+
+test("a running broker never continues its metadata with a term that was repeated", async () => {
+  const { cluster } = new SmallCluster({
+    controllers: 1,
+    deleters: 0,
+    controller: defaultControllerConfig,
+  });
+  const run = new DisasterRun(cluster);
+  await run.startNodes();
+  await run.advance(1_000);
+  const voter = cluster.node(cluster.controllerIds[0] as number);
+  const restore = copyMetadata(cluster, voter);
+  cluster.kill(voter);
+  voter.start();
+  await run.advance(1_000);
+  await run.createTopic();
+  run.stopWriting();
+  await run.advance(1_000);
+  const lost = voter.controller?.raft.core.log.last;
+
+  cluster.kill(voter);
+  restore();
+  voter.start();
+  await run.until("an active controller", () => cluster.active !== undefined);
+  for (let i = 0; i < 100; i++) voter.controller?.raft.propose(encodeRecords([]), () => undefined);
+  await run.advance(10_000);
+  expect(voter.controller?.raft.core.log.termOf(lost?.index ?? 0)).toBe(lost?.term);
+  const isFenced = () => voter.controller?.image.brokers.get(1)?.fenced;
+  await run.until("a fenced broker", () => isFenced() === true);
+
+  run.losePower([1]);
+  cluster.node(1).start();
+  await run.until("an unfenced broker", () => isFenced() === false);
 });

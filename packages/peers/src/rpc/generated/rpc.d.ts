@@ -1665,6 +1665,9 @@ export namespace sordini {
                 /** Registration replicaDefaults. */
                 replicaDefaults?: (sordini.peer.v1.ReplicaDefaults.$Properties|null);
 
+                /** Registration leadershipId. */
+                leadershipId: number;
+
                 /**
                  * Creates a new Registration instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1735,6 +1738,9 @@ export namespace sordini {
 
                     /** Registration replicaDefaults */
                     replicaDefaults?: (sordini.peer.v1.ReplicaDefaults.$Properties|null);
+
+                    /** Registration leadershipId */
+                    leadershipId?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -2445,6 +2451,9 @@ export namespace sordini {
                 /** MetadataSnapshot more. */
                 more: boolean;
 
+                /** MetadataSnapshot leadershipId. */
+                leadershipId: number;
+
                 /**
                  * Creates a new MetadataSnapshot instance using the specified properties.
                  * @param [properties] Properties to set
@@ -2485,6 +2494,9 @@ export namespace sordini {
 
                     /** MetadataSnapshot more */
                     more?: (boolean|null);
+
+                    /** MetadataSnapshot leadershipId */
+                    leadershipId?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -2593,6 +2605,9 @@ export namespace sordini {
                 /** MetadataEntry records. */
                 records: Uint8Array;
 
+                /** MetadataEntry leadershipId. */
+                leadershipId: number;
+
                 /**
                  * Creates a new MetadataEntry instance using the specified properties.
                  * @param [properties] Properties to set
@@ -2633,6 +2648,9 @@ export namespace sordini {
 
                     /** MetadataEntry records */
                     records?: (Uint8Array|null);
+
+                    /** MetadataEntry leadershipId */
+                    leadershipId?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -4442,6 +4460,9 @@ export namespace sordini {
                 /** RaftHello fromPort. */
                 fromPort: number;
 
+                /** RaftHello readsLeadershipIds. */
+                readsLeadershipIds: boolean;
+
                 /**
                  * Creates a new RaftHello instance using the specified properties.
                  * @param [properties] Properties to set
@@ -4494,6 +4515,9 @@ export namespace sordini {
 
                     /** RaftHello fromPort */
                     fromPort?: (number|null);
+
+                    /** RaftHello readsLeadershipIds */
+                    readsLeadershipIds?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -2408,6 +2408,7 @@ export const sordini = $root.sordini = (() => {
                 Registration.prototype.supportedLevel = 0;
                 Registration.prototype.hostId = "";
                 Registration.prototype.replicaDefaults = null;
+                Registration.prototype.leadershipId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 Registration.create = function(properties) {
                     return new Registration(properties);
@@ -2448,6 +2449,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(98).string(message.hostId);
                     if (message.replicaDefaults != null && $Object.hasOwnProperty.call(message, "replicaDefaults"))
                         $root.sordini.peer.v1.ReplicaDefaults.encode(message.replicaDefaults, writer.uint32(106).fork(), _depth + 1).ldelim();
+                    if (message.leadershipId != null && $Object.hasOwnProperty.call(message, "leadershipId") && (typeof message.leadershipId === "object" ? message.leadershipId.low || message.leadershipId.high : message.leadershipId !== 0))
+                        writer.uint32(160).int64(message.leadershipId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2591,6 +2594,15 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.replicaDefaults = $root.sordini.peer.v1.ReplicaDefaults.decode(reader, reader.size(), $undefined, _depth + 1, message.replicaDefaults);
+                                continue;
+                            }
+                        case 20: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.leadershipId = value;
+                                else
+                                    delete message.leadershipId;
                                 continue;
                             }
                         }
@@ -3591,6 +3603,7 @@ export const sordini = $root.sordini = (() => {
                 MetadataSnapshot.prototype.nextOffset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 MetadataSnapshot.prototype.records = $util.newBuffer([]);
                 MetadataSnapshot.prototype.more = false;
+                MetadataSnapshot.prototype.leadershipId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 MetadataSnapshot.create = function(properties) {
                     return new MetadataSnapshot(properties);
@@ -3609,6 +3622,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(18).bytes(message.records);
                     if (message.more != null && $Object.hasOwnProperty.call(message, "more") && message.more !== false)
                         writer.uint32(24).bool(message.more);
+                    if (message.leadershipId != null && $Object.hasOwnProperty.call(message, "leadershipId") && (typeof message.leadershipId === "object" ? message.leadershipId.low || message.leadershipId.high : message.leadershipId !== 0))
+                        writer.uint32(32).int64(message.leadershipId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -3667,6 +3682,15 @@ export const sordini = $root.sordini = (() => {
                                     message.more = value;
                                 else
                                     delete message.more;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.leadershipId = value;
+                                else
+                                    delete message.leadershipId;
                                 continue;
                             }
                         }
@@ -3800,6 +3824,7 @@ export const sordini = $root.sordini = (() => {
                 MetadataEntry.prototype.offset = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 MetadataEntry.prototype.epoch = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 MetadataEntry.prototype.records = $util.newBuffer([]);
+                MetadataEntry.prototype.leadershipId = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
                 MetadataEntry.create = function(properties) {
                     return new MetadataEntry(properties);
@@ -3818,6 +3843,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(16).int64(message.epoch);
                     if (message.records != null && $Object.hasOwnProperty.call(message, "records") && message.records.length)
                         writer.uint32(26).bytes(message.records);
+                    if (message.leadershipId != null && $Object.hasOwnProperty.call(message, "leadershipId") && (typeof message.leadershipId === "object" ? message.leadershipId.low || message.leadershipId.high : message.leadershipId !== 0))
+                        writer.uint32(32).int64(message.leadershipId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -3876,6 +3903,15 @@ export const sordini = $root.sordini = (() => {
                                     message.records = value;
                                 else
                                     delete message.records;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.leadershipId = value;
+                                else
+                                    delete message.leadershipId;
                                 continue;
                             }
                         }
@@ -6471,6 +6507,7 @@ export const sordini = $root.sordini = (() => {
                 RaftHello.prototype.supportedLevel = 0;
                 RaftHello.prototype.fromHost = "";
                 RaftHello.prototype.fromPort = 0;
+                RaftHello.prototype.readsLeadershipIds = false;
 
                 RaftHello.create = function(properties) {
                     return new RaftHello(properties);
@@ -6497,6 +6534,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(50).string(message.fromHost);
                     if (message.fromPort != null && $Object.hasOwnProperty.call(message, "fromPort") && message.fromPort !== 0)
                         writer.uint32(56).uint32(message.fromPort);
+                    if (message.readsLeadershipIds != null && $Object.hasOwnProperty.call(message, "readsLeadershipIds") && message.readsLeadershipIds !== false)
+                        writer.uint32(64).bool(message.readsLeadershipIds);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -6591,6 +6630,15 @@ export const sordini = $root.sordini = (() => {
                                     message.fromPort = value;
                                 else
                                     delete message.fromPort;
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.readsLeadershipIds = value;
+                                else
+                                    delete message.readsLeadershipIds;
                                 continue;
                             }
                         }
