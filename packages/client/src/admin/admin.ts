@@ -60,6 +60,7 @@ import { deleteRecords } from "./delete-records.ts";
 import { alterConfigs, describeConfigs } from "./configs.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { type ElectionOptions, electLeaders } from "./elect-leaders.ts";
+import { listEpochEnds } from "./epoch-ends.ts";
 import { listEvents } from "./events.ts";
 import { readBatches } from "./read-batches.ts";
 import { listConnections } from "./list-connections.ts";
@@ -183,13 +184,18 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
 
   async listOffsets(
     sources: readonly (string | TopicPartition)[],
-    at: StartPosition | "maxTimestamp",
+    at: StartPosition | "maxTimestamp" | { readonly endOfEpoch: number },
     options: ListOffsetsOptions = {},
   ): Promise<ListedOffset[]> {
     checkOptions(options, {
       subject: "listOffsets",
       fields: { isolation: is.oneOf(["read_committed", "read_uncommitted"]) },
     });
+    if (typeof at === "object" && at !== null && "endOfEpoch" in at) {
+      return this.#withRequestContext(async (context) =>
+        listEpochEnds(context, await expandPartitions(context, sources), at.endOfEpoch),
+      );
+    }
     const readsCommitted = options.isolation === "read_committed";
     const timestampMs = timestampOf(at);
     if (timestampMs === undefined) {

@@ -337,11 +337,12 @@ export interface Admin
   removeQuorumVoter(voter: QuorumVoter): Promise<QuorumVoter[]>;
   /**
    * Returns each partition's offset at the given position, which must not itself be an offset. A
-   * topic name means all partitions.
+   * topic name means all partitions. `{ endOfEpoch }` returns the log's latest leader epoch that is
+   * at most the given one, and the offset at which it ends, which reveals a truncation (KIP-320).
    */
   listOffsets(
     sources: readonly (string | TopicPartition)[],
-    at: StartPosition | "maxTimestamp",
+    at: StartPosition | "maxTimestamp" | { readonly endOfEpoch: number },
     options?: ListOffsetsOptions,
   ): Promise<ListedOffset[]>;
   /**

@@ -23,6 +23,11 @@ export interface CommittedStore {
 export interface LocalStore extends CommittedStore {
   /** The offset of the first changelog record that the copy may not contain. */
   readonly nextOffset: number;
+  /**
+   * Returns true if the changelog has lost records that the copy has. `apply` then does nothing,
+   * and the store must be acquired again, which rebuilds it.
+   */
+  hasDiverged?(): boolean;
   /** Applies committed changes and `nextOffset` atomically. Calls must not overlap. */
   apply(changes: StoreChanges, nextOffset: number, leaderEpoch?: number): Promise<void>;
 }

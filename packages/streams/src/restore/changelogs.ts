@@ -7,6 +7,7 @@ import {
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
+import type { CopyStamp } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
 import { backoffMs, isRetriable } from "../waiting.ts";
@@ -58,6 +59,21 @@ export class Changelogs {
   /** Retries for as long as brokers are unavailable. Rejects if the topic has been deleted. */
   describe(target: TopicPartition, signal: AbortSignal): Promise<Changelog> {
     return this.#retry(target, signal, () => this.#lookUp(target));
+  }
+
+  /** Returns whether the changelog has lost the last record of a copy. Retries like `describe`. */
+  async isTruncated(
+    target: TopicPartition,
+    { stamp, changelog }: { readonly stamp: CopyStamp | null; readonly changelog: Changelog },
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    if (stamp?.topicId !== changelog.topicId) return false;
+    const { nextOffset, leaderEpoch: endOfEpoch = -1 } = stamp;
+    const hasNewLeader = endOfEpoch >= 0 && endOfEpoch < changelog.leaderEpoch;
+    if (!hasNewLeader || nextOffset <= changelog.startOffset) return false;
+    const lookUp = () => this.#admin.listOffsets([target], { endOfEpoch });
+    const [end] = await this.#retry(target, signal, lookUp);
+    return end?.leaderEpoch !== endOfEpoch || (end.offset ?? 0) < nextOffset;
   }
 
   /**

@@ -167,10 +167,7 @@ export class StoreReplica implements Follower {
         ? await this.#context.changelogs.writeBarrier(this.changelog, signal)
         : changelog.endOffset;
     signal.throwIfAborted();
-    // Only a fetch reveals a truncation, so after an election a task reads at least its barrier.
-    const { nextOffset, leaderEpoch = changelog.leaderEpoch } = this.#stamp;
-    const mustFetch = lease.user === "task" && leaderEpoch !== changelog.leaderEpoch;
-    this.#beginRestore(lease, mustFetch && endOffset === nextOffset ? endOffset + 1 : endOffset);
+    this.#beginRestore(lease, endOffset);
     await abortable(lease.restored.promise, signal);
     await abortable(this.writer.flush(), signal);
     signal.throwIfAborted();
@@ -211,8 +208,16 @@ export class StoreReplica implements Follower {
         }
       },
       scan: (range) => copy.scan(range).catch(fail),
-      async apply(changes, nextOffset, leaderEpoch) {
-        if (!signal.aborted) await writer.apply(changes, nextOffset, leaderEpoch).catch(fail);
+      hasDiverged: () => this.#hasDiverged,
+      apply: async (changes, nextOffset, leaderEpoch) => {
+        if (signal.aborted) return;
+        // The new stamp would hide a truncation, so the old one is checked after an election.
+        const { nextOffset: before, leaderEpoch: epochBefore = leaderEpoch } = this.#stamp;
+        if (leaderEpoch !== epochBefore || nextOffset - changes.size < before) {
+          await this.#check(signal).catch((error: unknown) => signal.aborted || fail(error));
+        }
+        if (signal.aborted || this.#hasDiverged) return;
+        await writer.apply(changes, nextOffset, leaderEpoch).catch(fail);
       },
     };
   }
@@ -270,15 +275,19 @@ export class StoreReplica implements Follower {
 
   /** Compares the copy with its changelog, and empties it if it cannot continue. */
   async #check(signal: AbortSignal): Promise<Changelog> {
+    const { changelogs } = this.#context;
     // The stamp is taken first, because the copy may pass the high watermark during the lookup.
     let stamp: CopyStamp | null;
     let changelog: Changelog;
     let resets: number;
+    let isTruncated: boolean;
     do {
       ({ stamp, resets } = this.writer);
-      changelog = await this.#context.changelogs.describe(this.changelog, signal);
+      changelog = await changelogs.describe(this.changelog, signal);
+      isTruncated = await changelogs.isTruncated(this.changelog, { stamp, changelog }, signal);
       signal.throwIfAborted();
     } while (resets !== this.writer.resets);
+    this.#hasDiverged ||= isTruncated;
     const reason = stamp === null ? null : this.#checkStamp(stamp, changelog);
     if (stamp === null || reason !== null) this.#reset(changelog, reason);
     else this.writer.confirm(changelog);
@@ -292,6 +301,7 @@ export class StoreReplica implements Follower {
       throw deletedError(this.changelog.topic);
     }
     // A task's store is the source of the changelog's records, so it cannot have missed any.
+    // If it has diverged, the task restarts after its next commit.
     if (this.#isRestored && this.#lease?.user === "task") return null;
     // A restore that takes longer than the retention would otherwise start over forever.
     const floorMs = this.#priority === null ? 0 : deleteRetentionMsMin;

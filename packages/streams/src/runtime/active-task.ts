@@ -70,6 +70,13 @@ export class ActiveTask {
     return this.#state !== "closed" && ownsAll(this.#options.consumer, this.#inputs.values());
   }
 
+  /** Whether a store has records that its changelog has lost, so that the task must restart. */
+  get hasDiverged(): boolean {
+    return (
+      this.isOwned && [...this.#options.stores.values()].some((store) => store.hasDiverged?.())
+    );
+  }
+
   get hasChanges(): boolean {
     return this.#state !== "closed" && (this.#task.hasChanges || !this.#hasCheckpoint);
   }
@@ -171,7 +178,7 @@ export class ActiveTask {
       if (end) await this.store(store)?.apply(changes, end.nextOffset, end.leaderEpoch);
     });
     await Promise.all(writes);
-    if (this.isOwned) checkpoint.release();
+    if (this.isOwned && !this.hasDiverged) checkpoint.release();
   }
 
   /** Stops processing, so that the next checkpoint is the last one. */

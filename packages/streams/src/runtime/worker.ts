@@ -91,6 +91,7 @@ export class Worker {
       onCommitted: (task) => {
         this.#trimmer.onCommitted(task);
         lateRecords.report(this.counts.late);
+        if (task.hasDiverged) this.#input.rejoin();
       },
     });
     const scheduler = new Scheduler(context, this.#committer);

@@ -1,13 +1,22 @@
+import type { Admin } from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
 import { MemoryStoreProvider } from "@sordini/streams/internal";
 import { expect, test } from "vitest";
+import { createSdk } from "../../src/workload/sdk-client.ts";
 import { type GroupFixture, withCluster } from "../sdk-groups/fixture.ts";
 import { counts, runs, start } from "./instance-fixture.ts";
-import { changelog, RestoreFixture } from "./restore-fixture.ts";
+import { changelog, entriesOf, never, RestoreFixture, target } from "./restore-fixture.ts";
 
 function stateOf(f: GroupFixture, topic: string) {
   return topicByName(f.small.cluster.image, topic)!.partitions.get(0)!;
 }
+
+const truncated = "it has records that were truncated from the changelog";
+const config = {
+  "cleanup.policy": "compact",
+  "min.insync.replicas": "1",
+  "unclean.leader.election.enable": "true",
+};
 
 test.each([
   { election: "unclean", added: ["a"], kept: ["first"] },
@@ -19,11 +28,6 @@ test.each([
     const { cluster } = f.small;
     const isUnclean = each.election === "unclean";
     const assignments = [0, 1].map((partition) => ({ partition, replicas: [1, 2] }));
-    const config = {
-      "cleanup.policy": "compact",
-      "min.insync.replicas": "1",
-      "unclean.leader.election.enable": "true",
-    };
     await f.sdk.admin().createTopics([{ name: changelog.name, assignments, config }]);
     const producer = f.sdk.producer({ idempotent: false });
     const write = (key: string) => producer.send(changelog, { key, value: "1", partition: 0 });
@@ -38,8 +42,7 @@ test.each([
     await f.until(() => stateOf(f, changelog.name).leader === 2);
     for (const key of each.added) await write(key);
     expect(Object.keys(await restores.restore())).toEqual([...each.added, ...each.kept]);
-    const reason = "it has records that were truncated from the changelog";
-    expect([restores.rebuilds, restores.errors]).toEqual([isUnclean ? [reason] : [], []]);
+    expect([restores.rebuilds, restores.errors]).toEqual([isUnclean ? [truncated] : [], []]);
   })(),
 );
 
@@ -57,4 +60,82 @@ test(
     const { stamp } = await stores.open({ store: "digits", partition: 0 });
     expect(stamp?.leaderEpoch).toBe(stateOf(f, topic).leaderEpoch);
   }),
+);
+
+/** Makes broker 2 the leader after `write`. In an unclean election, it lacks those records. */
+async function electAfter(
+  f: GroupFixture,
+  { topic, isUnclean }: { readonly topic: string; readonly isUnclean: boolean },
+  write: () => Promise<unknown>,
+): Promise<void> {
+  const { cluster } = f.small;
+  if (isUnclean) cluster.kill(cluster.node(2));
+  await f.until(() => stateOf(f, topic).isr.length === (isUnclean ? 1 : 2));
+  await write();
+  cluster.kill(cluster.node(1));
+  if (isUnclean) cluster.node(2).start();
+  await f.until(() => stateOf(f, topic).leader === 2);
+  cluster.node(1).start();
+}
+
+test(
+  "a view is rebuilt if its truncated changelog ends at its stored offset",
+  withCluster(1, async (f) => {
+    const restores = new RestoreFixture(f);
+    const assignments = [0, 1].map((partition) => ({ partition, replicas: [1, 2] }));
+    await f.sdk.admin().createTopics([{ name: changelog.name, assignments, config }]);
+    const producer = f.sdk.producer({ idempotent: false });
+    const write = (key: string) => producer.send(changelog, { key, value: "1", partition: 0 });
+    const view = async () => {
+      const state = await restores.start();
+      const entries = await entriesOf(await state.follow(target, never));
+      await state.close();
+      return Object.keys(entries);
+    };
+    await write("kept");
+    await electAfter(f, { topic: changelog.name, isUnclean: true }, () => write("lost").then(view));
+    await write("new");
+    expect(await view()).toEqual(["kept", "new"]);
+    expect([restores.rebuilds, restores.errors]).toEqual([[truncated], []]);
+  }),
+);
+
+test.each([true, false])("a running task's store equals its changelog (unclean: %s)", (isUnclean) =>
+  withCluster(1, async (f) => {
+    const topic = "counter-digits-changelog";
+    const assignments = [{ partition: 0, replicas: [1, 2] }];
+    await f.create(counts.name);
+    // The app must create its own changelog, so its client chooses the replicas.
+    const client = createSdk(f.small.cluster, f.small.cluster.newClient());
+    const newAdmin = client.admin.bind(client);
+    const createTopics: Admin["createTopics"] = (topics) =>
+      newAdmin().createTopics(
+        topics.map((each) =>
+          each.name === topic
+            ? { name: topic, assignments, config: { ...each.config, ...config } }
+            : each,
+        ),
+      );
+    client.admin = () => Object.assign(newAdmin(), { createTopics });
+    const stores = new MemoryStoreProvider("a");
+    const rebuilds: unknown[] = [];
+    const warn = ({ reason }: { reason?: unknown }) => void (reason && rebuilds.push(reason));
+    const { app } = await start(f, "a", {
+      client,
+      stores,
+      logger: { debug() {}, info() {}, warn },
+    });
+    const process = async (count: number) => {
+      const goal = app.counts.processed + 2 * count;
+      await f.send(count);
+      await f.until(() => app.counts.processed === goal);
+    };
+    await process(1);
+    await electAfter(f, { topic, isUnclean }, () => process(1));
+    await process(5);
+    await process(1);
+    const entries = await entriesOf(await stores.open({ store: "digits", partition: 0 }));
+    expect(Object.keys(entries)).toHaveLength(isUnclean ? 7 : 8);
+    expect(rebuilds).toEqual(isUnclean ? [truncated] : []);
+  })(),
 );
