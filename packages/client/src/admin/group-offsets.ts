@@ -1,4 +1,5 @@
 import { apis } from "@sordini/wire";
+import { splitMetadata } from "../cluster/commit-metadata.ts";
 import { errorCode, errorName, quoted } from "@sordini/base";
 import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
@@ -45,7 +46,7 @@ export function fetchGroupOffsets(context: LeadersContext, groupId: string) {
       topic: each.topic,
       partition: each.partition,
       offset: each.committedOffset,
-      metadata: each.metadata ?? "",
+      metadata: splitMetadata(each.metadata).metadata,
       leaderEpoch: each.committedLeaderEpoch,
       committedAtMs: each.committedAtMs ?? 0,
     }));

@@ -85,6 +85,8 @@ export class Metadata {
   readonly #searches = new Set<TopicSearch>();
   /** The error of the last refresh attempt, or null if it succeeded. */
   lastError: SordiniError | null = null;
+  /** Empty until the first response. */
+  clusterId = "";
 
   constructor({ brokers, runtime, maxAgeMs }: MetadataOptions) {
     this.#brokers = brokers;
@@ -342,6 +344,7 @@ export class Metadata {
       response.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]),
     );
     this.#brokers.setBrokers(response.brokers);
+    this.clusterId = response.clusterId ?? "";
     const { metadataOffset = 0 } = response;
     for (const topic of response.topics) {
       const { errorCode, errorMessage } = topic;

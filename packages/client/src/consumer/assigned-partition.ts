@@ -1,4 +1,5 @@
 import { EpochHistory, type Millis } from "@sordini/base";
+import { latestEpochs } from "../cluster/commit-metadata.ts";
 import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
 import type { Stuck } from "../wait-reporter.ts";
@@ -53,7 +54,7 @@ export class AssignedPartition implements TopicPartition {
    * lower than the epoch of the record before `position`, which would look like a truncation.
    */
   leaderEpoch = -1;
-  /** Where the latest epochs began among the batches that were consumed up to `nextOffset`. */
+  /** Where the latest epochs began among the batches that it or its group has consumed. */
   epochs = EpochHistory.empty;
   /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
   endOffset: number;
@@ -134,7 +135,7 @@ export class AssignedPartition implements TopicPartition {
     this.leaderEpoch = epoch;
     if (epoch === this.epochs.lastEpoch) return;
     const earlier = this.epochs.entries.filter((each) => each.epoch < epoch && each.start < start);
-    this.epochs = new EpochHistory([...earlier, { epoch, start }].slice(-epochsMax));
+    this.epochs = new EpochHistory(latestEpochs([...earlier, { epoch, start }], epochsMax));
   }
 
   /** Continues at `offset`, regardless of what was delivered before. */

@@ -394,12 +394,16 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
    * follower, that is where the diverging epoch ends in either of them, and the next fetch checks
    * the epoch before that offset (KIP-279).
    */
-  #rewind(assigned: AssignedPartition, { divergingEpoch, highWatermark }: FetchedPartition): void {
+  #rewind(assigned: AssignedPartition, result: FetchedPartition): void {
+    const { divergingEpoch, highWatermark, logStartOffset } = result;
     const { epoch } = divergingEpoch;
     const { topic, partition, position, epochs } = assigned;
     const firstLost = epochs.entries.find((each) => each.epoch > epoch);
-    const endOffset = Math.min(divergingEpoch.endOffset, firstLost?.start ?? Infinity);
-    const lastKept = epochs.entries.findLast((each) => each.start < endOffset);
+    const lostFrom = Math.max(firstLost?.start ?? Infinity, logStartOffset);
+    const endOffset = Math.min(divergingEpoch.endOffset, lostFrom);
+    const lastKept = epochs.entries.findLast(
+      (each) => each.epoch <= epoch && each.start < endOffset,
+    );
     assigned.leaderEpoch = Math.min(assigned.leaderEpoch, lastKept?.epoch ?? epoch);
     if (this.#context.settings.stopAtEnd) {
       assigned.endOffset = Math.min(assigned.endOffset, Math.max(endOffset, highWatermark));

@@ -25,6 +25,8 @@ export interface PartitionStart extends TopicPartition {
   readonly from: StartPosition;
   /** The leader epoch that the group committed with `from`. */
   readonly leaderEpoch?: number;
+  /** The epochs that the group has read before `from`, each with its first offset. */
+  readonly epochs?: readonly (readonly [number, number])[];
   /** The epoch of the record before `from`. A committed epoch is only an upper bound of it. */
   readonly recordEpoch?: number;
 }
@@ -78,6 +80,7 @@ export async function findStarts(
         definition: topicPartition.definition,
         endOffset,
       });
+      for (const [epoch, offset] of topicPartition.epochs ?? []) assigned.noteEpoch(epoch, offset);
       assigned.leaderEpoch =
         search.start === null ? (topicPartition.leaderEpoch ?? -1) : start.leaderEpoch;
       const { recordEpoch = -1 } = topicPartition;

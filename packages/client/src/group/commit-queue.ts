@@ -84,7 +84,7 @@ export function dueOf(entries: readonly CommitEntry[]) {
 
 /** Returns an entry of `dueOf` as it appears in a request. */
 export function offsetOf({ claim, progress, metadata }: ReturnType<typeof dueOf>[number]) {
-  const { topic, topicId, partition, position, leaderEpoch } = claim.assigned;
+  const { topic, topicId, partition, position, leaderEpoch, epochs } = claim.assigned;
   const { offset } = progress;
   // Omit the epoch for an unread offset. A wrong one looks like truncation to Kafka's clients.
   return {
@@ -94,5 +94,6 @@ export function offsetOf({ claim, progress, metadata }: ReturnType<typeof dueOf>
     offset,
     metadata,
     leaderEpoch: offset > position ? -1 : leaderEpoch,
+    epochs: epochs.entries,
   };
 }

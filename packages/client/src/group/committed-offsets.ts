@@ -1,6 +1,7 @@
 import { errorName } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { inChunks } from "../cluster/chunks.ts";
+import { sendWithOrigins, splitMetadata } from "../cluster/commit-metadata.ts";
 import { type CoordinatorContext, throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import { isRealTopicId, withoutRecreated } from "../cluster/topic-ids.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
@@ -35,7 +36,7 @@ export async function fetchCommitted(context: CoordinatorContext, query: Committ
       fetchChunk(context, { ...query, partitions: chunk }),
     ),
   );
-  const none = { topicId: "", offset: -1, leaderEpoch: -1, metadata: "" };
+  const none = { topicId: "", offset: -1, leaderEpoch: -1, metadata: "", origin: null };
   return partitions.map(
     ({ topic, partition }) =>
       found.get(partitionName({ topic, partition })) ?? { topic, partition, ...none },
@@ -65,7 +66,7 @@ function fetchChunk(context: CoordinatorContext, query: CommittedQuery) {
           partition: each.partitionIndex,
           offset: each.committedOffset,
           leaderEpoch: each.committedLeaderEpoch,
-          metadata: each.metadata ?? "",
+          ...splitMetadata(each.metadata),
         }));
     });
   });
@@ -74,17 +75,25 @@ function fetchChunk(context: CoordinatorContext, query: CommittedQuery) {
 export interface MemberCommit extends Pick<Commit, "offsets"> {
   readonly group: GroupSettings;
   readonly member: MemberIdentity;
+  readonly clusterId: string;
 }
 
 /** Sends one commit, and throws its first error. The offsets of deleted topics are dropped. */
 export async function sendCommit(channel: CoordinatorChannel, commit: MemberCommit): Promise<void> {
-  const { group, member } = commit;
+  const { clusterId } = commit;
   const versions = versionsFor(commit.offsets);
   const version = channel.connection.capabilities?.versionOf(apis.offsetCommit, versions) ?? 0;
-  const offsets =
-    version >= topicIdsSince
-      ? commit.offsets
-      : await withoutRecreated(commit.offsets, (body) => channel.send(apis.metadata, body));
+  const namesTopics = version < topicIdsSince;
+  const current = namesTopics
+    ? await withoutRecreated(commit.offsets, (body) => channel.send(apis.metadata, body))
+    : commit.offsets;
+  await sendWithOrigins(current, { clusterId, namesTopics }, (offsets) =>
+    sendOffsets(channel, { ...commit, offsets: [...offsets] }),
+  );
+}
+
+async function sendOffsets(channel: CoordinatorChannel, commit: MemberCommit): Promise<void> {
+  const { group, member, offsets } = commit;
   const topics = [...Map.groupBy(offsets, ({ topicId }) => topicId)].map(([topicId, ofTopic]) => ({
     name: ofTopic[0]?.topic ?? "",
     topicId,
@@ -102,7 +111,7 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
     generationIdOrMemberEpoch: member.epoch,
     topics,
   };
-  const response = await channel.send(apis.offsetCommit, body, versions);
+  const response = await channel.send(apis.offsetCommit, body, versionsFor(offsets));
   const { errorMessage } = response;
   for (const received of response.topics) {
     const { name } = requestedTopic(topics, received);

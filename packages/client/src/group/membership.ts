@@ -122,6 +122,7 @@ export class Membership {
       signal: this.#ending.signal,
       needsSettled: settings.stopAtEnd,
       commits,
+      clusterId: () => options.offsets.metadata.clusterId,
       owned: () => this.claims.owned,
       preferred: () => this.#preferred(),
       onAssignment: (assignment) => {

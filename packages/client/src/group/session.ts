@@ -21,6 +21,7 @@ type Member = Omit<ProtocolHost, "runtime" | "topics" | "renewLease" | "lose" | 
 export interface SessionOptions extends CoordinatorContext, Member {
   readonly signal: AbortSignal;
   readonly commits: CommitQueue;
+  readonly clusterId: () => string;
   /** Called when the member was fenced. It must drop all partitions before the session rejoins. */
   readonly onFenced: (error: SordiniError) => void;
 }
@@ -199,8 +200,9 @@ export class Session {
 
   async #commit(channel: CoordinatorChannel, member: MemberIdentity, commit: Commit) {
     const { offsets } = commit;
+    const { group, clusterId } = this.#options;
     try {
-      await sendCommit(channel, { group: this.#options.group, member, offsets });
+      await sendCommit(channel, { group, member, offsets, clusterId: clusterId() });
       commit.settle(null);
     } catch (error) {
       if (isTransient(error) || isFencing(error) || !channel.isOpen) throw error;

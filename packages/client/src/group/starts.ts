@@ -77,7 +77,8 @@ export class Starts {
   ): Promise<void> {
     const { groupId, settings, subscription } = this.#options;
     await partitionsOf(context, [...new Set(partitions.map(({ topic }) => topic))], "earliest");
-    const offsets = await fetchCommitted(context, { groupId, partitions, requireStable: true });
+    const stored = await fetchCommitted(context, { groupId, partitions, requireStable: true });
+    const offsets = stored.map((each) => applyOrigin(each, context.metadata.clusterId));
     const committed = indexByPartition(offsets);
     const wanted = offsets.map((each) => ({
       topic: each.topic,
@@ -85,6 +86,7 @@ export class Starts {
       definition: subscription.topics.get(each.topic),
       from: this.#startOf(each),
       leaderEpoch: each.leaderEpoch,
+      epochs: each.epochs,
     }));
     await findStarts(context, wanted, {
       stopAtEnd: settings.stopAtEnd,
@@ -106,6 +108,19 @@ export class Starts {
     const isNew = from === "latest" && partition >= (this.#sizes.get(topicId) ?? 0);
     return isNew || offset === offsetKinds.earliest ? "earliest" : from;
   }
+}
+
+type Committed = Awaited<ReturnType<typeof fetchCommitted>>[number];
+
+/** Adds the epochs that the group has read, and discards an offset of a deleted topic. */
+function applyOrigin(committed: Committed, clusterId: string) {
+  const { topicId, offset, leaderEpoch, origin: stored } = committed;
+  const origin = stored?.clusterId === clusterId && stored.offset === offset ? stored : null;
+  if ((origin?.topicId ?? topicId) !== topicId) {
+    return { ...committed, offset: offsetKinds.earliest, epochs: [] };
+  }
+  const isFirstEpoch = leaderEpoch === 0 && offset > 0;
+  return { ...committed, epochs: isFirstEpoch ? [[0, 0] as const] : (origin?.epochs ?? []) };
 }
 
 type Sizes = readonly { readonly topicId: string; readonly partitions: readonly unknown[] }[];

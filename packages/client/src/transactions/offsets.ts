@@ -1,6 +1,7 @@
-import { groupTextLengthMax, type Millis } from "@sordini/base";
+import { type EpochStart, groupTextLengthMax, type Millis } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/model";
 import { apis } from "@sordini/wire";
+import { sendWithOrigins } from "../cluster/commit-metadata.ts";
 import { withCoordinator } from "../cluster/coordinators.ts";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
 import { splitIntoRequests, checkOffsetToCommit } from "../cluster/offset-commits.ts";
@@ -30,6 +31,7 @@ export interface GroupOffsets {
     readonly offset: number;
     readonly metadata: string;
     readonly leaderEpoch: number;
+    readonly epochs?: readonly EpochStart[];
   }[];
 }
 
@@ -96,7 +98,7 @@ export class OffsetSender {
 
   async #send(group: GroupOffsets): Promise<void> {
     const { groupId, claims, offsets: all } = group;
-    const { manager, brokers, signal } = this.#options;
+    const { manager, brokers, metadata, signal } = this.#options;
     if (all.length === 0) return;
     // An unanswered request could arrive after this one, and overwrite the newer offsets.
     const unanswered = this.#unanswered.get(groupId);
@@ -116,15 +118,19 @@ export class OffsetSender {
         async (address, timeoutMs) => {
           const { connections } = brokers;
           const version = connections.latestCapabilities?.versionOf(request.api, request) ?? 0;
-          if (version < topicIdsSince) {
+          const namesTopics = version < topicIdsSince;
+          if (namesTopics) {
             const current = await withoutRecreated(offsets, (body) =>
               connections.request(address, { api: apis.metadata, body, timeoutMs }),
             );
             if (current.length < offsets.length) throw partitionsLost();
-            signal?.throwIfAborted();
           }
-          const response = await connections.request(address, { ...request, timeoutMs });
-          await this.#check(response, group);
+          const { clusterId } = metadata;
+          await sendWithOrigins(offsets, { clusterId, namesTopics }, async (sent) => {
+            signal?.throwIfAborted();
+            const commit = { ...this.#requestFor({ ...group, offsets: sent }), timeoutMs };
+            await this.#check(await connections.request(address, commit), group);
+          });
         },
       );
     }

@@ -19,10 +19,11 @@ const lastVersionsWithNames = new Map<number, number>([
 ]);
 
 /** Returns a client whose commits name their topics, as they do on older Kafka brokers. */
-function clientWithoutTopicIds(): ClientApi {
+function clientWithoutTopicIds(beforeCommit: () => Promise<void>): ClientApi {
   return interceptedClient(
     cluster.bootstrap,
-    async (_, send) => {
+    async (api, send) => {
+      if (api !== apis.apiVersions) return beforeCommit().then(send);
       const announced = (await send()) as Response<typeof apis.apiVersions>;
       const apiKeys = announced.apiKeys.map((each) => ({
         ...each,
@@ -30,15 +31,28 @@ function clientWithoutTopicIds(): ClientApi {
       }));
       return { ...announced, apiKeys };
     },
-    [apis.apiVersions],
+    [apis.apiVersions, apis.offsetCommit, apis.txnOffsetCommit],
   );
 }
 
-test.each(["commit", "transaction"])(
-  "a %s does not apply the offsets of a deleted topic to its successor",
-  async (group) => {
+test.each([
+  ["commit", "before"],
+  ["commit", "after"],
+  ["transaction", "before"],
+  ["transaction", "after"],
+])(
+  "a %s skips nothing in a topic that is recreated %s the check of its id",
+  async (kind, moment) => {
+    const group = `${kind}-${moment}`;
+    let isDue = false;
+    const recreateIfDue = async () => {
+      if (!isDue) return;
+      isDue = false;
+      await other.admin().deleteTopics([topic.name]);
+      await other.admin().createTopics([{ name: topic.name, partitions: 1 }]);
+    };
     await using other = new Client({ bootstrap: cluster.bootstrap });
-    await using client = clientWithoutTopicIds();
+    await using client = clientWithoutTopicIds(recreateIfDue);
     const { topic, values } = await createInput(other, 5);
     const offsets = [{ topic: topic.name, partition: 0, offset: 3 }];
     const options = { group, groupProtocol: "classic", from: "earliest" } as const;
@@ -48,11 +62,11 @@ test.each(["commit", "transaction"])(
     for await (const record of consumer.subscribe(topic)) {
       // A paused consumer gets no fetch error from which it could learn of the deletion.
       consumer.pause([record]);
-      await other.admin().deleteTopics([topic.name]);
-      await other.admin().createTopics([{ name: topic.name, partitions: 1 }]);
+      isDue = true;
+      if (moment === "before") await recreateIfDue();
       // Only the stored offset matters here, and not whether the commit is refused or dropped.
       await Promise.allSettled([
-        group === "commit"
+        kind === "commit"
           ? consumer.commit(offsets)
           : tx.sendOffsets(consumer, offsets).then(() => tx.commit()),
       ]);

@@ -1,0 +1,50 @@
+import { string } from "@sordini/client";
+import { topicByName } from "@sordini/metadata";
+import { expect, test } from "vitest";
+import { withCluster } from "./fixture.ts";
+
+const topic = { name: "truncated", value: string } as const;
+
+test.each<object>([{}, { transactionalId: "reader" }])(
+  "a partition's next owner skips nothing after repeated unclean elections (%j)",
+  (runOptions) =>
+    withCluster(1, async (f) => {
+      const { cluster } = f.small;
+      const state = () => topicByName(cluster.image, topic.name)!.partitions.get(0)!;
+      const assignments = [{ partition: 0, replicas: [1, 2] }];
+      const config = {
+        "retention.ms": "-1",
+        "retention.bytes": "-1",
+        "min.insync.replicas": "1",
+        "unclean.leader.election.enable": "true",
+      };
+      await f.sdk.admin().createTopics([{ name: topic.name, assignments, config }]);
+      const write = async (...values: string[]) => {
+        await using producer = f.sdk.producer({ idempotent: false });
+        for (const value of values) await producer.send(topic, { value });
+      };
+      const read = async () => {
+        const values: unknown[] = [];
+        await using consumer = f.service({ stopAtEnd: true }).consumer;
+        await consumer.run(topic, ({ value }) => void values.push(value), runOptions);
+        return values;
+      };
+      const elect = async (nodeId: number) => {
+        cluster.kill(cluster.node(state().leader));
+        cluster.node(nodeId).start();
+        await f.until(() => state().leader === nodeId);
+      };
+      await write("kept");
+      expect(await read()).toEqual(["kept"]);
+      cluster.kill(cluster.node(2));
+      await f.until(() => state().isr.length === 1);
+      await write("a", "b", "c");
+      await elect(2);
+      for (const value of ["x", "y"]) {
+        await write(value);
+        expect(await read()).toEqual([value]);
+      }
+      await elect(1);
+      expect(await read()).toEqual(["a", "b", "c"]);
+    })(),
+);
