@@ -43,8 +43,10 @@ type State =
   | {
       readonly kind: "initializing";
       readonly known: ProducerIdentity | null;
-      /** Whether a version 1 transaction has exceeded its timeout, and no EndTxn has ended it. */
+      /** Whether the transaction has exceeded its timeout, and no EndTxn has ended it. */
       readonly hasTimedOut?: boolean;
+      /** Whether a request of this state may have started the next epoch. */
+      hasRequestedEpoch?: boolean;
     }
   | { readonly kind: "ready"; readonly producer: ProducerIdentity }
   | { readonly kind: "ending"; readonly ending: Ending }
@@ -52,7 +54,8 @@ type State =
   | { readonly kind: "investigating"; readonly ending: Ending }
   | { readonly kind: "failed"; readonly error: SordiniError };
 
-const committedStates: ReadonlySet<string> = new Set(["PrepareCommit", "CompleteCommit"]);
+/** Kafka reserves this epoch for the abort that ends a producer id. */
+const exhaustedEpoch = 32_767;
 const abortedStates: ReadonlySet<string> = new Set(["PrepareAbort", "CompleteAbort"]);
 
 /**
@@ -74,6 +77,7 @@ export class TransactionManager {
   #isSordini = false;
   /** The participants of the latest transaction, or null in version 2. */
   #participants: Participants | null = null;
+  #beganAtMs = 0;
   #isRunning = false;
   #watching: Timer | null = null;
 
@@ -105,6 +109,7 @@ export class TransactionManager {
     const { clock } = this.#options.runtime;
     const options = { ...this.#options, clock, coordinator: this.#coordinator };
     this.#participants = this.version === 1 ? new Participants(options) : null;
+    this.#beganAtMs = clock.monotonicMs();
     this.#onLost = onLost;
     void this.#run();
   }
@@ -254,6 +259,7 @@ export class TransactionManager {
     const capabilities = await brokers.capabilities();
     const { isSordini } = capabilities;
     if (!isSordini && !(await this.#prepareBump(broker, state))) return;
+    state.hasRequestedEpoch = true;
     const body = { transactionalId, transactionTimeoutMs, ...state.known, hasSession: true };
     const { producerId, producerEpoch } = await this.#coordinator
       .call(broker, { api: apis.initProducerId, body, minVersion: 3 }, throwIfError)
@@ -269,22 +275,20 @@ export class TransactionManager {
 
   /**
    * Kafka's InitProducerId aborts an open transaction and fences its producer before it checks the
-   * caller's epoch, so a fenced producer could fence its successor. Returns whether the request can
-   * be sent now, or false after a step towards that. Throws if the producer is fenced.
+   * caller's epoch, so a producer whose epoch was ended for it never sends that request. Returns
+   * whether it can be sent now, or false after another step. Throws if the producer is fenced.
    */
   async #prepareBump(
     broker: CoordinatorBroker,
-    { known, hasTimedOut }: State & { readonly kind: "initializing" },
+    current: State & { readonly kind: "initializing" },
   ): Promise<boolean> {
+    const { known, hasTimedOut, hasRequestedEpoch } = current;
     const found = known && (await this.#coordinator.describe(known));
     if (known === null || found === null) return true;
     const { state, epochsAhead } = found;
-    if (epochsAhead > (state === "Ongoing" ? 0 : 1))
-      throw fencedError(this.#options.transactionalId);
-    // A version 1 commit keeps the epoch, so a commit in the next epoch is a successor's.
-    if (this.version === 1 && epochsAhead === 1 && committedStates.has(state))
-      throw fencedError(this.#options.transactionalId);
-    if (state === "Ongoing") {
+    if (epochsAhead <= 0) {
+      if (state !== "Ongoing") return true;
+      current.hasRequestedEpoch ||= this.version === 2;
       await this.#callEnd(broker, { producer: known, result: "abort" }).catch(
         (error: SordiniError) => {
           if (!isStaleEpoch(error)) throw error; // The next step sees the new epoch.
@@ -292,13 +296,16 @@ export class TransactionManager {
       );
       return false;
     }
-    if (!hasTimedOut || epochsAhead !== 1 || !abortedStates.has(state)) return true;
-    // In version 1 a timeout fences the producer. The epoch of that abort is never given to another
-    // producer, so this one can continue from it.
-    this.#enter({
-      kind: "initializing",
-      known: { ...known, producerEpoch: known.producerEpoch + 1 },
-    });
+    // Only a retry can tell whether an unanswered request has started this epoch.
+    if (epochsAhead === 1 && state === "Empty" && hasRequestedEpoch) return true;
+    const expectsAbort = hasTimedOut || (this.version === 2 && hasRequestedEpoch);
+    if (epochsAhead > 1 || !expectsAbort || !abortedStates.has(state)) {
+      throw fencedError(this.#options.transactionalId);
+    }
+    // The epoch of an abort is never given to another producer, so this one continues with it.
+    const producer = { ...known, producerEpoch: known.producerEpoch + 1 };
+    const isUsable = producer.producerEpoch < exhaustedEpoch;
+    this.#enter(isUsable ? { kind: "ready", producer } : { kind: "initializing", known: producer });
     return false;
   }
 
@@ -361,9 +368,7 @@ export class TransactionManager {
       if (ending.result === "commit" && ending.isInDoubt)
         return this.#enter({ kind: "investigating", ending });
       ending.outcome = "abort";
-      const isOverdue = (this.#participants?.ageMs ?? 0) >= this.#options.transactionTimeoutMs;
-      const hasTimedOut = isOverdue && !ending.isInDoubt;
-      this.#enter({ kind: "initializing", known: ending.producer, hasTimedOut });
+      this.#recoverFrom(ending);
     }
   }
 
@@ -377,7 +382,15 @@ export class TransactionManager {
     const found = this.version === 1 ? null : await this.#coordinator.describe(ending.producer);
     const isAborted = found?.epochsAhead === 1 && abortedStates.has(found.state);
     ending.outcome = isAborted ? "abort" : "unknown";
-    this.#enter({ kind: "initializing", known: ending.producer });
+    this.#recoverFrom(ending);
+  }
+
+  #recoverFrom({ producer, isInDoubt }: Ending): void {
+    const { runtime, transactionTimeoutMs } = this.#options;
+    const ageMs = this.#participants?.ageMs ?? runtime.clock.monotonicMs() - this.#beganAtMs;
+    // If EndTxn has taken effect in version 1, an abort in the next epoch is a successor's.
+    const hasTimedOut = ageMs >= transactionTimeoutMs && (this.version === 2 || !isInDoubt);
+    this.#enter({ kind: "initializing", known: producer, hasTimedOut });
   }
 
   #enter(state: State): void {

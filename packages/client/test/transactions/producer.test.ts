@@ -306,9 +306,22 @@ describe("version 1", () => {
     await expect(producer.transaction()).rejects.toThrow(ProducerFencedError);
   });
 
-  test("requests no epoch during a successor's transaction, to spare it", async () => {
+  test("continues after a timeout without a request that could fence a successor", async () => {
+    producer = client.producer({ transactionalId: "id", transactionTimeoutMs: 1 });
     const tx = await transactionWith("a");
-    coordinator.fence("Ongoing");
+    const sentMs = performance.now();
+    await expect.poll(() => performance.now() - sentMs).toBeGreaterThan(2);
+    coordinator.timeOut();
+    await expect(tx.commit()).rejects.toMatchObject({ retriable: true });
+    await commit("b");
+    expect(coordinator.requests.join()).toBe("init,add,commit 7/0,add,commit 7/1");
+    expect(stamps()).toEqual(["7/0#0", "7/1#0"]);
+  });
+
+  const states = ["Empty", "Ongoing", "PrepareAbort", "CompleteAbort", "CompleteCommit"];
+  test.each(states)("requests no epoch once it is fenced (%s)", async (state) => {
+    const tx = await transactionWith("a");
+    coordinator.fence(state);
     await expect(tx.commit()).rejects.toHaveProperty("cause", expect.any(ProducerFencedError));
     expect(coordinator.requests).toEqual(["init", "add", "commit 7/0"]);
   });
