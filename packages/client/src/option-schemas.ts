@@ -6,6 +6,8 @@ import * as v from "valibot";
 export const string = v.string("a string");
 export const boolean = v.boolean("true or false");
 export const callback = v.function("a function");
+export const number = v.number("a number");
+export const stringOrCallback = v.union([string, callback], "a string or a function");
 
 /** It does not use `instanceof`, because a test runner's sandbox can have its own AbortSignal. */
 export const signal = v.custom(
@@ -30,6 +32,11 @@ export function atLeast(min: number): v.GenericSchema {
     (value) => Number.isSafeInteger(value) && (value as number) >= min,
     () => `an integer of at least ${min}`,
   );
+}
+
+/** Accepts the numbers from `min` to `max`. */
+export function between(min: number, max: number): v.GenericSchema {
+  return v.message(v.pipe(v.number(), v.minValue(min), v.maxValue(max)), `from ${min} to ${max}`);
 }
 
 /** Accepts exactly these strings. */

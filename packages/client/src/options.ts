@@ -52,8 +52,8 @@ export function checkClientOptions(options: ClientOptions): void {
  * non-number, which would otherwise drop buffered records.
  */
 export function closeTimeoutMs({ timeoutMs = closeTimeoutMsDefault }: CloseOptions): number {
-  if (typeof timeoutMs === "number" && !Number.isNaN(timeoutMs)) return Math.max(0, timeoutMs);
-  throw invalid(`timeoutMs must be a number, got ${formatValue(timeoutMs)}`);
+  checkValue(timeoutMs, "timeoutMs", is.number);
+  return Math.max(0, timeoutMs);
 }
 
 export interface ProducerSettings
@@ -86,10 +86,8 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
   rejectTransactionOptions(options, ["transactionTimeoutMs"]);
   checkTypes(settings, { idempotent: is.boolean, autoCreateTopics: is.boolean });
   checkTypes(settings, { partitioner: is.callback, onWaiting: is.callback });
-  if (!compressionCodecs.includes(settings.compression)) {
-    const allowed = compressionCodecs.join(", ");
-    throw invalid(`compression must be one of ${allowed}, got "${settings.compression}"`);
-  }
+  const codec = v.picklist(compressionCodecs, `one of ${compressionCodecs.join(", ")}`);
+  checkTypes(settings, { compression: codec });
   if (settings.idempotent && settings.acks !== -1) {
     throw invalid(`An idempotent producer requires acks: "all", got acks: ${settings.acks}`);
   }

@@ -114,10 +114,7 @@ function checkNewUser(user: NewUser): void {
     throw invalid("password must be a string that is not empty");
   }
   checkTypes(user, { iterations: is.int32 });
-  if (iterations < scramIterationsMin || iterations > scramIterationsMax) {
-    const range = `from ${scramIterationsMin} to ${scramIterationsMax}`;
-    throw invalid(`iterations must be ${range}, got ${iterations}`);
-  }
+  checkTypes({ iterations }, { iterations: is.between(scramIterationsMin, scramIterationsMax) });
   checkArray(mechanisms, "mechanisms");
   if (mechanisms.length === 0) throw invalid("mechanisms must not be empty");
   for (const mechanism of mechanisms)

@@ -6,7 +6,11 @@ import type { Address } from "./address.ts";
  * simulator, and by brokers that relay requests on behalf of a user.
  */
 export interface Sockets {
-  /** Starts to connect. Handlers are called only after this has returned. It may throw. */
+  /**
+   * Starts to connect. Handlers are called only after this has returned. It throws if the attempt
+   * cannot start, such as Node's ERR_SOCKET_BAD_PORT for an advertised port above 65535. Failures
+   * of DNS, TCP and TLS go to `onClosed`.
+   */
   connect(address: Address, handlers: SocketHandlers): Socket;
 }
 

@@ -1,4 +1,5 @@
-import { checkOptionNames, formatValue, invalid } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkOptionNames, checkTypes, invalid } from "../options.ts";
 import type { RecordSide } from "../types/serde.ts";
 
 /** The options of the serdes that use the schema registry. */
@@ -34,15 +35,14 @@ export interface ReferencedSchema<Schema> {
 
 /** Throws INVALID_CONFIG. `own` lists the options that only this serde has. */
 export function checkRegistryOptions(options: RegistryOptions, own: readonly string[]): void {
-  const flags = ["autoRegister", "useLatest", "normalize"] as const;
-  checkOptionNames(options, { subject: "a serde", known: ["subject", ...flags, ...own] });
-  for (const flag of flags) {
-    if (options[flag] === undefined || typeof options[flag] === "boolean") continue;
-    throw invalid(`${flag} must be true or false, got ${formatValue(options[flag])}`);
-  }
-  if (!["undefined", "string", "function"].includes(typeof options.subject)) {
-    throw invalid(`subject must be a string or a function, got ${formatValue(options.subject)}`);
-  }
+  const fields = {
+    subject: is.stringOrCallback,
+    autoRegister: is.boolean,
+    useLatest: is.boolean,
+    normalize: is.boolean,
+  };
+  checkOptionNames(options, { subject: "a serde", known: [...Object.keys(fields), ...own] });
+  checkTypes(options, fields);
   if (options.useLatest === true && options.autoRegister === true) {
     throw invalid("useLatest never registers a schema, so it cannot be used with autoRegister");
   }
