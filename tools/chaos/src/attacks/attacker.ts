@@ -11,5 +11,8 @@ process.on("uncaughtException", (error) => {
   // A failing node can cause any socket error, and the attack must continue regardless.
   process.stderr.write(`${error.message}\n`);
 });
-const outcome = await attack.run(JSON.parse(targetText) as Target);
+const target = JSON.parse(targetText) as Target;
+// On a busy machine, starting this process could otherwise use up all the time of a short attack.
+const endsAtMs = target.endsAtMs + Math.round(performance.now());
+const outcome = await attack.run({ ...target, endsAtMs });
 process.stdout.write(outcome, () => process.exit(0));
