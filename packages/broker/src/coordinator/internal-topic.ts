@@ -10,7 +10,7 @@ import type { DeadlineWheel } from "../admission/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
 import { internalTimeoutMs, metadataCatchUpMsMax } from "../limits.ts";
-import { Conditions } from "./conditions.ts";
+import { Conditions } from "../admission/conditions.ts";
 
 /** Describes the compacted topic in which one kind of coordinator stores its state. */
 export interface InternalTopicSpec {

@@ -12,7 +12,7 @@ import type { TopicPartition } from "@sordini/metadata";
 import { coordinatorLoadWaitMsMax, slowRetryMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { BatchCodec, type BatchCodecOptions } from "./batch-codec.ts";
-import { Conditions } from "./conditions.ts";
+import { Conditions } from "../admission/conditions.ts";
 import { InternalTopic, type InternalTopicOptions } from "./internal-topic.ts";
 import { PendingCall } from "./pending-call.ts";
 import { CoordinatorShard, type ShardOptions } from "./shard.ts";

@@ -5,7 +5,7 @@ import type { TopicPartition } from "@sordini/metadata";
 import { checkMarker, type ProducerTransactionState } from "@sordini/replication";
 import type { Call } from "../admission/caller.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
-import { Conditions } from "../coordinator/conditions.ts";
+import { Conditions } from "../admission/conditions.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
 import type { ProducerConnections } from "../coordinator/producer-connections.ts";
 import type { Shard } from "../coordinator/shard.ts";

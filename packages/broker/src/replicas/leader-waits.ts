@@ -12,7 +12,7 @@ import type { RequestedTopic } from "../api.ts";
 import { type Call, type CallerId, callerIdOf, principalOf } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { Conditions } from "../coordinator/conditions.ts";
+import { Conditions } from "../admission/conditions.ts";
 import { clientShare, fencingWaitMsMax, pendingEntriesMax } from "../limits.ts";
 import type { PartitionWithEpoch, ReplicaLookup } from "./find-leader.ts";
 

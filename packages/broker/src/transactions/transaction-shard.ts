@@ -22,7 +22,7 @@ import {
 import { partitionOf, type PartitionRef, type TopicPartition } from "@sordini/metadata";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { Conditions } from "../coordinator/conditions.ts";
+import { Conditions } from "../admission/conditions.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { CoordinatorPlan, ShardHandler, StateChange } from "../coordinator/state-machine.ts";
 import type { MarkerSender } from "./marker-sender.ts";

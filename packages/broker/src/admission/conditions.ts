@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
+import { Deadline, type DeadlineWheel } from "./deadlines.ts";
 
 /** Lets callers wait, with a timeout, until a predicate becomes true. */
 export class Conditions {
