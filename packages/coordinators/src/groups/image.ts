@@ -13,7 +13,7 @@ export interface Image {
   readonly groups: PersistentMap<string, Group>;
   /** The committed offsets by group id. A group that only stores offsets is not in `groups`. */
   readonly offsets: PersistentMap<string, GroupOffsets>;
-  /** Index: the sum of the committed offsets' footprints. */
+  /** Index: the sum of the committed offsets' footprints and of what pending ones have reserved. */
   readonly offsetBytes: BytesByGroup;
   /** The offsets of open transactions. */
   readonly pending: PendingOffsets;

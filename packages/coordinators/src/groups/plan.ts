@@ -42,7 +42,7 @@ export function plan(state: CoordinatorState, command: GroupCommand, context: Pl
   const planned = draft.plan(reply, { survivesFailedAppend });
   const refused =
     checkKeyBytes(draft, before) ??
-    checkOffsetMemory(command, state.image, context) ??
+    checkOffsetMemory(command, { before: state.image, after: planned.state.image }, context) ??
     checkMemberMemory(command, { before: state, after: planned.state }, context);
   return refused === null ? planned : new Draft(state, command.groupId, context).plan(refused);
 }

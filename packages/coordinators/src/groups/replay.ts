@@ -14,6 +14,7 @@ import {
   type TopicOffsets,
 } from "./image.ts";
 import type { CoordinatorRecord, RecordOf } from "./log/records.ts";
+import { updateReservations } from "./offsets/offset-bytes.ts";
 import { addPending, endPending, supersedePending } from "./pending-offsets.ts";
 
 /** Returns the image after `record`. Replay cannot fail. */
@@ -41,7 +42,8 @@ export function replayPending(image: Image, record: CoordinatorRecord, producerI
     "a transaction must only commit offsets",
   );
   const offset = { ...record.key, producerId, committed: committedOffsetOf(record.value) };
-  return { ...image, pending: addPending(image.pending, offset) };
+  const after = { ...image, pending: addPending(image.pending, offset) };
+  return updateReservations({ before: image, after }, [offset]);
 }
 
 /** Returns the image after a marker. A marker without pending offsets changes nothing. */
@@ -54,7 +56,8 @@ export function replayMarker(
   for (const offset of effective) {
     image = setOffsets(image, offset, [[offset.partition, offset.committed]]);
   }
-  return image;
+  const ended = before.pending.byProducer.get(marker.producerId)?.values() ?? [];
+  return updateReservations({ before, after: image }, ended);
 }
 
 /**
@@ -111,7 +114,7 @@ type GroupTopic = Pick<RecordOf<"offsetCommit">["key"], "group" | "topic">;
 function replayOffsetCommit(image: Image, { key, value }: RecordOf<"offsetCommit">): Image {
   const { partition } = key;
   const pending = supersedePending(image.pending, key);
-  const superseded = { ...image, pending };
+  const superseded = updateReservations({ before: image, after: { ...image, pending } }, [key]);
   if (value !== null) return setOffsets(superseded, key, [[partition, committedOffsetOf(value)]]);
   const before = topicOffsetsOf(image, key);
   const addedBytes = -footprintOfOffset(before.get(partition));

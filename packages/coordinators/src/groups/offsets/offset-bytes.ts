@@ -1,31 +1,61 @@
 import { type Failure, failure } from "@sordini/base";
 import type { GroupCommand } from "../commands.ts";
 import type { PlanContext } from "../draft.ts";
-import { entryBytes, footprintOfOffset } from "../footprint.ts";
+import { addBytes, entryBytes, footprintOfOffset } from "../footprint.ts";
 import type { Image } from "../image.ts";
+import { type OffsetKey, pendingAt } from "../pending-offsets.ts";
+
+interface Change {
+  readonly before: Image;
+  readonly after: Image;
+}
 
 /** A protocol type up to this length never keeps a consumer from joining an existing group. */
 const usualProtocolTypeLength = 32;
 
-/** Estimates the bytes that outlive a group's members: its offsets and its own record. */
+/**
+ * Estimates the bytes that outlive a group's members: its offsets and its own record. It includes
+ * what open transactions may add, because their markers cannot be rejected.
+ */
 export function offsetBytesOf(image: Image, groupId: string): number {
   const group = image.groups.get(groupId);
   const entries = (image.offsets.get(groupId)?.size ?? 0) + (group === undefined ? 0 : 1);
-  if (entries === 0) return 0;
+  if (entries === 0 && !image.offsetBytes.has(groupId)) return 0;
   const length = groupId.length + (group?.type === "classic" ? group.protocolType.length : 0);
   return (image.offsetBytes.get(groupId) ?? 0) + entries * entryBytes + 2 * length;
+}
+
+/** Returns `after` with updated reservations for `keys`, the distinct keys that have changed. */
+export function updateReservations({ before, after }: Change, keys: readonly OffsetKey[]): Image {
+  let { offsetBytes } = after;
+  for (const key of keys) {
+    const addedBytes = reservedBytesOf(after, key) - reservedBytesOf(before, key);
+    offsetBytes = addBytes(offsetBytes, key.group, addedBytes);
+  }
+  return { ...after, offsetBytes };
+}
+
+/** Returns the most that the key's pending offsets can add. A new key may also add its topic. */
+function reservedBytesOf({ offsets, pending }: Image, key: OffsetKey): number {
+  const stored = offsets.get(key.group)?.get(key.topic)?.get(key.partition);
+  const topicBytes = stored === undefined ? entryBytes : 0;
+  let bytes = 0;
+  for (const { committed } of pendingAt(pending, key)) {
+    bytes = Math.max(bytes, topicBytes + footprintOfOffset(committed) - footprintOfOffset(stored));
+  }
+  return bytes;
 }
 
 /** Rejects new groups and offsets that exceed the principal's share. Updates still succeed. */
 export function checkOffsetMemory(
   command: GroupCommand,
-  image: Image,
+  change: Change,
   { offsetShare }: PlanContext,
 ): Failure | null {
   if (offsetShare === undefined) return null;
   const { used, limit } = offsetShare;
-  const addedBytes = addedBytesOf(command, image);
-  if (addedBytes === 0 || used + addedBytes <= limit) return null;
+  const addedBytes = addedBytesOf(command, change);
+  if (addedBytes <= 0 || used + addedBytes <= limit) return null;
   return failure(
     command.kind === "commitOffsets" ? "INVALID_COMMIT_OFFSET_SIZE" : "COORDINATOR_NOT_AVAILABLE",
     `Committed offsets use ${used} of ${limit} bytes in this principal's share, and this request ` +
@@ -33,29 +63,16 @@ export function checkOffsetMemory(
   );
 }
 
-/** Estimates from the command, because a transaction or a rebalance stores its result later. */
-function addedBytesOf(command: GroupCommand, image: Image): number {
+/** A join is estimated from the command, because a rebalance stores its result later. */
+function addedBytesOf(command: GroupCommand, { before, after }: Change): number {
   const { kind, groupId } = command;
-  if (kind !== "commitOffsets" && kind !== "joinGroup" && kind !== "consumerHeartbeat") return 0;
-  let bytes = offsetBytesOf(image, groupId) === 0 ? entryBytes + 2 * groupId.length : 0;
+  const storedBytes = offsetBytesOf(before, groupId);
+  if (kind === "commitOffsets") return offsetBytesOf(after, groupId) - storedBytes;
+  if (kind !== "joinGroup" && kind !== "consumerHeartbeat") return 0;
+  const bytes = storedBytes === 0 ? entryBytes + 2 * groupId.length : 0;
   if (kind === "consumerHeartbeat") return bytes;
-  if (kind === "joinGroup") {
-    const group = image.groups.get(groupId);
-    const storedLength = group?.type === "classic" ? group.protocolType.length : 0;
-    return (
-      bytes +
-      2 * Math.max(0, command.protocolType.length - Math.max(storedLength, usualProtocolTypeLength))
-    );
-  }
-  const topics = image.offsets.get(groupId);
-  const newTopics = new Set<string>();
-  for (const offset of command.offsets) {
-    const stored = topics?.get(offset.topic);
-    if (stored === undefined) newTopics.add(offset.topic);
-    bytes += Math.max(
-      0,
-      footprintOfOffset(offset) - footprintOfOffset(stored?.get(offset.partition)),
-    );
-  }
-  return bytes + newTopics.size * entryBytes;
+  const group = before.groups.get(groupId);
+  const storedLength = group?.type === "classic" ? group.protocolType.length : 0;
+  const freeLength = Math.max(storedLength, usualProtocolTypeLength);
+  return bytes + 2 * Math.max(0, command.protocolType.length - freeLength);
 }
