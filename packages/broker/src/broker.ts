@@ -370,6 +370,7 @@ export class Broker {
           budget: producerBudget,
         },
         onIdle: (partition) => this.#manager?.onPartitionIdle(partition),
+        onCleaningNeeded: (partition) => this.#cleaner.onFetchWaiting(partition),
         onSuspect: (opened) => this.#scrubber.onCorruptRead(opened),
         onCorrupt: (partition) => this.#onCorrupt(partition),
         failed: (partition, reason) => {

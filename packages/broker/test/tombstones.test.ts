@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import { coordinatorPartitionOf } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
 import { GroupClient } from "./group-member.ts";
+import { Mover } from "./moving-cluster.ts";
 
 const backoffMs = 100;
 const retentionMs = 500;
@@ -205,6 +206,83 @@ test.each(["a failover", "a power failure", "a shutdown"])(
     expect(await contents(1)).not.toContain("gone=old");
   },
 );
+
+test.each([
+  [{ type: "cluster", name: "" }, "log.cleaner.enable", "false"],
+  [{ type: "topic", name: "flights" }, "min.compaction.lag.ms", `${2 ** 50}`],
+] as const)("a repair ignores %j %s, but spares later records", async (resource, key, value) => {
+  const { cluster, write, contents, rejoin } = await start([1, 2]);
+  await write("gone", "old");
+  await write("gone", null);
+  const backup = (cluster.disks.get(2) as MemoryFiles).image();
+  await write("other", "1");
+  await cluster.time.advance(removalMs);
+  const changes = [{ resource, key, value }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  await write("other", "2");
+  await write("other", "3");
+  cluster.killAndFence(2);
+  cluster.disks.set(2, new MemoryFiles(backup));
+  await rejoin(2);
+  await cluster.time.advance(2 * backoffMs);
+  expect(await contents(2)).toEqual(["gone=null", "other=1", "other=2", "other=3"]);
+});
+
+/** Broker 1 leads alone with `gone=old`. Broker 2 has removed its tombstone and is down. */
+async function startWithRolledBackLeader(paddingCount = 0) {
+  const started = await start([1, 2], { "min.insync.replicas": "1" });
+  const { cluster, write, contents, rejoin } = started;
+  const mover = new Mover(cluster);
+  await write("gone", "old");
+  for (let i = 0; i < paddingCount; i++) await write(`${i}`, "x".repeat(100_000));
+  await write("gone", null);
+  const backup = (cluster.disks.get(1) as MemoryFiles).image();
+  for (const id of [1, 2]) started.logOf(id).sealBelow(paddingCount + 2);
+  await cluster.time.advance(removalMs);
+  expect(await contents(2)).toHaveLength(paddingCount);
+  mover.set("log.cleaner.backoff.ms", 600_000);
+  for (const id of [2, 1]) cluster.killAndFence(id);
+  cluster.disks.set(1, new MemoryFiles(backup));
+  await rejoin(1);
+  await cluster.startBroker(3);
+  return { ...started, mover };
+}
+
+test.each([1, 3])("broker %i hides a restored value once an intact replica is back", async (id) => {
+  const { cluster, ref, mover, contents, rejoin } = await startWithRolledBackLeader();
+  mover.start(ref, [1, 3, 2]);
+  await cluster.time.until(() => cluster.state(ref).isr.includes(3));
+  await rejoin(2);
+  if (id === 3) cluster.killAndFence(1);
+  await cluster.time.advance(backoffMs);
+  expect(await contents(id)).toContain("gone=old");
+  expect(await cluster.at(id).fetch(ref)).toMatchObject({ error: "OFFSET_NOT_AVAILABLE" });
+  await cluster.time.advance(3 * backoffMs);
+  expect(await contents(id)).toEqual(["gone=null"]);
+  expect(await cluster.at(id).fetch(ref)).toMatchObject({ nextOffset: 2 });
+});
+
+test("a new replica drops a restored value whose tombstone its next leader lacks", async () => {
+  const { cluster, ref, mover, contents, rejoin, logOf } = await startWithRolledBackLeader(20);
+  await rejoin(2);
+  mover.setRate(100);
+  mover.start(ref, [1, 2, 3]);
+  await cluster.time.until(() => (mover.logOn(3, ref)?.logEnd ?? 0) > 0);
+  cluster.killAndFence(1);
+  expect(logOf(3).logEnd).toBeLessThan(20);
+  mover.setRate(100_000);
+  await cluster.time.until(() => cluster.state(ref).isr.includes(3));
+  expect((await contents(3)).filter((each) => each.startsWith("gone"))).toEqual([]);
+});
+
+test("a truncation durably lowers the cleaned-by-all offset", async () => {
+  const { cluster, ref, logOf, write } = await start([1]);
+  for (const key of ["a", "b", "c"]) await write(key, "1");
+  await cluster.time.until(() => logOf(1).cleanedByAll.offset === 2);
+  await cluster.shutdown(1);
+  await cluster.change(1, ref, (log) => log.truncateTo(1));
+  expect(cluster.disks.get(1)?.paths().join()).toContain("cleaned-by-all-1");
+});
 
 test("a power failure does not make a log seem to be rolled back", async () => {
   const { cluster, logOf, write } = await start([1], { "delete.retention.ms": "60000" });

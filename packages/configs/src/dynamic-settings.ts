@@ -48,7 +48,9 @@ export const dynamicSettings = {
   "log.cleaner.enable": define("per-broker", {
     defaultValue: "true",
     type: boolean(),
-    doc: "Whether the log cleaner compacts topics with cleanup.policy=compact.",
+    doc:
+      "Whether the log cleaner compacts topics with cleanup.policy=compact. Even if it is " +
+      "false, a new or restored replica is compacted as far as all replicas have been before.",
   }),
   "fetch.max.bytes": define("per-broker", {
     defaultValue: "57671680",

@@ -203,7 +203,7 @@ export interface PartitionLog {
    * Returns the range that a pass would clean below `lastStable`. Returns null if the log cannot
    * be cleaned now, or if nothing is dirty and the pass is not forced.
    */
-  dirtyPart(lastStable: Offset, options?: Pick<CleaningOptions, "isForced">): DirtyPart | null;
+  dirtyPart(lastStable: Offset, options?: CleaningScope): DirtyPart | null;
   /**
    * Runs one compaction pass below `lastStable`, concurrently with appends and reads. Only one
    * pass runs at a time, and a truncation or a close stops it. Returns null if it was stopped or
@@ -281,6 +281,8 @@ export interface CleaningOptions {
   readonly tombstoneRemovalEnd: Offset;
   /** If true, the pass runs even if nothing is dirty, to expire tombstones. */
   readonly isForced?: boolean;
+  /** If set, the pass ignores `min.compaction.lag.ms` and all records from this offset on. */
+  readonly repairEnd?: Offset | undefined;
   /** The memory limit of the key map. */
   readonly mapBytesMax: number;
   /** The secret for hashing keys. It must be random, and new for each pass. */
@@ -496,3 +498,6 @@ export interface LogDirectory {
    */
   close(): Promise<void>;
 }
+
+/** The options that decide which range a pass cleans. */
+export type CleaningScope = Pick<CleaningOptions, "isForced" | "repairEnd">;

@@ -95,7 +95,11 @@ export class FetchReader {
     const bounds = boundsOf(replica);
     const end = readableEnd(bounds, limit.isolation);
     if (requested.offset >= end) return emptyResult(replica, requested);
-    if (this.#waitsForCleaner(requested)) return notYetKnown;
+    const partition = this.#options.partitions.get(requested);
+    if (partition?.needsCleaningAt(requested.offset) === true) {
+      partition.requestCleaning();
+      return notYetKnown;
+    }
     const { bytesMax, isStrict } = limit;
     if (isStrict && bytesMax === 0) return emptyResult(replica, requested);
     // The offsets and the aborted batches are taken together and before the read (B50).
@@ -123,12 +127,6 @@ export class FetchReader {
     }
   }
 
-  #waitsForCleaner(requested: FetchPartition): boolean {
-    const { partitions, view } = this.#options;
-    const needsCleaning = partitions.get(requested)?.needsCleaningAt(requested.offset) === true;
-    return needsCleaning && view.setting("log.cleaner.enable");
-  }
-
   /** Repeats a read whose batches changed while its aborted transactions were being looked up. */
   async #readAgain(
     replica: ReadableReplica,
@@ -154,14 +152,14 @@ export class FetchReader {
 
   /** Returns the error for a fetch that timed out while its offset was `notYetKnown`. */
   offsetNotAvailableError(requested: FetchPartition): Failure {
-    if (this.#waitsForCleaner(requested)) {
+    const partition = this.#options.partitions.get(requested);
+    if (partition?.needsCleaningAt(requested.offset) === true) {
       return failure(
         "OFFSET_NOT_AVAILABLE",
         "The replica must be compacted before it serves this offset; retry",
       );
     }
-    const { partitions } = this.#options;
-    const name = partitions.get(requested)?.name ?? `partition ${requested.partition}`;
+    const name = partition?.name ?? `partition ${requested.partition}`;
     const message = `Offset ${requested.offset} of ${name} is not yet known to be committed`;
     return failure("OFFSET_NOT_AVAILABLE", message);
   }

@@ -38,6 +38,8 @@ export interface LogCleanerOptions {
 interface Candidate {
   readonly partition: Partition;
   readonly part: DirtyPart;
+  /** Set if the pass only repeats what every replica has once done, which no setting forbids. */
+  readonly repairEnd?: Offset;
 }
 
 /**
@@ -52,7 +54,7 @@ export class LogCleaner {
   readonly #tombstones: TombstoneScheduler;
   /** The backoff between two rounds, or null during a round. */
   #backoff: { readonly ms: Millis; readonly timer: Timer } | null = null;
-  /** How far the repairs of other replicas need these logs to be compacted. */
+  /** How far fetches or the repairs of other replicas need these logs to be compacted. */
   readonly #requested = new WeakMap<Partition, Offset>();
   #stopped = false;
 
@@ -90,6 +92,12 @@ export class LogCleaner {
     this.start(quickRetryMs);
   }
 
+  /** Ends the backoff for a waiting fetch, but only once, because the pass may keep failing. */
+  onFetchWaiting(partition: Partition): void {
+    const end = partition.cleanedByAll;
+    if ((this.#requested.get(partition) ?? 0) < end) this.request(partition, end);
+  }
+
   /** Stops the cleaner. A pass that is running ends shortly afterwards. */
   stop(): void {
     this.#stopped = true;
@@ -107,7 +115,7 @@ export class LogCleaner {
    */
   async #round(): Promise<void> {
     const tried = new Set<Partition>();
-    while (!this.#stopped && this.#options.view.setting("log.cleaner.enable")) {
+    while (!this.#stopped) {
       const next = await this.#dirtiest(tried);
       if (next === null) return;
       if (!(await this.#clean(next))) tried.add(next.partition);
@@ -115,30 +123,24 @@ export class LogCleaner {
   }
 
   async #dirtiest(except: ReadonlySet<Partition>): Promise<Candidate | null> {
-    const { partitions, timers } = this.#options;
+    const { partitions, timers, view } = this.#options;
     let best: Candidate | null = null;
     for (const [index, partition] of [...partitions].entries()) {
       const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
       if (shouldYield) await yieldToEventLoop(timers);
       if (hasUnstoredOffset(partition)) await this.#storeCleanedByAll(partition);
-      const forTombstones = this.#tombstones.poll(partition);
+      const isEnabled = view.setting("log.cleaner.enable");
+      const forTombstones = isEnabled ? this.#tombstones.poll(partition) : null;
       if (except.has(partition)) continue;
-      const requested = partBelow(partition, this.#requiredEnd(partition));
+      const repair = repairOf(partition);
+      if (repair !== null) return repair;
+      if (!isEnabled) continue;
+      const requested = partBelow(partition, this.#requested.get(partition) ?? 0);
       const part = requested ?? partWorthCleaning(partition) ?? forTombstones;
       if (part === null) continue;
       if (best === null || urgencyOf(part) > urgencyOf(best.part)) best = { partition, part };
     }
     return best;
-  }
-
-  /**
-   * Returns the offset below which a log must be compacted now. A log that is behind
-   * `cleanedByAll` may have been rolled back, and its consumers then wait for this pass.
-   */
-  #requiredEnd(partition: Partition): Offset {
-    const { cleanedByAll, cleaningProgress } = partition;
-    const isBehind = cleaningProgress.cleanedEnd < cleanedByAll;
-    return Math.max(isBehind ? cleanedByAll : 0, this.#requested.get(partition) ?? 0);
   }
 
   async #storeCleanedByAll({ name, log, cleanedByAll }: Partition): Promise<void> {
@@ -152,13 +154,14 @@ export class LogCleaner {
   }
 
   /** Runs one pass over a log. Resolves to false if it made no progress. */
-  async #clean({ partition, part }: Candidate): Promise<boolean> {
+  async #clean({ partition, part, repairEnd }: Candidate): Promise<boolean> {
     const { log: sink, view, rng, clock, timers } = this.#options;
     const { log, producers } = partition;
     // The partition may have changed since it was chosen.
     if (log === null || producers === null || partition.isBusy) return false;
     // A suspect clock can measure neither `min.compaction.lag.ms` nor `delete.retention.ms`.
-    if (clock.isSuspect && (log.config.compaction?.minLagMs ?? 0) > 0) return false;
+    const hasMinLag = repairEnd === undefined && (log.config.compaction?.minLagMs ?? 0) > 0;
+    if (clock.isSuspect && hasMinLag) return false;
     const startedMs = clock.monotonicMs();
     try {
       const retained = await retainedProducersOf(producers, { below: part.to, timers });
@@ -173,6 +176,7 @@ export class LogCleaner {
         producers: retained,
         tombstoneRemovalEnd: clock.isSuspect ? 0 : partition.tombstoneRemovalEnd,
         isForced: part.dirtyBytes === 0,
+        repairEnd,
         mapBytesMax: view.setting("log.cleaner.dedupe.buffer.size"),
         secret: [rng.uint32(), rng.uint32(), rng.uint32(), rng.uint32()],
         pace: (bytes) => this.#throttler.take(bytes),
@@ -212,6 +216,14 @@ function hasUnstoredOffset({ log, isBusy, cleanedByAll }: Partition): boolean {
   return log?.online === true && !isBusy && log.cleanedByAll.offset < cleanedByAll;
 }
 
+/** Returns the pass for a log that is behind `cleanedByAll`. Its consumers wait for that pass. */
+function repairOf(partition: Partition): Candidate | null {
+  if (!partition.needsCleaningAt(0)) return null;
+  const repairEnd = partition.cleanedByAll;
+  const part = partBelow(partition, repairEnd, { repairEnd });
+  return part === null ? null : { partition, part, repairEnd };
+}
+
 function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | null {
   const compaction = log?.config.compaction ?? null;
   const lastStable = producers?.lastStable;
@@ -222,12 +234,16 @@ function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | n
 }
 
 /** Returns the dirty part, with the highest urgency, unless the log is compacted below `end`. */
-function partBelow({ log, isBusy, producers }: Partition, end: Offset): DirtyPart | null {
+function partBelow(
+  { log, isBusy, producers }: Partition,
+  end: Offset,
+  scope: Pick<Candidate, "repairEnd"> = {},
+): DirtyPart | null {
   if (log === null || log.config.compaction === null || end <= log.cleanedEnd) return null;
   const cleanableEnd = producers?.lastStable ?? 0;
   if (cleanableEnd < end || isBusy) return null;
   log.sealBelow(end);
-  const part = log.dirtyPart(cleanableEnd);
+  const part = log.dirtyPart(cleanableEnd, scope);
   return part === null ? null : { ...part, isOverdue: true };
 }
 

@@ -308,6 +308,8 @@ export class PartitionManager {
       const isReadOnlyLeader = kind === "exhausted" && state.leader === this.#options.nodeId;
       if (!isReadOnlyLeader) return;
     }
+    const isNewEpoch = state.leaderEpoch !== partition.replica.leaderEpoch;
+    if (isNewEpoch) partition.mayBeRolledBack = log.logEnd > log.logStart;
     if (state.isr.includes(this.#options.nodeId)) partition.mayBeRolledBack = false;
     const isLeader = state.leader === this.#options.nodeId;
     const start = Math.min(state.recoveryLogStart ?? 0, log.logEnd);

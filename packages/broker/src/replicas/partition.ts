@@ -26,6 +26,8 @@ export interface PartitionHost {
   onCorrupt(partition: Partition): void;
   /** Called when a log has been opened with segments that need a repair. */
   onSuspect(log: PartitionLog): void;
+  /** Called when a fetch has to wait until the log is compacted below `cleanedByAll`. */
+  onCleaningNeeded(partition: Partition): void;
   failed(partition: Partition, reason: unknown): void;
 }
 
@@ -80,10 +82,11 @@ export class Partition implements ReplicaView {
   leaveProposedEpoch = -1;
   /** The latest leader epoch in which this broker has seen that it is one of the replicas. */
   assignedEpoch = -1;
-  /** True if the log has records from before this process, and has not been in the ISR since. */
+  /**
+   * True if the log has records from an earlier process or leader epoch, and has not been in the
+   * ISR since. They may come from a disk that was rolled back, either this one or a leader's.
+   */
   mayBeRolledBack = false;
-  /** The records below this offset are from before this process. */
-  #recoveredEnd: Offset = 0;
   /** The `cleanedByAll` offset of earlier leader epochs, which may not be stored yet. */
   #inheritedCleanedByAll: Offset = 0;
   /** True while a follower loads its producer state, or waits to retry a failed load. */
@@ -126,22 +129,23 @@ export class Partition implements ReplicaView {
   /** Returns `cleanedByAll` within the log. Call it before a role change and after a truncation. */
   retainCleanedByAll(): Offset {
     const logEnd = this.log?.logEnd ?? 0;
-    this.#recoveredEnd = Math.min(this.#recoveredEnd, logEnd);
     this.#inheritedCleanedByAll = Math.min(this.cleanedByAll, logEnd);
     return this.#inheritedCleanedByAll;
   }
 
   /**
-   * Returns true if a read at `offset` must wait for the cleaner, because a rollback of the disk
+   * Returns true if a read at `offset` must wait for the cleaner, because a rollback of any disk
    * may have restored values whose tombstones the other replicas no longer have (docs/adr/0029).
    */
   needsCleaningAt(offset: Offset): boolean {
     const { log } = this;
-    if (offset >= this.#recoveredEnd || log === null || log.config.compaction === null)
-      return false;
-    if (Math.max(offset, log.cleanedEnd, log.logStart) >= this.cleanedByAll) return false;
-    // `min.compaction.lag.ms` can forbid the pass for days, and consumers must not wait that long.
-    return log.config.compaction.minLagMs === 0 || log.dirtyPart(log.logEnd) !== null;
+    if (log === null || log.config.compaction === null) return false;
+    return Math.max(offset, log.cleanedEnd, log.logStart) < this.cleanedByAll;
+  }
+
+  /** Tells the cleaner that a fetch is waiting for it. */
+  requestCleaning(): void {
+    this.#host.onCleaningNeeded(this);
   }
 
   /** How far the log is compacted. Records below the log start offset count as compacted. */
@@ -158,8 +162,6 @@ export class Partition implements ReplicaView {
     assert(this.log === null, "the replica already has a log");
     this.log = log;
     this.logError = null;
-    this.mayBeRolledBack = log.logEnd > log.logStart;
-    this.#recoveredEnd = log.logEnd;
     this.#inheritedCleanedByAll = 0;
     this.role = new IdleRole(newReplica(log.logStart));
     this.producers = new ProducerStateManager(log, this, this.#host.producerState);

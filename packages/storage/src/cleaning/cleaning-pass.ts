@@ -136,17 +136,19 @@ export class CleaningPass<Segment extends PassSegment> {
 
   /** Builds the key map, and returns the offset below which it contains every dirty key. */
   async #buildKeyMap(latest: KeyMap, { from, to }: DirtyPart): Promise<Offset> {
+    const end = Math.min(to, this.#options.repairEnd ?? to);
     for await (const found of this.#batches(from, to)) {
       const { header } = found.batch;
       if (header.isControl || header.recordCount === 0 || this.#isAborted(header)) continue;
       const keys = await this.#keysOf(found);
       for (let i = 0; i < (keys?.count ?? 0); i++) {
         const offset = header.baseOffset + (keys?.offsetDeltas[i] as number);
+        if (offset >= end) return end;
         const isDirty = offset >= from && keys?.kinds[i] !== recordKinds.keyless;
         if (isDirty && !latest.put(keys as RecordKeys, i, offset)) return offset;
       }
     }
-    return to;
+    return end;
   }
 
   async #clean(

@@ -25,9 +25,11 @@ export function dirtyPartOf(
     readonly config: CompactionConfig;
     /** If true, the result is an empty part instead of null. */
     readonly isForced?: boolean;
+    /** See `CleaningOptions.repairEnd`. */
+    readonly repairEnd?: Offset | undefined;
   },
 ): DirtyPart | null {
-  const { config, cleanedEnd, end, nowMs } = limits;
+  const { config, cleanedEnd, end, nowMs, repairEnd } = limits;
   let [cleanBytes, dirtyBytes] = [0, 0];
   let to = segments[0]?.baseOffset ?? 0;
   let isOverdue = false;
@@ -40,7 +42,10 @@ export function dirtyPartOf(
       continue;
     }
     const newestMs = segment.maxTimestamp >= 0 ? segment.maxTimestamp : next.createdMs;
-    if (config.minLagMs > 0 && nowMs - newestMs < config.minLagMs) {
+    const isTooNew = config.minLagMs > 0 && nowMs - newestMs < config.minLagMs;
+    if (
+      repairEnd === undefined ? isTooNew : Math.max(segment.baseOffset, cleanedEnd) >= repairEnd
+    ) {
       to = segment.baseOffset;
       break;
     }

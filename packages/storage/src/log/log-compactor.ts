@@ -7,6 +7,7 @@ import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
   CleaningOptions,
   CleaningReport,
+  CleaningScope,
   DirtyPart,
   LogConfig,
   ReadRequest,
@@ -41,7 +42,7 @@ export class LogCompactor implements CleanedLog<Segment> {
   }
 
   /** See `PartitionLog.dirtyPart`. */
-  dirtyPart(lastStable: Offset, { isForced }: { readonly isForced: boolean }): DirtyPart | null {
+  dirtyPart(lastStable: Offset, { isForced = false, repairEnd }: CleaningScope): DirtyPart | null {
     const { config, cleanedEnd, durableEnd } = this.#contents;
     if (config.compaction === null) return null;
     return dirtyPartOf(this.segments, {
@@ -50,6 +51,7 @@ export class LogCompactor implements CleanedLog<Segment> {
       nowMs: this.#shared.clock.wallMs(),
       config: config.compaction,
       isForced,
+      repairEnd,
     });
   }
 

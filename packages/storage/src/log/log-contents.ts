@@ -121,7 +121,6 @@ export class LogContents implements TailedLog {
   setEnd(offset: Offset, epochs: EpochHistory): void {
     this.#shared.tail.drop(this.tail);
     this.cleanedEnd = Math.min(this.cleanedEnd, offset);
-    this.cleanedByAll = Math.min(this.cleanedByAll, offset);
     this.committedEnd = Math.min(this.committedEnd, offset);
     this.logEnd = offset;
     this.writtenEnd = offset;

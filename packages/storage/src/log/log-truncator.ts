@@ -1,6 +1,7 @@
 import { EpochHistory, type Offset } from "@sordini/base";
 import type { LogSnapshot } from "../types.ts";
 import type { AbortedStore } from "./aborted-store.ts";
+import type { CleanedByAllFile } from "./cleaned-by-all.ts";
 import type { LogCompactor } from "./log-compactor.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
@@ -17,6 +18,7 @@ interface TruncatedLog {
   readonly snapshots: LogSnapshots;
   readonly aborted: AbortedStore;
   readonly compactor: LogCompactor;
+  readonly cleanedByAll: CleanedByAllFile;
 }
 
 /**
@@ -123,8 +125,9 @@ export class LogTruncator {
     await contents.segments.unlink(contents.segments.takeAll());
   }
 
-  #announce(kind: "truncate" | "reset", offset: Offset): Promise<void> {
-    const { contents } = this.#log;
+  async #announce(kind: "truncate" | "reset", offset: Offset): Promise<void> {
+    const { contents, cleanedByAll } = this.#log;
+    await cleanedByAll.lower(offset);
     return this.#shared.commits.commit({ kind, id: contents.id, offset }, () => {
       contents.pendingTruncation = { offset, isReset: kind === "reset" };
       this.#shared.noteDirty(contents);

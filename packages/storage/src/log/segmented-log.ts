@@ -15,6 +15,7 @@ import type {
   RecordSet,
   CleaningOptions,
   CleaningReport,
+  CleaningScope,
   DirtyPart,
   LogConfig,
   LogId,
@@ -102,7 +103,7 @@ export class SegmentedLog implements PartitionLog {
     this.#snapshots = snapshots;
     this.#compactor = compactor;
     this.#retention = new LogRetention(shared, parts);
-    this.#truncator = new LogTruncator(shared, parts);
+    this.#truncator = new LogTruncator(shared, { ...parts, cleanedByAll: this.cleanedByAll });
     this.integrity = new SegmentedLogIntegrity(shared, {
       ...parts,
       isSalvaged: options.state.isSalvaged === true,
@@ -247,9 +248,9 @@ export class SegmentedLog implements PartitionLog {
     if (this.online && !this.#truncator.isTruncating) this.#compactor.sealBelow(offset);
   }
 
-  dirtyPart(lastStable: Offset, { isForced = false } = {}): DirtyPart | null {
+  dirtyPart(lastStable: Offset, scope: CleaningScope = {}): DirtyPart | null {
     if (!this.online || this.#truncator.isTruncating) return null;
-    return this.#compactor.dirtyPart(lastStable, { isForced });
+    return this.#compactor.dirtyPart(lastStable, scope);
   }
 
   async clean(options: CleaningOptions): Promise<CleaningReport | null> {

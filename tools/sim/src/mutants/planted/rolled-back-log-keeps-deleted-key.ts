@@ -20,8 +20,8 @@ export default {
   breaks: ["I44", "I20"],
   edits: [
     {
-      file: "packages/broker/src/replicas/partition.ts",
-      fragment: "this.mayBeRolledBack = log.logEnd > log.logStart;",
+      file: "packages/broker/src/maintenance/partition-manager.ts",
+      fragment: "if (isNewEpoch) partition.mayBeRolledBack = log.logEnd > log.logStart;",
       replacement: "",
     },
   ],
