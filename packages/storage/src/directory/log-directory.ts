@@ -31,6 +31,7 @@ import { SegmentedLog, type SharedByLogs } from "../log/segmented-log.ts";
 import { TailCache } from "../log/tail-cache.ts";
 import { FileError, type FileLock } from "../ports/files.ts";
 import type { RecoveredLog } from "../recovery/log-recovery.ts";
+import { previewLogRepair, repairLog } from "../repair/repair-log.ts";
 import type {
   QuarantinedRecords,
   QuarantineReason,
@@ -312,14 +313,12 @@ export class DiskLogDirectory implements LogDirectory {
   async previewRepair(id: LogId): Promise<RepairReport | Failure> {
     const state = this.#stateOf(id);
     if (isFailure<LogState>(state)) return state;
-    const { previewLogRepair } = await import("../repair/repair-log.ts");
     return previewLogRepair(this.#shared, state);
   }
 
   async repair(id: LogId): Promise<{ report: RepairReport; quarantinePath: string } | Failure> {
     const known = this.#stateOf(id);
     if (isFailure<LogState>(known)) return known;
-    const { repairLog } = await import("../repair/repair-log.ts");
     const key = partitionKey(id);
     return repairLog(this.#shared, known, {
       closeLog: async () => {

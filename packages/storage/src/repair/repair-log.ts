@@ -13,7 +13,7 @@ import { FileError, type Files } from "../ports/files.ts";
 import type { LogId, RepairReport } from "../types.ts";
 import { salvageLog } from "./salvage-log.ts";
 
-// Implements `sordini log repair` for one log. It is imported lazily, so a server never loads it.
+// Implements `sordini log repair` for one log.
 
 /** The data directory that contains the log, and the ports that a repair needs. */
 export interface RepairContext {

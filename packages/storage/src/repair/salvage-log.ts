@@ -94,6 +94,7 @@ class Salvage {
         truncation: null,
         corruption: null,
         cleanedEnd: 0,
+        isSalvaged: this.#lostRanges.length > 0,
       },
     };
   }

@@ -117,6 +117,8 @@ export class SimCluster implements ClusterView, Listeners {
   onDirectoryOffline: (node: SimNode) => void = () => undefined;
   /** Called when the active controller has accepted a report of logs. */
   onLogReport: (report: LogReport) => void = () => undefined;
+  /** True while a fault needs the compacted topic to be idle. */
+  isKeyedLoadPaused = false;
 
   constructor(options: SimClusterOptions) {
     const { world, shape } = options;

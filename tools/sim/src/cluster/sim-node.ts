@@ -29,6 +29,7 @@ import {
 import {
   type LogDirectory,
   type LogDirectoryEvents,
+  type LogId,
   openLogDirectory,
   type StoragePorts,
 } from "@sordini/storage";
@@ -108,6 +109,8 @@ export class SimNode implements NodeView {
   broker: Broker | null = null;
   process: SimProcess | null = null;
   logDirectory: LogDirectory | null = null;
+  /** An operator runs `sordini log repair` on this log before the next start. */
+  logToSalvage: LogId | null = null;
   /** Counts the logs accessed per tick. It is only set in runs with many partitions. */
   readonly touchedLogs: TouchedLogs | null;
   /** When the broker's current session with a controller began, or Infinity while it has none. */
@@ -355,6 +358,11 @@ export class SimNode implements NodeView {
       limits: { ...shape.storage, segmentBytesMax: shape.segmentBytes },
     });
     if (isFailure<LogDirectory>(opened)) return opened;
+    const { logToSalvage } = this;
+    this.logToSalvage = null;
+    if (logToSalvage !== null && !isFailure(await opened.repair(logToSalvage))) {
+      this.#host.counts.add("logs salvaged");
+    }
     if (this.process === process) this.logDirectory = opened;
     this.#host.appended.watch(opened);
     return touchedLogs?.directory(opened) ?? opened;

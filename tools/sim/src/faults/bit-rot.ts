@@ -1,6 +1,6 @@
 import { shuffled } from "@sordini/base";
 import { partitionsOf, topicsOf } from "@sordini/metadata";
-import { defaultLimits, logDirectoryName } from "@sordini/storage";
+import { defaultLimits, logDirectoryName, type PartitionLog } from "@sordini/storage";
 import type { FileOperation } from "@sordini/storage-testing";
 import { readCheckpoint, type ScannedGroup, scanJournal } from "@sordini/storage/journal-readers";
 import type { Chance } from "../chance.ts";
@@ -37,7 +37,8 @@ export const journalRot: Fault = {
 
 /**
  * Flips a bit of a segment while the process is down (F15). Recovery does not read that segment, so
- * the replica stays in sync and may lead before a read or the scrubber finds the batch.
+ * the replica stays in sync and may lead before a read or the scrubber finds the batch. Sometimes
+ * an operator salvages the log first, although another replica still has the batch.
  */
 export const silentRot: Fault = {
   name: "silent rot",
@@ -50,7 +51,12 @@ export const silentRot: Fault = {
     const flip = drawBitFlip(node, chance);
     if (flip === null) return null;
     const downMs = nemesis.pickDownMs(chance);
+    const log = logOfSegment(node, flip);
     cluster.kill(node);
+    if (log !== undefined && chance.isHit(0.3)) {
+      node.logToSalvage = log.id;
+      budget.spendLogs(node);
+    }
     nemesis.startLater(node, downMs);
     return corrupt(nemesis, node, flip);
   },
@@ -166,11 +172,16 @@ function corrupt(nemesis: Nemesis, node: SimNode, flip: BitFlip): string {
 /** A repair rarely fails, so this makes the broker give up on the segment's log right away. */
 function corruptBeyondRepair(nemesis: Nemesis, node: SimNode, flip: BitFlip): string {
   const description = corrupt(nemesis, node, flip);
-  if (!flip.path.endsWith(".log")) return description;
-  const logs = [...(node.logDirectory?.logs() ?? [])];
-  const log = logs.find(({ id }) => flip.path.includes(`/${logDirectoryName(id)}/`));
+  const log = logOfSegment(node, flip);
   node.process?.run(() => log?.integrity.markCorrupt(`${flip.path} cannot be repaired`));
   return description;
+}
+
+/** Returns the open log whose records the flip corrupts, if there is one. */
+function logOfSegment(node: SimNode, { path }: BitFlip): PartitionLog | undefined {
+  if (!path.endsWith(".log")) return undefined;
+  const logs = [...(node.logDirectory?.logs() ?? [])];
+  return logs.find(({ id }) => path.includes(`/${logDirectoryName(id)}/`));
 }
 
 /** Spares the last group, because corruption there is indistinguishable from a torn write. */

@@ -1,6 +1,10 @@
+import { partitionsOf, topicByName } from "@sordini/metadata";
 import { MemoryFiles } from "@sordini/storage-testing";
 import type { Chance } from "../chance.ts";
+import { dropsTombstones } from "../cluster/shape.ts";
 import { logDirectory, type SimNode } from "../cluster/sim-node.ts";
+import { ClusterClient } from "../workload/cluster-client.ts";
+import { keyedTopic } from "../workload/keyed-load.ts";
 import type { Fault } from "./fault.ts";
 import type { Nemesis } from "./nemesis.ts";
 import { loseAllPower } from "./process-faults.ts";
@@ -13,6 +17,10 @@ const rollback: Fault = {
   name: "logs rolled back",
   weight: 4,
   inject(nemesis, chance) {
+    if (nemesis.cluster.isKeyedLoadPaused) return null;
+    const compacting = compactingLeader(nemesis);
+    if (compacting !== null && chance.isHit(0.4))
+      return undoCompaction(nemesis, compacting, chance);
     const target = pickTarget(nemesis, chance);
     if (target === null) return null;
     const backup = target.disk.files.image();
@@ -56,6 +64,48 @@ export function restoreLogs({ disk }: SimNode, backup: ReturnType<MemoryFiles["i
   root.change({ name, node: backup.entries.get(name) });
   root.sync();
   disk.files = new MemoryFiles(root);
+}
+
+/** Returns the leader of the compacted topic, if its tombstones expire and it may be rolled back. */
+function compactingLeader({ cluster, budget }: Nemesis): SimNode | null {
+  const topic = topicByName(cluster.image, keyedTopic);
+  if (topic === undefined || !dropsTombstones(cluster.shape)) return null;
+  const leader = cluster.nodes().find(({ nodeId }) => nodeId === partitionsOf(topic)[0]?.leader);
+  return leader?.logDirectory && budget.allowsStaleLogs(leader) ? leader : null;
+}
+
+const compactionBans = [
+  { resource: { type: "cluster", name: "" }, key: "log.cleaner.enable", value: "false" },
+  { resource: { type: "topic", name: keyedTopic }, key: "min.compaction.lag.ms", value: "3600000" },
+] as const;
+
+/**
+ * Rolls an idle log back to before its compaction, while a setting forbids another pass. The log is
+ * complete enough to lead, and only a repair removes its deleted values (docs/adr/0029).
+ */
+function undoCompaction(nemesis: Nemesis, target: SimNode, chance: Chance): string {
+  const { cluster, budget } = nemesis;
+  const client = new ClusterClient(cluster);
+  const ban = chance.pick(compactionBans);
+  const set = (value: string | null): void => {
+    const changes = [{ ...ban, value }];
+    void client.submit({ kind: "alterConfigs", changes, validateOnly: false }, 500);
+  };
+  set(ban.value);
+  nemesis.later(300, "the keyed load pauses", () => (cluster.isKeyedLoadPaused = true));
+  nemesis.later(400, `n${target.nodeId} is backed up`, () => {
+    const backup = target.logDirectory && target.disk.files.image();
+    set(null);
+    nemesis.later(600, "compaction is forbidden", () => set(ban.value));
+    nemesis.later(700, `the logs of n${target.nodeId} are rolled back`, () => {
+      cluster.isKeyedLoadPaused = false;
+      if (backup === null || !budget.allowsStaleLogs(target)) return;
+      stop(nemesis, target, chance);
+      restoreLogs(target, backup);
+    });
+  });
+  nemesis.later(3_000, "compaction is allowed", () => set(null));
+  return `n${target.nodeId} after a compaction, with ${ban.key}=${ban.value}`;
 }
 
 function pickTarget({ cluster, budget }: Nemesis, chance: Chance): SimNode | null {

@@ -27,10 +27,6 @@ export const keyedTopic = "latest";
 const partition = { topic: keyedTopic, partition: 0 };
 const keyCount = 8;
 const submitMs = 2_000;
-const compactionBans = [
-  { resource: { type: "cluster", name: "" }, key: "log.cleaner.enable", value: "false" },
-  { resource: { type: "topic", name: keyedTopic }, key: "min.compaction.lag.ms", value: "3600000" },
-] as const;
 const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
 /**
@@ -48,7 +44,6 @@ export class KeyedLoad {
   readonly #retention: TombstoneRetentionChecker;
   #count = 0;
   #isStopped = false;
-  #isIdle = false;
   /** The number of requests in flight. */
   pending = 0;
 
@@ -67,7 +62,6 @@ export class KeyedLoad {
     const failed = (error: unknown): void => this.#cluster.world.fail(error);
     void this.#write().catch(failed);
     void this.#read().catch(failed);
-    if (dropsTombstones(this.#cluster.shape)) void this.#pauseCompaction().catch(failed);
   }
 
   stop(): void {
@@ -108,31 +102,8 @@ export class KeyedLoad {
     while (!this.#isStopped && !(await this.#create())) await this.#writer.process.sleep(50);
     while (!this.#isStopped) {
       await this.#writer.process.sleep(this.#writer.chance.within(0, this.#thinkMs));
-      if (!this.#isStopped && !this.#isIdle) await this.#send();
+      if (!this.#isStopped && !this.#cluster.isKeyedLoadPaused) await this.#send();
     }
-  }
-
-  /**
-   * In half of the runs, this stops writing for a while, so that a rolled-back log can be complete.
-   * It then forbids compaction, so that only a repair can remove the values that have come back.
-   */
-  async #pauseCompaction(): Promise<void> {
-    const client = new ClusterClient(this.#cluster);
-    const { chance, process } = client;
-    if (chance.isHit(0.5)) return;
-    const { resource, key, value } = chance.pick(compactionBans);
-    const set = (to: string | null) => {
-      const changes = [{ resource, key, value: to }];
-      return client.submit({ kind: "alterConfigs", changes, validateOnly: false }, submitMs);
-    };
-    await process.sleep(chance.within(300, 1_500));
-    this.#isIdle = true;
-    await process.sleep(chance.within(200, 800));
-    if (this.#isStopped) return;
-    await set(value);
-    await process.sleep(chance.within(500, 2_000));
-    this.#isIdle = false;
-    if (!this.#isStopped) await set(null);
   }
 
   async #create(): Promise<boolean> {

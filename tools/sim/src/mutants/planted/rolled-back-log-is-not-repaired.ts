@@ -11,20 +11,20 @@ export default {
       minInsync: 2,
       thinkMs: 20,
       cleanerBackoffMs: 20,
-      tombstoneMs: 100,
+      tombstoneMs: 300,
       partitions: 1,
       producers: 1,
       readers: 1,
     },
     faults: ["logs rolled back"],
-    intervalMs: 300,
+    intervalMs: 700,
   },
   breaks: ["I44"],
   edits: [
     {
       file: "packages/broker/src/replicas/partition.ts",
       fragment: "log.logStart) < this.cleanedByAll",
-      replacement: "log.logStart) < this.cleanedByAll && log.config.compaction.minLagMs === 0",
+      replacement: "log.logStart) < 0",
     },
   ],
 } satisfies Mutant;
