@@ -10,6 +10,7 @@ import type {
 } from "@sordini/base";
 import type { AbortedTransaction } from "@sordini/model";
 import type { BatchHeader, HashSecret } from "@sordini/records";
+import type { CleaningScope } from "./cleaning-scope.ts";
 import type { LogIntegrity, CleanedByAll } from "./integrity-types.ts";
 
 // The broker's interface to storage: one LogDirectory per data directory, and one PartitionLog per
@@ -269,7 +270,7 @@ export interface TombstoneSummary {
   readonly expiresAtMs: Millis | null;
 }
 
-export interface CleaningOptions {
+export interface CleaningOptions extends CleaningScope {
   /** The last stable offset. Every batch below it is replicated, and its transaction has ended. */
   readonly lastStable: Offset;
   /** Tells whether a transactional data batch below `lastStable` was aborted or committed. */
@@ -279,10 +280,6 @@ export interface CleaningOptions {
   readonly producers: RetainedProducers;
   /** Every replica has cleaned below this offset. Only tombstones and markers below it expire. */
   readonly tombstoneRemovalEnd: Offset;
-  /** If true, the pass runs even if nothing is dirty, to expire tombstones. */
-  readonly isForced?: boolean;
-  /** If set, the pass ignores `min.compaction.lag.ms` and all records from this offset on. */
-  readonly repairEnd?: Offset | undefined;
   /** The memory limit of the key map. */
   readonly mapBytesMax: number;
   /** The secret for hashing keys. It must be random, and new for each pass. */
@@ -498,6 +495,3 @@ export interface LogDirectory {
    */
   close(): Promise<void>;
 }
-
-/** The options that decide which range a pass cleans. */
-export type CleaningScope = Pick<CleaningOptions, "isForced" | "repairEnd">;

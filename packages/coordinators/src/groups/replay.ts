@@ -14,7 +14,7 @@ import {
   type TopicOffsets,
 } from "./image.ts";
 import type { CoordinatorRecord, RecordOf } from "./log/records.ts";
-import { updateReservations } from "./offsets/offset-bytes.ts";
+import { updateReservations } from "./offset-reservations.ts";
 import { addPending, endPending, supersedePending } from "./pending-offsets.ts";
 
 /** Returns the image after `record`. Replay cannot fail. */

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { emptyState, offsetBytesOf, plan, replayMarker } from "../../src/groups/index.ts";
 import { Coordinator } from "./coordinator.ts";
@@ -40,7 +40,7 @@ function start(limit: number) {
       transaction:
         producerId === null
           ? undefined
-          : { producerId, producerEpoch: 0, version: 2, transactionalId: "t" },
+          : { producerId, producerEpoch: 0, version: 2 as const, transactionalId: "t" },
     } as const;
     state = plan(state, command, { ...context, offsetShare: { used: used(), limit } }).state;
     return used();

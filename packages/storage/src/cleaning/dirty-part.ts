@@ -1,4 +1,5 @@
 import type { Millis, Offset } from "@sordini/base";
+import type { CleaningScope } from "../cleaning-scope.ts";
 import type { CompactionConfig, DirtyPart } from "../types.ts";
 
 /** The properties of a segment that determine whether it is cleaned. */
@@ -16,17 +17,13 @@ export interface CleanedSegment {
  */
 export function dirtyPartOf(
   segments: readonly CleanedSegment[],
-  limits: {
+  limits: CleaningScope & {
     /** The log has already been cleaned below this offset. */
     readonly cleanedEnd: Offset;
     /** The last stable offset. */
     readonly end: Offset;
     readonly nowMs: Millis;
     readonly config: CompactionConfig;
-    /** If true, the result is an empty part instead of null. */
-    readonly isForced?: boolean;
-    /** See `CleaningOptions.repairEnd`. */
-    readonly repairEnd?: Offset | undefined;
   },
 ): DirtyPart | null {
   const { config, cleanedEnd, end, nowMs, repairEnd } = limits;

@@ -1,4 +1,5 @@
 import type { Offset } from "@sordini/base";
+import type { CleaningScope } from "../cleaning-scope.ts";
 import { type CleanedLog, CleaningPass } from "../cleaning/cleaning-pass.ts";
 import { dirtyPartOf } from "../cleaning/dirty-part.ts";
 import type { WrittenSegment } from "../cleaning/segment-writer.ts";
@@ -7,7 +8,6 @@ import type { StoragePorts } from "../ports/storage-ports.ts";
 import type {
   CleaningOptions,
   CleaningReport,
-  CleaningScope,
   DirtyPart,
   LogConfig,
   ReadRequest,

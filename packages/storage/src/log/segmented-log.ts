@@ -6,6 +6,7 @@ import {
   type Millis,
   type Offset,
 } from "@sordini/base";
+import type { CleaningScope } from "../cleaning-scope.ts";
 import { withFillerFrom } from "../cleaning/fillers.ts";
 import type { LogIntegrity } from "../integrity-types.ts";
 import { limitedConfig, type StorageLimits } from "../limits.ts";
@@ -15,7 +16,6 @@ import type {
   RecordSet,
   CleaningOptions,
   CleaningReport,
-  CleaningScope,
   DirtyPart,
   LogConfig,
   LogId,

@@ -66,7 +66,7 @@ export function restoreLogs({ disk }: SimNode, backup: ReturnType<MemoryFiles["i
   disk.files = new MemoryFiles(root);
 }
 
-/** Returns the leader of the compacted topic, if its tombstones expire and it may be rolled back. */
+/** Returns the compacted topic's leader, if its tombstones expire and it may be rolled back. */
 function compactingLeader({ cluster, budget }: Nemesis): SimNode | null {
   const topic = topicByName(cluster.image, keyedTopic);
   if (topic === undefined || !dropsTombstones(cluster.shape)) return null;

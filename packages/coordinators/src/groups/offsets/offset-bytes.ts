@@ -1,14 +1,9 @@
 import { type Failure, failure } from "@sordini/base";
 import type { GroupCommand } from "../commands.ts";
 import type { PlanContext } from "../draft.ts";
-import { addBytes, entryBytes, footprintOfOffset } from "../footprint.ts";
+import { entryBytes } from "../footprint.ts";
 import type { Image } from "../image.ts";
-import { type OffsetKey, pendingAt } from "../pending-offsets.ts";
-
-interface Change {
-  readonly before: Image;
-  readonly after: Image;
-}
+import type { Change } from "../offset-reservations.ts";
 
 /** A protocol type up to this length never keeps a consumer from joining an existing group. */
 const usualProtocolTypeLength = 32;
@@ -23,27 +18,6 @@ export function offsetBytesOf(image: Image, groupId: string): number {
   if (entries === 0 && !image.offsetBytes.has(groupId)) return 0;
   const length = groupId.length + (group?.type === "classic" ? group.protocolType.length : 0);
   return (image.offsetBytes.get(groupId) ?? 0) + entries * entryBytes + 2 * length;
-}
-
-/** Returns `after` with updated reservations for `keys`, the distinct keys that have changed. */
-export function updateReservations({ before, after }: Change, keys: readonly OffsetKey[]): Image {
-  let { offsetBytes } = after;
-  for (const key of keys) {
-    const addedBytes = reservedBytesOf(after, key) - reservedBytesOf(before, key);
-    offsetBytes = addBytes(offsetBytes, key.group, addedBytes);
-  }
-  return { ...after, offsetBytes };
-}
-
-/** Returns the most that the key's pending offsets can add. A new key may also add its topic. */
-function reservedBytesOf({ offsets, pending }: Image, key: OffsetKey): number {
-  const stored = offsets.get(key.group)?.get(key.topic)?.get(key.partition);
-  const topicBytes = stored === undefined ? entryBytes : 0;
-  let bytes = 0;
-  for (const { committed } of pendingAt(pending, key)) {
-    bytes = Math.max(bytes, topicBytes + footprintOfOffset(committed) - footprintOfOffset(stored));
-  }
-  return bytes;
 }
 
 /** Rejects new groups and offsets that exceed the principal's share. Updates still succeed. */
