@@ -70,6 +70,8 @@ export function restoreLogs({ disk }: SimNode, backup: ReturnType<MemoryFiles["i
 function compactingLeader({ cluster, budget }: Nemesis): SimNode | null {
   const topic = topicByName(cluster.image, keyedTopic);
   if (topic === undefined || !dropsTombstones(cluster.shape)) return null;
+  // Runs with a shorter retention keep compacting, so that plain rollbacks miss tombstones.
+  if (cluster.shape.tombstoneMs < 300) return null;
   const leader = cluster.nodes().find(({ nodeId }) => nodeId === partitionsOf(topic)[0]?.leader);
   return leader?.logDirectory && budget.allowsStaleLogs(leader) ? leader : null;
 }
