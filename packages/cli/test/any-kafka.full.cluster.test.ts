@@ -119,9 +119,11 @@ test("an open transaction is listed and aborted", async () => {
 });
 
 test("group configs need Kafka 4 or Sordini", async () => {
-  const { stdout, stderr } = await run("config describe --group cli-readers");
+  const { stdout, stderr } = await run("config describe --group cli-readers --all");
   const isKafka3 = kafkaVersion?.startsWith("3.") === true;
-  expect(stdout + stderr).toContain(isKafka3 ? "Group configs need Kafka 4" : "default values");
+  expect(stdout + stderr).toContain(
+    isKafka3 ? "Group configs need Kafka 4" : "consumer.session.timeout.ms",
+  );
 });
 
 test.runIf(isKafka).each([

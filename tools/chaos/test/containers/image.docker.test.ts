@@ -84,6 +84,7 @@ describe.skipIf(!(await hasEngineFor("the image alone")))("the image", () => {
     await docker("stop", "-t", "35", started.getId());
     const log = await text(await started.logs());
     expect(log).toMatch(/lib\/run-server-\S+: used/);
-    expect(log).toMatch(/lib\/grpc-js-\S+: used/);
+    const findGrpc = "grep -l grpc-node-js/ lib/*.js";
+    expect(log).toContain(`${await docker("run", "--rm", imageName, "sh", "-c", findGrpc)}: used`);
   });
 });
