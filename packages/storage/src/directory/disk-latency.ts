@@ -5,12 +5,12 @@ import type { StoragePorts } from "../ports/storage-ports.ts";
 
 interface DiskLatencyOptions extends Pick<StoragePorts, "files" | "clock" | "log"> {
   readonly directory: string;
-  readonly commits: Pick<GroupCommit<never>, "timer" | "online" | "goOffline">;
+  readonly commits: Pick<GroupCommit<never>, "syncTimer" | "writeTimer" | "online" | "goOffline">;
 }
 
 /**
- * Measures a disk by its group commits, because appends wait for those. While there are none, it
- * syncs the directory instead, so that an idle disk can be compared with a busy one.
+ * Measures a disk by its group commits, because appends wait for those. While none of them syncs,
+ * it syncs the directory, so that the latency of every disk includes a sync and can be compared.
  */
 export class DiskLatency {
   readonly #options: DiskLatencyOptions;
@@ -26,12 +26,12 @@ export class DiskLatency {
     if (!commits.online) return 0;
     const now = clock.monotonicMs();
     const probes = this.#probes;
-    const commitMs = commits.timer.sample(now);
+    const syncMs = recentSample(commits.syncTimer, now);
+    const writeMs = recentSample(commits.writeTimer, now) ?? 0;
     const probeMs = probes.sample(now);
-    const isBusy = commits.timer.isPending || !commits.timer.isStale(now);
-    if (isBusy) return probes.isPending ? Math.max(commitMs, probeMs) : commitMs;
+    if (syncMs !== null) return Math.max(syncMs, writeMs, probes.isPending ? probeMs : 0);
     if (!probes.isPending && (probes.isStale(now) || probes.isSlow(now))) void this.#probe();
-    return probeMs;
+    return Math.max(probeMs, writeMs);
   }
 
   async #probe(): Promise<void> {
@@ -47,4 +47,10 @@ export class DiskLatency {
     }
     this.#probes.end(clock.monotonicMs());
   }
+}
+
+/** Takes the timer's sample. Returns null unless an operation is pending or has just ended. */
+function recentSample(timer: OperationTimer, now: Millis): Millis | null {
+  const sampleMs = timer.sample(now);
+  return timer.isPending || !timer.isStale(now) ? sampleMs : null;
 }

@@ -46,8 +46,10 @@ export interface CommitEvents<Log> {
  * Queues the appends and journal entries of all logs in a directory, and commits them in groups.
  */
 export class GroupCommit<Log extends CommittedLog> {
-  /** Times the commit of each group. */
-  readonly timer = new OperationTimer();
+  /** Times the groups that need no sync, such as appends to `page-cache` topics. */
+  readonly writeTimer = new OperationTimer();
+  /** Times all other groups. */
+  readonly syncTimer = new OperationTimer();
   readonly #ports: Pick<StoragePorts, "clock" | "timers">;
   readonly #events: CommitEvents<Log>;
   readonly #tail: Evictable;
@@ -201,9 +203,11 @@ export class GroupCommit<Log extends CommittedLog> {
     while (this.#queue.length > 0 && this.online) {
       const group = takeGroup(this.#queue, this.#rules);
       try {
-        this.timer.start(this.#ports.clock.monotonicMs());
+        const syncs = group.entries.length > 0 || group.direct.length > 0;
+        const timer = syncs ? this.syncTimer : this.writeTimer;
+        timer.start(this.#ports.clock.monotonicMs());
         await this.#commit(group);
-        this.timer.end(this.#ports.clock.monotonicMs());
+        timer.end(this.#ports.clock.monotonicMs());
         this.#checkpointIfDue();
       } catch (error) {
         // Only the file system's own errors decide the kind of outage. A refusal is the result

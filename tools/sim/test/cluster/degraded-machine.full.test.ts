@@ -191,6 +191,14 @@ test.each([700, 5_000])("no broker is degraded when all syncs take %i ms", async
   expect(writes.partitions.map((each) => each.partitionEpoch)).toEqual([0, 0, 0]);
 });
 
+test("a broker that writes without syncing still reports how slow its syncs are", async () => {
+  const { cluster, writes } = await start({ durability: "page-cache" });
+  await writes.withAllDisksSlow(300);
+  for (const id of cluster.brokerIds) {
+    expect(cluster.node(id).logDirectory?.latency.sample()).toBeGreaterThanOrEqual(300);
+  }
+});
+
 test("no broker is degraded by one stall, or when all links are slow", async () => {
   const { small, cluster, writes, degraded } = await start();
   cluster.node(3).disk.stall(1_000);
