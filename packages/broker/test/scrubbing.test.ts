@@ -277,11 +277,59 @@ async function startCorrupt() {
     await cluster.change(1, ref, (_, directory) => directory.repair(ref));
     await cluster.time.advance(10);
     await cluster.startBroker(1);
+    await cluster.time.until(() => mover.logOn(1, ref)?.integrity.isSalvaged === false, 25_000);
     await cluster.time.advance(500);
   };
   const pathsOn = (id: NodeId) => cluster.disks.get(id)!.paths().join();
   return { cluster, ref, mover, salvage, pathsOn };
 }
+
+test.each([
+  [[1, 3], "abcdef"],
+  [[0, 1, 2], "abcdef"],
+  [[3, 4, 5], "abcde"],
+])("a salvaged leader fills holes %j from a shorter log (I67)", async (offsets, expected) => {
+  const { cluster, ref, corrupt } = await start([1, 2]);
+  await cluster.shutdown(2, 100);
+  await cluster.at(1).produce(ref, ["f"], { acks: 1 });
+  await cluster.shutdown(1, 100);
+  for (const offset of offsets) corrupt(1, offset);
+  await cluster.change(1, ref, (_, directory) => directory.repair(ref));
+  await cluster.time.advance(10);
+  for (const id of [2, 1]) await cluster.startBroker(id);
+  await cluster.time.until(() => cluster.state(ref).isr.length === 2);
+  await cluster.time.advance(100);
+  expect((await cluster.at(1).read(ref)).join("")).toBe(expected);
+});
+
+test("a salvaged leader restores a lost commit marker before it loads its producers", async () => {
+  const topic = await TransactionalTopic.start([1, 2], { "cleanup.policy": "compact" });
+  const { cluster, ref } = topic;
+  await topic.write(7, "a=1");
+  await topic.end(7, "commit");
+  const { sizeBytes } = new Mover(cluster).logOn(1, ref)!;
+  await cluster.shutdown(2, 100);
+  await topic.write(null, "b=1");
+  await cluster.shutdown(1, 100);
+  flip(cluster, 1, sizeBytes - 2);
+  await cluster.change(1, ref, (_, directory) => directory.repair(ref));
+  await cluster.time.advance(10);
+  for (const id of [2, 1]) await cluster.startBroker(id);
+  await cluster.time.advance(2_000);
+  const replica = [...cluster.broker(1).replicas].find((each) => each.ref.topicId === ref.topicId);
+  expect(replica?.producers?.lastStable).toBe(3);
+});
+
+test("a salvaged log is marked as corrupt before it is replaced (I59)", async () => {
+  const { cluster, ref, corrupt } = await start([1, 2]);
+  await cluster.shutdown(1, 100);
+  corrupt(1, 2);
+  await cluster.change(1, ref, (_, directory) => directory.repair(ref));
+  await cluster.time.advance(10);
+  await cluster.startBroker(1);
+  await cluster.time.until(() => cluster.state(ref).isr.length === 2);
+  expect(JSON.stringify(cluster.log.lines)).toContain("dropped records that the leader may have");
+});
 
 test("a move keeps the records that a salvage has dropped from the leader (I80)", async () => {
   const { cluster, ref, mover, salvage, pathsOn } = await startCorrupt();

@@ -24,6 +24,11 @@ export interface LogIntegrity {
   repair(range: CorruptRange, sources: readonly RangeSource[]): Promise<boolean>;
   /** True if `sordini log repair` has dropped records, until `acceptLosses` is called. */
   readonly isSalvaged: boolean;
+  /**
+   * Durably restores the dropped records of a salvaged log, as far as the sources have them. The
+   * log must not be in use yet. Rejects on a storage error.
+   */
+  fillHoles(sources: readonly RangeSource[]): Promise<void>;
   /** Durably makes a salvaged log an ordinary one. Rejects on a storage error. */
   acceptLosses(): Promise<void>;
   /** Durably marks the whole log as corrupt, and takes it offline. */

@@ -29,6 +29,23 @@ import {
   recordSetAt,
 } from "./world.ts";
 
+test("a bad sector that recovery reads takes only its own log offline", async () => {
+  const files = memoryFiles();
+  const opened = await openOn(files);
+  for (const id of [0, 1]) {
+    appendMany(await createLog(opened, logId(id)), 40, { valueBytes: 30 });
+  }
+  await opened.directory.flush();
+  const segment = files.paths().find((each) => /-0\/\d+\.log$/.test(each))!;
+  // Recovery has to read the segment, because it is longer than the journaled appends.
+  const torn = Uint8Array.from([...files.bytesOf(segment), ...batchAt(40, { valueBytes: 30 })]);
+  const crashed = withFileChanged(files, { [segment]: torn });
+  crashed.makeUnreadable(segment, 18);
+  const recovered = (await openOn(crashed)).directory;
+  expect(recovered.corruptLogs()).toMatchObject([{ id: logId(0) }]);
+  expect(recovered.get(logId(1))?.logEnd).toBe(40);
+});
+
 describe("bit flips", () => {
   async function twoSegments(): Promise<{ files: MemoryFiles; expected: Uint8Array }> {
     const files = memoryFiles();

@@ -39,6 +39,14 @@ export class OtherReplicas {
     this.#options = options;
   }
 
+  /** Returns the brokers that may have a copy. A removed one keeps it until the rest are intact. */
+  sourcesOf(state: PartitionState | undefined): readonly NodeId[] {
+    const { nodeId, view } = this.#options;
+    const { isr = [], replicas = [], removals = [] } = state ?? {};
+    const all = new Set([...isr, ...replicas, ...removals.map(({ brokerId }) => brokerId)]);
+    return [...all].filter((id) => id !== nodeId && view.image.brokers.has(id));
+  }
+
   /** Resolves to null if the broker cannot be reached, or cannot read its disk. */
   async readRange(
     nodeId: NodeId,

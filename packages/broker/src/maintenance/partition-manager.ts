@@ -43,7 +43,7 @@ import { LogRemover, type LogRemoverOptions } from "./log-remover.ts";
 import { LogReporter, type LogReporterOptions } from "./log-reporter.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
 import { assignmentOf, type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
-import { hasBetterCopy, resolveSalvagedLog } from "./salvaged-logs.ts";
+import { giveUpSalvagedLog, hasBetterCopy, resolveSalvagedLog } from "./salvaged-logs.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
 import { PartitionSet } from "./partition-set.ts";
 
@@ -294,7 +294,7 @@ export class PartitionManager {
     this.#reportOutage(partition);
     const state = partitionOf(image, partition.ref);
     if (state === undefined) return;
-    resolveSalvagedLog(partition, state, this.#options.nodeId);
+    resolveSalvagedLog(partition, state, this.#options);
     if (partition.isBusy) return;
     if (partition.log === null) {
       this.#open(partition, state);
@@ -450,6 +450,7 @@ export class PartitionManager {
       return;
     }
     log.warn("Replacing a corrupt replica with a copy from the leader", fields);
+    giveUpSalvagedLog(logs.find(partition.ref));
     partition.close();
     const quarantining = logs.quarantine(partition.ref, "damaged");
     partition.exclusively(async () => {

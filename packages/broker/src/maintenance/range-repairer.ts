@@ -23,7 +23,7 @@ import { type OtherReplicas, pollDelayMs } from "./other-replicas.ts";
 
 const concurrentRepairsMax = 4;
 /** How long a repair is retried before the whole log may be replaced. */
-const repairMsMax = 15_000;
+export const repairMsMax = 15_000;
 /** How long it is retried if all other replicas lack the range, which may still be in flight. */
 const missingRangeMsMax = 500;
 
@@ -149,7 +149,7 @@ export class RangeRepairer {
         repair.cleanedEndMin = Math.max(repair.cleanedEndMin, end);
       },
     });
-    const sources = this.#sourcesOf(repair).map(sourceOf);
+    const sources = otherReplicas.sourcesOf(this.#stateOf(repair)).map(sourceOf);
     if (!(await log.integrity.repair(range, sources))) {
       return lacking.size === sources.length ? "missing" : "failed";
     }
@@ -158,14 +158,6 @@ export class RangeRepairer {
     scrubCounts.repairedRanges += 1;
     events.record({ type: "log.repaired", ...subject, message: `${offsets} were repaired` });
     return "repaired";
-  }
-
-  /** A broker that a move has removed keeps its log until the remaining replicas are intact. */
-  #sourcesOf(repair: Repair): readonly NodeId[] {
-    const { nodeId, view } = this.#options;
-    const { isr = [], replicas = [], removals = [] } = this.#stateOf(repair) ?? {};
-    const all = new Set([...isr, ...replicas, ...removals.map(({ brokerId }) => brokerId)]);
-    return [...all].filter((id) => id !== nodeId && view.image.brokers.has(id));
   }
 
   /**

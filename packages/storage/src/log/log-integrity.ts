@@ -6,6 +6,8 @@ import type {
   RangeSource,
   VerifyOptions,
 } from "../integrity-types.ts";
+import { readWhole } from "../ports/files.ts";
+import { decodeLostRanges } from "./lost-ranges.ts";
 import type { SharedByWriters } from "./log-contents.ts";
 import { LogVerifier } from "./log-verifier.ts";
 import { salvagedFileName } from "./names.ts";
@@ -59,6 +61,21 @@ export class SegmentedLogIntegrity implements LogIntegrity {
     if (segment === undefined || range === undefined || truncator.isTruncating) return false;
     const repair = new RangeRepair(this.#shared, this.#log, { segment, range, sources });
     return (await compactor.runAlone(repair, () => repair.run())) ?? false;
+  }
+
+  async fillHoles(sources: readonly RangeSource[]): Promise<void> {
+    const { compactor, contents, lifecycle } = this.#log;
+    const path = `${contents.segments.path}/${salvagedFileName}`;
+    const stored = await lifecycle.run(() => readWhole(this.#shared.files, path));
+    await compactor.stop();
+    for (const lost of decodeLostRanges(stored)) {
+      let hole = await this.#verifier.firstFillerIn(lost);
+      while (hole !== null) {
+        const repair = new RangeRepair(this.#shared, this.#log, { ...hole, sources, isHole: true });
+        await compactor.runAlone(repair, () => repair.run());
+        hole = await this.#verifier.firstFillerIn({ from: hole.range.to, to: lost.to });
+      }
+    }
   }
 
   acceptLosses(): Promise<void> {

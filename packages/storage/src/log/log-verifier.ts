@@ -3,6 +3,7 @@ import { isFiller } from "../cleaning/fillers.ts";
 import { SegmentChecksum } from "../cleaning/segment-checksum.ts";
 import type { RangeCopy, RangeRequest, VerifyOptions } from "../integrity-types.ts";
 import { corruptRangesPerSegmentMax } from "../limits.ts";
+import type { OffsetRange } from "../types.ts";
 import type { ScannedFile } from "./batch-scan.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
@@ -81,6 +82,27 @@ export class LogVerifier {
         if (found.nextOffset >= to) break;
       }
       return { batches: joinBytes(batches), cleanedEnd, logStart };
+    });
+  }
+
+  /** Locates the first filler that covers any of these offsets, or resolves to null. */
+  firstFillerIn({
+    from,
+    to,
+  }: OffsetRange): Promise<{ segment: Segment; range: CorruptBytes } | null> {
+    return this.#pinned(async () => {
+      for (const segment of this.#log.contents.segments.all) {
+        const expected = this.#expected(segment, segment);
+        if (expected.end.offset <= from) continue;
+        for await (const found of scanSegment(expected, await segment.pointNear(from))) {
+          if (!("bytes" in found) || found.nextOffset <= from) continue;
+          const { bytes, offset, nextOffset, position, sizeBytes } = found;
+          if (offset >= to) return null;
+          if (!isFiller(bytes)) continue;
+          return { segment, range: { from: offset, to: nextOffset, position, sizeBytes } };
+        }
+      }
+      return null;
     });
   }
 

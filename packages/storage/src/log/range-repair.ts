@@ -28,6 +28,8 @@ interface RepairTask {
   readonly segment: Segment;
   readonly range: CorruptBytes;
   readonly sources: readonly RangeSource[];
+  /** True if the range is a filler that a salvage has written in place of lost batches. */
+  readonly isHole?: boolean;
 }
 
 /** Consecutive batches from another replica. */
@@ -65,6 +67,10 @@ export class RangeRepair {
   /** Resolves to true once the repair is durable. */
   async run(): Promise<boolean> {
     const { from, to } = this.#task.range;
+    if (this.#task.isHole === true) {
+      const copy = await this.#fetchForHole(from);
+      return copy.batches.length > 0 && this.#mayContinue && this.#rewrite(copy);
+    }
     if (await this.#hasBecomeReadable()) return false;
     // A filler can be rebuilt from its offsets and its epoch, so it needs no other replica.
     const epoch = this.#log.contents.epochs.epochOf(to - 1);
@@ -113,7 +119,7 @@ export class RangeRepair {
     const { segment } = this.#task;
     if (!segment.isSealed) contents.segments.roll();
     await this.#shared.commits.commit(null); // Appends to the segment may still be queued.
-    const { baseOffset, createdMs, maxTimestamp, sizeBytes } = segment;
+    const { baseOffset, createdMs, sizeBytes } = segment;
     await checkFreeSpace(this.#shared.files, { path: compactor.path, sizeBytes });
     if (!this.#mayContinue) return false;
     const name = { baseOffset, createdMs, generation: segment.generation + 1 };
@@ -124,6 +130,7 @@ export class RangeRepair {
       if (!(await this.#write(writer, first))) return false;
       await writer.finish();
       if (!this.#mayContinue) return false;
+      const maxTimestamp = Math.max(segment.maxTimestamp, writer.state.maxTimestamp);
       mayBeInJournal = true; // After an error, only recovery can tell.
       mayBeInJournal = await compactor.replace([segment], { ...writer.state, maxTimestamp });
       return mayBeInJournal;
@@ -136,7 +143,9 @@ export class RangeRepair {
     const { segment, range } = this.#task;
     if (!(await this.#copyBytes(writer, { from: 0, to: range.position }))) return false;
     writer.nextOffset = range.from;
-    for (let copy: Copy | null = first; ; copy = await this.#fetch(copy.nextOffset)) {
+    const fetchFrom = (offset: Offset) =>
+      this.#task.isHole === true ? this.#fetchForHole(offset) : this.#fetch(offset);
+    for (let copy: Copy | null = first; ; copy = await fetchFrom(copy.nextOffset)) {
       if (copy === null) return false;
       for (const batch of copy.batches) {
         await this.#fillTo(writer, baseOffsetAt(batch, 0));
@@ -178,10 +187,20 @@ export class RangeRepair {
     return this.#log.contents.segments.pin(() => file.read(range));
   }
 
-  /** Returns the next batches of the range, or null if no source has a usable copy. */
-  async #fetch(offset: Offset): Promise<Copy | null> {
-    const { contents } = this.#log;
+  /**
+   * A source's log may end within a hole, so this also requests a single batch. If no source has
+   * that either, the rest of the hole remains.
+   */
+  async #fetchForHole(offset: Offset): Promise<Copy> {
     const { to } = this.#task.range;
+    const firstEnd = Math.max(offset, this.#log.contents.logStart) + 1;
+    const copy = (await this.#fetch(offset)) ?? (await this.#fetch(offset, firstEnd));
+    return copy ?? { batches: [], nextOffset: to, isOriginal: false };
+  }
+
+  /** Returns the next batches of the range, or null if no source has a usable copy. */
+  async #fetch(offset: Offset, to = this.#task.range.to): Promise<Copy | null> {
+    const { contents } = this.#log;
     const from = Math.max(offset, contents.logStart);
     if (from >= to) return { batches: [], nextOffset: to, isOriginal: false };
     const request = { from, to, epoch: contents.epochs.epochOf(to - 1) };
@@ -193,6 +212,12 @@ export class RangeRepair {
       const response = await Promise.race([source.read(request), interrupted]);
       const copy = response === null ? null : await this.#validate(response.batches, offset);
       if (response === null || copy === null) continue;
+      if (this.#task.isHole === true) {
+        // The source may have the same hole. Any other copy will do, because a salvaged log is
+        // compacted again from its start, and its producer state has not been loaded yet.
+        if (copy.nextOffset === this.#task.range.to && copy.batches.every(isFiller)) continue;
+        return copy;
+      }
       const cleanedEnd = this.#requiredCleanedEnd(copy, from);
       if (response.cleanedEnd >= cleanedEnd) return copy;
       source.needsCleaning(cleanedEnd);

@@ -2,6 +2,7 @@ import { chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
 import { LogCorruptError } from "../errors.ts";
 import type { LogState } from "../journal/log-state.ts";
 import { ioBytesMin } from "../limits.ts";
+import { isUnreadable, readUntilError } from "../log/bad-sectors.ts";
 import {
   parseCleanedByAll,
   parseSegmentName,
@@ -141,9 +142,20 @@ export class SegmentFiles {
     this.#noteWritten(baseOffset, piece);
   }
 
+  /** Throws LogCorruptError at a bad sector, which must not keep the other logs from opening. */
   async read(baseOffset: Offset, range: Range): Promise<Uint8Array> {
     const written = this.#writtenIn(baseOffset, range);
-    return written ?? this.#use(baseOffset, (file) => file.read(range));
+    if (written !== undefined) return written;
+    const read = async (part: Range) => this.#use(baseOffset, (file) => file.read(part));
+    try {
+      return await read(range);
+    } catch (error) {
+      if (!isUnreadable(error)) throw error;
+    }
+    const { bytes, error } = await readUntilError({ read }, range);
+    if (error === null) return bytes;
+    const location = `${this.pathOf(baseOffset)} at byte ${range.position + bytes.length}`;
+    throw new LogCorruptError(`cannot read ${location}: ${error.message}`);
   }
 
   /**

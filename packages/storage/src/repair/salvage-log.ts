@@ -19,6 +19,7 @@ import { segmentOffsetsLimit } from "../limits.ts";
 import { parseSegmentName, salvagedFileName, segmentPath } from "../log/names.ts";
 import { type File, type Files, withFile } from "../ports/files.ts";
 import type { OffsetRange, RepairReport } from "../types.ts";
+import { encodeLostRanges } from "../log/lost-ranges.ts";
 import { type SalvagedBatch, salvageBatches } from "./salvage-batches.ts";
 
 interface RepairOptions {
@@ -70,7 +71,10 @@ class Salvage {
     if (first > state.logStart) this.#lostRanges.unshift({ from: state.logStart, to: first });
     if (to !== null && this.#lostRanges.length > 0) {
       const marker = { path: `${to}/${salvagedFileName}`, mode: "create" } as const;
-      await withFile(files, marker, (file) => file.sync());
+      await withFile(files, marker, async (file) => {
+        await file.write([encodeLostRanges(this.#lostRanges)], 0);
+        await file.sync();
+      });
     }
     if (to !== null) await files.syncDirectory(to);
     const { id } = state;

@@ -232,3 +232,9 @@ test("a load that follows the leader does not keep moving it, but a hung disk do
   const ms = await writes.withDegradation("hung disk", { nodeId: leader(), peerId: -1 });
   expect(ms).toBeLessThan(5_000);
 });
+
+test("a slow disk is found although no append waits for a sync (L16)", async () => {
+  const { writes, degraded } = await start({ durability: "page-cache" });
+  await writes.withDegradation("slow disk", victim);
+  expect(degraded()).toEqual([3]);
+});
