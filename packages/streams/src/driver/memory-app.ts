@@ -20,7 +20,7 @@ export interface MemoryAppOptions {
 /** If one input causes this many task runs, the topology is assumed to loop forever. */
 const taskRunsMax = 100_000;
 
-/** All tasks of a plan, with their topics in memory. One task runs at a time, in a fixed order. */
+/** All tasks of a plan, with their topics in memory. One task runs at a time. */
 export class MemoryApp implements StateAccess {
   readonly topics = new Map<string, MemoryTopic>();
   readonly deadLetters: RecordFailedError[] = [];
@@ -52,10 +52,11 @@ export class MemoryApp implements StateAccess {
   /** Runs tasks until all records are processed and committed. An error closes all tasks. */
   async settle(): Promise<void> {
     try {
-      for (let runs = 0; runs < taskRunsMax; runs++) {
-        const task = this.#tasks.find(({ hasWork }) => hasWork);
-        if (task === undefined) return;
-        await task.drain();
+      for (let runs = 0; runs < taskRunsMax; ) {
+        const ready = this.#tasks.filter(({ hasWork }) => hasWork);
+        if (ready.length === 0) return;
+        const task = ready[this.#options.scenario.chooseTask?.(ready.length) ?? 0] as MemoryTask;
+        if ((await task.run()) === "drained") runs++;
       }
       throw new StreamsError(
         "INVALID_TOPOLOGY",

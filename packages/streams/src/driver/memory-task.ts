@@ -28,6 +28,8 @@ export class MemoryTask {
   /** An advance of event time that has been requested, but not committed. */
   #pendingAdvanceMs = 0;
   #task: Task | null = null;
+  /** The drain that the scenario has suspended, if there is one. */
+  #draining: AsyncGenerator<void, void> | null = null;
   #ready = Promise.withResolvers<void>();
 
   constructor(options: MemoryTaskOptions) {
@@ -38,6 +40,7 @@ export class MemoryTask {
   }
 
   get hasWork(): boolean {
+    if (this.#draining !== null) return true;
     for (const [topic, offset] of this.#committedOffsets) {
       if (offset < this.#options.recordsOf(topic).length) return true;
     }
@@ -49,7 +52,7 @@ export class MemoryTask {
     return this.#stores.get(name);
   }
 
-  /** Makes the next `drain` advance the task's event time. */
+  /** Makes the next `run` advance the task's event time. */
   requestAdvance(byMs: number): void {
     this.#pendingAdvanceMs += byMs;
   }
@@ -83,50 +86,74 @@ export class MemoryTask {
     this.#task = null;
   }
 
+  /** Starts or continues a drain, until it ends or the scenario switches to another task. */
+  async run(): Promise<"drained" | "suspended"> {
+    this.#draining ??= this.#drain();
+    if (!(await this.#draining.next()).done) return "suspended";
+    this.#draining = null;
+    return "drained";
+  }
+
   /**
    * Processes and commits the records that the source topics have now. What the task writes to its
    * own sources waits for the next call, so the input does not depend on when commits happen.
    */
-  async drain(): Promise<void> {
+  async *#drain(): AsyncGenerator<void, void> {
     const endOffsets = new Map<string, number>();
     for (const topic of this.#committedOffsets.keys()) {
       endOffsets.set(topic, this.#options.recordsOf(topic).length);
     }
     let task = this.#task ?? (await this.restart());
     for (;;) {
-      this.#feed(task, endOffsets);
-      if ((await this.#runScenario(task)) === "drained") return;
+      if (this.#pendingAdvanceMs > 0) task.advanceTime(this.#pendingAdvanceMs);
+      if ((yield* this.#runScenario(task, endOffsets)) === "drained") return;
       task = await this.restart();
     }
   }
 
-  #feed(task: Task, endOffsets: ReadonlyMap<string, number>): void {
-    if (this.#pendingAdvanceMs > 0) task.advanceTime(this.#pendingAdvanceMs);
-    for (const { topic, topicName } of this.#options.subtopology.sources) {
-      const nextOffset = endOffsets.get(topicName) as number;
-      const records = this.#options
-        .recordsOf(topicName)
-        .slice(this.#committedOffsets.get(topicName), nextOffset)
+  /** Appends one fetch of each source, and returns true if any source has more records. */
+  #fetch(task: Task, positions: Map<string, number>, ends: ReadonlyMap<string, number>): boolean {
+    const { subtopology, scenario, recordsOf } = this.#options;
+    let hasLag = false;
+    for (const { topic, topicName } of subtopology.sources) {
+      const offset = positions.get(topicName) as number;
+      const endOffset = ends.get(topicName) as number;
+      const nextOffset = Math.min(endOffset, offset + (scenario.nextFetchLimit?.() ?? endOffset));
+      const records = recordsOf(topicName)
+        .slice(offset, nextOffset)
         .map((stored) => consumedRecord(topic, stored));
       task.append(topicName, Object.assign(records, { nextOffset, sizeBytes: 0 }));
-      task.setAtEnd(topicName, true);
+      task.setAtEnd(topicName, nextOffset === endOffset);
+      positions.set(topicName, nextOffset);
+      hasLag ||= nextOffset < endOffset;
     }
+    return hasLag;
   }
 
   /** Performs the scenario's actions until everything is committed or the task crashes. */
-  async #runScenario(task: Task): Promise<"drained" | "crashed"> {
+  async *#runScenario(
+    task: Task,
+    endOffsets: ReadonlyMap<string, number>,
+  ): AsyncGenerator<void, "drained" | "crashed"> {
     const { scenario } = this.#options;
+    const positions = new Map(this.#committedOffsets);
+    let hasLag = this.#fetch(task, positions, endOffsets);
     let result: RunResult = "busy";
     let commit: AsyncGenerator<void, void> | null = null;
     while (result !== "idle" || commit !== null || task.hasChanges) {
       const action = scenario.nextAction();
       if (action === "crash") return "crashed";
+      if (action === "switch") {
+        yield;
+        continue;
+      }
       if (action === "commit" || result === "idle") {
         commit ??= this.#commit(task);
         if ((await commit.next()).done) commit = null;
         continue;
       }
-      if (result === "waiting") await this.#ready.promise;
+      if (result === "waiting" && hasLag) hasLag = this.#fetch(task, positions, endOffsets);
+      else if (result === "waiting") await this.#ready.promise;
       this.#ready = Promise.withResolvers();
       result = task.run(scenario.stepsMax);
     }

@@ -3,19 +3,21 @@ import { invalidOption, listed } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
 import type { TestDriverOptions } from "../types/driver.ts";
 import type { MemoryAppOptions } from "./memory-app.ts";
-import { noFaults } from "./scenario.ts";
+import { noFaults, randomScenario, type Scenario } from "./scenario.ts";
 
 const partitionCountMax = 1000;
 
 /** Validates the options of `testDriver`, and throws INVALID_OPTION for a bad one. */
 export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppOptions {
-  const { partitions = 1, deadLetter, ...others } = options;
+  const { partitions = 1, deadLetter, seed, ...others } = options;
   const [unknown] = Object.keys(others);
   if (unknown === "idleMs") {
     throw invalidOption("testDriver has no clock, so it has no idleMs. Call advanceTime instead.");
   }
   if (unknown !== undefined) {
-    throw invalidOption(`testDriver has no option "${unknown}". It has partitions and deadLetter.`);
+    throw invalidOption(
+      `testDriver has no option "${unknown}". It has partitions, seed and deadLetter.`,
+    );
   }
   const deadLetterTopic = deadLetter === undefined ? null : topicNameOf(deadLetter);
   if (deadLetter !== undefined && (typeof deadLetterTopic !== "string" || deadLetterTopic === "")) {
@@ -30,7 +32,7 @@ export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppO
   const known = topicsOf(plan, ["source", "sink"]);
   if (deadLetterTopic !== null) known.push(deadLetterTopic);
   const partitionCountOf = parsePartitions(partitions, known);
-  return { partitionCountOf, deadLetterTopic, scenario: noFaults };
+  return { partitionCountOf, deadLetterTopic, scenario: scenarioOf(seed) };
 }
 
 /** Returns the names of the topics that a plan reads or writes, without its repartition topics. */
@@ -41,6 +43,12 @@ export function topicsOf(plan: Plan, kinds: readonly ("source" | "sink")[]): str
     .filter(({ kind, isRepartition }) => kinds.includes(kind) && !isRepartition)
     .map(({ topicName }) => topicName);
   return [...new Set(names)];
+}
+
+function scenarioOf(seed: number | undefined): Scenario {
+  if (seed === undefined) return noFaults;
+  if (Number.isSafeInteger(seed) && seed >= 0) return randomScenario(seed);
+  throw invalidOption(`seed must be a non-negative integer, got ${seed}.`);
 }
 
 function parsePartitions(partitions: unknown, known: readonly string[]): (topic: string) => number {

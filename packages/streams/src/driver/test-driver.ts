@@ -44,6 +44,7 @@ class Driver<Tables> implements TestDriver<Tables> {
   /** How many records of each topic `read` has returned. */
   readonly #readCounts = new Map<MemoryTopic, number>();
   #timestampMs = 0;
+  #isPaused = false;
   /** Settles when all calls so far have finished. After one has failed, it stays rejected. */
   #work = Promise.resolve();
 
@@ -70,13 +71,23 @@ class Driver<Tables> implements TestDriver<Tables> {
   async sendMany(topic: Topic, records: Iterable<OutgoingRecord<unknown, unknown>>): Promise<void> {
     const log = this.#sourceTopic(topicNameOf(topic));
     const encoded = Array.from(records, (each) => encodeRecord(topic, each, log.partitionCount));
+    const isPaused = this.#isPaused;
     await this.#enqueue(async () => {
       for (const { timestampMs = this.#timestampMs, ...record } of encoded) {
         this.#timestampMs = Math.max(this.#timestampMs, timestampMs);
         log.append({ ...record, timestampMs });
-        await this.#app.settle();
+        if (!isPaused) await this.#app.settle();
       }
     });
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(): Promise<void> {
+    this.#isPaused = false;
+    return this.#enqueue(() => this.#app.settle());
   }
 
   read<const T extends Topic>(topic: T): TestRecord<KeyOf<T>, ReceivedValue<T>>[] {
@@ -96,6 +107,8 @@ class Driver<Tables> implements TestDriver<Tables> {
     if (!Number.isSafeInteger(byMs) || byMs < 0) {
       throw invalidOption(`advanceTime takes a non-negative integer of milliseconds, got ${byMs}.`);
     }
+    if (this.#isPaused)
+      throw invalidOption("The driver is paused. Call resume before advanceTime.");
     await this.#enqueue(() => {
       this.#timestampMs += byMs;
       return this.#app.advanceTime(byMs);

@@ -8,6 +8,11 @@ import type { KeyOf } from "./topology.ts";
 export interface TestDriverOptions extends Pick<ProcessingOptions, "deadLetter"> {
   /** The partition count of all topics, or of each topic by name. Default: 1. */
   readonly partitions?: number | Readonly<Record<string, number>>;
+  /**
+   * Makes the tasks interleave, commit and crash at random, as they may on a cluster. The same seed
+   * gives the same run. Default: each task in turn processes all of its input, and none crashes.
+   */
+  readonly seed?: number;
 }
 
 /**
@@ -23,6 +28,13 @@ export interface TestDriver<Tables> {
   send<const T extends Topic>(topic: T, record: RecordFor<T>): Promise<void>;
   /** Like `send` for each record in turn. If one cannot be serialized, none is sent. */
   sendMany<const T extends Topic>(topic: T, records: Iterable<RecordFor<T>>): Promise<void>;
+  /**
+   * Stops processing, as in an outage. `send` then only writes its record, so a backlog builds up.
+   * `advanceTime` rejects with INVALID_OPTION until `resume` is called.
+   */
+  pause(): void;
+  /** Processes the backlog that has built up since `pause`. */
+  resume(): Promise<void>;
   /** Returns the records that a topic has received since the last call, in the order written. */
   read<const T extends Topic>(topic: T): TestRecord<KeyOf<T>, ReceivedValue<T>>[];
   /**
