@@ -47,7 +47,7 @@ export interface OperatorContext {
   emit(message: Message): void;
   /** Returns a store that the node owns or reads. */
   store(name: string): Store;
-  /** Counts a record that the operator ignores. */
+  /** Counts the current message as ignored. A late one also goes to the topic for late records. */
   drop(reason: DropReason): void;
 }
 

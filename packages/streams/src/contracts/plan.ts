@@ -86,6 +86,11 @@ export interface SinkNode extends NodeBase {
   readonly isRepartition: boolean;
   /** Whether a commit writes only the last record of each key. */
   readonly keepsLastOnly: boolean;
+  /**
+   * Set if the sink receives the messages that its operator drops as late, instead of the
+   * operator's results. It is the position of the operator's input that they come from.
+   */
+  readonly lateInput?: number;
   /** Serializes a message. Throws if it is invalid. */
   write(message: Message): OutputRecord;
 }

@@ -46,8 +46,12 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
       sources.set(node, emit);
       continue;
     }
+    if (isLateSink(node)) continue;
     const stage = stages.get(node) as number;
-    const operator = createOperator(node, emit, options);
+    const lateSinks = nodes.filter(isLateSink).filter(({ inputs }) => inputs[0] === node);
+    const operator = withLateSinks(lateSinks, options, (onLate) =>
+      createOperator(node, { emit, onLate }, options),
+    );
     const { schedule } = operator;
     if (node.kind === "operator" && node.store !== null && schedule !== undefined) {
       const onDue = guardSchedule(schedule, node.label, executor);
@@ -63,9 +67,35 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
   return { sources, schedules };
 }
 
+function isLateSink(node: PlanNode): node is SinkNode & { readonly lateInput: number } {
+  return node.kind === "sink" && node.lateInput !== undefined;
+}
+
+/** Creates an operator, and passes each message that it drops as late to its input's sink. */
+function withLateSinks(
+  sinks: readonly SinkNode[],
+  { executor }: GraphOptions,
+  create: (onLate: () => void) => Operator,
+): Operator {
+  let lateCount = 0;
+  const operator = create(() => lateCount++);
+  if (sinks.length === 0) return operator;
+  const receiverOf = (sink: SinkNode) =>
+    guardInput(createSink(sink, executor), { label: sink.label, position: 0 }, executor);
+  const receivers = new Map(sinks.map((sink) => [sink.lateInput, receiverOf(sink)]));
+  return {
+    ...operator,
+    process(message, input) {
+      const before = lateCount;
+      operator.process(message, input);
+      if (lateCount > before) receivers.get(input)?.(message);
+    },
+  };
+}
+
 function createOperator(
   node: Exclude<PlanNode, SourceNode>,
-  emit: Receiver,
+  { emit, onLate }: { readonly emit: Receiver; readonly onLate: () => void },
   { executor, storeOf, signal, onReady }: GraphOptions,
 ): Operator {
   switch (node.kind) {
@@ -73,7 +103,10 @@ function createOperator(
       return node.create({
         emit,
         store: storeOf,
-        drop: (reason) => executor.job.addEffect(reason),
+        drop(reason) {
+          executor.job.addEffect(reason);
+          if (reason === "late") onLate();
+        },
       });
     case "async": {
       const calls = new CallQueue(node, { executor, emit, signal, onReady });

@@ -2,6 +2,7 @@ import { StreamJoinOperator } from "../operators/stream-join.ts";
 import { type Joiner, joinWithTable } from "../operators/tables.ts";
 import type { JoinOptions } from "../types/stream.ts";
 import { addOperator, checkSameGraph, labelOf, type Outlet } from "./graph.ts";
+import { addLateSinks, checkedLateOptions } from "./late-sinks.ts";
 import type { TableBuilder } from "./table.ts";
 import {
   checkedInteger,
@@ -10,7 +11,7 @@ import {
   invalidTopology,
 } from "./validation.ts";
 
-export type AnyJoinOptions = JoinOptions<unknown, unknown>;
+export type AnyJoinOptions = JoinOptions<unknown, unknown> & { readonly late?: unknown };
 
 export interface JoinSpec {
   readonly operator: "join" | "leftJoin";
@@ -52,11 +53,14 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
   const bounds = `from ${join.beforeMs} ms before to ${join.afterMs} ms after`;
   const values = `left ${join.leftValues.description} and right ${join.rightValues.description}`;
   const layout = `${kind} ${bounds}, with ${join.keys.description}, ${values}`;
-  return addOperator([left, right], {
+  const outlet = addOperator([left, right], {
     label,
     store: left.graph.addStore(options.name, layout),
     create: (context) => new StreamJoinOperator(context, join),
   });
+  const late = checkedLateOptions(options.late, ["left", "right"], `The late option of ${label}`);
+  addLateSinks(outlet, [late.left, late.right]);
+  return outlet;
 }
 
 function checkedBounds(

@@ -25,6 +25,7 @@ import {
   type StoreSpec,
 } from "./graph.ts";
 import { type AnyJoinOptions, addStreamJoin, addTableJoin, type JoinSpec } from "./joins.ts";
+import { checkedLateOptions } from "./late-sinks.ts";
 import { addRepartition, addSink, type RepartitionOptions } from "./sinks.ts";
 import { TableBuilder } from "./table.ts";
 import { checkedInteger, checkFunction, invalidTopology } from "./validation.ts";
@@ -109,8 +110,9 @@ export class StreamBuilder {
     return addLatestTable(this.#outlet, { operator: "toTable", name, serde: options?.serde });
   }
 
-  window(windows: TimeWindows | SessionWindows): WindowedStreamBuilder {
-    return new WindowedStreamBuilder(this.#outlet, checkedWindows(windows), toStream);
+  window(windows: TimeWindows | SessionWindows, options?: unknown): WindowedStreamBuilder {
+    const { late } = checkedLateOptions(options, ["late"], "The second argument of window");
+    return new WindowedStreamBuilder(this.#outlet, checkedWindows(windows), { toStream, late });
   }
 
   join(other: unknown, joiner: Joiner, options?: AnyJoinOptions): StreamBuilder {

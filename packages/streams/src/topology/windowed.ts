@@ -1,3 +1,4 @@
+import type { Topic } from "@sordini/client";
 import type { QueryableTable } from "../contracts/plan.ts";
 import { checkSynchronous } from "../operators/checks.ts";
 import { sessionReader, timeWindowReader } from "../operators/readers.ts";
@@ -7,6 +8,7 @@ import type { Aggregator } from "../operators/tables.ts";
 import { TimeWindowOperator, type WindowMessage } from "../operators/time-windows.ts";
 import type { SessionWindows, TimeWindows } from "../types/stream.ts";
 import { addKeyedStore, addOperator, type Outlet, type StoreSpec } from "./graph.ts";
+import { addLateSinks } from "./late-sinks.ts";
 import type { StreamFactory } from "./table.ts";
 import { checkFunction } from "./validation.ts";
 import { describeWindows } from "./windows.ts";
@@ -58,8 +60,14 @@ export class WindowedStreamBuilder {
   readonly #input: Outlet;
   readonly #windows: TimeWindows | SessionWindows;
   readonly #toStream: StreamFactory;
+  #late: Topic | undefined;
 
-  constructor(input: Outlet, windows: TimeWindows | SessionWindows, toStream: StreamFactory) {
+  constructor(
+    input: Outlet,
+    windows: TimeWindows | SessionWindows,
+    { toStream, late }: { readonly toStream: StreamFactory; readonly late: Topic | undefined },
+  ) {
+    this.#late = late;
     this.#input = input;
     this.#windows = windows;
     this.#toStream = toStream;
@@ -93,6 +101,9 @@ export class WindowedStreamBuilder {
     }
     const { label, definition } = store;
     const outlet = addOperator([this.#input], { label, store: definition, create });
+    addLateSinks(outlet, [this.#late]);
+    // Further aggregations of these windows drop the same records, which are written only once.
+    this.#late = undefined;
     return new WindowedTableBuilder(outlet, { stores: [definition], createReader }, this.#toStream);
   }
 }

@@ -103,9 +103,15 @@ export interface Stream<K, V, M extends Meta = Meta> {
    * Groups each key's records by `tumbling` or `hopping` windows. Windows close by the largest
    * event time that has reached the aggregation in its partition, over all keys.
    */
-  window(windows: TimeWindows): WindowedStream<NonNullable<K>, NonNullable<V>>;
+  window<const Late extends Topic = never>(
+    windows: TimeWindows,
+    options?: WindowOptions<Late & NoInfer<SinkFor<Late, K, V>>>,
+  ): WindowedStream<NonNullable<K>, NonNullable<V>>;
   /** Groups each key's records by `session` windows. */
-  window(windows: SessionWindows): SessionStream<NonNullable<K>, NonNullable<V>>;
+  window<const Late extends Topic = never>(
+    windows: SessionWindows,
+    options?: WindowOptions<Late & NoInfer<SinkFor<Late, K, V>>>,
+  ): SessionStream<NonNullable<K>, NonNullable<V>>;
 
   /**
    * Joins each record with the value that the table has for its key at that moment. A record whose
@@ -119,10 +125,11 @@ export interface Stream<K, V, M extends Meta = Meta> {
    * Joins each pair of records that have the same key and are at most `withinMs` apart. A result
    * has the larger of their event times.
    */
-  join<T, R>(
+  join<T, R, const Left extends Topic = never, const Right extends Topic = never>(
     other: Stream<K | null, T>,
     joiner: (value: NonNullable<V>, other: NonNullable<T>, key: NonNullable<K>) => R,
-    options: JoinOptions<NonNullable<V>, NonNullable<T>>,
+    options: JoinOptions<NonNullable<V>, NonNullable<T>> &
+      LateJoinOptions<Left & NoInfer<SinkFor<Left, K, V>>, Right & NoInfer<SinkFor<Right, K, T>>>,
   ): Stream<NonNullable<K>, R>;
   /** Like `join`, but passes null if the table lacks the key, or if the key is null. */
   leftJoin<T, R>(
@@ -133,10 +140,11 @@ export interface Stream<K, V, M extends Meta = Meta> {
    * Like `join`, but a record that has found no partner is joined with null once the join's event
    * time is more than `after + graceMs` past the record's. That happens at once if its key is null.
    */
-  leftJoin<T, R>(
+  leftJoin<T, R, const Left extends Topic = never, const Right extends Topic = never>(
     other: Stream<K | null, T>,
     joiner: (value: NonNullable<V>, other: NonNullable<T> | null, key: K) => R,
-    options: JoinOptions<NonNullable<V>, NonNullable<T>>,
+    options: JoinOptions<NonNullable<V>, NonNullable<T>> &
+      LateJoinOptions<Left & NoInfer<SinkFor<Left, K, V>>, Right & NoInfer<SinkFor<Right, K, T>>>,
   ): Stream<K, R>;
 
   /**
@@ -150,6 +158,21 @@ export interface Stream<K, V, M extends Meta = Meta> {
   ): Stream<NonNullable<K>, Out>;
   /** Writes each record to an existing topic. Its event time becomes the record's timestamp. */
   to<const T extends Topic>(topic: T & NoInfer<SinkFor<T, K, V>>): void;
+}
+
+/** The options of `Stream.window`. */
+export interface WindowOptions<Late = Topic> {
+  /**
+   * An existing topic for the records that have missed a window. Each is written once, as `to`
+   * would write it just before `window`. Default: late records are only counted.
+   */
+  readonly late?: Late;
+}
+
+/** Says where the late records of a join of two streams go. */
+export interface LateJoinOptions<Left = Topic, Right = Topic> {
+  /** An existing topic for the late records of each stream. Default: they are only counted. */
+  readonly late?: { readonly left?: Left; readonly right?: Right };
 }
 
 /** The options of `Stream.mapAsync`. */
