@@ -19,6 +19,7 @@ import {
   tumbling,
   type WindowMeta,
 } from "../src/index.ts";
+import { noHeaders } from "../src/operators/headers.ts";
 import { buildPlan } from "../src/topology/build-plan.ts";
 
 const a = { name: "a", key: string, value: string } as const;
@@ -318,10 +319,8 @@ describe("a record fails", () => {
       "initial callback returned a promise",
       (s) => s.stream(a).aggregate<string>("s", rejecting, concat).changes(),
     ],
-    ["cannot represent NaN", aggregating({ list: [{ mean: Number.NaN }] })],
-    ["cannot represent Infinity", aggregating(1 / 0)],
-    ["cannot represent a value of type undefined", aggregating([undefined])],
-    ["cannot represent a value of type Map", aggregating(new Map())],
+    ["Cannot store a function", aggregating({ list: [{ mean: () => 1 }] })],
+    ['Cannot store an instance of the class "RegExp"', aggregating([/x/])],
     ["Cannot write undefined", (s) => s.stream(a).map(() => undefined as never)],
     ["must return an array", (s) => s.stream(a).flatMap(() => "text" as never)],
     ["half of a surrogate pair", (s) => s.stream(a).keyBy("k", () => "\ud83d")],
@@ -432,7 +431,15 @@ describe("the store of an operator", () => {
   ])("is empty once everything has closed: %s", (_name, define) => {
     const { operator, store } = isolate(define);
     for (let i = 0; i < 50; i++) {
-      operator.process({ key: `k${i % 3}`, value: "v", meta: { timeMs: i + (i % 4) * 3 } }, i % 2);
+      operator.process(
+        {
+          key: `k${i % 3}`,
+          keyBytes: null,
+          value: "v",
+          meta: { headers: noHeaders, timeMs: i + (i % 4) * 3 },
+        },
+        i % 2,
+      );
     }
     const schedule = operator.schedule!;
     const scheduled = [...store.entries].filter(([key]) => key.startsWith(scheduledKeys.from));
@@ -449,7 +456,10 @@ describe("the store of an operator", () => {
     const { operator, store } = isolate(leftJoin);
     const costs = Array.from({ length: 1_000 }, (_, timeMs) => {
       store.accessedLength = 0;
-      operator.process({ key: "hot", value: "v", meta: { timeMs } }, 0);
+      operator.process(
+        { key: "hot", keyBytes: null, value: "v", meta: { headers: noHeaders, timeMs } },
+        0,
+      );
       return store.accessedLength;
     });
     expect(Math.max(...costs)).toBeLessThan(100);

@@ -10,6 +10,8 @@ import {
   topology,
   tumbling,
 } from "../src/index.ts";
+import { noHeaders } from "../src/operators/headers.ts";
+import { losslessText } from "../src/operators/keys.ts";
 import { buildPlan } from "../src/topology/build-plan.ts";
 import { resolvePartitionCounts } from "../src/topology/partition-counts.ts";
 
@@ -83,8 +85,13 @@ describe("a plan", () => {
     });
     const [source, sink] = plan.subtopologies[0]!.nodes;
     if (source?.kind !== "source" || sink?.kind !== "sink") throw new Error("unexpected nodes");
-    expect(source.topic).toEqual({ name: "in", key: string, value });
-    const record = sink.write({ key: "k", value: "v", meta: { timeMs: 5 } });
+    expect(source.topic).toEqual({ name: "in", key: losslessText, value });
+    const record = sink.write({
+      key: "k",
+      keyBytes: null,
+      value: "v",
+      meta: { headers: noHeaders, timeMs: 5 },
+    });
     expect(record).toEqual({ key: "k", value: "V", timestampMs: 5 });
     const serde = (sink.topic as { value: Serde<string> }).value;
     expect(serde.preparation).toBe(preparation);
@@ -181,8 +188,6 @@ describe("an invalid topology is refused", () => {
     ["must not exceed its sizeMs", () => hopping({ sizeMs: 1, advanceMs: 2, graceMs: 0 })],
     ["Increase advanceMs", () => hopping({ sizeMs: 86_400_000, advanceMs: 1, graceMs: 0 })],
     ["serialize and deserialize", (s) => s.table(a, { serde: wrong })],
-    ["pass a plain serde", (s) => s.table(a, { serde: registered })],
-    ["Use keyBy with a string key", (s) => s.stream({ ...a, key: registered }).count("n")],
     ["cannot match", (s) => s.stream(a).join(s.table(numbered), same)],
     ["cannot match", (s) => s.stream(a).merge(s.stream(numbered)).count("n")],
   ])("%#: %s", (message, define) => {

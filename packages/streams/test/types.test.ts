@@ -160,7 +160,7 @@ describe("mistakes that do not compile", () => {
     });
   });
 
-  test("state that is not JSON and has no serde", () => {
+  test("state that needs a serde and has none", () => {
     compiles(({ stream, table }) => {
       const of = <T>(): Stream<string, T> => stream(lines) as unknown as Stream<string, T>;
       of<Tree>().toTable("t");
@@ -169,25 +169,23 @@ describe("mistakes that do not compile", () => {
       of<Record<string, readonly [number, boolean | null]>>().toTable("t");
       of<Date>().toTable("t", { serde: dates });
       of<Date>().join(of<string>(), () => 1, { ...within, leftSerde: dates });
-      // @ts-expect-error A Map is not JSON.
-      of<Map<string, number>>().toTable("t");
-      // @ts-expect-error A Date is not JSON.
-      of<Date>().keyBy("k", () => "k");
-      // @ts-expect-error A nested bigint is not JSON.
-      of<{ list: { id?: bigint }[] }>().toTable("t");
-      // @ts-expect-error JSON would turn undefined elements into null.
-      of<(number | undefined)[]>().toTable("t");
-      // @ts-expect-error Bytes are not JSON.
+      of<Map<string, Set<Date>>>().toTable("t");
+      of<{ list: { id?: bigint; bytes: Buffer }[] }>().keyBy("k", () => "k");
+      of<Record<string, unknown>>().toTable("t");
       table("raw");
+      // @ts-expect-error A class needs a serde at any depth.
+      of<Map<string, { list: URL[] }>>().toTable("t");
+      // @ts-expect-error A function cannot be repartitioned.
+      of<{ run?: () => void }>().keyBy("k", () => "k");
       // @ts-expect-error Both sides of a join are stored.
-      of<string>().join(of<Date>(), () => 1, within);
+      of<string>().join(of<URL>(), () => 1, within);
       // @ts-expect-error The state of a processor is stored.
-      of<string>().process<Set<string>, never>("p", { onRecord() {} });
-      const newSet = () => new Set<string>();
-      // @ts-expect-error A Set is not JSON.
-      of<string>().aggregate("a", newSet, (set, value) => set.add(value));
+      of<string>().process<URL, never>("p", { onRecord() {} });
+      const newSet = () => new Set<URL>();
+      // @ts-expect-error An aggregate is stored.
+      of<URL>().aggregate("a", newSet, (set, value) => set.add(value));
       const sessions = of<string>().window(session({ gapMs: 1, graceMs: 0 }));
-      // @ts-expect-error A Set is not JSON in a session either.
+      // @ts-expect-error The aggregate of a session is stored.
       sessions.aggregate("a", newSet, (set) => set, { merge: (set) => set });
     });
   });

@@ -1,6 +1,7 @@
 // The entry "@sordini/client/avro".
 import {
   avroFromValue,
+  avroLayout,
   avroValueReader,
   compareAvro,
   parseAvro,
@@ -59,7 +60,9 @@ export function avro(schema: AvroSchema, options: AvroOptions = {}): Serde<unkno
   const { type: own } = parseLocal(local, parseAvro);
   const format: RegisteredFormat<unknown> = {
     local,
-    readerOf: (writer) => avroValueReader({ reader: own, writer: parseAvro(writer).type }),
+    payloadLayout: `Avro ${avroLayout(own)}`,
+    readerOf: (writer, { isLossless }) =>
+      avroValueReader({ reader: own, writer: parseAvro(writer).type, isLossless }),
     converterTo(latest) {
       const pair = { reader: parseAvro(latest).type, writer: own };
       const [problem] = compareAvro(pair);

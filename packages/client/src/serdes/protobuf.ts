@@ -73,6 +73,7 @@ export function protobuf(
   const ownPath = writeIndexPath(indexed, message);
   const format: RegisteredFormat<Message> = {
     local,
+    payloadLayout: `Protobuf with the message index 0x${Buffer.from(ownPath).toString("hex")}`,
     readerOf: (writer) => readerOf(compileProto(writer), message),
     converterTo(latest) {
       const path = pathInLatest(latest, local, message);

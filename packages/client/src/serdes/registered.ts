@@ -20,10 +20,11 @@ import type { ReferencedSchema, RegistryOptions } from "./options.ts";
 /** What a format contributes. Both methods throw SchemaError if they cannot use the schema. */
 export interface RegisteredFormat<Received> {
   readonly local: LocalSchema;
+  readonly payloadLayout?: string;
   /** Returns a function that converts a payload of the local schema to one of `latest`. */
   converterTo(latest: ResolvedSchema): (payload: Uint8Array) => Uint8Array;
   /** Returns a function that decodes a payload that was written with `writer`. */
-  readerOf(writer: ResolvedSchema): (payload: Uint8Array) => Received;
+  readerOf(writer: ResolvedSchema, context: SerdeContext): (payload: Uint8Array) => Received;
 }
 
 /** Returns the steps that register the local schema, and that fetch the schemas of writers. */
@@ -32,6 +33,7 @@ export function registeredPreparation<Received>(
   options: RegistryOptions,
 ): SerdePreparation<Received> {
   return {
+    payloadLayout: format.payloadLayout,
     prepareFramer: (context) => prepareFramer(format, options, context),
     prepareDecoder: (id, context) => prepareDecoder(format, id, context),
     schemaIdOf(bytes, headers, side) {
@@ -107,11 +109,12 @@ class Registration {
 async function prepareDecoder<Received>(
   format: RegisteredFormat<Received>,
   id: SchemaId,
-  { registry, side }: SerdeContext,
+  context: SerdeContext,
 ): Promise<Decoder<Received>> {
+  const { registry, side } = context;
   try {
     const writer = await registry.getSchema(typeof id === "number" ? id : { guid: id });
-    const read = format.readerOf(await resolve(writer, format.local, registry));
+    const read = format.readerOf(await resolve(writer, format.local, registry), context);
     return (bytes, headers) => read(frameOf(bytes, headers, side).payload);
   } catch (cause) {
     if (!(cause instanceof SchemaError || isNotFound(cause))) throw cause;

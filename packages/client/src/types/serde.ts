@@ -23,6 +23,11 @@ export interface Serde<Sent, Received = Sent> {
  */
 export interface SerdePreparation<Received> {
   /**
+   * Describes what the result of `serialize` depends on. A Streams app stores keys without their
+   * schema id, so it refuses state that was written with another layout.
+   */
+  readonly payloadLayout?: string | undefined;
+  /**
    * Runs before the first record is sent. Records are still serialized when `send` is called, and
    * then wait in order. If this step fails, they fail with its error.
    */
@@ -46,6 +51,8 @@ export interface SerdeContext {
   readonly registry: SchemaRegistry;
   readonly topic: string;
   readonly side: RecordSide;
+  /** Whether a decoder must throw instead of leaving out a field. Streams sets this for keys. */
+  readonly isLossless?: boolean | undefined;
 }
 
 /** The part of a record that a serde encodes. */

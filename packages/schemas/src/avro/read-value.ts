@@ -9,12 +9,17 @@ interface Pair<T = AvroType> {
   readonly writer: T;
 }
 
+interface Resolution extends Pair {
+  /** Whether it is an error if the reader lacks one of the writer's fields or symbols. */
+  readonly isLossless?: boolean | undefined;
+}
+
 /**
  * Returns a function that converts payloads of `writer` to JavaScript values of `reader`, by the
  * specification's schema resolution. Longs become bigints. The function throws SchemaError if the
  * payload is malformed, or if it uses a part of `writer` that `reader` cannot read.
  */
-export function avroValueReader(pair: Pair): (payload: Uint8Array) => unknown {
+export function avroValueReader(pair: Resolution): (payload: Uint8Array) => unknown {
   const read = new Resolver(pair).resolve(pair);
   return (payload) => {
     const input = new Input(payload);
@@ -45,11 +50,11 @@ type Read = (input: Input) => unknown;
 type Fields = Record<string, unknown>;
 
 class Resolver {
-  readonly #root: Pair;
+  readonly #root: Resolution;
   /** By reader and writer. Each pair is resolved once, which also ends recursion. */
   readonly #records = new Map<RecordType, Map<RecordType, Read>>();
 
-  constructor(root: Pair) {
+  constructor(root: Resolution) {
     this.#root = root;
   }
 
@@ -90,6 +95,10 @@ class Resolver {
 
   #enum({ reader, writer }: Pair<EnumType>): Read {
     const known = new Set(reader.symbols);
+    const unknown = writer.symbols.find((symbol) => !known.has(symbol));
+    if (this.#root.isLossless && unknown !== undefined && reader.default !== undefined) {
+      throw lossError(`the symbol "${unknown}" of ${writer.name}`);
+    }
     const symbols = writer.symbols.map((symbol) => (known.has(symbol) ? symbol : reader.default));
     const options = symbols.map((symbol) => symbol ?? null);
     return (input) => input.choose(options) ?? this.#refuse();
@@ -128,6 +137,9 @@ class Resolver {
     }
     const written = [...writer.fields.values()].map(({ name, type }): Step => {
       const target = targets.get(name);
+      if (this.#root.isLossless && target === undefined) {
+        throw lossError(`the field "${name}" of ${writer.name}`);
+      }
       const read = this.resolve({ reader: target?.type ?? type, writer: type });
       return { name: target?.name ?? null, read };
     });
@@ -141,6 +153,12 @@ class Resolver {
     const read = this.resolve({ reader: field.type, writer: field.type });
     return () => read(new Input(bytes));
   }
+}
+
+function lossError(part: string): SchemaError {
+  return new SchemaError(
+    `The Avro schema lacks ${part}, so different values would become equal. Add it to the schema.`,
+  );
 }
 
 /** Reads one field. The name is null if the reader does not have the field. */

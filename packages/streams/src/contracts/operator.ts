@@ -1,9 +1,19 @@
+import type { Bytes } from "@sordini/client";
 import type { DropReason } from "../types/app.ts";
 import type { Meta } from "../types/stream.ts";
 
-/** A decoded record, as the operators of a task pass it to each other. */
-export interface Message {
+/** A key as callbacks see it, and as its record carried it. */
+export interface Keyed {
   readonly key: unknown;
+  /**
+   * The bytes that identify the key, without a schema id. It is null if serializing `key` gives
+   * those bytes, as it does for text keys and for new keys.
+   */
+  readonly keyBytes: Bytes | null;
+}
+
+/** A decoded record, as the operators of a task pass it to each other. */
+export interface Message extends Keyed {
   readonly value: unknown;
   /** Callbacks receive this object. After a windowed aggregation, it is a `WindowMeta`. */
   readonly meta: Meta;

@@ -95,9 +95,12 @@ export interface SinkNode extends NodeBase {
   write(message: Message): OutputRecord;
 }
 
+export type Header = readonly [name: string, value: Uint8Array | null];
+
 export interface OutputRecord {
   readonly key: Bytes | null;
   readonly value: Bytes | null;
+  readonly headers?: readonly Header[] | undefined;
   /** Undefined for a repartition topic, whose values contain the event time. */
   readonly timestampMs: number | undefined;
 }

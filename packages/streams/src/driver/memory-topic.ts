@@ -1,13 +1,12 @@
 import { utf8Encode } from "@sordini/base";
 import { type Bytes, partitionOfKey } from "@sordini/client";
-
-export type Header = readonly [name: string, value: Uint8Array | null];
+import type { Header } from "../contracts/plan.ts";
 
 export interface NewRecord {
   readonly key: Bytes | null;
   readonly value: Bytes | null;
   readonly timestampMs: number;
-  readonly headers?: readonly Header[];
+  readonly headers?: readonly Header[] | undefined;
   readonly partition?: number | undefined;
 }
 

@@ -1,19 +1,19 @@
 // The test driver has no schema registry, so its records carry no schema ids. It ignores a serde's
 // `preparation`, and calls only `serialize` and `deserialize`.
-import { utf8Decode } from "@sordini/base";
 import {
   type Bytes,
   type HeadersInput,
   type OutgoingRecord,
-  type RecordHeaders,
   type RecordSide,
   type Serde,
   SerializationError,
   type Topic,
 } from "@sordini/client";
-import type { InputRecord } from "../contracts/plan.ts";
+import type { Header, InputRecord } from "../contracts/plan.ts";
+import { checkedText } from "../operators/codecs.ts";
+import { HeaderList } from "../operators/headers.ts";
 import { topicNameOf } from "../topics.ts";
-import { copyOf, type Header, type NewRecord, type StoredRecord } from "./memory-topic.ts";
+import { copyOf, type NewRecord, type StoredRecord } from "./memory-topic.ts";
 
 /** A record whose timestamp may still be missing. */
 export type EncodedRecord = Omit<NewRecord, "timestampMs"> & Pick<OutgoingRecord, "timestampMs">;
@@ -64,7 +64,8 @@ function encode(topic: Topic, side: RecordSide, value: unknown): Bytes | null {
   if (value === null) return null;
   const serde = serdeOf(topic, side);
   const bytes = serde === undefined ? value : serde.serialize(value);
-  if (typeof bytes === "string" || bytes instanceof Uint8Array) return copyOf(bytes);
+  if (typeof bytes === "string") return copyOf(checkedText(bytes));
+  if (bytes instanceof Uint8Array) return copyOf(bytes);
   throw new TypeError(`its ${side} must be a string or bytes, or have a serde that returns one`);
 }
 
@@ -89,7 +90,7 @@ export function consumedRecord(topic: Topic, stored: StoredRecord): InputRecord 
     partition: stored.partition,
     offset: stored.offset,
     timestampMs: stored.timestampMs,
-    headers: headersOf(stored.headers),
+    headers: new HeaderList(stored.headers),
     rawKey: stored.key,
     rawValue: stored.value,
     get key() {
@@ -113,18 +114,4 @@ function decode(topic: Topic, side: RecordSide, stored: StoredRecord): unknown {
     const message = `Cannot deserialize the ${where}: ${(cause as Error).message}`;
     throw new SerializationError(message, { topic: stored.topic, partition, cause });
   }
-}
-
-function headersOf(headers: readonly Header[]): RecordHeaders {
-  const getAll = (name: string) => headers.filter(([own]) => own === name).map(([, each]) => each);
-  return {
-    size: headers.length,
-    getAll,
-    get(name) {
-      const last = getAll(name).at(-1);
-      return last === undefined || last === null ? last : utf8Decode(last);
-    },
-    has: (name) => getAll(name).length > 0,
-    [Symbol.iterator]: () => headers.values(),
-  };
 }

@@ -2,11 +2,11 @@ import {
   type OutgoingRecord,
   type ReceivedValue,
   type RecordFor,
-  string,
   type Topic,
 } from "@sordini/client";
 import type { Plan } from "../contracts/plan.ts";
 import { invalidOption, listed, type RecordFailedError, StreamsError } from "../errors.ts";
+import { losslessText } from "../operators/keys.ts";
 import { topicNameOf } from "../topics.ts";
 import { planOf } from "../topology/plans.ts";
 import type { RecordCounts } from "../types/app.ts";
@@ -94,10 +94,11 @@ class Driver<Tables> implements TestDriver<Tables> {
     const log = this.#anyTopic(topicNameOf(topic));
     const given: Topic = topic;
     const serdes = typeof given === "string" ? {} : given;
-    const definition = { key: string, ...serdes, name: log.name };
+    const definition = { key: losslessText, ...serdes, name: log.name };
     const records = log.records.slice(this.#readCounts.get(log)).map((stored) => {
-      const { key, value, timestampMs, partition } = consumedRecord(definition, stored);
-      return { key, value, timestampMs, partition } as TestRecord<KeyOf<T>, ReceivedValue<T>>;
+      const { key, value, timestampMs, partition, headers } = consumedRecord(definition, stored);
+      const record = { key, value, timestampMs, partition, ...(headers.size > 0 && { headers }) };
+      return record as TestRecord<KeyOf<T>, ReceivedValue<T>>;
     });
     this.#readCounts.set(log, log.records.length);
     return records;

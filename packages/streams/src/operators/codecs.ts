@@ -1,8 +1,9 @@
-// Codecs convert keys and values to the text of stores and repartition topics. The text of a value
+// Codecs convert values to the text of stores and repartition topics. The text of a value
 // never contains a line break, so an entry can hold a list of values.
 
 import { quoted, utf8Encode } from "@sordini/base";
-import { type Bytes, type Serde, string } from "@sordini/client";
+import type { Bytes, Serde } from "@sordini/client";
+import { parseExtended, stringifyExtended } from "./extended-json.ts";
 
 export type AnySerde = Serde<unknown>;
 
@@ -14,41 +15,18 @@ export interface Codec {
   decode(text: string): unknown;
 }
 
-/** A codec for keys. The encoded keys sort in the same order as their serialized bytes. */
-export interface KeyCodec extends Codec {
-  /** Returns the key as a record carries it, which determines its partition. */
-  serialize(key: unknown): Bytes;
-}
-
-export const textKeys: KeyCodec = {
-  description: "text keys",
-  serialize: checkedText,
-  encode: checkedText,
-  decode: (text) => text,
-};
-
 export const jsonValues: Codec = {
   description: "JSON values",
-  encode: toJson,
-  decode: (text) => JSON.parse(text) as unknown,
+  encode(value) {
+    if (value === undefined) throw undefinedError();
+    return stringifyExtended(value);
+  },
+  decode: parseExtended,
 };
-
-export function keyCodecOf(serde: AnySerde): KeyCodec {
-  if (serde === string) return textKeys;
-  const serialize = (key: unknown): Bytes => {
-    const bytes = serializeWith(serde, key);
-    return typeof bytes === "string" ? checkedText(bytes) : bytes;
-  };
-  return {
-    description: "keys from a serde",
-    serialize,
-    encode: (key) => bufferOf(serialize(key)).toString("hex"),
-    decode: (text) => serde.deserialize(new Uint8Array(Buffer.from(text, "hex"))),
-  };
-}
 
 export function valueCodecOf(serde: AnySerde | undefined): Codec {
   if (serde === undefined) return jsonValues;
+  if (serde.preparation !== undefined) return schemaValues(serde);
   return {
     description: "values from a serde",
     encode: (value) => bufferOf(serializeWith(serde, value)).toString("base64"),
@@ -56,11 +34,35 @@ export function valueCodecOf(serde: AnySerde | undefined): Codec {
   };
 }
 
+/**
+ * The codec for a serde of the schema registry. A payload without its schema id would be misread
+ * once the schema changes, so this stores the fields by name. A value passes through the serde in
+ * both directions, which validates it, adds the defaults of new fields and restores its class.
+ */
+function schemaValues(serde: AnySerde): Codec {
+  const deserialize = (bytes: Bytes) => serde.deserialize(new Uint8Array(bufferOf(bytes)));
+  return {
+    description: jsonValues.description,
+    encode(value) {
+      const decoded = deserialize(serializeWith(serde, value));
+      const fields = structuredClone(decoded);
+      const expected = copied(serializeWith(serde, decoded));
+      if (haveSameBytes(serializeWith(serde, fields), expected)) return jsonValues.encode(fields);
+      throw new TypeError(
+        "Cannot store a value whose serde reads private fields or getters. " +
+          "Pass a serde that does not use the schema registry.",
+      );
+    },
+    decode: (text) => deserialize(serializeWith(serde, jsonValues.decode(text))),
+  };
+}
+
 /** Serializes a key or value. Without a serde, it must already be bytes or a string. */
 export function serializeWith(serde: AnySerde | undefined, value: unknown): Bytes {
   if (value === undefined) throw undefinedError();
   const bytes = serde === undefined ? value : serde.serialize(value);
-  if (typeof bytes === "string" || bytes instanceof Uint8Array) return bytes;
+  if (typeof bytes === "string") return checkedText(bytes);
+  if (bytes instanceof Uint8Array) return bytes;
   throw new TypeError(
     `Cannot write a key or value of type ${typeof bytes}. ` +
       "Use a serde that converts it to bytes or a string.",
@@ -99,62 +101,27 @@ export function parseStateKey(key: string): string {
   return key.slice(stateKeys.from.length);
 }
 
-function checkedText(key: unknown): string {
-  if (typeof key !== "string") {
-    throw new TypeError(
-      `The key has the type ${typeof key}. Use a string, or pass a keySerde to keyBy.`,
-    );
-  }
-  if (key.isWellFormed()) return key;
-  // UTF-8 replaces every lone surrogate with U+FFFD, so different keys would become equal.
+/** Throws for a lone surrogate, which UTF-8 would replace with U+FFFD. */
+export function checkedText(text: string): string {
+  if (text.isWellFormed()) return text;
   throw new TypeError(
-    `The key ${quoted(key)} contains half of a surrogate pair, which UTF-8 cannot represent. ` +
-      "Call toWellFormed() on it.",
+    `The text ${quoted(text)} contains half of a surrogate pair, which UTF-8 cannot represent. ` +
+      "Call toWellFormed() on it. If it is a binary key, write it to a topic without a key serde.",
   );
 }
 
-function bufferOf(serialized: Bytes): Buffer {
+export function haveSameBytes(a: Bytes, b: Bytes): boolean {
+  return a === b || bufferOf(a).equals(bufferOf(b));
+}
+
+/** Copies bytes that are needed later, because a serde may reuse its buffer. */
+export function copied(bytes: Bytes): Bytes {
+  return typeof bytes === "string" ? bytes : new Uint8Array(bytes);
+}
+
+export function bufferOf(serialized: Bytes): Buffer {
   const bytes = typeof serialized === "string" ? utf8Encode(serialized) : serialized;
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-}
-
-function toJson(value: unknown): string {
-  if (value === undefined) throw undefinedError();
-  checkJsonValue(value);
-  const text = JSON.stringify(value);
-  // JSON.stringify turns NaN, Infinity and undefined elements into null. A replacer makes it
-  // several times slower, so the nested values are only checked if the text contains that word.
-  if (text.includes("null")) JSON.stringify(value, checkNestedValue);
-  return text;
-}
-
-function checkNestedValue(this: Record<string, unknown>, name: string, value: unknown): unknown {
-  // An undefined property is left out, and is still undefined when it is read.
-  if (value !== undefined || Array.isArray(this)) checkJsonValue(this[name]);
-  return value;
-}
-
-function checkJsonValue(value: unknown): void {
-  const found = describeNonJson(value);
-  if (found === null) return;
-  throw new TypeError(`JSON cannot represent ${found}. Change the value, or pass a serde.`);
-}
-
-function describeNonJson(value: unknown): string | null {
-  switch (typeof value) {
-    case "string":
-    case "boolean":
-      return null;
-    case "number":
-      return Number.isFinite(value) ? null : String(value);
-    case "object": {
-      if (value === null || value.constructor === Object || Array.isArray(value)) return null;
-      const type = Object.prototype.toString.call(value).slice("[object ".length, -1);
-      return type === "Object" ? null : `a value of type ${type}`;
-    }
-    default:
-      return `a value of type ${typeof value}`;
-  }
 }
 
 function undefinedError(): TypeError {

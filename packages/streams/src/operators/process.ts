@@ -1,12 +1,16 @@
+import type { RecordHeaders } from "@sordini/client";
 import {
+  type Keyed,
   type OperatorContext,
   type ScheduledEntry,
   type Store,
   scheduledKey,
 } from "../contracts/operator.ts";
 import type { Processor, ProcessorContext } from "../types/state.ts";
+import type { Meta } from "../types/stream.ts";
 import { checkedTime, checkSynchronous, dropsNullKey } from "./checks.ts";
 import { type Codec, stateKey } from "./codecs.ts";
+import { noHeaders } from "./headers.ts";
 import type { OperatorFactory } from "./stateless.ts";
 import type { KeyedStore } from "./tables.ts";
 
@@ -21,7 +25,8 @@ export function runProcessor(
     const store = context.store(definition.name);
     const scope = { context, store, values, hasOnTimer: processor.onTimer !== undefined };
     const onDue = ({ atMs, id }: ScheduledEntry): void => {
-      const call = { key: keys.decode(id), encodedKey: id, timeMs: atMs, isTimer: true };
+      const meta = { timeMs: atMs, headers: noHeaders };
+      const call = { keyed: keys.decode(id), encodedKey: id, meta, isTimer: true };
       using keyContext = new KeyContext(scope, call);
       checkSynchronous(processor.onTimer?.(keyContext), "onTimer");
     };
@@ -29,9 +34,9 @@ export function runProcessor(
       schedule: { delayMs: 0, onDue },
       process(message) {
         if (dropsNullKey(context, message)) return;
-        const { key, value, meta } = message;
+        const { value, meta } = message;
         store.advanceTime(meta.timeMs);
-        const call = { key, encodedKey: keys.encode(key), timeMs: meta.timeMs, isTimer: false };
+        const call = { keyed: message, encodedKey: keys.encode(message), meta, isTimer: false };
         using keyContext = new KeyContext(scope, call);
         checkSynchronous(processor.onRecord(value, keyContext), "onRecord");
       },
@@ -48,22 +53,24 @@ interface Scope {
 }
 
 interface Call {
-  readonly key: unknown;
+  readonly keyed: Keyed;
   readonly encodedKey: string;
-  readonly timeMs: number;
+  readonly meta: Meta;
   readonly isTimer: boolean;
 }
 
 class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposable {
   readonly key: unknown;
   readonly timeMs: number;
+  readonly headers: RecordHeaders;
   readonly #call: Call;
   /** Null once the callback has returned. */
   #openScope: Scope | null;
 
   constructor(scope: Scope, call: Call) {
-    this.key = call.key;
-    this.timeMs = call.timeMs;
+    this.key = call.keyed.key;
+    this.timeMs = call.meta.timeMs;
+    this.headers = call.meta.headers;
     this.#call = call;
     this.#openScope = scope;
   }
@@ -101,7 +108,9 @@ class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposa
   }
 
   emit(value: unknown): void {
-    this.#scope.context.emit({ key: this.key, value, meta: { timeMs: this.timeMs } });
+    const { key, keyBytes } = this.#call.keyed;
+    const meta = { timeMs: this.timeMs, headers: this.headers };
+    this.#scope.context.emit({ key, keyBytes, value, meta });
   }
 
   [Symbol.dispose](): void {

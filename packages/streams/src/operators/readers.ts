@@ -2,7 +2,12 @@
 // `StateAccess` that they pass.
 
 import { partitionOfKey } from "@sordini/client";
-import { parseScheduledKey, scheduledKey, scheduledKeys } from "../contracts/operator.ts";
+import {
+  type Keyed,
+  parseScheduledKey,
+  scheduledKey,
+  scheduledKeys,
+} from "../contracts/operator.ts";
 import {
   compareKeys,
   type KeyRange,
@@ -12,6 +17,7 @@ import {
 } from "../contracts/store.ts";
 import type { TableReader, WindowEntry, WindowReader } from "../types/queries.ts";
 import { decodeTimed, parseStateKey, stateKey, stateKeys } from "./codecs.ts";
+import { keyedBy } from "./keys.ts";
 import { parseSessions } from "./sessions.ts";
 import type { KeyedStore, TableLookup } from "./tables.ts";
 import type { TimeWindowAggregation } from "./time-windows.ts";
@@ -25,19 +31,19 @@ export function tableReader(
   access: StateAccess,
 ): TableReader<unknown, unknown> {
   const [first, ...others] = table.stores;
-  const valueFrom = async (key: unknown, firstEntry: string | undefined): Promise<unknown> => {
+  const valueFrom = async (key: Keyed, firstEntry: string | undefined): Promise<unknown> => {
     if (firstEntry === undefined) return undefined;
     const entries = new Map<KeyedStore, string | undefined>([[first, firstEntry]]);
     for (const store of others) entries.set(store, await readState(access, store, key));
     return table.get(key, (store) => entries.get(store))?.value;
   };
   return {
-    get: async (key) => valueFrom(key, await readState(access, first, key)),
+    get: async (key) => valueFrom(keyedBy(key), await readState(access, first, keyedBy(key))),
     async *entries() {
       for await (const [entryKey, entry] of scanAll(access, first, stateKeys)) {
-        const key = first.keys.decode(parseStateKey(entryKey));
-        const value = await valueFrom(key, entry);
-        if (value !== undefined) yield { key, value };
+        const keyed = first.keys.decode(parseStateKey(entryKey));
+        const value = await valueFrom(keyed, entry);
+        if (value !== undefined) yield { key: keyed.key, value };
       }
     },
   };
@@ -50,14 +56,15 @@ export function timeWindowReader(
   const windowOf = ([entryKey, entry]: StoreEntry): AnyWindow => {
     const { atMs, id } = parseScheduledKey(entryKey);
     const { value } = decodeTimed(store.values, entry);
-    return { key: store.keys.decode(id), value, startMs: atMs - store.windows.sizeMs, endMs: atMs };
+    const { key } = store.keys.decode(id);
+    return { key, value, startMs: atMs - store.windows.sizeMs, endMs: atMs };
   };
   return {
     // Entries sort by window and then by key. Each scan jumps to the next position at which the
     // key could be, so a window costs at most two scans, however many keys it has.
     async *windows(key) {
-      const target = partitionOf(access, store, key);
-      const encodedKey = store.keys.encode(key);
+      const target = partitionOf(access, store, keyedBy(key));
+      const encodedKey = store.keys.encode(keyedBy(key));
       let endMs = 0;
       while (true) {
         const range = { from: scheduledKey(endMs, encodedKey), to: scheduledKeys.to, limit: 1 };
@@ -84,11 +91,11 @@ export function sessionReader(
     });
   return {
     async *windows(key) {
-      yield* windowsOf(key, await readState(access, store, key));
+      yield* windowsOf(key, await readState(access, store, keyedBy(key)));
     },
     async *entries() {
       for await (const [entryKey, entry] of scanAll(access, store, stateKeys)) {
-        yield* windowsOf(store.keys.decode(parseStateKey(entryKey)), entry);
+        yield* windowsOf(store.keys.decode(parseStateKey(entryKey)).key, entry);
       }
     },
   };
@@ -97,7 +104,7 @@ export function sessionReader(
 function readState(
   access: StateAccess,
   store: KeyedStore,
-  key: unknown,
+  key: Keyed,
 ): Promise<string | undefined> {
   return access.get(partitionOf(access, store, key), stateKey(store.keys.encode(key)));
 }
@@ -105,7 +112,7 @@ function readState(
 function partitionOf(
   access: StateAccess,
   { definition, keys }: KeyedStore,
-  key: unknown,
+  key: Keyed,
 ): StorePartition {
   const store = definition.name;
   return { store, partition: partitionOfKey(keys.serialize(key), access.partitionCountOf(store)) };

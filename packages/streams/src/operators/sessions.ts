@@ -14,6 +14,7 @@ import {
 import type { SessionWindows, WindowBounds } from "../types/stream.ts";
 import { checkedResult, dropsNull } from "./checks.ts";
 import { stateKey } from "./codecs.ts";
+import { noHeaders } from "./headers.ts";
 import type { Aggregator, KeyedStore } from "./tables.ts";
 import type { WindowMessage } from "./time-windows.ts";
 
@@ -53,11 +54,10 @@ export class SessionOperator implements Operator {
   process(message: Message): void {
     if (dropsNull(this.#context, message)) return;
     const { windows, keys, values } = this.#aggregation;
-    const { key } = message;
     const { timeMs } = message.meta;
     this.#store.advanceTime(timeMs);
     const openFromMs = this.#store.timeMs - windows.gapMs - windows.graceMs;
-    const encodedKey = keys.encode(key);
+    const encodedKey = keys.encode(message);
     const sessions = parseSessions(this.#store.get(stateKey(encodedKey)));
     const kept: Session[] = [];
     const merged: Session[] = [];
@@ -74,14 +74,14 @@ export class SessionOperator implements Operator {
     for (const session of merged) {
       this.#store.delete(scheduledKey(session.endMs, encodedKey));
       // Like Kafka Streams, this omits the tombstone only if all records have the same time.
-      if (startMs < endMs) this.#context.emit(updateOf(key, null, session));
+      if (startMs < endMs) this.#context.emit(updateOf(message, null, session));
     }
     if (value !== null) {
       kept.push({ startMs, endMs, text: values.encode(value) });
       this.#store.put(scheduledKey(endMs, encodedKey), String(startMs));
     }
     this.#save(encodedKey, kept.sort(byEnd));
-    this.#context.emit(updateOf(key, value, { startMs, endMs }));
+    this.#context.emit(updateOf(message, value, { startMs, endMs }));
   }
 
   #aggregate({ key, value }: Message, merged: readonly Session[]): unknown {
@@ -104,8 +104,13 @@ export class SessionOperator implements Operator {
   #close({ id, value }: ScheduledEntry): void {
     const { keys, values } = this.#aggregation;
     const closed = parseSession(value);
-    const update = updateOf(keys.decode(id), values.decode(closed.text), closed);
-    const result: WindowMessage = { ...update, isFinal: true };
+    const { startMs, endMs } = closed;
+    const result: WindowMessage = {
+      ...keys.decode(id),
+      value: values.decode(closed.text),
+      meta: { timeMs: endMs, headers: noHeaders, startMs, endMs },
+      isFinal: true,
+    };
     this.#context.emit(result);
   }
 
@@ -134,6 +139,7 @@ function byEnd(a: Session, b: Session): number {
   return a.endMs - b.endMs;
 }
 
-function updateOf(key: unknown, value: unknown, { startMs, endMs }: WindowBounds): WindowMessage {
-  return { key, value, meta: { timeMs: endMs, startMs, endMs }, isFinal: false };
+function updateOf(cause: Message, value: unknown, { startMs, endMs }: WindowBounds): WindowMessage {
+  const meta = { timeMs: endMs, headers: cause.meta.headers, startMs, endMs };
+  return { key: cause.key, keyBytes: cause.keyBytes, value, meta, isFinal: false };
 }

@@ -10,8 +10,13 @@ export type AnyCallback = Callback<unknown, unknown, Meta, unknown>;
 
 export function mapValues(mapper: AnyCallback): OperatorFactory {
   return (context) => ({
-    process({ key, value, meta }) {
-      context.emit({ key, value: checkSynchronous(mapper(value, key, meta), "map"), meta });
+    process({ key, keyBytes, value, meta }) {
+      context.emit({
+        key,
+        keyBytes,
+        value: checkSynchronous(mapper(value, key, meta), "map"),
+        meta,
+      });
     },
   });
 }
@@ -26,7 +31,7 @@ export function filterMessages(accepts: (message: Message) => unknown): Operator
 
 export function flatMapValues(mapper: AnyCallback): OperatorFactory {
   return (context) => ({
-    process({ key, value, meta }) {
+    process({ key, keyBytes, value, meta }) {
       const results = checkSynchronous(mapper(value, key, meta), "flatMap");
       // A string is iterable too, but a record for each character is almost always a mistake.
       if (typeof results !== "object" || results === null || !(Symbol.iterator in results)) {
@@ -35,7 +40,8 @@ export function flatMapValues(mapper: AnyCallback): OperatorFactory {
             `got ${formatValue(results)}.`,
         );
       }
-      for (const result of results as Iterable<unknown>) context.emit({ key, value: result, meta });
+      for (const result of results as Iterable<unknown>)
+        context.emit({ key, keyBytes, value: result, meta });
     },
   });
 }
@@ -49,14 +55,14 @@ export function selectKey(keyOf: AnyCallback): OperatorFactory {
     process({ key, value, meta }) {
       const newKey = checkSynchronous(keyOf(value, key, meta), "keyBy");
       if (newKey === null || newKey === undefined) context.drop("nullKey");
-      else context.emit({ key: newKey, value, meta });
+      else context.emit({ key: newKey, keyBytes: null, value, meta });
     },
   });
 }
 
 export function callAsync(mapper: AnyCallback): AsyncNode["call"] {
-  return async ({ key, value, meta }, signal) => {
+  return async ({ key, keyBytes, value, meta }, signal) => {
     const metaWithSignal = { ...meta, signal };
-    return { key, value: await mapper(value, key, metaWithSignal), meta };
+    return { key, keyBytes, value: await mapper(value, key, metaWithSignal), meta };
   };
 }

@@ -8,8 +8,10 @@ import {
   scheduledKey,
 } from "../contracts/operator.ts";
 import { dropsNullKey, dropsNullValue } from "./checks.ts";
-import { type Codec, decodeTimed, encodeTimed, type KeyCodec } from "./codecs.ts";
+import { type Codec, decodeTimed, encodeTimed } from "./codecs.ts";
+import { asBytes, decodeHeaders, encodeHeaders } from "./headers.ts";
 import { JoinBuffer, listOf, type StoredRecord } from "./join-buffer.ts";
+import type { KeyCodec } from "./keys.ts";
 import type { Joiner } from "./tables.ts";
 
 export interface StreamJoin {
@@ -63,34 +65,34 @@ export class StreamJoinOperator implements Operator {
 
   #processLeft(message: Message): void {
     const { keys, leftValues, rightValues, beforeMs, afterMs, joiner } = this.#join;
-    const { key, value } = message;
-    const { timeMs } = message.meta;
-    const encodedKey = keys.encode(key);
+    const { key, keyBytes, value } = message;
+    const { timeMs, headers } = message.meta;
+    const encodedKey = keys.encode(message);
     const partners = this.#find(rightSide + encodedKey, timeMs - beforeMs, timeMs + afterMs);
     const id = this.#add(leftSide + encodedKey, leftValues, message);
     if (this.#join.isLeftJoin && partners.length === 0) {
       const unmatchedKey = id === null ? null : this.#unmatchedKey({ id, timeMs });
       if (unmatchedKey === null) this.#emitUnmatched(message);
-      else this.#store.put(unmatchedKey, encodeTimed(leftValues, timeMs, value));
+      else this.#store.put(unmatchedKey, this.#encodeUnmatched(message));
     }
     for (const partner of partners) {
       const result = joiner(value, rightValues.decode(partner.text), key);
-      const meta = { timeMs: Math.max(timeMs, partner.timeMs) };
-      this.#context.emit({ key, value: result, meta });
+      const meta = { timeMs: Math.max(timeMs, partner.timeMs), headers };
+      this.#context.emit({ key, keyBytes, value: result, meta });
     }
   }
 
   #processRight(message: Message): void {
     const { keys, leftValues, rightValues, beforeMs, afterMs, joiner } = this.#join;
-    const { key, value } = message;
-    const { timeMs } = message.meta;
-    const encodedKey = keys.encode(key);
+    const { key, keyBytes, value } = message;
+    const { timeMs, headers } = message.meta;
+    const encodedKey = keys.encode(message);
     this.#add(rightSide + encodedKey, rightValues, message);
     for (const partner of this.#find(leftSide + encodedKey, timeMs - afterMs, timeMs + beforeMs)) {
       if (this.#join.isLeftJoin) this.#markMatched(partner);
       const result = joiner(leftValues.decode(partner.text), value, key);
-      const meta = { timeMs: Math.max(timeMs, partner.timeMs) };
-      this.#context.emit({ key, value: result, meta });
+      const meta = { timeMs: Math.max(timeMs, partner.timeMs), headers };
+      this.#context.emit({ key, keyBytes, value: result, meta });
     }
   }
 
@@ -132,12 +134,32 @@ export class StreamJoinOperator implements Operator {
   #expire(entry: ScheduledEntry): void {
     if (!entry.id.startsWith(unmatched)) return this.#buffer.remove(entry.id);
     const encodedKey = listOf(entry.id).slice(unmatched.length + leftSide.length);
-    const { timeMs, value } = decodeTimed(this.#join.leftValues, entry.value);
-    this.#emitUnmatched({ key: this.#join.keys.decode(encodedKey), value, meta: { timeMs } });
+    const { keys, leftValues } = this.#join;
+    const keyed = keys.decode(encodedKey);
+    const [timed = "", encodedHeaders = ""] = entry.value.split("\n");
+    const { timeMs, value } = decodeTimed(leftValues, timed);
+    const bytes = { key: keys.serialize(keyed), value: asBytes(value) };
+    const meta = { timeMs, headers: decodeHeaders(encodedHeaders, bytes) };
+    this.#emitUnmatched({ ...keyed, value, meta });
   }
 
-  #emitUnmatched({ key, value, meta: { timeMs } }: Message): void {
+  /** Returns the time and the value, and a second line if the record has headers. */
+  #encodeUnmatched(message: Message): string {
+    const { keys, leftValues } = this.#join;
+    const { value, meta } = message;
+    const timed = encodeTimed(leftValues, meta.timeMs, value);
+    if (meta.headers.size === 0) return timed;
+    const bytes = { key: keys.serialize(message), value: asBytes(value) };
+    return `${timed}\n${encodeHeaders(meta.headers, bytes)}`;
+  }
+
+  #emitUnmatched({ key, keyBytes, value, meta: { timeMs, headers } }: Message): void {
     const { joiner } = this.#join;
-    this.#context.emit({ key, value: joiner(value, null, key), meta: { timeMs } });
+    this.#context.emit({
+      key,
+      keyBytes,
+      value: joiner(value, null, key),
+      meta: { timeMs, headers },
+    });
   }
 }

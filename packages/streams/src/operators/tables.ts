@@ -1,17 +1,11 @@
 // Only `toTable` and aggregations store a table. The tables that `map`, `filter` and joins return
 // are computed from those stores whenever a key is looked up.
 
-import type { Message, OperatorContext } from "../contracts/operator.ts";
+import type { Keyed, Message, OperatorContext } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import { checkedResult, dropsNull, dropsNullKey, dropsNullValue } from "./checks.ts";
-import {
-  type Codec,
-  decodeTimed,
-  encodeTimed,
-  type KeyCodec,
-  stateKey,
-  type Timed,
-} from "./codecs.ts";
+import { type Codec, decodeTimed, encodeTimed, stateKey, type Timed } from "./codecs.ts";
+import type { KeyCodec } from "./keys.ts";
 import type { OperatorFactory } from "./stateless.ts";
 
 /** A store, and the encoding of its keys and values. */
@@ -25,11 +19,11 @@ export interface KeyedStore {
 export interface TableLookup {
   /** Every key of the table has an entry in the first of these stores. */
   readonly stores: readonly [KeyedStore, ...KeyedStore[]];
-  get(key: unknown, read: EntryReader): Timed | undefined;
+  get(keyed: Keyed, read: EntryReader): Timed | undefined;
 }
 
 /** Returns the entry that a store has for a key. */
-export type EntryReader = (store: KeyedStore, key: unknown) => string | undefined;
+export type EntryReader = (store: KeyedStore, keyed: Keyed) => string | undefined;
 
 /** An update of a table, as its node emits it. */
 interface Change extends Message {
@@ -63,12 +57,12 @@ export function storeLatest({ definition, keys, values }: KeyedStore): OperatorF
     return {
       process(message) {
         if (dropsNullKey(context, message)) return;
-        const { key, value, meta } = message;
-        const entryKey = stateKey(keys.encode(key));
+        const { key, keyBytes, value, meta } = message;
+        const entryKey = stateKey(keys.encode(message));
         const entry = store.get(entryKey);
         if (value === null) store.delete(entryKey);
         else store.put(entryKey, encodeTimed(values, meta.timeMs, value));
-        emitChange(context, { key, value, meta, oldValue: () => valueIn(values, entry) });
+        emitChange(context, { key, keyBytes, value, meta, oldValue: () => valueIn(values, entry) });
       },
     };
   };
@@ -83,8 +77,8 @@ export function aggregateByKey(
     return {
       process(message) {
         if (dropsNull(context, message)) return;
-        const { key } = message;
-        const entryKey = stateKey(keys.encode(key));
+        const { key, keyBytes } = message;
+        const entryKey = stateKey(keys.encode(message));
         const entry = store.get(entryKey);
         const old = entry === undefined ? undefined : decodeTimed(values, entry);
         const aggregate = old === undefined ? initial() : old.value;
@@ -93,7 +87,8 @@ export function aggregateByKey(
         if (value === null) store.delete(entryKey);
         else store.put(entryKey, encodeTimed(values, timeMs, value));
         const oldValue = () => valueIn(values, entry);
-        emitChange(context, { key, value, meta: { timeMs }, oldValue });
+        const meta = { timeMs, headers: message.meta.headers };
+        emitChange(context, { key, keyBytes, value, meta, oldValue });
       },
     };
   };
@@ -102,8 +97,8 @@ export function aggregateByKey(
 export function storedLookup(store: KeyedStore): TableLookup {
   return {
     stores: [store],
-    get(key, read) {
-      const entry = read(store, key);
+    get(keyed, read) {
+      const entry = read(store, keyed);
       return entry === undefined ? undefined : decodeTimed(store.values, entry);
     },
   };
@@ -117,12 +112,12 @@ export function transformChanges(transform: Transform, kind: "map" | "filter"): 
   return (context) => ({
     process(message) {
       const change = message as Change;
-      const { key, meta } = change;
+      const { key, keyBytes, meta } = change;
       const resultOf = (input: unknown) => (input === null ? null : transform(input, key));
       const value = resultOf(change.value);
       const oldValue = () => resultOf(change.oldValue());
       if (kind === "filter" && value === null && oldValue() === null) return;
-      emitChange(context, { key, value, meta, oldValue });
+      emitChange(context, { key, keyBytes, value, meta, oldValue });
     },
   });
 }
@@ -130,10 +125,10 @@ export function transformChanges(transform: Transform, kind: "map" | "filter"): 
 export function transformedLookup(parent: TableLookup, transform: Transform): TableLookup {
   return {
     stores: parent.stores,
-    get(key, read) {
-      const found = parent.get(key, read);
+    get(keyed, read) {
+      const found = parent.get(keyed, read);
       if (found === undefined) return undefined;
-      const value = transform(found.value, key);
+      const value = transform(found.value, keyed.key);
       return value === null ? undefined : { timeMs: found.timeMs, value };
     },
   };
@@ -145,9 +140,9 @@ export function joinChanges({ left, right, joiner, isLeftJoin }: TableJoin): Ope
     const read = entryReaderOf(context);
     return {
       process(message, input) {
-        const { key, value, meta, oldValue } = message as Change;
+        const { key, keyBytes, value, meta, oldValue } = message as Change;
         const isLeft = input === 0;
-        const other = (isLeft ? right : left).get(key, read);
+        const other = (isLeft ? right : left).get(message, read);
         if (other === undefined) {
           if (!(isLeft && isLeftJoin)) return;
           if (value === null && oldValue() === null) return;
@@ -161,8 +156,9 @@ export function joinChanges({ left, right, joiner, isLeftJoin }: TableJoin): Ope
         };
         emitChange(context, {
           key,
+          keyBytes,
           value: resultOf(value),
-          meta: { timeMs: Math.max(meta.timeMs, other?.timeMs ?? 0) },
+          meta: { timeMs: Math.max(meta.timeMs, other?.timeMs ?? 0), headers: meta.headers },
           oldValue: () => resultOf(oldValue()),
         });
       },
@@ -173,12 +169,12 @@ export function joinChanges({ left, right, joiner, isLeftJoin }: TableJoin): Ope
 export function joinedLookup({ left, right, joiner, isLeftJoin }: TableJoin): TableLookup {
   return {
     stores: [...left.stores, ...right.stores.filter((store) => !left.stores.includes(store))],
-    get(key, read) {
-      const found = left.get(key, read);
+    get(keyed, read) {
+      const found = left.get(keyed, read);
       if (found === undefined) return undefined;
-      const other = right.get(key, read);
+      const other = right.get(keyed, read);
       if (other === undefined && !isLeftJoin) return undefined;
-      const value = checkedResult(joiner(found.value, other?.value ?? null, key), "join");
+      const value = checkedResult(joiner(found.value, other?.value ?? null, keyed.key), "join");
       if (value === null) return undefined;
       return { timeMs: Math.max(found.timeMs, other?.timeMs ?? 0), value };
     },
@@ -197,10 +193,10 @@ export function joinWithTable({
       process(message) {
         if (!isLeftJoin && dropsNullKey(context, message)) return;
         if (dropsNullValue(context, message)) return;
-        const { key, value, meta } = message;
-        const other = key === null ? undefined : right.get(key, read);
+        const { key, keyBytes, value, meta } = message;
+        const other = key === null ? undefined : right.get(message, read);
         if (other === undefined && !isLeftJoin) return;
-        context.emit({ key, value: joiner(value, other?.value ?? null, key), meta });
+        context.emit({ key, keyBytes, value: joiner(value, other?.value ?? null, key), meta });
       },
     };
   };
@@ -215,6 +211,6 @@ function valueIn(values: Codec, entry: string | undefined): unknown {
 }
 
 function entryReaderOf(context: OperatorContext): EntryReader {
-  return ({ definition, keys }, key) =>
-    context.store(definition.name).get(stateKey(keys.encode(key)));
+  return ({ definition, keys }, keyed) =>
+    context.store(definition.name).get(stateKey(keys.encode(keyed)));
 }

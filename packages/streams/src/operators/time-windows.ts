@@ -12,6 +12,7 @@ import {
 import type { TimeWindows, WindowMeta } from "../types/stream.ts";
 import { checkedResult, checkedTime, dropsNull } from "./checks.ts";
 import { decodeTimed, encodeTimed } from "./codecs.ts";
+import { noHeaders } from "./headers.ts";
 import type { Aggregator, KeyedStore } from "./tables.ts";
 
 /** What a windowed aggregation emits: an update, or the final result of a window. */
@@ -44,7 +45,7 @@ export class TimeWindowOperator implements Operator {
     const { timeMs } = message.meta;
     checkedTime(timeMs + sizeMs, "The end of a window");
     this.#store.advanceTime(timeMs);
-    const encodedKey = this.#aggregation.keys.encode(message.key);
+    const encodedKey = this.#aggregation.keys.encode(message);
     const earliestMs = Math.max(0, timeMs - sizeMs + advanceMs);
     const firstStartMs = earliestMs - (earliestMs % advanceMs);
     const closedUpToMs = this.#store.timeMs - graceMs;
@@ -57,7 +58,7 @@ export class TimeWindowOperator implements Operator {
 
   #update(message: Message, encodedKey: string, startMs: number): void {
     const { windows, values, initial, add } = this.#aggregation;
-    const { key } = message;
+    const { key, keyBytes } = message;
     const endMs = startMs + windows.sizeMs;
     const entryKey = scheduledKey(endMs, encodedKey);
     const entry = this.#store.get(entryKey);
@@ -67,15 +68,21 @@ export class TimeWindowOperator implements Operator {
     const timeMs = Math.max(message.meta.timeMs, old?.timeMs ?? 0);
     if (value === null) this.#store.delete(entryKey);
     else this.#store.put(entryKey, encodeTimed(values, timeMs, value));
-    const update: WindowMessage = { key, value, meta: { timeMs, startMs, endMs }, isFinal: false };
+    const meta = { timeMs, headers: message.meta.headers, startMs, endMs };
+    const update: WindowMessage = { key, keyBytes, value, meta, isFinal: false };
     this.#context.emit(update);
   }
 
   #close(entry: ScheduledEntry): void {
     const { windows, keys, values } = this.#aggregation;
     const { timeMs, value } = decodeTimed(values, entry.value);
-    const meta = { timeMs, startMs: entry.atMs - windows.sizeMs, endMs: entry.atMs };
-    const result: WindowMessage = { key: keys.decode(entry.id), value, meta, isFinal: true };
+    const meta = {
+      timeMs,
+      headers: noHeaders,
+      startMs: entry.atMs - windows.sizeMs,
+      endMs: entry.atMs,
+    };
+    const result: WindowMessage = { ...keys.decode(entry.id), value, meta, isFinal: true };
     this.#context.emit(result);
   }
 }

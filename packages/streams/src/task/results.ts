@@ -16,6 +16,7 @@ export const noCounts: RecordCounts = {
 /** An estimate of the memory of an output's objects, besides its key and value. */
 const outputOverheadBytes = 250;
 const deadLetterOverheadBytes = 400;
+const headerOverheadBytes = 150;
 const slotBytes = 8;
 
 /** The outputs, dead letters and counts of the jobs that have finished since a checkpoint. */
@@ -90,7 +91,12 @@ export function addCounts(a: RecordCounts, b: RecordCounts): RecordCounts {
 }
 
 function sizeOfOutput({ record }: Output): number {
-  return outputOverheadBytes + (record.key?.length ?? 0) + (record.value?.length ?? 0);
+  let bytes = outputOverheadBytes + (record.key?.length ?? 0) + (record.value?.length ?? 0);
+  if (record.headers === undefined) return bytes;
+  for (const [name, value] of record.headers) {
+    bytes += headerOverheadBytes + name.length + (value?.length ?? 0);
+  }
+  return bytes;
 }
 
 function sizeOfOrigin(origin: Origin): number {

@@ -4,6 +4,7 @@ import { formatValue } from "../operators/checks.ts";
 import { checkStages } from "../task/stages.ts";
 import type { Sources } from "../types/topology.ts";
 import { Graph } from "./graph.ts";
+import { requireOneEncoding } from "./key-sources.ts";
 import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
 import { splitIntoSubtopologies } from "./subtopologies.ts";
 import { TableBuilder } from "./table.ts";
@@ -27,10 +28,11 @@ export function buildPlan(name: string, define: (sources: Sources) => unknown): 
     table: (topic: Topic, options?: AnySourceOptions) => builder.table(topic, options),
   };
   const result = define(sources as unknown as Sources);
+  const tableSources = builder.finish();
   graph.seal();
   const tables = queryableTablesOf(graph, result);
   checkTopics(graph);
-  const subtopologies = splitIntoSubtopologies(graph, builder.finish());
+  const subtopologies = splitIntoSubtopologies(graph, tableSources);
   for (const subtopology of subtopologies) checkStages(subtopology);
   return { name, subtopologies, tables };
 }
@@ -66,6 +68,7 @@ function queryableTablesOf(graph: Graph, result: unknown): Map<string, Queryable
           "Query it there.",
       );
     }
+    requireOneEncoding(table.outlet.keySources, `a query of "${name}"`);
     tables.set(name, table.queryable);
   }
   return tables;

@@ -1,9 +1,8 @@
 import type { OperatorNode, PlanNode, StoreDefinition } from "../contracts/plan.ts";
-import type { AnySerde } from "../operators/codecs.ts";
 import type { OperatorFactory } from "../operators/stateless.ts";
 import type { KeyedStore } from "../operators/tables.ts";
+import { checkedKeyCodec, type KeySource } from "./key-sources.ts";
 import {
-  checkedKeyCodec,
   checkedValueCodec,
   checkInternalTopicLength,
   checkName,
@@ -14,8 +13,8 @@ import {
 export interface Outlet {
   readonly graph: Graph;
   readonly node: PlanNode;
-  /** The key serdes of the topics that the node's records come from. */
-  readonly keySerdes: readonly AnySerde[];
+  /** The keys of the topics that the node's records come from. */
+  readonly keySources: readonly KeySource[];
 }
 
 export interface OperatorSpec {
@@ -61,6 +60,17 @@ export class Graph {
       const inputs = other.inputs.flatMap((input) => (input === node ? node.inputs : [input]));
       Object.assign(other, { inputs });
     }
+  }
+
+  /** Puts the nodes that `build` adds between `node` and its outputs. It returns the last one. */
+  insertAfter(node: PlanNode, build: () => PlanNode): PlanNode {
+    const later = this.nodes.splice(this.nodes.indexOf(node) + 1);
+    const last = build();
+    for (const other of later) {
+      const inputs = other.inputs.map((input) => (input === node ? last : input));
+      this.nodes.push(Object.assign(other, { inputs }));
+    }
+    return last;
   }
 
   addStore(name: string, layout: string): StoreDefinition {
@@ -118,7 +128,7 @@ export function addOperator(inputs: readonly [Outlet, ...Outlet[]], spec: Operat
     reads: spec.reads?.map((store) => store.definition.name) ?? [],
     create: spec.create,
   });
-  return { graph, node, keySerdes: [...new Set(inputs.flatMap((input) => input.keySerdes))] };
+  return { graph, node, keySources: [...new Set(inputs.flatMap((input) => input.keySources))] };
 }
 
 /** Adds a store for the keys of `input`. Also returns the label of the operator that owns it. */
@@ -127,7 +137,7 @@ export function addKeyedStore(
   { operator, name, contents, serde }: StoreSpec,
 ): KeyedStore & { readonly label: string } {
   const label = labelOf(operator, name);
-  const keys = checkedKeyCodec(input.keySerdes, label);
+  const keys = checkedKeyCodec(input.keySources, label);
   const values = checkedValueCodec(serde, label);
   const layout = `${contents}, with ${keys.description} and ${values.description}`;
   return { label, definition: input.graph.addStore(name, layout), keys, values };

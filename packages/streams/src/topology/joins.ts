@@ -3,13 +3,9 @@ import { type Joiner, joinWithTable } from "../operators/tables.ts";
 import type { JoinOptions } from "../types/stream.ts";
 import { addOperator, checkSameGraph, labelOf, type Outlet } from "./graph.ts";
 import { addLateSinks, checkedLateOptions } from "./late-sinks.ts";
+import { checkedKeyCodec } from "./key-sources.ts";
 import type { TableBuilder } from "./table.ts";
-import {
-  checkedInteger,
-  checkedKeyCodec,
-  checkedValueCodec,
-  invalidTopology,
-} from "./validation.ts";
+import { checkedInteger, checkedValueCodec, invalidTopology } from "./validation.ts";
 
 export type AnyJoinOptions = JoinOptions<unknown, unknown> & { readonly late?: unknown };
 
@@ -23,7 +19,7 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
   const { operator, joiner } = spec;
   checkSameGraph(stream, table.outlet, operator);
   const label = `${operator} with "${table.lookup.stores[0].definition.name}"`;
-  checkedKeyCodec([...stream.keySerdes, ...table.outlet.keySerdes], label);
+  checkedKeyCodec([...stream.keySources, ...table.outlet.keySources], label);
   const isLeftJoin = operator === "leftJoin";
   const create = joinWithTable({ right: table.lookup, joiner, isLeftJoin });
   return addOperator([stream], { label, reads: table.lookup.stores, create });
@@ -41,7 +37,7 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
   const label = labelOf(operator, options.name);
   const join = {
     store: options.name,
-    keys: checkedKeyCodec([...left.keySerdes, ...right.keySerdes], label),
+    keys: checkedKeyCodec([...left.keySources, ...right.keySources], label),
     leftValues: checkedValueCodec(options.leftSerde, label),
     rightValues: checkedValueCodec(options.rightSerde, label),
     ...checkedBounds(options.withinMs, label),

@@ -1,9 +1,22 @@
-import { string, type Topic } from "@sordini/client";
+import { type Bytes, string, type Topic } from "@sordini/client";
+import type { Keyed } from "../contracts/operator.ts";
 import type { SinkNode, SourceNode } from "../contracts/plan.ts";
 import { checkedTime } from "../operators/checks.ts";
-import { type AnySerde, decodeTimed, encodeTimed, serializeWith } from "../operators/codecs.ts";
+import {
+  type AnySerde,
+  bufferOf,
+  type Codec,
+  copied,
+  decodeTimed,
+  encodeTimed,
+  haveSameBytes,
+  serializeWith,
+} from "../operators/codecs.ts";
+import { asBytes, HeaderList, receivedHeaders } from "../operators/headers.ts";
+import { keyCodecOf, losslessText } from "../operators/keys.ts";
 import { labelOf, type Outlet } from "./graph.ts";
-import { checkedKeyCodec, checkedSerde, checkedTopic, checkedValueCodec } from "./validation.ts";
+import { KeySource } from "./key-sources.ts";
+import { checkedSerde, checkedTopic, checkedValueCodec } from "./validation.ts";
 
 export interface RepartitionOptions {
   readonly keySerde?: unknown;
@@ -16,6 +29,8 @@ export function addSink(
   { keepsLastOnly }: Pick<SinkNode, "keepsLastOnly">,
 ): void {
   const { name, key: keySerde, value: valueSerde } = checkedTopic(topic, "to");
+  const writeKey = keyWriter(input, keySerde ?? losslessText);
+  for (const source of input.keySources) source.reachesSink = true;
   input.graph.add<SinkNode>({
     kind: "sink",
     label: `to "${name}"`,
@@ -24,21 +39,58 @@ export function addSink(
     topic: { name, key: passThrough(keySerde), value: passThrough(valueSerde) },
     isRepartition: false,
     keepsLastOnly,
-    write: ({ key, value, meta }) => ({
-      key: key === null ? null : copied(serializeWith(keySerde, key)),
-      value: value === null ? null : copied(serializeWith(valueSerde, value)),
-      timestampMs: meta.timeMs,
-    }),
+    write(message) {
+      const key = message.key === null ? null : copied(writeKey(message));
+      const value =
+        message.value === null ? null : copied(serializeWith(valueSerde, message.value));
+      // The producer adds a schema id of its own to each side whose serde has a preparation.
+      const headers = HeaderList.forOutput(message.meta.headers, {
+        key: keySerde?.preparation === undefined ? key : null,
+        value: valueSerde?.preparation === undefined ? value : null,
+      });
+      return { key, value, headers, timestampMs: message.meta.timeMs };
+    },
   });
 }
 
-/** Sends the records of `input` through an internal topic, and returns that topic's source. */
+/** Returns a function that keeps a key's bytes, unless the sink's serde has another format. */
+function keyWriter({ keySources }: Outlet, serde: AnySerde): (keyed: Keyed) => Bytes {
+  const isSameSerde = keySources.every((source) => source.serde === serde);
+  return ({ key, keyBytes }) => {
+    if (keyBytes === null) return serializeWith(serde, key);
+    if (isSameSerde) return keyBytes;
+    const own = copied(serializeWith(serde, key));
+    if (haveSameBytes(own, keyBytes)) return own;
+    try {
+      const reread = serializeWith(serde, serde.deserialize(bufferOf(keyBytes)));
+      return haveSameBytes(reread, own) ? keyBytes : own;
+    } catch {
+      // The sink's serde cannot read the source's format, so the key is converted.
+      return own;
+    }
+  };
+}
+
+/** Adds the repartition of a `keyBy`. */
 export function addRepartition(input: Outlet, name: string, options?: RepartitionOptions): Outlet {
-  const { graph } = input;
   const label = labelOf("keyBy", name);
-  const keySerde = checkedSerde(options?.keySerde, `The keySerde of ${label}`) ?? string;
-  const keys = checkedKeyCodec([keySerde], label);
+  const keySerde = checkedSerde(options?.keySerde, `The keySerde of ${label}`) ?? losslessText;
   const values = checkedValueCodec(options?.serde, label);
+  return addRepartitionTopic(input, { name, label, keySource: new KeySource(keySerde), values });
+}
+
+interface RepartitionSpec {
+  readonly name: string;
+  readonly label: string;
+  readonly keySource: KeySource;
+  readonly values: Codec;
+}
+
+/** Sends the records of `input` through an internal topic, and returns that topic's source. */
+export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outlet {
+  const { graph } = input;
+  const { name, label, keySource, values } = spec;
+  const keys = keyCodecOf(keySource.serde);
   const topicName = graph.addInternalTopic(name, "repartition");
   graph.add<SinkNode>({
     kind: "sink",
@@ -48,27 +100,33 @@ export function addRepartition(input: Outlet, name: string, options?: Repartitio
     topic: topicName,
     isRepartition: true,
     keepsLastOnly: false,
-    write: ({ key, value, meta }) => ({
-      key: copied(keys.serialize(key)),
-      value: encodeTimed(values, meta.timeMs, value),
-      timestampMs: undefined,
-    }),
+    write(message) {
+      const { value, meta } = message;
+      const key = message.key === null ? null : copied(keys.serialize(message));
+      return {
+        key,
+        value: encodeTimed(values, meta.timeMs, value),
+        headers: HeaderList.forOutput(meta.headers, { key, value: asBytes(value) }),
+        timestampMs: undefined,
+      };
+    },
   });
   const node = graph.add<SourceNode>({
     kind: "source",
     label: `source "${topicName}"`,
     inputs: [],
     topicName,
-    topic: { name: topicName, key: keySerde, value: string },
+    topic: { name: topicName, key: withoutSchemaId(keySource.serde), value: string },
     isRepartition: true,
     requiresKeyPartitioning: false,
     read(record) {
       const { timeMs, value } = decodeTimed(values, String(record.value));
-      const meta = { timeMs: checkedTime(timeMs, "The event time in a repartition record") };
-      return { key: record.key, value, meta };
+      checkedTime(timeMs, "The event time in a repartition record");
+      const meta = { timeMs, headers: receivedHeaders(record, asBytes(value)) };
+      return { key: record.key, keyBytes: keySource.bytesOf(record), value, meta };
     },
   });
-  return { graph, node, keySerdes: [keySerde] };
+  return { graph, node, keySources: [keySource] };
 }
 
 /**
@@ -83,7 +141,10 @@ function passThrough(serde: AnySerde | undefined): AnySerde {
   };
 }
 
-/** Copies bytes, because an output waits for its commit while a serde may reuse its buffer. */
-function copied(bytes: Uint8Array | string): Uint8Array | string {
-  return typeof bytes === "string" ? bytes : new Uint8Array(bytes);
+function withoutSchemaId(serde: AnySerde): AnySerde {
+  if (serde.preparation === undefined) return serde;
+  return {
+    serialize: (key) => serde.serialize(key),
+    deserialize: (bytes) => serde.deserialize(bytes),
+  };
 }

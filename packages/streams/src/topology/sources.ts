@@ -1,10 +1,14 @@
-import { string, type Topic } from "@sordini/client";
+import type { Topic } from "@sordini/client";
 import type { Message } from "../contracts/operator.ts";
 import type { InputRecord, PlanNode, SourceNode } from "../contracts/plan.ts";
 import { checkedTime, checkSynchronous } from "../operators/checks.ts";
-import type { AnySerde } from "../operators/codecs.ts";
+import { type AnySerde, valueCodecOf } from "../operators/codecs.ts";
+import { receivedHeaders } from "../operators/headers.ts";
+import { losslessText } from "../operators/keys.ts";
 import { filterMessages } from "../operators/stateless.ts";
 import { addOperator, type Graph, type Outlet } from "./graph.ts";
+import { KeySource } from "./key-sources.ts";
+import { addRepartitionTopic } from "./sinks.ts";
 import { addLatestTable, StreamBuilder } from "./stream.ts";
 import type { TableBuilder } from "./table.ts";
 import { checkedTopic, checkFunction, invalidTopology } from "./validation.ts";
@@ -36,9 +40,14 @@ class SharedSource {
   /** The nodes that hide tombstones from the streams that have not asked for them. */
   readonly tombstoneFilters: PlanNode[] = [];
   readsTombstones = false;
+  readonly #keys: KeySource;
+  /** Whether messages have undecoded values, because they only go to a repartition topic. */
+  #emitsRawValues = false;
 
   constructor(graph: Graph, name: string, decoding: Decoding) {
-    const { key, value } = decoding;
+    this.#keys = new KeySource(decoding.key);
+    const key = consumedKeySerde(this.#keys);
+    const { value } = decoding;
     const node = graph.add<SourceNode>({
       kind: "source",
       label: `source "${name}"`,
@@ -49,9 +58,31 @@ class SharedSource {
       requiresKeyPartitioning: false,
       read: (record) => this.#read(record),
     });
-    this.outlet = { graph, node, keySerdes: [key] };
+    this.outlet = { graph, node, keySources: [this.#keys] };
     this.topicName = name;
     this.decoding = decoding;
+  }
+
+  /**
+   * Repartitions keys that have a schema id if they reach state, and returns the source that the
+   * operators then read. The id differs between subjects and versions, and producers hash it with
+   * the key, so equal keys are in different partitions until it is removed.
+   */
+  removeSchemaIds(): PlanNode {
+    const { graph, node } = this.outlet;
+    const { key, value } = this.decoding;
+    if (key.preparation === undefined || !this.#keys.reachesState) return node;
+    let values = valueCodecOf(undefined);
+    if (value !== undefined && value.preparation === undefined) {
+      this.#emitsRawValues = true;
+      values = valueCodecOf({
+        serialize: (bytes) => bytes as Uint8Array,
+        deserialize: (bytes) => value.deserialize(bytes),
+      });
+    }
+    const name = `${this.topicName}-keys`;
+    const spec = { name, label: `repartition "${name}"`, keySource: this.#keys, values };
+    return graph.insertAfter(node, () => addRepartitionTopic(this.outlet, spec).node);
   }
 
   #read(record: InputRecord): Message | null {
@@ -62,8 +93,33 @@ class SharedSource {
       time === undefined
         ? checkedTime(record.timestampMs, "The record's timestamp")
         : checkedTime(checkSynchronous(time(value, record), "time"), timeResultSubject);
-    return { key: record.key, value, meta: { timeMs } };
+    const hasSchemaId = this.decoding.key.preparation !== undefined;
+    return {
+      key: record.key,
+      keyBytes: hasSchemaId ? null : this.#keys.bytesOf(record),
+      value: this.#emitsRawValues ? record.rawValue : value,
+      meta: { timeMs, headers: receivedHeaders(record) },
+    };
   }
+}
+
+/** Returns a serde that refuses to leave out a field of a key that is stored or written. */
+function consumedKeySerde(keys: KeySource): AnySerde {
+  const { serde } = keys;
+  const { preparation } = serde;
+  if (preparation === undefined) return serde;
+  return {
+    serialize: (key) => serde.serialize(key),
+    deserialize: (bytes) => serde.deserialize(bytes),
+    preparation: {
+      prepareFramer: (context) => preparation.prepareFramer(context),
+      schemaIdOf: (bytes, headers, side) => preparation.schemaIdOf(bytes, headers, side),
+      prepareDecoder(id, context) {
+        const isLossless = keys.reachesState || keys.reachesSink;
+        return preparation.prepareDecoder(id, { ...context, isLossless });
+      },
+    },
+  };
 }
 
 /** Implements `Sources`. */
@@ -103,7 +159,8 @@ export class SourceBuilder {
   finish(): Set<PlanNode> {
     const tableSources = new Set<PlanNode>();
     for (const source of this.#sources.values()) {
-      if (source.tables.size > 0) tableSources.add(source.outlet.node);
+      const node = source.removeSchemaIds();
+      if (source.tables.size > 0) tableSources.add(node);
       if (source.readsTombstones) continue;
       for (const filter of source.tombstoneFilters) this.#graph.bypass(filter);
     }
@@ -112,7 +169,7 @@ export class SourceBuilder {
 
   #sourceOf(topic: Topic, options: AnySourceOptions | undefined, operator: string): SharedSource {
     this.#graph.checkOpen();
-    const { name, key = string, value } = checkedTopic(topic, operator);
+    const { name, key = losslessText, value } = checkedTopic(topic, operator);
     const time = options?.time;
     if (time !== undefined) checkFunction(time, `The time option of the topic "${name}"`);
     const decoding = { key, value, time };

@@ -13,8 +13,9 @@ import {
   transformedLookup,
 } from "../operators/tables.ts";
 import { addOperator, checkSameGraph, type Outlet } from "./graph.ts";
+import { checkedKeyCodec } from "./key-sources.ts";
 import { addSink } from "./sinks.ts";
-import { checkedKeyCodec, checkFunction, invalidTopology } from "./validation.ts";
+import { checkFunction, invalidTopology } from "./validation.ts";
 
 /** Wraps an output as a stream. Tables receive this function, to avoid an import cycle. */
 export type StreamFactory = (outlet: Outlet) => object;
@@ -82,7 +83,7 @@ export class TableBuilder {
     }
     checkSameGraph(this.outlet, other.outlet, label);
     checkFunction(joiner, `The joiner of ${label}`);
-    checkedKeyCodec([...this.outlet.keySerdes, ...other.outlet.keySerdes], label);
+    checkedKeyCodec([...this.outlet.keySources, ...other.outlet.keySources], label);
     const isLeftJoin = label === "leftJoin";
     const join = { left: this.lookup, right: other.lookup, joiner, isLeftJoin };
     const lookup = joinedLookup(join);

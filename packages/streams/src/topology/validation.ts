@@ -1,14 +1,8 @@
 import { quoted } from "@sordini/base";
-import { string, type Topic } from "@sordini/client";
+import type { Topic } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { formatValue } from "../operators/checks.ts";
-import {
-  type AnySerde,
-  type Codec,
-  type KeyCodec,
-  keyCodecOf,
-  valueCodecOf,
-} from "../operators/codecs.ts";
+import { type AnySerde, type Codec, valueCodecOf } from "../operators/codecs.ts";
 
 /** A topic in one form, whether the user has given a name or a definition. */
 export interface CheckedTopic {
@@ -99,30 +93,5 @@ export function checkedSerde(serde: unknown, subject: string): AnySerde | undefi
 
 /** Returns the codec for the values that the operator `label` stores or repartitions. */
 export function checkedValueCodec(option: unknown, label: string): Codec {
-  const serde = checkedSerde(option, `The serde of ${label}`);
-  if (serde?.preparation === undefined) return valueCodecOf(serde);
-  throw invalidTopology(
-    `The serde of ${label} uses the schema registry, which is only supported for sources and ` +
-      "sinks. Omit it to use JSON, or pass a plain serde.",
-  );
-}
-
-/**
- * Returns the codec for the keys of the operator `label`, given the key serdes of all topics that
- * its records come from. Equal keys only meet in one task if these serdes produce equal bytes.
- */
-export function checkedKeyCodec(serdes: readonly AnySerde[], label: string): KeyCodec {
-  if (serdes.some((serde) => serde.preparation !== undefined)) {
-    throw invalidTopology(
-      `The keys of ${label} use the schema registry, so their bytes change with their schema. ` +
-        "Use keyBy with a string key or a plain keySerde.",
-    );
-  }
-  if (serdes.includes(string) && serdes.some((serde) => serde !== string)) {
-    throw invalidTopology(
-      `The inputs of ${label} have both text keys and keys from another serde, ` +
-        "which cannot match. Use keyBy to give them the same kind of key.",
-    );
-  }
-  return keyCodecOf(serdes[0] as AnySerde);
+  return valueCodecOf(checkedSerde(option, `The serde of ${label}`));
 }

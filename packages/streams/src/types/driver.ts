@@ -1,4 +1,4 @@
-import type { ReceivedValue, RecordFor, Topic } from "@sordini/client";
+import type { ReceivedValue, RecordFor, RecordHeaders, Topic } from "@sordini/client";
 import type { RecordFailedError } from "../errors.ts";
 import type { ProcessingOptions, RecordCounts } from "./app.ts";
 import type { Readers } from "./queries.ts";
@@ -56,4 +56,6 @@ export interface TestRecord<Key, Value> {
   readonly value: Value | null;
   readonly timestampMs: number;
   readonly partition: number;
+  /** Absent if the record has no headers. */
+  readonly headers?: RecordHeaders;
 }

@@ -1,32 +1,41 @@
-import type { Serde } from "@sordini/client";
+import type { RecordHeaders, Serde } from "@sordini/client";
+
+type Scalar = string | number | boolean | bigint | null | undefined | Date | Uint8Array;
 
 /**
- * `T` is assignable to `Json<T>` only if JSON can represent it. For example, it must not contain a
- * Map, a Date or a bigint.
+ * `T` is assignable to `Storable<T>` if it can be stored without a serde. That includes JSON,
+ * bigints, dates, bytes, maps and sets at any depth, but no functions and no other classes. A part
+ * of the type `unknown` is checked when it is stored.
  */
-export type Json<T> = T extends string | number | boolean | null
+export type Storable<T> = unknown extends T
   ? T
-  : T extends bigint | symbol | undefined | ((...parameters: never[]) => unknown)
-    ? never
-    : T extends readonly (infer Element)[]
-      ? readonly Json<Element>[]
-      : { [P in keyof T]: Json<T[P]> | Extract<T[P], undefined> };
+  : T extends Scalar
+    ? T
+    : T extends symbol | ((...parameters: never[]) => unknown)
+      ? never
+      : T extends readonly (infer Element)[]
+        ? readonly Storable<Element>[]
+        : T extends ReadonlyMap<infer Key, infer Value>
+          ? ReadonlyMap<Storable<Key>, Storable<Value>>
+          : T extends ReadonlySet<infer Element>
+            ? ReadonlySet<Storable<Element>>
+            : { [P in keyof T]: Storable<T[P]> };
 
 /**
- * The option that says how values of type `T` are written to a store or a repartition topic. It
- * defaults to JSON, and is required if `T` is not JSON. It cannot use the schema registry.
+ * The option that says how values of type `T` are written to a store or a repartition topic. It is
+ * required unless `T` is `Storable`.
  */
-export type SerdeOption<T, Name extends string = "serde"> = [T] extends [Json<T>]
+export type SerdeOption<T, Name extends string = "serde"> = [T] extends [Storable<T>]
   ? { readonly [Option in Name]?: Serde<T> }
   : { readonly [Option in Name]: Serde<T> };
 
 /**
  * The last argument of an operator that stores values of type `T`. If the compiler reports it as
- * missing, then `T` is not JSON and needs a `serde`.
+ * missing, then `T` is not `Storable` and needs a `serde`.
  */
-export type StoredAs<T, More = unknown> = [T] extends [Json<T>]
+export type StoredAs<T, More = unknown> = [T] extends [Storable<T>]
   ? [options?: { readonly serde?: Serde<T> } & More]
-  : [optionsWithSerdeForNonJsonValues: { readonly serde: Serde<T> } & More];
+  : [optionsWithSerdeForClassInstances: { readonly serde: Serde<T> } & More];
 
 /** The callbacks of `Stream.process`. Both must be synchronous. */
 export interface Processor<K, V, State, Out> {
@@ -46,6 +55,8 @@ export interface ProcessorContext<K, State, Out> {
   readonly key: K;
   /** The event time of the record or timer, in milliseconds since 1970. */
   readonly timeMs: number;
+  /** The headers of the record. A timer has none. */
+  readonly headers: RecordHeaders;
   /** Returns a copy of the key's state. A change to it takes effect only through `set`. */
   get(): State | undefined;
   /** Replaces the key's state. It is kept until `delete` is called. */
@@ -59,6 +70,6 @@ export interface ProcessorContext<K, State, Out> {
   setTimer(atMs: number): void;
   /** Removes the key's timer for that time, if there is one. */
   cancelTimer(atMs: number): void;
-  /** Sends a value downstream, with this key and `timeMs`. */
+  /** Sends a value downstream, with this key, `timeMs` and `headers`. */
   emit(value: Out): void;
 }

@@ -1,10 +1,15 @@
-import type { SentKey, SentValue, Serde, Topic } from "@sordini/client";
+import type { RecordHeaders, SentKey, SentValue, Serde, Topic } from "@sordini/client";
 import type { Processor, SerdeOption, StoredAs } from "./state.ts";
 
 /** The third argument of most callbacks. */
 export interface Meta {
   /** The event time, in milliseconds since 1970. */
   readonly timeMs: number;
+  /**
+   * The headers of the record that has caused this one. They are written with it. A closed window
+   * and the output of a timer have none.
+   */
+  readonly headers: RecordHeaders;
 }
 
 /** A window: `[startMs, endMs)`, or the times of a session's first and last record. */
@@ -75,10 +80,10 @@ export interface Stream<K, V, M extends Meta = Meta> {
     ...options: StoredAs<NonNullable<V>>
   ): Stream<string, V>;
   /** Like the other `keyBy`, for keys that are not strings. Equal keys must have equal bytes. */
-  keyBy<K2>(
+  keyBy<K2, Sent = K2>(
     name: string,
-    keyOf: Callback<K, V, M, NoInfer<K2> | null | undefined>,
-    options: { readonly keySerde: Serde<K2> } & SerdeOption<NonNullable<V>>,
+    keyOf: Callback<K, V, M, NoInfer<Sent> | null | undefined>,
+    options: { readonly keySerde: Serde<Sent, K2> } & SerdeOption<NonNullable<V>>,
   ): Stream<K2, V>;
 
   /** Counts the records of each key. */
@@ -183,7 +188,7 @@ export interface MapAsyncOptions {
 
 /**
  * The options of a join of two streams. `leftSerde` and `rightSerde` encode the buffered values,
- * and are required unless those are JSON.
+ * and are required unless those are `Storable`.
  */
 export type JoinOptions<Left, Right> = JoinWindow &
   SerdeOption<Left, "leftSerde"> &

@@ -4,7 +4,10 @@ import type { ReaderOf } from "./queries.ts";
 import type { StoredAs } from "./state.ts";
 import type { Stream, Table, WindowedTable } from "./stream.ts";
 
-/** The key type of a source. Keys are text unless the topic has a key serde. */
+/**
+ * The key type of a source. Keys are text unless the topic has a key serde. A key that is not UTF-8
+ * is then an unreadable string, which keeps its bytes.
+ */
 export type KeyOf<T extends Topic> = T extends { readonly key: object } ? ReceivedKey<T> : string;
 
 /** The options of a source. `V` includes null if the source reads tombstones. */

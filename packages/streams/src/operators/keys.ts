@@ -1,0 +1,86 @@
+// Two keys are the same key if they have the same bytes (docs/adr/0099).
+
+import { isUtf8 } from "node:buffer";
+import { utf8Decode } from "@sordini/base";
+import { type Bytes, type Serde, string } from "@sordini/client";
+import type { Keyed } from "../contracts/operator.ts";
+import { type AnySerde, bufferOf, checkedText, serializeWith } from "./codecs.ts";
+
+/** Converts keys to the text of stores. */
+export interface KeyCodec {
+  /** Names the encoding in a store's layout. */
+  readonly description: string;
+  /** Returns the key as a record carries it, which determines its partition. */
+  serialize(keyed: Keyed): Bytes;
+  /** Returns well-formed text that no other key has, or throws. */
+  encode(keyed: Keyed): string;
+  decode(text: string): Keyed;
+}
+
+const surrogateBase = 0xdc00;
+
+/**
+ * The serde of keys that have none. It reads UTF-8 as text. In any other key, each byte from 0x80
+ * up becomes a lone surrogate from U+DC80 up, much as in Python's PEP 383. UTF-8 never decodes to a
+ * lone surrogate, so the string identifies the bytes.
+ */
+export const losslessText: Serde<string> = {
+  serialize(key) {
+    if (typeof key !== "string" || key.isWellFormed()) return key;
+    const bytes = Buffer.from(key, "latin1");
+    return losslessText.deserialize(bytes) === key ? bytes : checkedText(key);
+  },
+  deserialize(bytes) {
+    const text = utf8Decode(bytes);
+    if (!text.includes("\ufffd") || isUtf8(bytes)) return text;
+    const characterOf = (byte: number) =>
+      String.fromCharCode(byte < 0x80 ? byte : surrogateBase + byte);
+    return Array.from(bytes, characterOf).join("");
+  },
+};
+
+/** Precedes a text key that is stored in hex. Unicode reserves this character for internal use. */
+const hexMarker = "\u{10ffff}";
+
+const textKeys: KeyCodec = {
+  description: "text keys",
+  serialize({ key }) {
+    if (typeof key === "string") return losslessText.serialize(key);
+    throw new TypeError(
+      `The key has the type ${typeof key}. Use a string, or pass a keySerde to keyBy.`,
+    );
+  },
+  encode(keyed) {
+    const bytes = textKeys.serialize(keyed);
+    if (typeof bytes === "string" && !bytes.startsWith(hexMarker)) return bytes;
+    return hexMarker + bufferOf(bytes).toString("hex");
+  },
+  decode(text) {
+    if (!text.startsWith(hexMarker)) return keyedBy(text);
+    return keyedBy(losslessText.deserialize(Buffer.from(text.slice(hexMarker.length), "hex")));
+  },
+};
+
+export function isText(serde: AnySerde): boolean {
+  return serde === string || serde === losslessText;
+}
+
+export function keyCodecOf(serde: AnySerde): KeyCodec {
+  if (isText(serde)) return textKeys;
+  const serialize = ({ key, keyBytes }: Keyed) => keyBytes ?? serializeWith(serde, key);
+  const layout = serde.preparation?.payloadLayout;
+  return {
+    description: layout === undefined ? "keys from a serde" : `keys as ${layout}`,
+    serialize,
+    encode: (keyed) => bufferOf(serialize(keyed)).toString("hex"),
+    decode(text) {
+      const keyBytes = Buffer.from(text, "hex");
+      return { key: serde.deserialize(new Uint8Array(keyBytes)), keyBytes };
+    },
+  };
+}
+
+/** Wraps a key that does not come from a record, such as the key of a query. */
+export function keyedBy(key: unknown): Keyed {
+  return { key, keyBytes: null };
+}
