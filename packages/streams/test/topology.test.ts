@@ -50,11 +50,11 @@ describe("a plan", () => {
     expect(plan.subtopologies[0]?.stores).toHaveLength(1);
   });
 
-  test("requires key partitioning only of sources that reach state without keyBy", () => {
+  test("requires key partitioning only of sources that meet in a join or a store", () => {
     const plan = buildPlan("app", ({ stream, table }) => {
       stream(a).map(same).join(table(b), same);
       stream({ name: "c", value: string }).keyBy("k", same).count("k");
-      stream("d").to("out");
+      stream("d").count("d");
     });
     const sources = plan.subtopologies.flatMap((part) => part.sources);
     const keyed = sources.filter((source) => source.requiresKeyPartitioning);

@@ -1,3 +1,4 @@
+import { deadLetterPrefix } from "@sordini/model";
 import { chunkBytesMax } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import { invalid } from "../options.ts";
@@ -83,7 +84,9 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     tally.add(letter, destination);
     if (destination === null) return;
     if (allowedTopics?.includes(destination.topic) === false) throw notAllowed(letter, destination);
-    const { key, value } = letter;
+    const { value } = letter;
+    // A Streams app adds a key if its dead-letter topic is compacted.
+    const key = letter.headers.has(`${deadLetterPrefix}keyless`) ? null : letter.key;
     const partition = await partitionOf(destination);
     tx.send(destination.topic, { key, value, headers: originalHeaders(letter), partition });
   };
@@ -107,6 +110,8 @@ function consumerOptions({ decompressedBytesMax }: RedriveSource): ConsumerOptio
 }
 
 function destinationOf(letter: ConsumedRecord, { to }: RedriveSource): Origin | null {
+  // Such a letter only refers to a record that was too large to copy.
+  if (letter.headers.has(`${deadLetterPrefix}omitted`)) return null;
   const origin = originOf(letter);
   if (to === undefined || origin?.topic === to) return origin;
   return { topic: to, partition: undefined };

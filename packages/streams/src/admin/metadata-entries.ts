@@ -21,6 +21,12 @@ export type MetadataEntry =
       /** The start offsets of the user's topics that no earlier revision has as a source. */
       readonly sourceStarts: readonly SourceStart[];
     }
+  /** Names the partitioners that explain the records of joined topics that an instance has read. */
+  | {
+      readonly kind: "partitioners";
+      readonly topics: readonly string[];
+      readonly candidates: readonly string[];
+    }
   /** Written after the first commit of source partitions, which are named like `orders-0`. */
   | { readonly kind: "started"; readonly partitions: readonly string[] };
 
@@ -40,6 +46,8 @@ export interface AppMetadata {
   readonly sourceStarts: readonly SourceStart[];
   /** The source partitions for which the app has committed an offset. */
   readonly started: ReadonlySet<string>;
+  /** See `partitionersOf`. */
+  readonly partitioners: ReadonlyMap<string, readonly string[]>;
 }
 
 const formatName = "sordini-streams";
@@ -74,7 +82,16 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
     topicIds: new Map(),
     sourceStarts: [],
     started: new Set(),
+    partitioners: new Map(),
   };
+}
+
+/** Returns the partitioners that no instance has ruled out for these topics, if any is recorded. */
+export function partitionersOf(
+  metadata: AppMetadata,
+  topics: readonly string[],
+): readonly string[] | undefined {
+  return metadata.partitioners.get(topics.toSorted().join());
 }
 
 export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMetadata {
@@ -92,6 +109,13 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
         topicIds: new Map([...metadata.topicIds, ...Object.entries(entry.topicIds)]),
         sourceStarts: [...metadata.sourceStarts, ...entry.sourceStarts],
       };
+    case "partitioners": {
+      const known = partitionersOf(metadata, entry.topics) ?? entry.candidates;
+      const common = known.filter((name) => entry.candidates.includes(name));
+      if (common.length === 0) return metadata;
+      const id = entry.topics.toSorted().join();
+      return { ...metadata, partitioners: new Map(metadata.partitioners).set(id, common) };
+    }
     case "started":
       return { ...metadata, started: new Set([...metadata.started, ...entry.partitions]) };
   }
@@ -113,6 +137,8 @@ function isEntry(app: string, entry: Fields): entry is MetadataEntry {
         Object.values(entry.topicIds).every(isText) &&
         isListOf(entry.sourceStarts, isSourceStart)
       );
+    case "partitioners":
+      return isListOf(entry.topics, isText) && isListOf(entry.candidates, isText);
     case "started":
       return isListOf(entry.partitions, isText);
     default:

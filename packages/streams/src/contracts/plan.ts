@@ -33,6 +33,8 @@ export interface StoreDefinition {
    * that was written with another layout is unusable.
    */
   readonly layout: string;
+  /** Set if no `keyBy` precedes the store, so that a query cannot compute a key's partition. */
+  readonly isPartitionedByProducers?: true;
 }
 
 export type PlanNode = SourceNode | OperatorNode | AsyncNode | SinkNode;
@@ -52,8 +54,8 @@ export interface SourceNode extends NodeBase {
   readonly topic: Topic;
   readonly isRepartition: boolean;
   /**
-   * Whether the records reach a store without a `keyBy`. Each key must then be in the partition
-   * that the default (murmur2) partitioner chooses, because queries and joins look for it there.
+   * Whether the records meet those of another source in a join or a store. Equal keys must then be
+   * in equal partitions.
    */
   readonly requiresKeyPartitioning: boolean;
   /** Decodes a record and finds its event time. Returns null to skip it, and throws if invalid. */

@@ -1,3 +1,4 @@
+import type { Bytes, HeadersInput } from "@sordini/client";
 import type { RecordCounts } from "../types/app.ts";
 import type { InputRecord, OutputRecord, SinkNode, Subtopology } from "./plan.ts";
 import type { CommittedStore, StoreChanges } from "./store.ts";
@@ -12,6 +13,10 @@ export interface TaskOptions {
   readonly offsets: ReadonlyMap<string, number>;
   /** Whether a record that fails becomes a dead letter. Otherwise `run` throws. */
   readonly hasDeadLetterTopic: boolean;
+  /** A record fails if one of its outputs or store entries violates these. Default: none. */
+  readonly limits?: WriteLimits | undefined;
+  /** Checks the sources that have `requiresKeyPartitioning`. Default: no check. */
+  readonly partitioning?: PartitionCheck | undefined;
   /** Called when a scan or a `mapAsync` call has settled, so that `run` can continue. */
   readonly onReady: () => void;
   /** How many scheduled keys one scan reads. Results do not depend on it. Default: 1,024. */
@@ -78,6 +83,27 @@ export interface Checkpoint {
   readonly counts: RecordCounts;
   /** Tells the task that the stores contain the changes, so that it can forget them. */
   release(): void;
+}
+
+export interface PartitionCheck {
+  /** Throws WRONG_PARTITION if other records with this key could be in another partition. */
+  check(record: InputRecord, partitionCount: number): void;
+}
+
+export interface WriteLimits {
+  of(topic: string): WriteLimit;
+}
+
+export interface WriteLimit {
+  /** Returns why the topic would refuse a record from the task of `partition`, or null. */
+  check(record: CheckedRecord, origin: OriginId, partition: number): Error | null;
+}
+
+export interface CheckedRecord {
+  readonly key: Bytes | null;
+  readonly value: Bytes | null;
+  readonly headers?: HeadersInput | undefined;
+  readonly timestampMs?: number | undefined;
 }
 
 export interface Output {

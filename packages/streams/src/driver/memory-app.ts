@@ -1,19 +1,24 @@
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StateAccess, StorePartition } from "../contracts/store.ts";
-import type { Checkpoint, Origin } from "../contracts/task.ts";
+import type { Checkpoint, DeadLetter, WriteLimits } from "../contracts/task.ts";
 import { type RecordFailedError, StreamsError } from "../errors.ts";
+import { deadLetterRecordOf } from "../task/dead-letters.ts";
+import { Partitioning } from "../task/partitioning.ts";
 import { recordFailed } from "../task/record-failed.ts";
 import { addCounts, noCounts } from "../task/results.ts";
 import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import type { RecordCounts } from "../types/app.ts";
+import type { TestDriverOptions } from "../types/driver.ts";
+import { limitsOf } from "./limits.ts";
 import { MemoryTask } from "./memory-task.ts";
-import { MemoryTopic, type NewRecord } from "./memory-topic.ts";
+import { copyOf, MemoryTopic } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface MemoryAppOptions {
   /** Returns the partition count of a topic that is not a repartition topic. */
   readonly partitionCountOf: (topic: string) => number;
   readonly deadLetterTopic: string | null;
+  readonly configs?: TestDriverOptions["configs"];
   readonly scenario: Scenario;
 }
 
@@ -25,6 +30,8 @@ export class MemoryApp implements StateAccess {
   readonly topics = new Map<string, MemoryTopic>();
   readonly deadLetters: RecordFailedError[] = [];
   readonly #options: MemoryAppOptions;
+  readonly #name: string;
+  readonly #limits: WriteLimits;
   readonly #tasks: MemoryTask[] = [];
   /** The tasks that hold each store, by partition. */
   readonly #tasksByStore = new Map<string, readonly MemoryTask[]>();
@@ -33,6 +40,8 @@ export class MemoryApp implements StateAccess {
   constructor(plan: Plan, options: MemoryAppOptions) {
     const { partitionCountOf, deadLetterTopic } = options;
     this.#options = options;
+    this.#name = plan.name;
+    this.#limits = limitsOf(plan, deadLetterTopic, options.configs);
     const partitionCounts = resolvePartitionCounts(plan, partitionCountOf);
     for (const subtopology of plan.subtopologies) {
       this.#addTasks(subtopology, partitionCounts.get(subtopology) as number);
@@ -96,12 +105,15 @@ export class MemoryApp implements StateAccess {
 
   #addTasks(subtopology: Subtopology, partitionCount: number): void {
     for (const { topicName } of subtopology.sources) this.#addTopic(topicName, partitionCount);
+    const partitioning = new Partitioning(subtopology);
     const createAt = (partition: number) =>
       new MemoryTask({
         subtopology,
         partition,
         partitionCount,
         hasDeadLetterTopic: this.#options.deadLetterTopic !== null,
+        limits: this.#limits,
+        partitioning,
         scenario: this.#options.scenario,
         recordsOf: (topic) => this.#topic(topic).recordsOf(partition),
         publish: (checkpoint) => this.#publish(checkpoint, partition),
@@ -123,16 +135,17 @@ export class MemoryApp implements StateAccess {
     for (const { sink, record } of outputs) {
       this.#topic(sink.topicName).append({ ...record, timestampMs: record.timestampMs ?? 0 });
     }
-    for (const letter of deadLetters) {
-      this.#topic(this.#options.deadLetterTopic as string).append(copyOfOrigin(letter.origin));
-      this.deadLetters.push(recordFailed(letter, partition));
-    }
+    for (const letter of deadLetters) this.#addDeadLetter(letter, partition);
     this.#counts = addCounts(this.#counts, counts);
   }
-}
 
-function copyOfOrigin(origin: Origin): NewRecord {
-  if (origin.kind === "entry") return { key: origin.key, value: origin.value, timestampMs: 0 };
-  const { rawKey, rawValue, timestampMs } = origin.record;
-  return { key: rawKey, value: rawValue, timestampMs };
+  #addDeadLetter(letter: DeadLetter, partition: number): void {
+    const topic = this.#topic(this.#options.deadLetterTopic as string);
+    const limit = this.#limits.of(topic.name);
+    const record = deadLetterRecordOf(letter, { group: this.#name, partition, limit });
+    const headers = record.headers.map(([name, value]) => [name, copyOf(value)] as const);
+    const timestampMs = letter.origin.kind === "record" ? letter.origin.record.timestampMs : 0;
+    topic.append({ ...record, headers, timestampMs });
+    this.deadLetters.push(recordFailed(letter, partition));
+  }
 }

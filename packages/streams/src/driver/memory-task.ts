@@ -1,12 +1,12 @@
 import type { Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StoreChanges } from "../contracts/store.ts";
-import type { Checkpoint, RunResult, Task } from "../contracts/task.ts";
+import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
 import { createTask } from "../task/task.ts";
 import type { StoredRecord } from "./memory-topic.ts";
 import { consumedRecord } from "./records.ts";
 import type { Scenario } from "./scenario.ts";
 
-export interface MemoryTaskOptions {
+export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "partitioning"> {
   readonly subtopology: Subtopology;
   readonly partition: number;
   readonly partitionCount: number;
@@ -73,6 +73,8 @@ export class MemoryTask {
       partition,
       partitionCount,
       hasDeadLetterTopic,
+      limits: this.#options.limits,
+      partitioning: this.#options.partitioning,
       stores: this.#stores,
       offsets: this.#committedOffsets,
       scanLimit: scenario.scanLimit,

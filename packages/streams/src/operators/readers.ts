@@ -15,6 +15,7 @@ import {
   type StoreEntry,
   type StorePartition,
 } from "../contracts/store.ts";
+import { StreamsError } from "../errors.ts";
 import type { TableReader, WindowEntry, WindowReader } from "../types/queries.ts";
 import { decodeTimed, parseStateKey, stateKey, stateKeys } from "./codecs.ts";
 import { keyedBy } from "./keys.ts";
@@ -25,6 +26,8 @@ import type { TimeWindowAggregation } from "./time-windows.ts";
 type AnyWindow = WindowEntry<unknown, unknown>;
 
 const entriesPerPage = 500;
+/** How many keys a scan remembers in order to notice one that is in two partitions. */
+const seenKeysMax = 1 << 20;
 
 export function tableReader(
   table: TableLookup,
@@ -60,20 +63,13 @@ export function timeWindowReader(
     return { key, value, startMs: atMs - store.windows.sizeMs, endMs: atMs };
   };
   return {
-    // Entries sort by window and then by key. Each scan jumps to the next position at which the
-    // key could be, so a window costs at most two scans, however many keys it has.
     async *windows(key) {
-      const target = partitionOf(access, store, keyedBy(key));
       const encodedKey = store.keys.encode(keyedBy(key));
-      let endMs = 0;
-      while (true) {
-        const range = { from: scheduledKey(endMs, encodedKey), to: scheduledKeys.to, limit: 1 };
-        const [next] = await access.scan(target, range);
-        if (next === undefined) return;
-        const { atMs, id } = parseScheduledKey(next[0]);
-        if (id === encodedKey) yield windowOf(next);
-        endMs = compareKeys(id, encodedKey) < 0 ? atMs : atMs + 1;
-      }
+      const entries = await findInOne(partitionsOf(access, store, keyedBy(key)), async (target) => {
+        const found = await scanWindows(access, target, encodedKey);
+        return found.length === 0 ? undefined : found;
+      });
+      yield* entries?.map(windowOf) ?? [];
     },
     async *entries() {
       for await (const entry of scanAll(access, store, scheduledKeys)) yield windowOf(entry);
@@ -106,16 +102,63 @@ function readState(
   store: KeyedStore,
   key: Keyed,
 ): Promise<string | undefined> {
-  return access.get(partitionOf(access, store, key), stateKey(store.keys.encode(key)));
+  const entryKey = stateKey(store.keys.encode(key));
+  return findInOne(partitionsOf(access, store, key), (target) => access.get(target, entryKey));
 }
 
-function partitionOf(
+/** Returns the partitions that may have a key. Producers may have used any partitioner. */
+function partitionsOf(
   access: StateAccess,
   { definition, keys }: KeyedStore,
   key: Keyed,
-): StorePartition {
+): StorePartition[] {
   const store = definition.name;
-  return { store, partition: partitionOfKey(keys.serialize(key), access.partitionCountOf(store)) };
+  const length = access.partitionCountOf(store);
+  if (definition.isPartitionedByProducers) {
+    return Array.from({ length }, (_, partition) => ({ store, partition }));
+  }
+  return [{ store, partition: partitionOfKey(keys.serialize(key), length) }];
+}
+
+/** Resolves to what `read` finds. Rejects with WRONG_PARTITION if two partitions have the key. */
+async function findInOne<T>(
+  targets: readonly StorePartition[],
+  read: (target: StorePartition) => Promise<T | undefined>,
+): Promise<T | undefined> {
+  const results = await Promise.all(targets.map(read));
+  const [first, second] = targets.filter((_, index) => results[index] !== undefined);
+  if (first && second) throw splitKeyError(first, second.partition);
+  return results.find((result) => result !== undefined);
+}
+
+function splitKeyError({ store, partition }: StorePartition, other: number): StreamsError {
+  return new StreamsError(
+    "WRONG_PARTITION",
+    `Partitions ${partition} and ${other} of store "${store}" have the same key, so each has ` +
+      "seen only some of its records. The source's producers do not send each key to one " +
+      "partition. Use keyBy before the store, and run `sordini streams reset`.",
+  );
+}
+
+/**
+ * Entries sort by window and then by key. Each scan jumps to the next position at which the key
+ * could be, so a window costs at most two scans, however many keys it has.
+ */
+async function scanWindows(
+  access: StateAccess,
+  target: StorePartition,
+  encodedKey: string,
+): Promise<StoreEntry[]> {
+  const found: StoreEntry[] = [];
+  let endMs = 0;
+  while (true) {
+    const range = { from: scheduledKey(endMs, encodedKey), to: scheduledKeys.to, limit: 1 };
+    const [next] = await access.scan(target, range);
+    if (next === undefined) return found;
+    const { atMs, id } = parseScheduledKey(next[0]);
+    if (id === encodedKey) found.push(next);
+    endMs = compareKeys(id, encodedKey) < 0 ? atMs : atMs + 1;
+  }
 }
 
 async function* scanAll(
@@ -124,6 +167,7 @@ async function* scanAll(
   range: Omit<KeyRange, "limit">,
 ): AsyncGenerator<StoreEntry> {
   const store = definition.name;
+  const seen = new Map<string, number>();
   for (let partition = 0; partition < access.partitionCountOf(store); partition++) {
     let { from } = range;
     while (true) {
@@ -131,6 +175,11 @@ async function* scanAll(
       const page = await access.scan({ store, partition }, pageRange);
       const last = page.at(-1);
       if (last === undefined) break;
+      for (const [key] of definition.isPartitionedByProducers ? page : []) {
+        const earlier = seen.get(key);
+        if (earlier !== undefined) throw splitKeyError({ store, partition: earlier }, partition);
+        if (seen.size < seenKeysMax) seen.set(key, partition);
+      }
       yield* page;
       // Appending a zero byte gives the smallest key that is greater than the last one.
       from = `${last[0]}\0`;

@@ -1,21 +1,21 @@
 import { itemsPerTickMax } from "@sordini/base";
-import { deadLetterHeaders } from "@sordini/model";
-import {
-  deadLetterOf,
-  type OnDelivery,
-  type OutgoingRecord,
-  type Topic,
-  type Transaction,
-} from "@sordini/client";
+import { type SordiniError, type OnDelivery, type Transaction } from "@sordini/client";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import type { ChangelogEnd, StoreChanges } from "../contracts/store.ts";
-import { type Checkpoint, type DeadLetter, type OriginId, originIdOf } from "../contracts/task.ts";
-import { describeError } from "../task/record-failed.ts";
+import {
+  type CheckedRecord,
+  type Checkpoint,
+  type WriteLimits,
+  type OriginId,
+  originIdOf,
+} from "../contracts/task.ts";
+import { deadLetterRecordOf } from "../task/dead-letters.ts";
 import type { InstanceContext } from "./context.ts";
-import type { RefusedRecord } from "./failures.ts";
+import { isRecordError, type RefusedRecord } from "./failures.ts";
 
 export interface CheckpointWriterOptions {
   readonly deadLetterTopic: string | null;
+  readonly limits: WriteLimits;
   /** Whether to find out which record the brokers have refused. */
   readonly tracesRecords: boolean;
 }
@@ -30,7 +30,8 @@ interface TaskCheckpoint {
 
 /** A record to send, and the input record or store entry that caused it. */
 interface Write extends RefusedRecord {
-  readonly record: OutgoingRecord;
+  readonly record: CheckedRecord;
+  readonly isDeadLetter?: true;
   readonly onStored?: ((end: ChangelogEnd) => void) | undefined;
 }
 
@@ -41,6 +42,8 @@ export class CheckpointWriter {
    * transaction is aborted.
    */
   refused: RefusedRecord | null = null;
+  /** The records that were refused for their content, by their errors, if records are traced. */
+  readonly refusals = new Map<SordiniError, Write & Pick<TaskCheckpoint, "task">>();
   readonly #context: Pick<InstanceContext, "app" | "timers">;
   readonly #options: CheckpointWriterOptions;
   #recordsInTick = 0;
@@ -55,11 +58,11 @@ export class CheckpointWriter {
     const changelogEnds = new Map<string, ChangelogEnd>();
     for (const write of this.#writesOf(source, changelogEnds)) {
       const { topic, record } = write;
-      const onDelivery = this.#callbackOf(write);
+      const onDelivery = this.#callbackOf(write, source);
       try {
         while (!tx.enqueue(topic, record, onDelivery)) await tx.ready(topic);
       } catch (error) {
-        this.refused ??= write;
+        this.#onFailed(write, source, error);
         throw error;
       }
       if (++this.#recordsInTick < itemsPerTickMax) continue;
@@ -84,17 +87,25 @@ export class CheckpointWriter {
     }
     for (const letter of checkpoint.deadLetters) {
       // A task has dead letters only if the app has a topic for them.
-      const topic = this.#options.deadLetterTopic as Topic;
-      const record = deadLetterRecordOf(this.#context.app, letter);
-      yield { topic, record, origin: originIdOf(letter.origin), partition };
+      const topic = this.#options.deadLetterTopic as string;
+      const limit = this.#options.limits.of(topic);
+      const record = deadLetterRecordOf(letter, { group: this.#context.app, partition, limit });
+      yield { topic, record, origin: originIdOf(letter.origin), partition, isDeadLetter: true };
     }
   }
 
-  #callbackOf(write: Write): OnDelivery | undefined {
+  #onFailed(write: Write, { task }: TaskCheckpoint, error: unknown): void {
+    this.refused ??= write;
+    // The batches behind a refused record may fail with the same error, although they are valid.
+    if (!isRecordError(error) || this.refusals.has(error)) return;
+    this.refusals.set(error, { ...write, task });
+  }
+
+  #callbackOf(write: Write, source: TaskCheckpoint): OnDelivery | undefined {
     if (write.onStored === undefined && !this.#options.tracesRecords) return undefined;
     return (error, { offset }, leaderEpoch) => {
       if (error === null) write.onStored?.({ nextOffset: offset + 1, leaderEpoch });
-      else this.refused ??= write;
+      else this.#onFailed(write, source, error);
     };
   }
 }
@@ -116,19 +127,4 @@ function* changelogWrites(
     const record = { key, value, partition };
     yield { topic: store.changelogTopic, record, origin, partition, onStored };
   }
-}
-
-/**
- * Builds a dead letter. A store entry has no source topic, so its headers name the store instead.
- */
-function deadLetterRecordOf(group: string, { origin, label, error }: DeadLetter): OutgoingRecord {
-  if (origin.kind === "record") {
-    const letter = deadLetterOf(origin.record, { group, error });
-    const headers = letter.headers as Iterable<readonly [string, Uint8Array | string | null]>;
-    return { ...letter, headers: [...headers, ...deadLetterHeaders({ node: label })] };
-  }
-  const name = error instanceof Error ? error.name : "Error";
-  const message = describeError(error);
-  const fields = { store: origin.store, group, error: name, message, node: label };
-  return { key: origin.key, value: origin.value, headers: deadLetterHeaders(fields) };
 }

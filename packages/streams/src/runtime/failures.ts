@@ -55,6 +55,11 @@ export function refusedError(cause: unknown, refused: RefusedRecord | null): unk
   return new RecordFailedError(message, { topic: source, partition, offset, cause });
 }
 
+/** Whether a record was refused for its own content, so that other records can still be written. */
+export function isRecordError(error: unknown): error is SordiniError {
+  return error instanceof SordiniError && recordErrors.has(error.code);
+}
+
 const recordErrors: ReadonlySet<string> = new Set([
   "MESSAGE_TOO_LARGE",
   "RECORD_LIST_TOO_LARGE",

@@ -30,6 +30,8 @@ export const runsPerSliceMax = 32;
 /** How often the event time of idle tasks advances. Each advance costs a commit. */
 export const idleTickMs = { min: 100, max: 1_000 } as const;
 export const topicCheckIntervalMs = 5_000;
+/** How often the settings of the topics that an instance writes are read. */
+export const limitCheckIntervalMs = 10_000;
 export const trimIntervalMs = 30_000;
 /** The shortest time between two warnings about late records. */
 export const lateWarningIntervalMs = 60_000;

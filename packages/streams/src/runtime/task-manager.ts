@@ -2,6 +2,7 @@ import type { Consumer, TopicPartition } from "@sordini/client";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { CommittedStore, LocalStore, StorePartition } from "../contracts/store.ts";
+import type { PartitionCheck, WriteLimits } from "../contracts/task.ts";
 import { StreamsError } from "../errors.ts";
 import type { TaskStatus } from "../types/app.ts";
 import { isRetriable } from "../waiting.ts";
@@ -23,6 +24,8 @@ export interface TaskManagerOptions {
   readonly scheduler: Scheduler;
   readonly committer: Committer;
   readonly hasDeadLetterTopic: boolean;
+  readonly limits: WriteLimits;
+  readonly partitionings: ReadonlyMap<Subtopology, PartitionCheck>;
 }
 
 /** One partition number of a subtopology, of which the member has at least one partition. */
@@ -113,6 +116,16 @@ export class TaskManager {
       assignment.offsets.delete(topic);
       if (assignment.offsets.size > 0) continue;
       this.#assignments.get(assignment.subtopology)?.delete(partition);
+    }
+  }
+
+  /** Discards the uncommitted work of some tasks, and starts them again without a rebalance. */
+  restart(isAffected: (task: ActiveTask) => boolean): void {
+    for (const assignment of this.#all) {
+      const task = taskOf(assignment);
+      if (!task?.isOwned || !isAffected(task)) continue;
+      this.#close(assignment);
+      if (!this.#isDraining) void this.#start(assignment);
     }
   }
 
@@ -214,6 +227,8 @@ export class TaskManager {
       stores,
       offsets,
       hasDeadLetterTopic,
+      limits: this.#options.limits,
+      partitioning: this.#options.partitionings.get(subtopology),
       onReady: () => scheduler.wake(task),
       consumer,
       clock: this.#context.clock,

@@ -8,17 +8,23 @@ import {
 } from "@sordini/client";
 import type { ChangelogEnd } from "../contracts/store.ts";
 import type { Checkpoint } from "../contracts/task.ts";
-import { isMissingTopic } from "../topics.ts";
+import { isMissingTopic, topicNameOf } from "../topics.ts";
 import { isRetriable } from "../waiting.ts";
 import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
 import { backOff, type InstanceContext } from "./context.ts";
 import { causeOf, fencedError, refusedError } from "./failures.ts";
+import type { LimitWatcher } from "./limit-watcher.ts";
+import type { PartitionerAgreement } from "./partitioner-agreement.ts";
 
 export interface TransactionsOptions {
   readonly producer: TransactionalProducer;
   readonly consumer: Consumer;
   readonly deadLetterTopic: string | null;
+  readonly limitWatcher: LimitWatcher;
+  readonly agreement: PartitionerAgreement;
+  /** Called for a task that must start again, so that the cause of a refused record fails. */
+  readonly onRefused: (task: ActiveTask) => void;
   /** The instance's query address, which is the metadata of its offsets. */
   readonly address: string;
   /** Called if the outcome of a commit cannot be found out. All tasks must then start again. */
@@ -60,14 +66,20 @@ export class Transactions {
    */
   async commit(checkpoints: readonly PendingCheckpoint[]): Promise<CommittedCheckpoint[]> {
     const { app, logger, signal } = this.#context;
-    const { producer, deadLetterTopic, onOutcomeLost } = this.#options;
+    const { producer, deadLetterTopic, onOutcomeLost, agreement } = this.#options;
+    const { limits } = this.#options.limitWatcher;
     // Finding the refused record costs a callback for each record, so only a retry does it.
     let tracesRecords = false;
     for (let attempt = 1; ; attempt++) {
       const pending = checkpoints.filter(({ task }) => task.isOwned);
       if (pending.length === 0 || signal.aborted) return [];
-      const writer = new CheckpointWriter(this.#context, { deadLetterTopic, tracesRecords });
+      const writer = new CheckpointWriter(this.#context, {
+        deadLetterTopic,
+        limits,
+        tracesRecords,
+      });
       try {
+        await agreement.confirm();
         const committed = await this.#attempt(pending, writer);
         if (committed !== null) return committed;
       } catch (error) {
@@ -83,13 +95,39 @@ export class Transactions {
           return [];
         }
         if (isPermanent(error) && pending.every(({ task }) => task.isOwned)) {
-          if (tracesRecords) throw refusedError(cause, writer.refused);
+          if (tracesRecords && !(await this.#learnFrom(writer, pending))) {
+            throw refusedError(cause, writer.refused);
+          }
           tracesRecords = true;
         }
         logger?.warn({ app, attempt, err: error }, "Retrying a transaction of a streams app");
       }
       await backOff(this.#context, attempt);
     }
+  }
+
+  /**
+   * Adds the refused records to the limits, and restarts their tasks. A refused dead letter is only
+   * written in another form. Resolves to false if the next attempt would fail in the same way.
+   */
+  async #learnFrom(
+    writer: CheckpointWriter,
+    pending: readonly PendingCheckpoint[],
+  ): Promise<boolean> {
+    const { deadLetterTopic, limitWatcher, onRefused } = this.#options;
+    if (deadLetterTopic === null) return false;
+    const refusals = Array.from(writer.refusals, ([error, write]) => {
+      return { ...write, topic: topicNameOf(write.topic), error };
+    });
+    await limitWatcher.refresh(refusals.map(({ topic }) => topic));
+    const wallMs = this.#context.clock.wallMs();
+    const learned = refusals.filter((each) =>
+      limitWatcher.limits.of(each.topic).learn(each, wallMs),
+    );
+    for (const { task } of pending) {
+      if (learned.some((each) => each.task === task && !each.isDeadLetter)) onRefused(task);
+    }
+    return learned.length > 0;
   }
 
   /** Returns null if a task was lost before the commit. The transaction is then aborted. */

@@ -10,7 +10,9 @@ import { Committer } from "./committer.ts";
 import { type InstanceContext, repeat } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
 import { LateRecordReporter } from "./late-records.ts";
+import { LimitWatcher } from "./limit-watcher.ts";
 import { commitIntervalMsDefault, fetchBytes, idleTickMs } from "./limits.ts";
+import { PartitionerAgreement } from "./partitioner-agreement.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
 import { StartedPartitions } from "./started-partitions.ts";
@@ -50,6 +52,8 @@ export class Worker {
   readonly #committer: Committer;
   readonly #scheduler: Scheduler;
   readonly #topics: TopicWatcher;
+  readonly #limitWatcher: LimitWatcher;
+  readonly #agreement: PartitionerAgreement;
   readonly #started: StartedPartitions;
   readonly #trimmer: RepartitionTrimmer;
   readonly #input: InputLoop;
@@ -76,13 +80,9 @@ export class Worker {
     this.#topics = new TopicWatcher(context, { admin: this.#admin, names, topicIds: knownIds });
     this.#started = new StartedPartitions(context, client, consumer);
     this.#trimmer = new RepartitionTrimmer(context, this.#admin, topicIds);
-    this.#transactions = new Transactions(context, {
-      producer: this.#producer,
-      consumer,
-      deadLetterTopic: deadLetter === undefined ? null : topicNameOf(deadLetter),
-      address: options.address,
-      onOutcomeLost: () => this.#input.rejoin(),
-    });
+    this.#limitWatcher = this.#newLimitWatcher(subtopologies);
+    this.#agreement = this.#newAgreement(subtopologies);
+    this.#transactions = this.#newTransactions();
     const lateRecords = new LateRecordReporter(context, options.onFirstLateRecord);
     this.#committer = new Committer(context, {
       transactions: this.#transactions,
@@ -106,6 +106,8 @@ export class Worker {
       scheduler,
       committer: this.#committer,
       hasDeadLetterTopic: deadLetter !== undefined,
+      limits: this.#limitWatcher.limits,
+      partitionings: this.#agreement.partitionings,
     });
     this.#input = new InputLoop(context, { sources, consumer, tasks: this.tasks, scheduler });
     context.signal.addEventListener("abort", () => {
@@ -120,7 +122,12 @@ export class Worker {
 
   /** Resolves once the member has joined its group, or the instance has failed. */
   async start(): Promise<void> {
-    await Promise.all([this.#transactions.fencePredecessor(), this.#topics.start()]);
+    await Promise.all([
+      this.#transactions.fencePredecessor(),
+      this.#topics.start(),
+      this.#limitWatcher.start(),
+      this.#agreement.load(),
+    ]);
     this.#trimmer.start();
     const { idleMs } = this.#options;
     if (idleMs !== undefined) {
@@ -147,6 +154,41 @@ export class Worker {
       this.#admin[Symbol.asyncDispose](),
     ]);
     await this.#committer.settled();
+  }
+
+  get #deadLetterTopic(): string | null {
+    const { deadLetter } = this.#options;
+    return deadLetter === undefined ? null : topicNameOf(deadLetter);
+  }
+
+  #newLimitWatcher(subtopologies: readonly Subtopology[]): LimitWatcher {
+    return new LimitWatcher(this.#context, {
+      admin: this.#admin,
+      subtopologies,
+      deadLetterTopic: this.#deadLetterTopic,
+      isCompressed: (this.#options.producer?.compression ?? "none") !== "none",
+    });
+  }
+
+  #newAgreement(subtopologies: readonly Subtopology[]): PartitionerAgreement {
+    return new PartitionerAgreement(this.#context, {
+      client: this.#options.client,
+      subtopologies,
+      onConflict: (subtopology) => this.tasks.restart((task) => task.subtopology === subtopology),
+    });
+  }
+
+  #newTransactions(): Transactions {
+    return new Transactions(this.#context, {
+      producer: this.#producer,
+      consumer: this.#consumer,
+      deadLetterTopic: this.#deadLetterTopic,
+      limitWatcher: this.#limitWatcher,
+      agreement: this.#agreement,
+      onRefused: (refused) => this.tasks.restart((task) => task === refused),
+      address: this.#options.address,
+      onOutcomeLost: () => this.#input.rejoin(),
+    });
   }
 
   #newConsumer(): Consumer {

@@ -29,6 +29,8 @@ const entryOverheadBytes = 80;
 export class BufferedStore implements Store {
   /** Called for each key that gets a value and had none among the current changes. */
   onNewKey: ((key: string) => void) | null = null;
+  /** Called before each change. It throws if the changelog would refuse the entry. */
+  checkWrite: ((key: string, value: string | null) => void) | null = null;
   readonly #committed: CommittedStore;
   readonly #journal: StoreJournal;
   #changes = new Map<string, string | null>();
@@ -137,6 +139,7 @@ export class BufferedStore implements Store {
   }
 
   #write(key: string, value: string | null): string | null | undefined {
+    this.checkWrite?.(key, value);
     const previous = this.#changes.get(key);
     this.#log(key, previous);
     this.#changes.set(key, value);

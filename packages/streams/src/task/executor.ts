@@ -1,3 +1,4 @@
+import type { CheckedRecord, OriginId, TaskOptions } from "../contracts/task.ts";
 import type { StoreJournal, Write } from "./buffered-store.ts";
 import type { Job } from "./job.ts";
 
@@ -6,6 +7,11 @@ export class Executor implements StoreJournal {
   lastWrite: Write | null = null;
   #job: Job | null = null;
   #storeFailure: { readonly error: unknown } | null = null;
+  readonly #options: Pick<TaskOptions, "limits" | "partition">;
+
+  constructor(options: Pick<TaskOptions, "limits" | "partition"> = { partition: 0 }) {
+    this.#options = options;
+  }
 
   /** The job whose step is running. */
   get job(): Job {
@@ -35,6 +41,16 @@ export class Executor implements StoreJournal {
   fail(label: string, error: unknown): never {
     this.job.failure ??= { label, error };
     throw error;
+  }
+
+  /** Returns a function that throws for a record that the topic would refuse. */
+  checkerOf(topic: string): (record: CheckedRecord, origin: OriginId) => void {
+    const { limits, partition } = this.#options;
+    const limit = limits?.of(topic);
+    return (record, origin) => {
+      const error = limit?.check(record, origin, partition);
+      if (error) throw error;
+    };
   }
 
   reportStoreError(error: unknown): void {

@@ -118,10 +118,13 @@ function createOperator(
 }
 
 function createSink(sink: SinkNode, executor: Executor): Operator {
+  const check = executor.checkerOf(sink.topicName);
   return {
     process(message) {
       const { job } = executor;
-      job.addEffect({ sink, record: sink.write(message), origin: originIdOf(job.origin) });
+      const output = { sink, record: sink.write(message), origin: originIdOf(job.origin) };
+      check(output.record, output.origin);
+      job.addEffect(output);
     },
   };
 }

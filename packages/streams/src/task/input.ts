@@ -1,12 +1,10 @@
 import { Fifo } from "@sordini/base";
-import { partitionOfKey } from "@sordini/client";
 import type { Message } from "../contracts/operator.ts";
 import type { InputRecord, SourceNode } from "../contracts/plan.ts";
-import type { InputBatch } from "../contracts/task.ts";
-import { StreamsError } from "../errors.ts";
+import type { InputBatch, PartitionCheck } from "../contracts/task.ts";
 
 export interface InputOptions {
-  readonly partition: number;
+  readonly partitioning: PartitionCheck | undefined;
   readonly partitionCount: number;
   /** The committed offset. */
   readonly offset: number;
@@ -36,7 +34,8 @@ export class Input {
   constructor(source: SourceNode, options: InputOptions) {
     this.source = source;
     this.#options = options;
-    this.#checksKeys = source.requiresKeyPartitioning && options.partitionCount > 1;
+    this.#checksKeys =
+      source.requiresKeyPartitioning && !source.isRepartition && options.partitionCount > 1;
     this.#position = options.offset;
   }
 
@@ -54,7 +53,7 @@ export class Input {
     this.#queuedBytes += batch.sizeBytes;
   }
 
-  /** Returns the head, or null if the queue is empty. Throws WRONG_PARTITION. */
+  /** Returns the head, or null if the queue is empty. */
   peek(): Head | null {
     while (this.#head === null) {
       const batch = this.#batches.first;
@@ -83,28 +82,12 @@ export class Input {
   }
 
   #read(record: InputRecord): Head {
-    if (this.#checksKeys) this.#checkPartition(record);
     try {
+      if (this.#checksKeys) this.#options.partitioning?.check(record, this.#options.partitionCount);
       return { record, message: this.source.read(record), failure: null };
     } catch (error) {
       return { record, message: null, failure: { error } };
     }
-  }
-
-  #checkPartition({ rawKey, topic, offset }: InputRecord): void {
-    if (rawKey === null) return;
-    const { partition, partitionCount } = this.#options;
-    const expected = partitionOfKey(rawKey, partitionCount);
-    if (expected === partition) return;
-    throw new StreamsError(
-      "WRONG_PARTITION",
-      `The record at offset ${offset} of ${topic}-${partition} has a key that belongs in ` +
-        `partition ${expected} of ${partitionCount}, where its state is kept. Either its ` +
-        "producer does not partition with murmur2 (librdkafka's default partitioner does not), " +
-        "or the topic's partition count has changed. Use keyBy to repartition the records before " +
-        "the first stateful operator. If the app has already run, that changes the source of " +
-        "its stores, which usually needs `sordini streams reset`.",
-    );
   }
 }
 

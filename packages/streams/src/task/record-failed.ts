@@ -1,7 +1,17 @@
+import { inspect } from "node:util";
 import { quoted } from "@sordini/base";
 import { parseScheduledKey } from "../contracts/operator.ts";
 import type { DeadLetter, Origin } from "../contracts/task.ts";
-import { RecordFailedError } from "../errors.ts";
+import { RecordFailedError, StreamsError } from "../errors.ts";
+
+const textLengthMax = 1_000;
+
+/** Returns the error with which a failure stops an app that has no dead-letter topic. */
+export function stoppingError(failure: DeadLetter, partition: number): StreamsError {
+  const { error } = failure;
+  const isOwn = plainErrorOf(error).name === "StreamsError" && error instanceof StreamsError;
+  return isOwn && error.code === "WRONG_PARTITION" ? error : recordFailed(failure, partition);
+}
 
 /** Returns the error that names a failed record, or a failed entry, of a task's partition. */
 export function recordFailed(failure: DeadLetter, partition: number): RecordFailedError {
@@ -23,8 +33,22 @@ function describeOrigin(origin: Origin, partition: number): string {
   return `The timer or window ${quoted(id)} at time ${atMs} in ${where}`;
 }
 
-export function describeError(error: unknown): string {
-  if (error instanceof Error) return error.message.replace(/\.$/, "");
-  // Converting an object to a string can itself throw.
-  return typeof error === "object" && error !== null ? "an object was thrown" : String(error);
+function describeError(error: unknown): string {
+  return plainErrorOf(error).message.replace(/\.$/, "");
+}
+
+/** Converts any thrown value to an error whose name and message are short, well-formed texts. */
+export function plainErrorOf(thrown: unknown): Error {
+  try {
+    const { name, message } = thrown instanceof Error ? thrown : { name: "Error", message: thrown };
+    return Object.assign(new Error(textOf(message)), { name: textOf(name) });
+  } catch {
+    // A getter, a proxy or a custom inspect method has thrown.
+    return new Error("A value was thrown that cannot be converted to text");
+  }
+}
+
+function textOf(value: unknown): string {
+  const text = typeof value === "string" ? value : inspect(value);
+  return text.slice(0, textLengthMax).toWellFormed();
 }

@@ -8,7 +8,7 @@ import { Executor } from "./executor.ts";
 import { buildGraph, type NodeSchedule } from "./graph.ts";
 import { Input } from "./input.ts";
 import type { Job } from "./job.ts";
-import { recordFailed } from "./record-failed.ts";
+import { stoppingError } from "./record-failed.ts";
 import { Results } from "./results.ts";
 import { JobQueue, type Destination, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
 import { assignStages, outputStage } from "./stages.ts";
@@ -28,7 +28,7 @@ const defaultScanLimit = 1024;
  */
 class StagedTask implements Task {
   readonly #options: TaskOptions;
-  readonly #executor = new Executor();
+  readonly #executor: Executor;
   readonly #closing = new AbortController();
   readonly #inputs = new Map<string, Input>();
   readonly #stores = new Map<string, BufferedStore>();
@@ -42,14 +42,21 @@ class StagedTask implements Task {
   #isReleased = true;
 
   constructor(options: TaskOptions) {
-    const { subtopology, partition, partitionCount } = options;
+    const { subtopology, partitioning, partitionCount } = options;
+    this.#executor = new Executor(options);
     this.#options = options;
     for (const source of subtopology.sources) {
       const offset = required(options.offsets, source.topicName);
-      this.#inputs.set(source.topicName, new Input(source, { partition, partitionCount, offset }));
+      this.#inputs.set(
+        source.topicName,
+        new Input(source, { partitioning, partitionCount, offset }),
+      );
     }
-    for (const { name } of subtopology.stores) {
-      this.#stores.set(name, new BufferedStore(required(options.stores, name), this.#executor));
+    for (const { name, changelogTopic } of subtopology.stores) {
+      const store = new BufferedStore(required(options.stores, name), this.#executor);
+      const check = this.#executor.checkerOf(changelogTopic);
+      store.checkWrite = (key, value) => check({ key, value }, { kind: "entry", store: name, key });
+      this.#stores.set(name, store);
     }
     this.#checkpointedPositions = this.#positions();
     this.#buildStages(subtopology);
@@ -141,7 +148,7 @@ class StagedTask implements Task {
 
   #finish(job: Job): void {
     if (job.failure !== null && !this.#options.hasDeadLetterTopic) {
-      throw recordFailed({ origin: job.origin, ...job.failure }, this.#options.partition);
+      throw stoppingError({ origin: job.origin, ...job.failure }, this.#options.partition);
     }
     this.#results.add(job);
   }

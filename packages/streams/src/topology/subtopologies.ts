@@ -6,7 +6,7 @@ export function splitIntoSubtopologies(
   graph: Graph,
   tableSources: ReadonlySet<PlanNode>,
 ): Subtopology[] {
-  markKeyedSources(graph.nodes);
+  markPartitioning(graph);
   const owners = new Map(graph.nodes.map((node) => [storeOf(node), node]));
   const groups = new Map<PlanNode, Set<PlanNode>>();
   for (const node of graph.nodes) {
@@ -28,16 +28,22 @@ export function splitIntoSubtopologies(
   }));
 }
 
-/** Sets `requiresKeyPartitioning` on the user's sources whose records reach keyed state. */
-function markKeyedSources(nodes: readonly PlanNode[]): void {
-  const reachesState = new Set<PlanNode>();
-  for (const node of nodes.toReversed()) {
-    const usesState = node.kind === "operator" && (node.store !== null || node.reads.length > 0);
-    if (!usesState && !reachesState.has(node)) continue;
-    for (const input of node.inputs) reachesState.add(input);
-    if (node.kind === "source" && !node.isRepartition) {
-      Object.assign(node, { requiresKeyPartitioning: true });
+/** Sets `requiresKeyPartitioning` of sources, and `isPartitionedByProducers` of stores. */
+function markPartitioning({ nodes, stores }: Graph): void {
+  const upstream = new Map<PlanNode | string, readonly SourceNode[]>();
+  for (const node of nodes) {
+    const reads = node.kind === "operator" ? node.reads : [];
+    const inherited = [...node.inputs, ...reads].flatMap((each) => upstream.get(each) ?? []);
+    const sources = node.kind === "source" ? [node] : [...new Set(inherited)];
+    const store = storeOf(node);
+    upstream.set(node, sources);
+    if (sources.length > 1 && (store !== null || reads.length > 0)) {
+      for (const source of sources) Object.assign(source, { requiresKeyPartitioning: true });
     }
+    if (store === null) continue;
+    upstream.set(store, sources);
+    if (sources.some((source) => source.isRepartition)) continue;
+    Object.assign(stores.get(store) as StoreDefinition, { isPartitionedByProducers: true });
   }
 }
 

@@ -9,6 +9,12 @@ export interface TestDriverOptions extends Pick<ProcessingOptions, "deadLetter">
   /** The partition count of all topics, or of each topic by name. Default: 1. */
   readonly partitions?: number | Readonly<Record<string, number>>;
   /**
+   * The settings that make a written topic refuse records, by its name: `max.message.bytes`,
+   * `cleanup.policy`, and `message.timestamp.before.max.ms` and `after.max.ms`, which count from
+   * the driver's creation. Default: the brokers' default size, and no limit on timestamps.
+   */
+  readonly configs?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /**
    * Makes the tasks interleave, commit and crash at random, as they may on a cluster. The same seed
    * gives the same run. Default: each task in turn processes all of its input, and none crashes.
    */

@@ -161,17 +161,6 @@ describe("records that fail", () => {
     const sent = testDriver(catching).send(totals, { key: "k", value: -1 });
     await expect(sent).rejects.toThrow("failed in map: The amount is negative");
   });
-
-  test("a key in the wrong partition is never a dead letter", async () => {
-    const driver = testDriver(shop, { partitions: 2, deadLetter: "failed" });
-    const partition = 1 - partitionOfKey("ann", 2);
-    await expect(driver.send(orders, { ...order("ann", 1), partition })).rejects.toMatchObject({
-      code: "WRONG_PARTITION",
-      message: expect.stringMatching(
-        /offset 0 of orders-\d.*librdkafka.*count has changed.*keyBy.*streams reset/,
-      ),
-    });
-  });
 });
 
 describe("mistakes", () => {

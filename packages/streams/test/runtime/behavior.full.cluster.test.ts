@@ -86,7 +86,7 @@ describe("an instance stops", () => {
   test("at an output that is too large, and names its input", async () => {
     await using app = await startMapper("large", (size) => "x".repeat(Number(size)));
     void send("large-in", ["1", "2000000", "1"]);
-    const expected = failure("RECORD_FAILED", 'offset 1 of large-in-0 to topic "large-out"');
+    const expected = failure("RECORD_FAILED", 'offset 1 of large-in-0 failed in to "large-out"');
     const origin = { name: "RecordFailedError", topic: "large-in", partition: 0, offset: 1 };
     await expect(app.stopped).rejects.toMatchObject({ ...expected, ...origin });
     expect(await read(client, "large-out")).toEqual([]);

@@ -1,0 +1,66 @@
+import { type Bytes, deadLetterOf } from "@sordini/client";
+import { deadLetterHeaders, deadLetterPrefix } from "@sordini/model";
+import { type DeadLetter, originIdOf, type WriteLimit } from "../contracts/task.ts";
+import { plainErrorOf } from "./record-failed.ts";
+
+export interface DeadLetterRecord {
+  readonly key: Bytes | null;
+  readonly value: Bytes | null;
+  readonly headers: readonly (readonly [name: string, value: Bytes | null])[];
+}
+
+export interface DeadLetterTarget {
+  /** The app's name. */
+  readonly group: string;
+  /** The partition of the task in which the record has failed. */
+  readonly partition: number;
+  /** The limit of the dead-letter topic. */
+  readonly limit: WriteLimit;
+}
+
+/**
+ * Returns the most complete form of a dead letter that its topic accepts. A key that names the
+ * record's position is added if the topic needs one. A letter that is too large has only that key
+ * and the reason.
+ */
+export function deadLetterRecordOf(letter: DeadLetter, target: DeadLetterTarget): DeadLetterRecord {
+  const { group, partition, limit } = target;
+  const origin = originIdOf(letter.origin);
+  const fits = (record: DeadLetterRecord) => limit.check(record, origin, partition) === null;
+  const { own, added, ...content } = partsOf(letter, group);
+  const complete = { ...content, headers: [...own, ...added] };
+  if (fits(complete)) return complete;
+
+  const key =
+    origin.kind === "record"
+      ? `${origin.topic}-${partition}@${origin.offset}`
+      : `${origin.store}-${partition}${origin.key.slice(0, 64).toWellFormed()}`;
+  const headers = [...complete.headers, ...deadLetterHeaders({ keyless: "true" })];
+  const keyed = { ...complete, key, headers };
+  if (complete.key === null && fits(keyed)) return keyed;
+
+  // The value is not null, because a compacted topic would delete a tombstone.
+  const bare = { key, value: "", headers: deadLetterHeaders({ omitted: "true" }) };
+  for (const length of [Infinity, 80]) {
+    const details = added.map(([name, text]) => [name, shortened(text, length)] as const);
+    const reference = { ...bare, headers: [...details, ...bare.headers] };
+    if (fits(reference)) return reference;
+  }
+  return bare;
+}
+
+/** A store entry has no source topic, so its headers name the store instead. */
+function partsOf({ origin, label: node, error: thrown }: DeadLetter, group: string) {
+  const error = plainErrorOf(thrown);
+  if (origin.kind === "entry") {
+    const fields = { store: origin.store, group, error: error.name, message: error.message, node };
+    return { key: origin.key, value: origin.value, own: [], added: deadLetterHeaders(fields) };
+  }
+  const { key, value, headers } = deadLetterOf(origin.record, { group, error }) as DeadLetterRecord;
+  const own = headers.filter(([name]) => !name.startsWith(deadLetterPrefix));
+  return { key, value, own, added: [...headers.slice(own.length), ...deadLetterHeaders({ node })] };
+}
+
+function shortened(text: Bytes | null, length: number): Bytes | null {
+  return typeof text === "string" ? text.slice(0, length).toWellFormed() : text;
+}
