@@ -6,7 +6,7 @@ import {
   NodeTracerProvider,
   SimpleSpanProcessor,
 } from "@opentelemetry/sdk-trace-node";
-import { Client, SordiniError, string } from "@sordini/client";
+import { Client, string } from "@sordini/client";
 import { SordiniInstrumentation } from "@sordini/client/opentelemetry";
 
 // A real service would use an OTLP exporter and a BatchSpanProcessor here.
@@ -20,11 +20,7 @@ const orders = { name: "traced-orders", value: string };
 const invoices = { name: "traced-invoices", value: string };
 
 await using client = new Client({ bootstrap: process.env.SORDINI_BOOTSTRAP ?? "127.0.0.1:9092" });
-try {
-  await client.admin().createTopics([orders, invoices]);
-} catch (error) {
-  if (!(error instanceof SordiniError && error.code === "TOPIC_ALREADY_EXISTS")) throw error;
-}
+await client.admin().createTopics([orders, invoices], { ifNotExists: true });
 
 await tracer.startActiveSpan("checkout", async (span) => {
   await client.producer().send(orders, { value: "one teapot" });

@@ -11,12 +11,13 @@ declare class TextEncoder {
   encodeInto(text: string, into: Uint8Array): { read: number; written: number };
 }
 declare class TextDecoder {
-  constructor(label?: string, options?: { ignoreBOM?: boolean });
+  constructor(label?: string, options?: { ignoreBOM?: boolean; fatal?: boolean });
   decode(bytes: Uint8Array): string;
 }
 const encoder = new TextEncoder();
 // `ignoreBOM` preserves a leading byte order mark, which matters because a key may start with one.
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+const exactDecoder = new TextDecoder("utf-8", { ignoreBOM: true, fatal: true });
 
 /**
  * Up to this length, which covers most ids and keys, a loop is five times faster than TextEncoder.
@@ -51,6 +52,15 @@ export function utf8EncodeInto(
 /** Decodes UTF-8. Invalid sequences become U+FFFD, as in Kafka's Java clients. */
 export function utf8Decode(bytes: Uint8Array): string {
   return bytes.length === 0 ? "" : decoder.decode(bytes);
+}
+
+/** Decodes UTF-8. Returns null if the bytes are invalid. */
+export function utf8DecodeExact(bytes: Uint8Array): string | null {
+  try {
+    return exactDecoder.decode(bytes);
+  } catch {
+    return null;
+  }
 }
 
 /** Concatenates `parts`. A single part is returned without being copied. */

@@ -306,3 +306,7 @@ function notAList(value: unknown, subject: string): SordiniError {
 export function invalid(message: string): SordiniError {
   return new SordiniError("INVALID_CONFIG", message);
 }
+
+/** Completes an error about a string that is not well formed. */
+export const loneSurrogateProblem =
+  "has a lone surrogate, such as half of an emoji, which UTF-8 cannot hold. Call toWellFormed().";

@@ -1,11 +1,40 @@
-import { utf8Decode } from "@sordini/base";
+import { utf8DecodeExact } from "@sordini/base";
 import { SerializationError } from "./errors.ts";
+import {
+  findChangedType,
+  findNonJson,
+  hasLargeNumber,
+  hasToJson,
+  isPlainJson,
+  parseJson,
+  parseWithBigints,
+  refuseChange,
+  refuseRounding,
+  stringifyWithBigints,
+} from "./json-text.ts";
+import { loneSurrogateProblem } from "./options.ts";
 import type { Serde } from "./types/serde.ts";
+import { deleteUnknownKeys } from "./unknown-keys.ts";
 
-/** A serde for UTF-8 strings. */
+/**
+ * A serde for UTF-8 strings. It keeps a byte order mark, and throws for invalid UTF-8 and
+ * for a string with a lone surrogate.
+ */
 export const string: Serde<string> = {
-  serialize: (value) => value,
-  deserialize: (bytes) => utf8Decode(bytes),
+  serialize(value) {
+    if (typeof value !== "string") {
+      throw new SerializationError(`expected a string, got a value of type ${typeof value}`);
+    }
+    if (value.isWellFormed()) return value;
+    throw new SerializationError(`the string ${loneSurrogateProblem}`);
+  },
+  deserialize(bytes) {
+    const text = utf8DecodeExact(bytes);
+    if (text !== null) return text;
+    throw new SerializationError(
+      "the bytes are not valid UTF-8. Use the serde that they were written with, or `bytes`.",
+    );
+  },
 };
 
 /** A serde for raw bytes. A received value is a view into its batch. */
@@ -14,29 +43,24 @@ export const bytes: Serde<Uint8Array> = {
   deserialize: (value) => value,
 };
 
-/** Returns a serde for JSON values of type `T`. The values are not validated. */
+/**
+ * Returns a serde for JSON values of type `T`, which is not validated. It throws for a value that
+ * JSON would change, such as NaN, a Map or a Date, and for an integer that reading would round.
+ */
 export function json<T = unknown>(): Serde<T>;
 /**
  * Returns a serde for JSON that is validated by a synchronous Standard Schema, such as one from
  * zod, Valibot or ArkType. Values are validated when sent, and validated and transformed when
- * received. You send the schema's input type and receive its output type.
+ * received. You send the schema's input type and receive its output type. A Date or bigint needs a
+ * schema that restores it, such as `z.coerce.date()`. A `z.strictObject` refuses unknown properties
+ * when sending, and drops them when receiving.
  */
 export function json<S extends StandardSchema>(schema: S): Serde<InputOf<S>, OutputOf<S>>;
 export function json(schema?: StandardSchema): Serde<unknown> {
   if (schema === undefined) return { serialize: toJson, deserialize: fromJson };
   return {
-    serialize: (value) => {
-      check(schema, value);
-      const text = toJson(value);
-      // A Date or Map does not survive JSON, so every consumer would reject the record.
-      check(
-        schema,
-        JSON.parse(text),
-        "the value would not match its schema after a JSON round trip",
-      );
-      return text;
-    },
-    deserialize: (value) => check(schema, fromJson(value)),
+    serialize: (value) => toValidatedJson(schema, value),
+    deserialize: (value) => outputOf(read(schema, string.deserialize(value))),
   };
 }
 
@@ -64,24 +88,54 @@ type InputOf<S extends StandardSchema> = TypesOf<S>["input"];
 type OutputOf<S extends StandardSchema> = TypesOf<S>["output"];
 
 function toJson(value: unknown): string {
-  const text = JSON.stringify(value) as string | undefined;
-  if (text !== undefined) return text;
-  throw new SerializationError(`${typeof value} is not a JSON value`);
+  refuseChange(findNonJson(value, Number.isFinite));
+  return JSON.stringify(value);
 }
 
-function fromJson(value: Uint8Array): unknown {
-  try {
-    return JSON.parse(utf8Decode(value));
-  } catch (error) {
-    throw new SerializationError(`invalid JSON: ${(error as Error).message}`, { cause: error });
+function fromJson(bytes: Uint8Array): unknown {
+  const text = string.deserialize(bytes);
+  const value = parseJson(text);
+  if (hasLargeNumber(value)) refuseRounding(text);
+  return value;
+}
+
+function toValidatedJson(schema: StandardSchema, value: unknown): string {
+  const sent = outputOf(validate(schema, value));
+  if (isPlainJson(value)) return JSON.stringify(value);
+  // Any other value is read back once, to see whether the schema restores it.
+  const typesToRestore: string[] = [];
+  const mayBeRestored = (part: unknown) => {
+    typesToRestore.push(typeof part);
+    return typeof part === "bigint" || Number.isFinite(part) || hasToJson(part);
+  };
+  refuseChange(findNonJson(value, mayBeRestored));
+  const text = typesToRestore.includes("bigint")
+    ? stringifyWithBigints(value)
+    : JSON.stringify(value);
+  const problem = "the value would not match its schema after a JSON round trip";
+  const received = outputOf(read(schema, text), problem);
+  if (typesToRestore.length > 0) refuseChange(findChangedType(sent, received));
+  return text;
+}
+
+/** The schema first gets large integers as bigints, so that it can keep or ignore them. */
+function read(schema: StandardSchema, text: string): SchemaResult<unknown> {
+  const value = parseJson(text);
+  if (hasLargeNumber(value)) {
+    const exact = validateKnownKeys(schema, parseWithBigints(text));
+    if (exact.issues === undefined) return exact;
+    refuseRounding(text);
   }
+  return validateKnownKeys(schema, value);
 }
 
-function check(
-  schema: StandardSchema,
-  value: unknown,
-  problem = "the value does not match its schema",
-): unknown {
+function validateKnownKeys(schema: StandardSchema, value: unknown): SchemaResult<unknown> {
+  const result = validate(schema, value);
+  if (result.issues === undefined || !deleteUnknownKeys(value, result.issues)) return result;
+  return validate(schema, value);
+}
+
+function validate(schema: StandardSchema, value: unknown): SchemaResult<unknown> {
   const result = schema["~standard"].validate(value);
   if (result instanceof Promise) {
     result.catch(() => {}); // Avoid an unhandled rejection.
@@ -89,6 +143,13 @@ function check(
       "the schema validates asynchronously, but a serde must be synchronous",
     );
   }
+  return result;
+}
+
+function outputOf(
+  result: SchemaResult<unknown>,
+  problem = "the value does not match its schema",
+): unknown {
   if (result.issues === undefined) return result.value;
   const issues = result.issues.map(describeIssue).join("; ");
   throw new SerializationError(`${problem}: ${issues}`);

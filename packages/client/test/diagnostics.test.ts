@@ -1,7 +1,13 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { tracingChannel } from "node:diagnostics_channel";
 import { expect, test } from "vitest";
-import { Client, type ClientLogger, type ConsumedRecord, type SendEvent } from "../src/index.ts";
+import {
+  Client,
+  type ClientLogger,
+  type ConsumedRecord,
+  type SendEvent,
+  deadLetterOf,
+} from "../src/index.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
 
 async function setUp(logger?: ClientLogger) {
@@ -149,6 +155,20 @@ test("an unknown record field is refused with a hint, and nothing is stored", as
   const addressed = { value: "a", topic: "other" };
   await expect(producer.send("t", addressed)).rejects.toThrow('Unknown record field "topic"');
   expect(await world.read()).toEqual([]);
+});
+
+test("a binary header is not read as text, and an error with half an emoji is sent", async () => {
+  await using world = await setUp();
+  await world.producer.send("t", { value: "a", headers: { id: Uint8Array.of(200) } });
+  for (const record of await world.read()) {
+    expect(() => record.headers.get("id")).toThrow("not valid UTF-8");
+    expect(JSON.stringify(record.headers)).toContain('"valueBase64":"yA=="');
+    await world.producer.send(
+      "t",
+      deadLetterOf(record, { group: "g", error: new Error("\ud83d") }),
+    );
+  }
+  expect(await world.read()).toHaveLength(2);
 });
 
 test("a consumed record can be forwarded as it is, or with a changed field", async () => {

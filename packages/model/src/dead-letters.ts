@@ -11,6 +11,7 @@ export function deadLetterHeaders(
 ): (readonly [name: string, value: string])[] {
   return Object.entries(fields).map(([field, text]) => [
     deadLetterPrefix + field,
-    text.slice(0, headerLengthMax),
+    // The slice may split a surrogate pair, which the producer would refuse.
+    text.slice(0, headerLengthMax).toWellFormed(),
   ]);
 }

@@ -1,11 +1,11 @@
 import type { Command } from "commander";
-import type { CreatedTopic, SordiniError } from "@sordini/client";
+import type { CreatedTopic } from "@sordini/client";
 import { collected, setting, wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { write } from "../output/byte-sink.ts";
 import { counted } from "../output/amounts.ts";
-import { printEach, throwFailed } from "../output/items.ts";
+import { printEach } from "../output/items.ts";
 
 interface Options {
   readonly partitions?: number;
@@ -44,7 +44,13 @@ export function topicCreate(context: Context): Command {
     .option("--if-not-exists", "Skip a topic that already exists, instead of failing")
     .option("--dry-run", "Validate the request without creating anything")
     .action(async (names: readonly string[], options: Options, command: Command) => {
-      const { partitions, replicationFactor, config = [], dryRun = false } = options;
+      const {
+        partitions,
+        replicationFactor,
+        config = [],
+        dryRun = false,
+        ifNotExists = false,
+      } = options;
       const topics = [...new Set(names)].map((name) => ({
         name,
         ...(partitions === undefined ? {} : { partitions }),
@@ -54,12 +60,11 @@ export function topicCreate(context: Context): Command {
       const print = (created: readonly CreatedTopic[]) =>
         write(context.stdout, created.map((topic) => createdLine(topic, options)).join(""));
       await withAdmin(context, command, async (admin) => {
-        try {
-          await printEach(admin.createTopics(topics, { validateOnly: dryRun }), print);
-        } catch (error) {
-          if (options.ifNotExists !== true) throw error;
-          await skipExisting(context, error as SordiniError);
-        }
+        const creation = admin.createTopics(topics, { validateOnly: dryRun, ifNotExists });
+        const created = await printEach(creation, print);
+        const existing = topics.filter(({ name }) => !created.some((each) => each.name === name));
+        for (const { name } of existing)
+          await write(context.stdout, `topic ${name} already exists\n`);
       });
     });
 }
@@ -68,13 +73,4 @@ function createdLine(topic: CreatedTopic, { dryRun = false }: Options): string {
   const { name, partitions, replicationFactor } = topic;
   const what = `${counted(partitions, "partition")}, replication factor ${replicationFactor}`;
   return `${dryRun ? "would create" : "created"} topic ${name}: ${what}\n`;
-}
-
-/** Reports the topics that already exist, and throws the errors of any others. */
-async function skipExisting({ stdout }: Context, failure: SordiniError): Promise<void> {
-  const { items } = failure;
-  if (items === undefined) throw failure;
-  const existing = items.filter(({ error }) => error?.code === "TOPIC_ALREADY_EXISTS");
-  await write(stdout, existing.map(({ name }) => `topic ${name} already exists\n`).join(""));
-  throwFailed(items.filter((item) => !existing.includes(item)));
 }

@@ -41,8 +41,7 @@ async function createTopics(client: ClientApi): Promise<void> {
   for (const schema of [FlightV1, FlightV2]) {
     await client.schemaRegistry().register(subject, { schema: JSON.stringify(schema) });
   }
-  const missing = newTopics.filter(({ name }) => !existing.has(name));
-  if (missing.length > 0) await client.admin().createTopics(missing);
+  await client.admin().createTopics(newTopics, { ifNotExists: true });
 }
 
 async function hasSampleSchema(client: ClientApi): Promise<boolean> {

@@ -30,7 +30,7 @@ import type {
   TopicListing,
 } from "../types/admin.ts";
 import type { BatchPosition, ReadBatchesOptions } from "../types/batch-admin.ts";
-import type { ChangeOptions } from "../types/change-options.ts";
+import type { ChangeOptions, CreateTopicsOptions } from "../types/change-options.ts";
 import type { BrokerConnections, ConnectionFilter } from "../types/connection-admin.ts";
 import type { EventFilter, EventListing } from "../types/event-admin.ts";
 import type {
@@ -126,7 +126,10 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
     this.#waits = new WaitReporter({ clock: runtime.clock, timers }, onWaiting);
   }
 
-  createTopics(topics: readonly NewTopic[], options: ChangeOptions = {}): Promise<CreatedTopic[]> {
+  createTopics(
+    topics: readonly NewTopic[],
+    options: CreateTopicsOptions = {},
+  ): Promise<CreatedTopic[]> {
     return this.#withRequestContext((context) => createTopics(context, topics, options));
   }
 

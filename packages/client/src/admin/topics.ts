@@ -3,9 +3,10 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import { SordiniError } from "../errors.ts";
 import { changesPerRequestMax, namesPerRequestMax } from "../limits.ts";
-import { checkArray, checkNames } from "../options.ts";
+import * as is from "../option-schemas.ts";
+import { checkArray, checkNames, checkOptions } from "../options.ts";
 import type { CreatedTopic, NewTopic, TopicDescription, TopicListing } from "../types/admin.ts";
-import type { ChangeOptions } from "../types/change-options.ts";
+import type { ChangeOptions, CreateTopicsOptions } from "../types/change-options.ts";
 import { fetchMetadata, type TopicMetadata } from "./cluster-metadata.ts";
 import {
   type ItemResponse,
@@ -34,18 +35,27 @@ const topicChunks = { countMax: changesPerRequestMax, nameOf };
 export async function createTopics(
   context: LeadersContext,
   newTopics: readonly NewTopic[],
-  options: ChangeOptions,
+  options: CreateTopicsOptions,
 ): Promise<CreatedTopic[]> {
   checkArray(newTopics, "topics to create");
-  const validateOnly = isValidateOnly(options);
-  const created = await sendMutations(newTopics.map(toCreation), topicChunks, async (topics) => {
+  const fields = { validateOnly: is.boolean, ifNotExists: is.boolean };
+  checkOptions(options, { subject: "a change", fields });
+  const { validateOnly = false, ifNotExists = false } = options;
+  const outcomes = await sendMutations(newTopics.map(toCreation), topicChunks, async (topics) => {
     const response = await change(context, {
       api: apis.createTopics,
       body: { topics, validateOnly },
     });
     return topicOutcomes(topics.map(nameOf), response.topics);
   });
-  if (!validateOnly) await waitForLeaders(context, created);
+  const isSkipped = ({ error }: Outcome<unknown>) =>
+    ifNotExists && error?.code === "TOPIC_ALREADY_EXISTS";
+  const created = outcomes.filter((outcome) => !isSkipped(outcome));
+  // Another instance of the application may have created a skipped topic only a moment ago.
+  const skipped = outcomes
+    .filter(isSkipped)
+    .map(({ name }) => ({ name, error: null, value: null }));
+  if (!validateOnly) await waitForLeaders(context, [...created, ...skipped]);
   return valuesOf(created, (topic) => {
     // Kafka omits the numbers if the caller may not describe the topic's configs.
     const known = topic.numPartitions < 0 ? context.metadata.topic(topic.name) : undefined;

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { inspect } from "node:util";
-import { ByteReader, MalformedError, utf8Decode } from "@sordini/base";
+import { ByteReader, MalformedError, utf8Decode, utf8DecodeExact } from "@sordini/base";
 import {
   type BatchHeader,
   type HeaderView,
@@ -246,7 +246,13 @@ class Headers implements RecordHeaders {
   get(name: string): string | null | undefined {
     const found = this.#headers.findLast(({ key }) => key === name);
     if (found === undefined) return undefined;
-    return found.value === null ? null : utf8Decode(found.value);
+    if (found.value === null) return null;
+    const text = utf8DecodeExact(found.value);
+    if (text !== null) return text;
+    throw new SerializationError(
+      `Header "${name}" at offset ${this.#view.offset} is not valid UTF-8. Use headers.getAll().`,
+      this.#source.topicPartition,
+    );
   }
 
   getAll(name: string): (Uint8Array | null)[] {

@@ -11,6 +11,7 @@ import {
   type TracerProvider,
   trace,
 } from "@opentelemetry/api";
+import { utf8Decode } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import type { ProcessEvent, RecordHeaders, SendEvent, TransactionEvent } from "../index.ts";
 
@@ -134,7 +135,11 @@ export class SordiniInstrumentation {
 
 const headerGetter: TextMapGetter<RecordHeaders> = {
   keys: (headers) => Array.from(headers, ([name]) => name),
-  get: (headers, name) => headers.get(name) ?? undefined,
+  get(headers, name) {
+    // A binary header must not fail the record, so this does not use `headers.get`.
+    const bytes = headers.getAll(name).at(-1);
+    return bytes ? utf8Decode(bytes) : undefined;
+  },
 };
 
 function operationAttributes(operation: "send" | "process", topic: string): Attributes {

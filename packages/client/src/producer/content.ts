@@ -2,7 +2,7 @@ import type { Clock } from "@sordini/base";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
 import { suggestOption } from "../option-hints.ts";
-import { notASerde, formatValue } from "../options.ts";
+import { formatValue, loneSurrogateProblem, notASerde } from "../options.ts";
 import type { OutgoingRecord } from "../types/producer.ts";
 import type { Bytes, Serde } from "../types/serde.ts";
 import type { Topic } from "../types/topic.ts";
@@ -93,6 +93,9 @@ function serialize(serde: AnySerde, value: unknown, { topic, side }: Part): unkn
 }
 
 function checked(bytes: unknown, { topic, side }: Part): Bytes {
+  if (hasLoneSurrogate(bytes)) {
+    throw new SerializationError(`The ${side} ${loneSurrogateProblem}`, { topic });
+  }
   if (isBytes(bytes)) return bytes;
   const found = bytes === undefined ? "missing" : `of type ${typeof bytes}`;
   throw new SerializationError(
@@ -113,10 +116,17 @@ function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
     const [key, value] = pair as unknown[];
     if (typeof key !== "string")
       throw malformed(`The name of header ${index} is ${formatValue(key)}`);
+    if (hasLoneSurrogate(key) || hasLoneSurrogate(value)) {
+      throw new SerializationError(`Header ${formatValue(key)} ${loneSurrogateProblem}`, { topic });
+    }
     if (value === null || isBytes(value)) return { key, value };
     const message = `Header "${key}" must be bytes, a string or null, got ${formatValue(value)}`;
     throw new SerializationError(message, { topic });
   });
+}
+
+function hasLoneSurrogate(value: unknown): boolean {
+  return typeof value === "string" && !value.isWellFormed();
 }
 
 function isBytes(value: unknown): value is Bytes {

@@ -81,8 +81,10 @@ type ComplexValue<S, Defined, D extends Direction, Tag> = S extends {
         : S extends { readonly type: "fixed" }
           ? Uint8Array
           : S extends { readonly type: infer Name extends string }
-            ? ValueOf<Name, Defined, D>
+            ? ValueOf<Name, Defined, D> | (D extends "sent" ? DateOf<S> : never)
             : unknown;
+
+type DateOf<S> = S extends { readonly logicalType: "date" | `timestamp-${string}` } ? Date : never;
 
 interface AnyField {
   readonly name: string;

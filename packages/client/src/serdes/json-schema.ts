@@ -1,18 +1,24 @@
 // The entry "@sordini/client/json-schema".
 import { jsonValidator } from "@sordini/schemas/json";
 import { invalid } from "../options.ts";
-import { json as plainJson, type StandardSchema } from "../serializers.ts";
+import { json as plainJson, type StandardSchema, string } from "../serializers.ts";
 import type { Serde } from "../types/serde.ts";
 import { localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
 import { type RegisteredFormat, registeredPreparation } from "./registered.ts";
+import { declaredPart, describeZod, isZod } from "./zod.ts";
 
 export type { ReferencedSchema, RegistryOptions };
 
 /** A Standard Schema that can describe itself as JSON Schema, such as one from Zod 4 or ArkType. */
 export type StandardJsonSchema<Input = unknown, Output = Input> = StandardSchema<Input, Output> & {
   readonly "~standard": {
-    readonly jsonSchema: { readonly input: (options: { readonly target: "draft-07" }) => object };
+    readonly jsonSchema: {
+      readonly input: (options: {
+        readonly target: "draft-07";
+        readonly libraryOptions?: Record<string, unknown>;
+      }) => object;
+    };
   };
 };
 
@@ -30,7 +36,8 @@ export interface JsonSchemaOptions extends RegistryOptions {
 /**
  * Returns a serde for JSON in Confluent's wire format. It validates and transforms values like the
  * `json(schema)` of "@sordini/client", and registers the JSON Schema of the schema's input. Throws
- * INVALID_CONFIG if JSON Schema cannot describe that input.
+ * INVALID_CONFIG if JSON Schema cannot describe that input. A `z.object` is registered as closed,
+ * and only its declared properties are written, so that a later version can add optional ones.
  *
  * @example const payments = { name: "payments", value: json(Payment) } as const;
  */
@@ -54,15 +61,15 @@ export function json(
   const isStandard = isStandardSchema(schema);
   const local = localSchema("JSON", isStandard ? describe(schema) : schema, options.references);
   const serde = isStandard
-    ? plainJson(schema)
+    ? standardJson(schema)
     : validatedJson(parseLocal(local, (own) => jsonValidator(own, "default")));
   const format: RegisteredFormat<unknown> = {
     local,
     readerOf: () => (payload) => serde.deserialize(payload),
     converterTo(latest) {
-      const checked = validatedJson(jsonValidator(latest));
+      const validate = jsonValidator(latest);
       return (payload) => {
-        checked.deserialize(payload);
+        validate(JSON.parse(string.deserialize(payload)));
         return payload;
       };
     },
@@ -75,21 +82,30 @@ function isStandardSchema(schema: unknown): schema is StandardJsonSchema {
   return "~standard" in Object(schema);
 }
 
+function standardJson(schema: StandardSchema): Serde<unknown> {
+  const serde = plainJson(schema);
+  if (!isZod(schema)) return serde;
+  return { ...serde, serialize: (value) => serde.serialize(declaredPart(schema, value)) };
+}
+
 /** A value is stored as it was sent, so the stored JSON matches the input, not the output. */
-function describe({ "~standard": standard }: StandardJsonSchema): object {
+function describe(schema: StandardJsonSchema): object {
+  const standard = schema["~standard"];
   if (typeof standard.jsonSchema?.input !== "function") {
     throw invalid(
       `This ${standard.vendor} schema has no ~standard.jsonSchema. Pass a JSON Schema instead.`,
     );
   }
   try {
-    return standard.jsonSchema.input({ target: "draft-07" });
+    const target = "draft-07";
+    if (!isZod(schema)) return standard.jsonSchema.input({ target });
+    return describeZod((libraryOptions) => standard.jsonSchema.input({ target, libraryOptions }));
   } catch (error) {
     throw invalid(`The schema cannot be converted to JSON Schema: ${(error as Error).message}`);
   }
 }
 
-/** Validates the JSON that is stored, because a Date or `undefined` changes on the way there. */
+/** Validates the JSON that is stored, because it lacks the properties that are `undefined`. */
 function validatedJson(validate: (value: unknown) => void): Serde<unknown> {
   const serde = plainJson();
   return {

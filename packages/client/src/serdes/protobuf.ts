@@ -3,7 +3,6 @@ import {
   create,
   type DescFile,
   type DescMessage,
-  fromBinary,
   type Message,
   type MessageInitShape,
   type MessageShape,
@@ -25,7 +24,7 @@ import { formatValue, invalid } from "../options.ts";
 import type { Serde } from "../types/serde.ts";
 import { type LocalSchema, localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
-import { checkFieldNames } from "./protobuf-names.ts";
+import { checkMessage, exactDecoder } from "./protobuf-values.ts";
 import { type RegisteredFormat, registeredPreparation } from "./registered.ts";
 
 export type { ReferencedSchema, RegistryOptions };
@@ -133,24 +132,17 @@ function fromGenerated(message: DescMessage, options: ProtobufOptions): LocalMes
   };
 }
 
-/** protobuf-es would encode anything that is not an object as an empty message. */
 function toMessage(message: DescMessage, value: unknown): Message {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw new SchemaError(`Expected a ${message.typeName} object, got ${formatValue(value)}`);
-  }
-  const { $typeName = message.typeName } = value as Partial<Message>;
-  if ($typeName !== message.typeName) {
-    throw new SchemaError(`Expected a ${message.typeName}, got a ${$typeName}`);
-  }
-  checkFieldNames(message, value);
+  checkMessage(message, value);
   return create(message, value as Record<string, unknown>);
 }
 
 /** Protobuf would decode almost any message as any other, so the writer's type name must match. */
 function readerOf(writer: IndexedFile, own: DescMessage): (payload: Uint8Array) => Message {
+  const decode = exactDecoder(own);
   return (payload) => {
     const { message, body } = readIndexPath(writer, payload);
-    if (message.typeName === own.typeName) return fromBinary(own, body);
+    if (message.typeName === own.typeName) return decode(body);
     throw new SchemaError(`Expected a ${own.typeName}, but the record has a ${message.typeName}`);
   };
 }

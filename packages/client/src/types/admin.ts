@@ -1,7 +1,7 @@
 import type { BrokerMode, ConfigChange, ConfigResource, ReplicaAssignment } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
-import type { ChangeOptions } from "./change-options.ts";
+import type { ChangeOptions, CreateTopicsOptions } from "./change-options.ts";
 import type { EventAdmin } from "./event-admin.ts";
 import type { BatchAdmin } from "./batch-admin.ts";
 import type { MoveAdmin } from "./move-admin.ts";
@@ -276,9 +276,9 @@ export interface Admin
     AsyncDisposable {
   /**
    * Creates topics, and waits up to 5 s for their partitions to have leaders. Rejects with
-   * `TOPIC_ALREADY_EXISTS` if a name is taken.
+   * `TOPIC_ALREADY_EXISTS` if a name is taken, unless `ifNotExists` is set.
    */
-  createTopics(topics: readonly NewTopic[], options?: ChangeOptions): Promise<CreatedTopic[]>;
+  createTopics(topics: readonly NewTopic[], options?: CreateTopicsOptions): Promise<CreatedTopic[]>;
   /** Deletes topics and all of their records. This cannot be undone. */
   deleteTopics(names: readonly string[]): Promise<void>;
   /** Lists the cluster's topics. */

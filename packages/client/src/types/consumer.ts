@@ -84,7 +84,7 @@ export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array, Name exten
 export interface RecordHeaders extends Iterable<readonly [name: string, value: Uint8Array | null]> {
   /**
    * Returns the last value for `name` as a string. Returns null if that value is null, and
-   * undefined if there is no such header.
+   * undefined if there is no such header. Throws `SerializationError` if the value is not UTF-8.
    */
   get(name: string): string | null | undefined;
   /** Returns all values for `name` as bytes. */

@@ -55,6 +55,16 @@ describe("topics", () => {
     });
   });
 
+  test("ifNotExists skips the topics that exist, and returns the others", async () => {
+    await using w = await setUp();
+    w.cluster.createTopic("a", 1);
+    const topics = [{ name: "a" }, { name: "b", partitions: 1 }];
+    expect(await w.admin.createTopics(topics, { ifNotExists: true })).toMatchObject([
+      { name: "b" },
+    ]);
+    expect(await w.admin.createTopics(topics, { ifNotExists: true })).toEqual([]);
+  });
+
   test("the error of a multi-topic call lists each topic's result", async () => {
     await using w = await setUp();
     w.cluster.createTopic("a", 1);

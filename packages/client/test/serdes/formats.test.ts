@@ -119,7 +119,7 @@ describe("json", () => {
     const numbers = json<number>({ type: "number" });
     expectTypeOf(numbers).toEqualTypeOf<Serde<number>>();
     expect(lengths.deserialize(Buffer.from('"four"'))).toBe(4);
-    expect(() => numbers.serialize(Number.NaN)).toThrow("must be number");
+    expect(() => numbers.serialize("1" as never)).toThrow("must be number");
     expect(() => numbers.deserialize(Buffer.from("[]"))).toThrow("must be number");
   });
 

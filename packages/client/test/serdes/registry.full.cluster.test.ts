@@ -119,6 +119,18 @@ test("a Standard Schema registers its JSON Schema, which a plain one can read", 
   ]);
 });
 
+test.each(["object", "strictObject"] as const)("a z.%s gains an optional field", async (name) => {
+  const Before = { object: z.object, strictObject: z.strictObject }[name]({ at: z.coerce.date() });
+  const before = { name, value: json(Before) };
+  const after = { name, value: json(Before.extend({ note: z.string().optional() })) };
+  const at = new Date(5);
+  await client.admin().createTopics([{ name, partitions: 1 }], { ifNotExists: true });
+  await client.producer().send(before, { value: { at } });
+  await client.producer().send(after, { value: { at, note: "new" } });
+  expect(await read(before)).toEqual([{ at }, { at }]);
+  expect(await read(after)).toEqual([{ at }, { at, note: "new" }]);
+});
+
 const money = 'syntax = "proto3"; package shop; message Money { int64 cents = 1; }';
 const orders = `syntax = "proto3"; package shop;
   import "money.proto"; import "google/protobuf/timestamp.proto";

@@ -8,6 +8,8 @@ export interface TimeType {
   readonly example: string;
   format(value: bigint): string | null;
   parse(text: string): bigint | null;
+  /** Converts milliseconds since 1970. Times of day and local timestamps return null. */
+  fromEpochMs(ms: number): bigint | null;
 }
 
 export interface DecimalType {
@@ -22,6 +24,7 @@ const dayMs = 86_400_000;
 
 const date: TimeType = {
   example: "2026-01-31",
+  fromEpochMs: (ms) => (ms % dayMs === 0 ? BigInt(ms / dayMs) : null),
   format: (days) => isoText(Number(days) * dayMs)?.slice(0, 10) ?? null,
   parse(text) {
     const ms = parseIso(`${text}T00:00:00`);
@@ -53,6 +56,11 @@ function timestamp(digits: number, zone: "Z" | ""): TimeType {
   const perSecond = 10n ** BigInt(digits);
   return {
     example: `2026-01-31T12:00:00${zone}`,
+    fromEpochMs(ms) {
+      if (zone === "" || Number.isNaN(ms)) return null;
+      const value = (BigInt(ms) * perSecond) / 1000n;
+      return BigInt.asIntN(64, value) === value ? value : null;
+    },
     format(value) {
       const fraction = ((value % perSecond) + perSecond) % perSecond;
       const seconds = isoText(Number((value - fraction) / perSecond) * 1000);
@@ -74,6 +82,7 @@ function timeOfDay(digits: number): TimeType {
   const sinceEpoch = timestamp(digits, "");
   return {
     example: "12:00:00",
+    fromEpochMs: () => null,
     format(value) {
       const text = sinceEpoch.format(value);
       return text?.startsWith(firstDay) ? text.slice(firstDay.length) : null;

@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import { SchemaError } from "../format.ts";
 import { AvroReader } from "./binary.ts";
 import { compareAvro, selectBranch } from "./compare.ts";
@@ -36,6 +37,26 @@ class Input extends AvroReader {
   countValues(count: number): void {
     this.#valuesLeft -= count;
     if (this.#valuesLeft < 0) throw this.mismatch("it has too many values for its size");
+  }
+
+  boolean(): boolean {
+    const byte = this.fixed(1)[0] as number;
+    if (byte > 1) throw this.mismatch(`${byte} is not a boolean`);
+    return byte === 1;
+  }
+
+  int(): number {
+    const value = this.number();
+    if ((value | 0) !== value) throw this.mismatch("an int has more than 32 bits");
+    return value;
+  }
+
+  string(): string {
+    const bytes = this.bytes();
+    const text = bytes.toString();
+    // Invalid bytes are decoded as U+FFFD, so most strings need no second pass.
+    if (text.includes("\ufffd") && !isUtf8(bytes)) throw this.mismatch("a string is not UTF-8");
+    return text;
   }
 
   choose<T>(options: readonly T[]): T {
@@ -80,7 +101,7 @@ class Resolver {
     }
     if (target.kind === "map" && writer.kind === "map") {
       const readValue = this.resolve({ reader: target.values, writer: writer.values });
-      const readEntry = (input: Input) => [input.bytes().toString(), readValue(input)] as const;
+      const readEntry = (input: Input) => [input.string(), readValue(input)] as const;
       return (input) => Object.fromEntries(readBlocks(input, readEntry));
     }
     const scalars = { reader: target, writer };
@@ -181,8 +202,9 @@ function readBlocks<T>(input: Input, readItem: (input: Input) => T): T[] {
 function scalarReader({ reader, writer }: Pair): Read {
   switch (writer.kind) {
     case "boolean":
-      return (input) => input.fixed(1)[0] !== 0;
+      return (input) => input.boolean();
     case "int":
+      return reader.kind === "long" ? (input) => input.long() : (input) => input.int();
     case "long":
       return reader.kind === "long" ? (input) => input.long() : (input) => input.number();
     case "float":
@@ -191,7 +213,7 @@ function scalarReader({ reader, writer }: Pair): Read {
       return (input) => input.fixed(8).readDoubleLE();
     case "string":
     case "bytes":
-      if (reader.kind === "string") return (input) => input.bytes().toString();
+      if (reader.kind === "string") return (input) => input.string();
       return (input) => new Uint8Array(input.bytes());
     case "fixed":
       return (input) => new Uint8Array(input.fixed(writer.size));

@@ -1,8 +1,10 @@
+import { types } from "node:util";
 import { bounded, quoted } from "@sordini/base";
 import { describePath, joinPath } from "../field-path.ts";
 import { SchemaError } from "../format.ts";
 import { AvroWriter } from "./binary.ts";
 import { encodeDefault } from "./encode.ts";
+import { timeTypeOf } from "./logical-types.ts";
 import {
   type AvroType,
   branchName,
@@ -16,7 +18,7 @@ import {
  * Converts a JavaScript value to Avro's binary encoding. A long is a bigint or a safe integer,
  * bytes are a Uint8Array, and a logical type is its underlying type. A union's value is not
  * wrapped, but a record may name its branch in `$typeName`. Missing fields get their defaults, and
- * unknown ones are ignored. Throws SchemaError.
+ * unknown ones are ignored. A timestamp or a date may also be a Date. Throws SchemaError.
  */
 export function avroFromValue(type: AvroType, value: unknown): Uint8Array {
   const writer = new AvroWriter();
@@ -59,7 +61,7 @@ function write(type: AvroType, value: unknown, writer: AvroWriter): Mismatch | n
       break;
     case "int":
     case "long":
-      writer.long(value as number | bigint);
+      writer.long(fromDate(type, value) ?? (value as number | bigint));
       break;
     case "float":
       writer.fixed(floatBytes.subarray(0, floatBytes.writeFloatLE(value as number)));
@@ -89,14 +91,19 @@ function fits(type: AvroType, value: unknown): boolean {
     case "null":
       return value === null;
     case "boolean":
+      return typeof value === "boolean";
     case "string":
-      return typeof value === type.kind;
+      return typeof value === "string" && value.isWellFormed();
     case "int":
-      return typeof value === "number" && (value | 0) === value;
+      return typeof value === "number" ? (value | 0) === value : fromDate(type, value) !== null;
     case "long":
-      if (typeof value !== "bigint") return Number.isSafeInteger(value);
-      return BigInt.asIntN(64, value) === value;
+      if (typeof value === "bigint") return BigInt.asIntN(64, value) === value;
+      return Number.isSafeInteger(value) || fromDate(type, value) !== null;
     case "float":
+      // A float may round a number, but not to infinity.
+      return (
+        typeof value === "number" && Number.isFinite(Math.fround(value)) === Number.isFinite(value)
+      );
     case "double":
       return typeof value === "number";
     case "bytes":
@@ -114,6 +121,12 @@ function fits(type: AvroType, value: unknown): boolean {
     case "union":
       return type.branches.some((branch) => fits(branch, value));
   }
+}
+
+/** Returns null unless the value is a Date that the logical type can hold exactly. */
+function fromDate(type: AvroType, value: unknown): bigint | null {
+  if (typeof value !== "object" || !types.isDate(value)) return null;
+  return timeTypeOf(type)?.fromEpochMs(value.getTime()) ?? null;
 }
 
 function writeRecord({ fields }: RecordType, value: Fields, writer: AvroWriter): Mismatch | null {
@@ -146,7 +159,10 @@ function writeBlock(
 ): Mismatch | null {
   if (entries.length > 0) writer.long(entries.length);
   for (const [key, value] of entries) {
-    if (typeof key === "string") writer.bytes(Buffer.from(key));
+    if (typeof key === "string") {
+      if (!key.isWellFormed()) return { path: "", reason: `a key is ${describeValue(key)}` };
+      writer.bytes(Buffer.from(key));
+    }
     const mismatch = write(type, value, writer);
     if (mismatch !== null) return inside(typeof key === "string" ? key : `[${key}]`, mismatch);
   }
@@ -195,7 +211,7 @@ function checkUnambiguous(chosen: RecordType, value: unknown, others: readonly A
 /** Ranks how much a branch would change a value. Losing a field is worse than gaining one. */
 function changeOf(type: AvroType, value: unknown): 0 | 1 | 2 {
   if (type.kind === "long") return typeof value === "number" ? 1 : 0;
-  if (type.kind === "float") return Math.fround(value as number) === value ? 0 : 1;
+  if (type.kind === "float") return Math.fround(value as number) === value ? 0 : 2;
   if (type.kind !== "record") return 0;
   const names = Object.keys(value as Fields);
   if (names.some((name) => !type.fields.has(name))) return 2;
@@ -207,11 +223,12 @@ function inside(step: string, { path, reason }: Mismatch): Mismatch {
 }
 
 function describeType(type: AvroType): string {
+  const takesDates = timeTypeOf(type)?.fromEpochMs(0) === 0n;
   switch (type.kind) {
     case "int":
-      return "a 32-bit integer";
+      return `a 32-bit integer${takesDates ? ", or a Date at midnight UTC" : ""}`;
     case "long":
-      return "a 64-bit bigint or a safe integer";
+      return `a 64-bit bigint or a safe integer${takesDates ? ", or a Date in its range" : ""}`;
     case "bytes":
       return "a Uint8Array";
     case "fixed":
@@ -229,7 +246,9 @@ function describeType(type: AvroType): string {
 }
 
 function describeValue(value: unknown): string {
-  if (typeof value === "string") return quoted(value);
+  if (typeof value === "string") {
+    return value.isWellFormed() ? quoted(value) : "a string with a lone surrogate";
+  }
   if (typeof value !== "object" || value === null) return bounded(String(value));
   return `an instance of ${value.constructor?.name ?? "Object"}`;
 }

@@ -88,10 +88,8 @@ export async function createTopics(
 ): Promise<void> {
   if (topics.length === 0) return;
   const replicas = replicationFactor === undefined ? {} : { replicationFactor };
-  await client
-    .admin()
-    .createTopics(topics.map((topic) => ({ ...topic, ...replicas })))
-    .catch(recoverFrom("TOPIC_ALREADY_EXISTS"));
+  const newTopics = topics.map((topic) => ({ ...topic, ...replicas }));
+  await client.admin().createTopics(newTopics, { ifNotExists: true });
 }
 
 export async function countMembers(client: ClientApi, group: string): Promise<number> {

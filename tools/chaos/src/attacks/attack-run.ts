@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { type Admin, Client, type NewTopic, SordiniError } from "@sordini/client";
+import { Client } from "@sordini/client";
 import { type Cluster, createCluster, type NodeProcess } from "@sordini/testing";
 import { ClusterView } from "../cluster-view.ts";
 import { percentile } from "../metrics.ts";
@@ -140,8 +140,10 @@ async function prepare(cluster: Cluster, attack: Attack) {
   const admin = client.admin();
   const partitions = attack.partitions ?? 6;
   const replicationFactor = attack.replicationFactor ?? 3;
-  await createOnce(admin, { name: goodTopic, partitions: 1, replicationFactor: 3 });
-  await createOnce(admin, { name: attackedTopic, partitions, replicationFactor });
+  // On a busy machine, a retry may follow a successful request.
+  const options = { ifNotExists: true };
+  await admin.createTopics([{ name: goodTopic, partitions: 1, replicationFactor: 3 }], options);
+  await admin.createTopics([{ name: attackedTopic, partitions, replicationFactor }], options);
   await new ClusterView(admin, goodTopic).untilInSync(recoveryMsMax);
   const { clusterId, brokers } = await admin.describeCluster();
   const [good, attacked] = await admin.describeTopics([goodTopic, attackedTopic]);
@@ -161,18 +163,6 @@ async function prepare(cluster: Cluster, attack: Attack) {
     partitions: numbers,
   };
   return { target, node: cluster.node(nodeId) };
-}
-
-/**
- * Creates the topic unless it exists. On a busy machine, a retry may follow a successful request.
- */
-async function createOnce(admin: Admin, topic: NewTopic): Promise<void> {
-  try {
-    await admin.createTopics([topic]);
-  } catch (error) {
-    const isThere = error instanceof SordiniError && error.code === "TOPIC_ALREADY_EXISTS";
-    if (!isThere) throw error;
-  }
 }
 
 async function fill(client: Client, attack: Attack, partitions: readonly number[]): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Admin, NewTopic, ReplicaAssignment } from "@sordini/client";
-import { isSdkError, UserError } from "../../errors.ts";
+import { UserError } from "../../errors.ts";
 import { required } from "../flags.ts";
 import type { TopicsOptions } from "./flags.ts";
 import { existingTopics } from "./select.ts";
@@ -8,15 +8,9 @@ const replicationFactorMax = 32_767;
 
 /** Runs `--create`, and returns the lines to print. */
 export async function createTopic(admin: Admin, options: TopicsOptions): Promise<string[]> {
-  const topic = newTopicOf(options);
-  try {
-    await admin.createTopics([topic]);
-    return [`Created topic ${topic.name}.`];
-  } catch (error) {
-    const exists = isSdkError(error) && error.code === "TOPIC_ALREADY_EXISTS";
-    if (exists && options["if-not-exists"]) return [];
-    throw error;
-  }
+  const ifNotExists = options["if-not-exists"];
+  const created = await admin.createTopics([newTopicOf(options)], { ifNotExists });
+  return created.map(({ name }) => `Created topic ${name}.`);
 }
 
 /** Runs `--alter`, which prints nothing. */

@@ -1,0 +1,168 @@
+// JSON.stringify and JSON.parse change some values silently. These functions report them instead.
+import { bounded, quoted } from "@sordini/base";
+import { SerializationError } from "./errors.ts";
+
+type Properties = Readonly<Record<string, unknown>>;
+
+/** A part of a value that would be read back as something else. */
+export interface Change {
+  readonly path: (string | number)[];
+  readonly value: unknown;
+}
+
+/**
+ * Returns the first part of `value` that `isAllowed` refuses, or null. That function receives the
+ * parts that are not JSON, and the numbers beyond 2^53 - 1.
+ */
+export function findNonJson(
+  value: unknown,
+  isAllowed: (part: unknown) => boolean,
+  depth = 0,
+): Change | null {
+  if (typeof value === "string" || typeof value === "boolean" || value === null) return null;
+  if (typeof value === "number" && Math.abs(value) <= Number.MAX_SAFE_INTEGER) return null;
+  if (depth > depthMax) {
+    throw new SerializationError(`the value is circular, or more than ${depthMax} levels deep`);
+  }
+  if (Array.isArray(value)) {
+    for (let index = 0; index < value.length; index++) {
+      const change = findNonJson(value[index], isAllowed, depth + 1);
+      if (change !== null) return inside(index, change);
+    }
+    return null;
+  }
+  if (!isRecord(value) || hasToJson(value)) return isAllowed(value) ? null : { path: [], value };
+  for (const key in value) {
+    // An omitted property still reads as undefined.
+    if (value[key] === undefined) continue;
+    const change = findNonJson(value[key], isAllowed, depth + 1);
+    if (change !== null && Object.hasOwn(value, key)) return inside(key, change);
+  }
+  return null;
+}
+
+const depthMax = 2_000;
+
+/** Returns whether JSON gives back an equal value, with the same prototypes and the same keys. */
+export function isPlainJson(value: unknown, depth = 0): boolean {
+  if (typeof value === "number") return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
+  if (typeof value !== "object") return typeof value === "string" || typeof value === "boolean";
+  if (value === null) return true;
+  if (depth > depthMax) return false;
+  if (Array.isArray(value)) {
+    for (const item of value) if (!isPlainJson(item, depth + 1)) return false;
+    return true;
+  }
+  if (Object.getPrototypeOf(value) !== Object.prototype) return false;
+  for (const key in value) if (!isPlainJson((value as Properties)[key], depth + 1)) return false;
+  return true;
+}
+
+/**
+ * Returns the first part of `sent` that has another type in `received`, or null. Values are not
+ * compared, because a schema's defaults may be random or the current time.
+ */
+export function findChangedType(sent: unknown, received: unknown): Change | null {
+  if (typeof sent !== typeof received) return { path: [], value: sent };
+  if (typeof sent !== "object" || sent === null) return null;
+  if (received === null || hasToJson(sent) !== hasToJson(received)) {
+    return { path: [], value: sent };
+  }
+  if (hasToJson(sent)) return null;
+  for (const [key, item] of Object.entries(sent)) {
+    const change = findChangedType(item, (received as Properties)[key]);
+    if (change !== null) return inside(key, change);
+  }
+  return null;
+}
+
+function inside(step: string | number, { path, value }: Change): Change {
+  return { path: [step, ...path], value };
+}
+
+/** Returns whether an object's properties are its content, unlike those of a Map or a Date. */
+export function isRecord(value: unknown): value is Properties {
+  if (typeof value !== "object" || value === null) return false;
+  return (
+    value.constructor === Object || Object.prototype.toString.call(value) === "[object Object]"
+  );
+}
+
+/** Returns whether JSON.stringify would replace the value, as it replaces a Date with a string. */
+export function hasToJson(value: unknown): boolean {
+  return typeof (value as Properties | null | undefined)?.toJSON === "function";
+}
+
+/** Throws SerializationError for a change, and says how to avoid it. */
+export function refuseChange(change: Change | null): void {
+  if (change === null) return;
+  const { path, value } = change;
+  const name =
+    typeof value === "number" || value === undefined
+      ? String(value)
+      : String(Object(value).constructor?.name);
+  const where = path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
+  const advice =
+    name === "Date" || name === "BigInt"
+      ? `Send a string, or use json(schema) with z.coerce.${name.toLowerCase()}().`
+      : "Convert it to a plain object, an array, a string or null.";
+  throw new SerializationError(
+    `${name}${where} is not a JSON value, so it would be read back differently. ${advice}`,
+  );
+}
+
+/** Like JSON.stringify, but writes a bigint as an integer. */
+export function stringifyWithBigints(value: unknown): string {
+  // TypeScript's libraries lack this function, which Node has had since version 21.
+  const { rawJSON } = JSON as unknown as { rawJSON: (text: string) => unknown };
+  return JSON.stringify(value, (_key, item: unknown) =>
+    typeof item === "bigint" ? rawJSON(String(item)) : item,
+  );
+}
+
+/** Like JSON.parse, but throws SerializationError. It may round large numbers. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw new SerializationError(`invalid JSON: ${(error as Error).message}`, { cause: error });
+  }
+}
+
+/** Returns whether parsed JSON has a number beyond 2^53 - 1, which may have been rounded. */
+export function hasLargeNumber(value: unknown): boolean {
+  if (typeof value === "number") return Math.abs(value) > Number.MAX_SAFE_INTEGER;
+  if (typeof value !== "object" || value === null) return false;
+  if (Array.isArray(value)) return value.some(hasLargeNumber);
+  for (const key in value) if (hasLargeNumber((value as Properties)[key])) return true;
+  return false;
+}
+
+/** Parses valid JSON, with the integers beyond 2^53 - 1 as bigints. */
+export function parseWithBigints(text: string): unknown {
+  return parseLargeIntegers(text, BigInt);
+}
+
+/** Throws SerializationError if valid JSON has an integer whose digits a number would not keep. */
+export function refuseRounding(text: string): void {
+  parseLargeIntegers(text, (digits) => {
+    if (String(Number(digits)) === digits) return;
+    throw new SerializationError(
+      `the integer ${bounded(digits)} would be rounded. ` +
+        "Use json(schema), and declare its field as z.coerce.bigint() or leave it out.",
+    );
+  });
+}
+
+function parseLargeIntegers(text: string, convert: (digits: string) => unknown): unknown {
+  return JSON.parse(text, (_key, value: unknown, context?: { source: string }) => {
+    if (typeof value !== "number" || !hasLargeNumber(value)) return value;
+    if (context === undefined || !Number.isFinite(value)) {
+      throw new SerializationError(
+        `the number ${bounded(context?.source ?? `${value}`)} is too large`,
+      );
+    }
+    const digits = /^(-?\d+)(?:\.0+)?$/.exec(context.source)?.[1];
+    return digits === undefined ? value : convert(digits);
+  });
+}
