@@ -105,7 +105,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   registry: { purity: "edge", imports: ["base", "model", "client", "schemas"] },
   console: {
     purity: "edge",
-    imports: ["base", "model", "records", "compression", "client", "schemas"],
+    imports: ["base", "model", "records", "compression", "client", "schemas", "streams"],
   },
   streams: { purity: "edge", imports: ["base", "model", "platform", "client"] },
   testing: { purity: "edge", imports: ["platform", "server", "client", "security"] },

@@ -114,12 +114,13 @@ interface TimeOptions {
 export function withAdmin(
   context: Context,
   command: Command,
-  action: (admin: Admin) => Promise<void>,
+  action: (admin: Admin, client: ClientApi) => Promise<void>,
 ): Promise<void> {
   const options = command.opts<WatchOptions>();
   return withClient(context, { command }, (client) => {
     const admin = client.admin();
-    return options.watch === true ? watch(context, options, () => action(admin)) : action(admin);
+    const run = () => action(admin, client);
+    return options.watch === true ? watch(context, options, run) : run();
   });
 }
 

@@ -68,6 +68,8 @@ import { schemaRegister } from "./commands/schema-register.ts";
 import { schemaTakeOver } from "./commands/schema-take-over.ts";
 import { schemaVersions } from "./commands/schema-versions.ts";
 import { server } from "./commands/server.ts";
+import { streamsDescribe } from "./commands/streams-describe.ts";
+import { streamsList } from "./commands/streams-list.ts";
 import { streamsReset } from "./commands/streams-reset.ts";
 import { topicAlter } from "./commands/topic-alter.ts";
 import { topicCreate } from "./commands/topic-create.ts";
@@ -150,6 +152,8 @@ function administration(context: Context): Command[] {
       txnAbort(context),
     ]),
     noun("streams", "Manage the apps that are built with @sordini/streams.", [
+      streamsList(context),
+      streamsDescribe(context),
       streamsReset(context),
     ]),
     noun("user", "Manage the users that log in with a password.", [

@@ -1,3 +1,6 @@
+import { mkdtempDisposable } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { topology } from "@sordini/streams";
 import { planOf, prepareApp } from "@sordini/streams/internal";
@@ -27,8 +30,8 @@ test("streams reset deletes an app's topics and offsets only with --yes", async 
   await prepareApp(client, planOf(shop), { newSecret: () => "secret" });
   await client.admin().resetGroupOffsets("shop", { to: "earliest", topics: ["orders"] });
   const report = (verb: string) =>
-    `${verb} topic shop-counts-changelog\n${verb} topic shop-metadata\n` +
-    `${verb} 1 committed offset of group shop\n`;
+    `${verb} topic shop-counts-changelog\n${verb} topic shop-streams-status\n` +
+    `${verb} topic shop-metadata\n${verb} 1 committed offset of group shop\n`;
 
   expect(await run("streams reset shop")).toMatchObject({
     exitCode: 1,
@@ -40,14 +43,14 @@ test("streams reset deletes an app's topics and offsets only with --yes", async 
   expect(JSON.parse(preview.stdout)).toEqual({
     app: "shop",
     dryRun: true,
-    topics: ["shop-counts-changelog", "shop-metadata"],
+    topics: ["shop-counts-changelog", "shop-streams-status", "shop-metadata"],
     offsetCount: 1,
   });
   expect(await run("streams reset shop --yes")).toMatchObject({
     exitCode: 0,
     stdout: report("deleted"),
   });
-  expect((await run("topic list --names")).stdout).not.toContain("shop");
+  expect((await run("topic list --internal --names")).stdout).not.toContain("shop");
   expect(await run("streams reset shop --yes")).toMatchObject({
     exitCode: 1,
     stderr: expect.stringContaining('Streams app "shop" not found'),
@@ -58,4 +61,36 @@ test("streams reset explains why it refuses a topic that belongs to no app", asy
   const { exitCode, stderr } = await run("streams reset photo --yes");
   expect(exitCode).toBe(1);
   expect(stderr).toContain('sordini: Topic "photo-metadata" does not hold the metadata');
+});
+
+test("the commands describe a stopped app, hide its topics and protect its offsets", async () => {
+  await client.admin().createTopics([{ name: "clicks" }, { name: "site-price-changelog" }]);
+  const site = topology("site", ({ stream }) => ({ counts: stream("clicks").count("counts") }));
+  await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-cli-"));
+  await using producer = client.producer();
+  await using app = await site.start(client, { stateDir: directory.path });
+  await producer.send("clicks", { key: "a", value: "1" });
+  await expect.poll(() => app.counts.processed, { timeout: 60_000 }).toBe(1);
+  await app.close();
+  await producer.send("clicks", { key: "a", value: "2" });
+
+  expect((await run("streams list")).stdout).toMatch(/^site +stopped +0 +1 +1 +0 +0 /m);
+  const { stdout } = await run("streams describe site");
+  expect(stdout).toMatch(/1 +0 +operator +count "counts"/);
+  expect(stdout).toMatch(/^counts +site-counts-changelog +\d/m);
+  expect((await run("streams describe photo")).stderr).toContain('app "photo" not found');
+  expect((await run("topic list --names")).stdout.match(/^site.*/gm)).toEqual([
+    "site-price-changelog",
+  ]);
+  expect((await run("topic list --internal")).stdout).toMatch(/^site-metadata .* site$/m);
+
+  const changes = ["reset site --to earliest", "delete site", "delete-offsets site --topic clicks"];
+  for (const change of changes) {
+    expect(await run(`group ${change}`)).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining("sordini streams reset site"),
+    });
+  }
+  expect(await client.admin().listGroupOffsets("site")).toMatchObject([{ offset: 1 }]);
+  expect((await run("group reset site --shift-by 1")).exitCode).toBe(0);
 });

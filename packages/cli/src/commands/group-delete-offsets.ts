@@ -5,6 +5,7 @@ import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
 import { printEach } from "../output/items.ts";
+import { checkNotReadByApp } from "../streams-apps.ts";
 
 /** `sordini group delete-offsets GROUP --topic TOPIC` */
 export function groupDeleteOffsets(context: Context): Command {
@@ -22,7 +23,9 @@ export function groupDeleteOffsets(context: Context): Command {
       topicsOrPartitions,
     )
     .action(async (group: string, options: { topic: TopicsOrPartitions }, command: Command) => {
-      await withAdmin(context, command, async (admin) => {
+      await withAdmin(context, command, async (admin, client) => {
+        const topics = options.topic.map((each) => (typeof each === "string" ? each : each.topic));
+        await checkNotReadByApp(client, group, topics);
         const deletion = admin.deleteGroupOffsets(group, options.topic);
         await printEach(deletion, async (deleted) => {
           for (const topicPartition of deleted) {

@@ -1,7 +1,9 @@
 import type { Command } from "commander";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
 import { printDone } from "../output/items.ts";
+import { findApp, resetAdvice } from "../streams-apps.ts";
 
 /** `sordini group delete GROUP...` */
 export function groupDelete(context: Context): Command {
@@ -12,6 +14,13 @@ export function groupDelete(context: Context): Command {
     .argument("<groups...>")
     .action(async (names: readonly string[], _: object, command: Command) => {
       await withAdmin(context, command, async (admin) => {
+        const app = await findApp(admin, names);
+        if (app !== undefined) {
+          throw new UserError(
+            `Group "${app}" belongs to a Streams app, which cannot run without its offsets. ` +
+              `Nothing was changed. ${resetAdvice(app)}`,
+          );
+        }
         const line = (name: string): string => `deleted group ${name}`;
         await printDone(context, admin.deleteGroups(names), { names, line });
       });

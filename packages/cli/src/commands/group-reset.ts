@@ -20,6 +20,7 @@ import { printEach } from "../output/items.ts";
 import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
 import { partitionColumns } from "../output/partition-columns.ts";
 import type { Column } from "../output/table.ts";
+import { checkNotRewindingApp } from "../streams-apps.ts";
 
 interface Options {
   readonly to?: StartPosition;
@@ -80,6 +81,7 @@ export function groupReset(context: Context): Command {
       await withAdmin(context, command, async (admin) => {
         const existing = await findGroup(admin, group);
         if (existing === null && !create) throw await groupNotFound(admin, group);
+        await checkNotRewindingApp(admin, group, reset);
         await printEach(admin.resetGroupOffsets(group, reset, { validateOnly: dryRun }), (items) =>
           printListing(context, output, { items, columns, heading: done + remarkOn(items) }),
         );

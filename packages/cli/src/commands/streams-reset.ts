@@ -1,11 +1,11 @@
 import type { Command } from "commander";
-import type { ClientApi } from "@sordini/client";
-import type { ResetSummary } from "@sordini/streams/reset";
+import type { ResetSummary } from "@sordini/streams/tools";
 import { adminCommand, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
+import { withStreamsTools } from "../streams-apps.ts";
 
 interface Options {
   readonly yes?: boolean;
@@ -30,7 +30,7 @@ export function streamsReset(context: Context): Command {
       const { yes = false, output } = options;
       const dryRun = options.dryRun === true || !yes;
       const summary = await withClient(context, { command }, (client) =>
-        reset(client, app, { dryRun }),
+        withStreamsTools(({ resetApp }) => resetApp(client, app, { dryRun })),
       );
       if (summary.topics.length === 0) {
         throw new UserError(
@@ -48,20 +48,6 @@ export function streamsReset(context: Context): Command {
           "Run again with --yes to proceed.",
       );
     });
-}
-
-async function reset(
-  client: ClientApi,
-  app: string,
-  options: { readonly dryRun: boolean },
-): Promise<ResetSummary> {
-  const { resetApp } = await import("@sordini/streams/reset");
-  try {
-    return await resetApp(client, app, options);
-  } catch (error) {
-    if (!(error instanceof Error) || error.name !== "StreamsError") throw error;
-    throw new UserError(error.message, { cause: error });
-  }
 }
 
 function describeSummary(app: string, { topics, offsetCount }: ResetSummary, verb: string): string {

@@ -14,6 +14,7 @@ import {
   printWarnings,
 } from "../output/listing.ts";
 import type { Column } from "../output/table.ts";
+import { appsOfTopics } from "../streams-apps.ts";
 
 interface Options {
   readonly internal?: boolean;
@@ -30,6 +31,11 @@ const columns: readonly Column<TopicSummary>[] = [
   ...lagSummaryColumns,
 ];
 
+const columnsWithApp: readonly Column<TopicSummary & { readonly app: string | undefined }>[] = [
+  ...columns,
+  { title: "APP", value: ({ app }) => app ?? null },
+];
+
 /** `sordini topic list` */
 export function topicList(context: Context): Command {
   return watchableCommand("list", {
@@ -39,18 +45,25 @@ export function topicList(context: Context): Command {
       "sordini topic list -o json | jq -r '.[] | select(.state != \"online\") | .name'",
     ],
   })
-    .option("-i, --internal", "Include internal topics, such as __consumer_offsets")
+    .option("-i, --internal", "Include internal topics, such as those of Streams apps")
     .addOption(namesOption())
     .addOption(outputOption())
     .action(async ({ internal = false, names, output }: Options, command: Command) => {
-      const isShown = ({ name }: { readonly name: string }) => internal || !isInternalTopic(name);
-      await withAdmin(context, command, async (admin) => {
+      await withAdmin(context, command, async (admin, client) => {
+        const select = async <T extends { readonly name: string }>(listing: readonly T[]) => {
+          const apps = await appsOfTopics(client, listing);
+          return listing
+            .map((topic) => ({ ...topic, app: apps.get(topic.name) }))
+            .filter(({ name, app }) => internal || (app === undefined && !isInternalTopic(name)));
+        };
         if (names === true) {
-          const listed = (await admin.listTopics()).filter(isShown);
+          const listed = await select(await admin.listTopics());
           return printNames(context, listed.map(({ name }) => name).sort());
         }
         const { topics, warnings } = await admin.summarizeTopics();
-        await printListing(context, output, { items: topics.filter(isShown), columns });
+        const items = await select(topics);
+        const hasApps = items.some(({ app }) => app !== undefined);
+        await printListing(context, output, { items, columns: hasApps ? columnsWithApp : columns });
         printWarnings(context, warnings);
       });
     });

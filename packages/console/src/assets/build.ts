@@ -15,12 +15,13 @@ export interface Assets {
 
 /** Bundles the page. `onModule` receives the path of each bundled module. Rejects on a warning. */
 export async function buildAssets(onModule?: (path: string) => void): Promise<Assets> {
-  const [main, theme, icon] = await Promise.all([
+  const [main, theme, layout, icon] = await Promise.all([
     bundle(new URL("../ui/main.tsx", import.meta.url)),
     bundle(new URL("../ui/restore-theme.ts", import.meta.url)),
+    bundle(new URL("../ui/graph-layout.ts", import.meta.url), "esm"),
     readFile(new URL("../ui/shell/logo.svg", import.meta.url), "utf8"),
   ]);
-  for (const path of main.modules) onModule?.(path);
+  for (const path of [...main.modules, ...layout.modules]) onModule?.(path);
   const files: Record<string, string> = {};
   const add = (name: string, text: string): string => {
     const hash = createHash("sha256").update(text).digest("hex").slice(0, 12);
@@ -33,6 +34,7 @@ export async function buildAssets(onModule?: (path: string) => void): Promise<As
   <head>
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width, initial-scale=1">
+    <meta name="graph-layout" content="${add("layout.js", layout.script)}">
     <title>Sordini</title>
     <link rel="icon" href="${add("logo.svg", icon)}">
     <script src="${add("theme.js", theme.script)}"></script>
@@ -47,7 +49,10 @@ export async function buildAssets(onModule?: (path: string) => void): Promise<As
   return { page, files };
 }
 
-async function bundle(entry: URL): Promise<{ script: string; styles: string; modules: string[] }> {
+async function bundle(
+  entry: URL,
+  format: "iife" | "esm" = "iife",
+): Promise<{ script: string; styles: string; modules: string[] }> {
   const input = fileURLToPath(entry);
   let stylesheets: string[] = [];
   const collectStylesheets: Plugin = {
@@ -66,7 +71,7 @@ async function bundle(entry: URL): Promise<{ script: string; styles: string; mod
     checks: { pluginTimings: false },
     onLog: (level, log, handle) => handle(level === "warn" ? "error" : level, log),
     write: false,
-    output: { format: "iife", minify: true, comments: false },
+    output: { format, minify: true, comments: false },
   });
   const texts = await Promise.all(stylesheets.map((path) => readFile(path, "utf8")));
   const styles = texts.join("\n").replace(/\/\*[^]*?\*\/|^\s+/gm, "");

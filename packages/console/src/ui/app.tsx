@@ -2,6 +2,8 @@ import { SearchX } from "lucide-preact";
 import type { ComponentType } from "preact";
 import { hasView } from "./client/features.ts";
 import { Card, EmptyState, LinkButton, Page, Toasts } from "./components/index.ts";
+import { AppPage } from "./pages/apps/app-page.tsx";
+import { AppsPage } from "./pages/apps/apps-page.tsx";
 import { BrokerPage } from "./pages/cluster/broker-page.tsx";
 import { BrokersPage } from "./pages/cluster/brokers-page.tsx";
 import { ConnectionsPage } from "./pages/cluster/connections-page.tsx";
@@ -36,6 +38,8 @@ const views: { readonly [V in View]: ComponentType<ViewProps<V>> } = {
   topicConfigs: TopicConfigsPage,
   groups: GroupsPage,
   group: GroupPage,
+  apps: AppsPage,
+  app: AppPage,
   topicMessages: MessagesPage,
   brokers: BrokersPage,
   broker: BrokerPage,

@@ -82,7 +82,7 @@ export function describeConsole(
 }
 
 const desktop = { width: 1280, height: 800 };
-const phone = { width: 400, height: 800 };
+const phone = { width: 390, height: 800 };
 
 async function openPage(browser: Browser, url: URL): Promise<Page> {
   // The cluster's CA is unknown to the browser.
@@ -118,7 +118,7 @@ export async function logIn(page: Page, user: Pick<ClusterUser, "name" | "passwo
   await page.getByRole("button", { name: "Log in" }).click();
 }
 
-/** Expects no serious violation of axe's rules, and no overflow at 400 px. */
+/** Expects no serious violation of axe's rules, and no overflow at 390 px. */
 export async function expectAccessible(page: Page): Promise<void> {
   if (await page.evaluate("globalThis.axe === undefined")) await page.evaluate(axe.source);
   await inEachAppearance(page, async (appearance) => {

@@ -2,6 +2,7 @@
 
 import { counted } from "@sordini/base";
 import type { ClientApi, Topic } from "@sordini/client";
+import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { Plan } from "../contracts/plan.ts";
 import { listed, StreamsError } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
@@ -52,7 +53,9 @@ function checkNotInternal(plan: Plan, userTopics: ReadonlySet<string>): void {
   const changelogs = plan.subtopologies.flatMap(({ stores }) =>
     stores.map(({ changelogTopic }) => changelogTopic),
   );
-  const name = [metadataTopicOf(plan.name), ...changelogs].find((each) => userTopics.has(each));
+  const name = [metadataTopicOf(plan.name), statusTopicOf(plan.name), ...changelogs].find((each) =>
+    userTopics.has(each),
+  );
   if (name === undefined) return;
   throw new StreamsError(
     "INVALID_TOPOLOGY",

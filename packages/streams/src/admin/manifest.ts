@@ -2,6 +2,7 @@
 // its own manifest with the recorded one before it starts.
 
 import { counted } from "@sordini/base";
+import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { Plan, PlanNode, Subtopology } from "../contracts/plan.ts";
 import { listed } from "../errors.ts";
 
@@ -26,10 +27,10 @@ export interface StoreManifest {
   readonly sources: readonly string[];
 }
 
-/** A changelog or a repartition topic. */
+/** Any internal topic but the metadata topic. */
 export interface InternalTopic {
   readonly name: string;
-  readonly kind: "changelog" | "repartition";
+  readonly kind: "changelog" | "repartition" | "status";
   readonly partitions: number;
 }
 
@@ -73,7 +74,7 @@ function sourcesOfStore({ nodes }: Subtopology, store: string): string[] {
   return [...upstream].flatMap((node) => (node.kind === "source" ? [node.topicName] : [])).sort();
 }
 
-export function internalTopicsOf(manifest: Manifest | null): InternalTopic[] {
+export function internalTopicsOf(app: string, manifest: Manifest | null): InternalTopic[] {
   if (manifest === null) return [];
   const changelogs = manifest.stores.map(({ changelogTopic, partitions }): InternalTopic => {
     return { name: changelogTopic, kind: "changelog", partitions };
@@ -81,7 +82,11 @@ export function internalTopicsOf(manifest: Manifest | null): InternalTopic[] {
   const repartitions = repartitionsOf(manifest).map(({ topic, partitions }): InternalTopic => {
     return { name: topic, kind: "repartition", partitions };
   });
-  return [...changelogs, ...repartitions];
+  return [
+    ...changelogs,
+    ...repartitions,
+    { name: statusTopicOf(app), kind: "status", partitions: 2 },
+  ];
 }
 
 /** Returns the names of the user's topics that the app reads. */

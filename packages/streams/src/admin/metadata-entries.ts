@@ -2,6 +2,7 @@
 // agree because they all replay it by the same rules: the first header wins, and so does the first
 // manifest of each revision.
 
+import { statusTopicOf } from "@sordini/model/internal-topics";
 import { StreamsError } from "../errors.ts";
 import type { Manifest } from "./manifest.ts";
 import type { SourceStart } from "./start-offsets.ts";
@@ -176,6 +177,7 @@ function isSourceStart(start: unknown): boolean {
 
 /** A reset deletes the topics that entries name, so an entry must not name arbitrary topics. */
 function isInternalName(app: string, topic: unknown): boolean {
+  if (topic === statusTopicOf(app)) return true;
   return isText(topic) && topic.startsWith(`${app}-`) && /-(changelog|repartition)$/.test(topic);
 }
 

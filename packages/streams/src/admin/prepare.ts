@@ -5,11 +5,13 @@
 // 3. Create them.
 // 4. Record the manifest, their ids and the start offsets of new sources. No instance processes a
 //    record before that.
+// 5. Publish the description for tools.
 
 import { counted } from "@sordini/base";
 import type { ClientApi, ClientLogger, Topic } from "@sordini/client";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
+import { topicNameOf } from "../topics.ts";
 import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import {
   checkCompatible,
@@ -18,6 +20,7 @@ import {
   checkUserTopics,
 } from "./checks.ts";
 import { countMembers, createTopics, findTopicIds, findTopics, listTopics } from "./cluster.ts";
+import { descriptionOf } from "./description.ts";
 import {
   inputsOf,
   type InternalTopic,
@@ -35,6 +38,7 @@ import {
   rereadMetadata,
 } from "./metadata-topic.ts";
 import { lookUpStarts, type SourceStart, withoutRecreated } from "./start-offsets.ts";
+import { writeDescription } from "./status-topic.ts";
 import { settingsOf } from "./topic-settings.ts";
 
 export interface PrepareOptions {
@@ -83,13 +87,16 @@ export async function prepareApp(
     const partitionCounts = keepRecordedCounts(resolved, recorded);
     const wanted = manifestOf(plan, partitionCounts);
     const additions = checkCompatible(app, { recorded, wanted });
-    await checkInternalTopics(client, app, internalTopicsOf(recorded));
+    await checkInternalTopics(client, app, internalTopicsOf(app, recorded));
     if (JSON.stringify(wanted) === JSON.stringify(recorded)) {
-      await checkTopicSettings(client, app, internalTopicsOf(recorded));
+      await checkTopicSettings(client, app, internalTopicsOf(app, recorded));
       const { secret, topicIds } = metadata;
       const inputs = inputsOf(wanted);
       const starts = metadata.sourceStarts.filter(({ topic }) => inputs.includes(topic));
       const sourceStarts = await withoutRecreated(client, starts);
+      const deadLetterTopic =
+        options.deadLetter === undefined ? null : topicNameOf(options.deadLetter);
+      await writeDescription(client, app, descriptionOf(plan, deadLetterTopic));
       return { partitionCounts, secret, topicIds, sourceStarts };
     }
     metadata = await recordManifest(client, { metadata, wanted, additions }, options);
@@ -182,8 +189,8 @@ async function recordManifest(
   if (current.revision !== revision) return current;
   if (memberCount > 0) throw oldInstancesError(app, { memberCount, additions });
 
-  const created = new Set(internalTopicsOf(current.manifest).map(({ name }) => name));
-  const topics = internalTopicsOf(wanted).filter(({ name }) => !created.has(name));
+  const created = new Set(internalTopicsOf(app, current.manifest).map(({ name }) => name));
+  const topics = internalTopicsOf(app, wanted).filter(({ name }) => !created.has(name));
   await claimTopics(client, current, { topics, existing });
   const absent = topics
     .filter(({ name }) => !existing.has(name))

@@ -64,9 +64,9 @@ export async function resetApp(
   return { topics: [...topics, metadataTopic], offsetCount: offsets.length };
 }
 
-/** Returns the app's changelog and repartition topics that still exist. */
+/** Returns the app's changelog, repartition and status topics that still exist. */
 async function findOwnTopics(client: ClientApi, metadata: AppMetadata): Promise<string[]> {
-  const recorded = internalTopicsOf(metadata.manifest).map(({ name }) => name);
+  const recorded = internalTopicsOf(metadata.app, metadata.manifest).map(({ name }) => name);
   const own = [...(await findTopics(client, recorded)).keys()];
 
   // The app has never written to a topic that it has claimed but not recorded. If such a topic has

@@ -1,7 +1,7 @@
 import type { ConfigEntry } from "@sordini/client";
 import { deleteRetentionMsMin } from "../contracts/store.ts";
 
-export type TopicKind = "changelog" | "repartition" | "metadata";
+export type TopicKind = "changelog" | "repartition" | "status" | "metadata";
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -13,6 +13,7 @@ const neverExpires: Settings = { "retention.ms": "-1", "retention.bytes": "-1" }
 /** The settings without which records would be lost. An instance checks them when it starts. */
 const requiredSettings: Readonly<Record<TopicKind, Settings>> = {
   changelog: { "cleanup.policy": "compact" },
+  status: { "cleanup.policy": "compact" },
   // The instances delete the records of a repartition topic once they have processed them.
   repartition: { "cleanup.policy": "delete", ...neverExpires },
   metadata: { "cleanup.policy": "delete", ...neverExpires },
@@ -39,6 +40,8 @@ const metadataSignature = { key: "max.message.bytes", value: "4194371" } as cons
 /** Returns the settings of a new topic. */
 export function settingsOf(kind: TopicKind): Settings {
   const settings = { ...initialSettings, ...requiredSettings[kind] };
+  // A status topic has few keys, so nearly all of a closed segment is compacted away.
+  if (kind === "status") return { ...settings, "segment.bytes": `${4 * mebibyte}` };
   if (kind !== "metadata") return settings;
   return { ...settings, [metadataSignature.key]: metadataSignature.value };
 }

@@ -1,5 +1,6 @@
 import { type Endpoint, parseEndpoint } from "@sordini/base";
 import type { Admin, GroupOffset } from "@sordini/client";
+import { decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 
 /** The shortest time between two fetches of the offsets, however many queries fail. */
@@ -51,7 +52,7 @@ export class OwnerDirectory {
 function ownersIn(offsets: readonly GroupOffset[]): Map<string, Endpoint> {
   const owners = new Map<string, Endpoint>();
   for (const { topic, partition, metadata } of offsets) {
-    const owner = parseEndpoint(metadata);
+    const owner = parseEndpoint(decodeCommitMetadata(metadata).address);
     if (owner !== null) owners.set(`${topic}/${partition}`, owner);
   }
   return owners;

@@ -2,18 +2,23 @@ import { type Clock, timeSliceMs } from "@sordini/base";
 import {
   type ConsumedBatch,
   type Consumer,
+  type GroupOffset,
   type PartitionProgress,
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
+import { type CommitMetadata, encodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import type { InputRecord, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
 import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import { addCounts, committedCounts } from "../task/results.ts";
 import { createTask } from "../task/task.ts";
 import { stepsPerRunMax } from "./limits.ts";
 
 export interface ActiveTaskOptions extends TaskOptions {
   readonly stores: ReadonlyMap<string, LocalStore>;
+  /** The metadata that the app has last committed for each source topic, if any. */
+  readonly lastCommits: ReadonlyMap<string, CommitMetadata>;
   readonly consumer: Consumer;
   readonly clock: Clock;
 }
@@ -34,6 +39,8 @@ export class ActiveTask {
   readonly partition: number;
   /** The next offset of each source topic, as of the last commit. */
   committedOffsets: ReadonlyMap<string, number>;
+  /** The metadata that was committed with those offsets. */
+  lastCommits: ReadonlyMap<string, CommitMetadata>;
   readonly #options: ActiveTaskOptions;
   readonly #task: Task;
   readonly #inputs = new Map<string, Input>();
@@ -43,6 +50,8 @@ export class ActiveTask {
    * query address.
    */
   #hasCheckpoint = false;
+  /** The metadata of the checkpoint that is being committed. */
+  readonly #pendingCommits = new Map<string, CommitMetadata>();
   #lastResult: RunResult = "waiting";
   #stepsPerRun = 1;
   #lastInputMs: number;
@@ -55,6 +64,7 @@ export class ActiveTask {
     this.partition = partition;
     this.committedOffsets = offsets;
     this.#options = options;
+    this.lastCommits = options.lastCommits;
     this.#task = createTask(options);
     this.#lastInputMs = options.clock.monotonicMs();
     for (const [topic, nextOffset] of offsets) {
@@ -163,6 +173,17 @@ export class ActiveTask {
     return this.#task.checkpoint();
   }
 
+  /** Returns the offsets that commit a checkpoint. Their metadata extends that of the instance. */
+  commitsOf(checkpoint: Checkpoint, instance: CommitMetadata): GroupOffset[] {
+    const totals = addCounts(committedCounts(this.lastCommits.values()), checkpoint.counts);
+    return Array.from(checkpoint.offsets, ([topic, offset], index) => {
+      const fields = { ...instance.fields, offset, ...(index === 0 && totals) };
+      this.#pendingCommits.set(topic, { ...instance, fields });
+      const metadata = encodeCommitMetadata({ ...instance, fields });
+      return { topic, partition: this.partition, offset, metadata };
+    });
+  }
+
   /**
    * Writes a committed checkpoint to the stores. After `close`, they may belong to another task,
    * which restores these changes from the changelogs.
@@ -172,6 +193,7 @@ export class ActiveTask {
     changelogEnds: ReadonlyMap<string, ChangelogEnd>,
   ): Promise<void> {
     this.committedOffsets = checkpoint.offsets;
+    this.lastCommits = new Map(this.#pendingCommits);
     if (this.#state === "closed") return;
     const writes = [...checkpoint.changes].map(async ([store, changes]) => {
       const end = changelogEnds.get(store);

@@ -1,4 +1,10 @@
-import type { ClientApi, Consumer, Producer, TopicPartition } from "@sordini/client";
+import type {
+  ClientApi,
+  Consumer,
+  ConsumerOffset,
+  Producer,
+  TopicPartition,
+} from "@sordini/client";
 import { readMetadata, sendEntry } from "../admin/metadata-topic.ts";
 import { oncePerTick } from "../waiting.ts";
 import type { InstanceContext } from "./context.ts";
@@ -30,17 +36,17 @@ export class StartedPartitions {
   }
 
   /**
-   * Resolves to the partitions that have never had a committed offset. Rejects with MISSING_OFFSETS
-   * if a partition has lost its committed offset.
+   * Resolves to the committed offsets, which are null for partitions that have never had one.
+   * Rejects with MISSING_OFFSETS if a partition has lost its committed offset.
    */
-  async findNew(partitions: readonly TopicPartition[]): Promise<TopicPartition[]> {
+  async committed(partitions: readonly TopicPartition[]): Promise<ConsumerOffset[]> {
     if (!this.includes(partitions)) await this.#refresh();
     // The offsets are read second, because they are written first.
     const committed = await this.#consumer.committed(partitions);
     const uncommitted = committed.filter(({ offset }) => offset === null);
     const lost = uncommitted.map(nameOf).filter((name) => this.#started.has(name));
     if (lost.length > 0) throw missingOffsetsError(this.#context.app, lost);
-    return uncommitted;
+    return committed;
   }
 
   /** Records partitions whose offsets have been committed. */

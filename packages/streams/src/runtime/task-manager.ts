@@ -1,4 +1,5 @@
 import type { Consumer, TopicPartition } from "@sordini/client";
+import type { CommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { CommittedStore, LocalStore, StorePartition } from "../contracts/store.ts";
@@ -7,6 +8,7 @@ import { StreamsError } from "../errors.ts";
 import type { TaskStatus } from "../types/app.ts";
 import { isRetriable } from "../waiting.ts";
 import { ActiveTask, ownsAll } from "./active-task.ts";
+import type { CommitCopies } from "./commit-copies.ts";
 import type { Committer } from "./committer.ts";
 import { backOff, type InstanceContext } from "./context.ts";
 import type { Scheduler } from "./scheduler.ts";
@@ -21,6 +23,7 @@ export interface TaskManagerOptions {
   readonly stores: TaskStores;
   readonly topics: TopicWatcher;
   readonly started: StartedPartitions;
+  readonly copies: CommitCopies;
   readonly scheduler: Scheduler;
   readonly committer: Committer;
   readonly hasDeadLetterTopic: boolean;
@@ -34,6 +37,8 @@ interface Assignment {
   readonly partition: number;
   /** The offset at which the task starts in each source topic that is assigned. */
   readonly offsets: Map<string, number>;
+  /** The metadata that the app has committed with those offsets, once it is known. */
+  readonly lastCommits: Map<string, CommitMetadata>;
   state:
     | { readonly kind: "incomplete" }
     | { readonly kind: "restoring"; readonly cancel: AbortController }
@@ -114,6 +119,7 @@ export class TaskManager {
       if (assignment === undefined) continue;
       this.#close(assignment);
       assignment.offsets.delete(topic);
+      assignment.lastCommits.delete(topic);
       if (assignment.offsets.size > 0) continue;
       this.#assignments.get(assignment.subtopology)?.delete(partition);
     }
@@ -167,6 +173,7 @@ export class TaskManager {
       subtopology,
       partition,
       offsets: new Map(),
+      lastCommits: new Map(),
       state: { kind: "incomplete" },
     };
     this.#assignments.get(subtopology)?.set(partition, assignment);
@@ -206,13 +213,19 @@ export class TaskManager {
     }
   }
 
-  /** Checks that no topic was recreated and no offset was lost, and applies the start offsets. */
+  /** Checks that the topics and offsets still match the state, and applies the start offsets. */
   async #checkSources(assignment: Assignment, signal: AbortSignal): Promise<void> {
-    const { topics, started, startOffsets } = this.#options;
+    const { topics, started, copies, startOffsets } = this.#options;
     await topics.check();
-    for (const { topic, partition } of await started.findNew(partitionsOf(assignment))) {
+    const committed = await started.committed(partitionsOf(assignment));
+    // After a restart in place, the group may not show this instance's last commit yet.
+    const { lastCommits } = assignment;
+    const verified = await copies.verify(committed.filter(({ topic }) => !lastCommits.has(topic)));
+    if (signal.aborted) return;
+    for (const [topic, metadata] of verified) lastCommits.set(topic, metadata);
+    for (const { topic, partition } of committed.filter(({ offset }) => offset === null)) {
       const offset = startOffsets.get(topic)?.[partition];
-      if (offset !== undefined && !signal.aborted) assignment.offsets.set(topic, offset);
+      if (offset !== undefined) assignment.offsets.set(topic, offset);
     }
   }
 
@@ -226,6 +239,7 @@ export class TaskManager {
       partitionCount: Math.max(partitionCounts.get(subtopology) as number, partition + 1),
       stores,
       offsets,
+      lastCommits: new Map(assignment.lastCommits),
       hasDeadLetterTopic,
       limits: this.#options.limits,
       partitioning: this.#options.partitionings.get(subtopology),
@@ -265,6 +279,7 @@ export class TaskManager {
       state.task.close();
       this.inputCount -= offsets.size;
       for (const [topic, offset] of state.task.committedOffsets) offsets.set(topic, offset);
+      for (const [topic, last] of state.task.lastCommits) assignment.lastCommits.set(topic, last);
       this.#options.consumer.pause(partitionsOf(assignment));
     }
     for (const { name: store } of subtopology.stores) {

@@ -50,6 +50,11 @@ export class TopicWatcher {
    */
   readonly check = oncePerTick(() => this.#check());
 
+  /** Returns the id of a topic, which is known for every source once the instance has started. */
+  idOf(topic: string): string {
+    return this.#topicIds.get(topic) ?? topic;
+  }
+
   async #check(): Promise<readonly string[]> {
     const topics = await this.#describe();
     for (const { name, topicId } of topics) {

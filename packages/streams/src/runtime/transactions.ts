@@ -12,6 +12,7 @@ import { isMissingTopic, topicNameOf } from "../topics.ts";
 import { isRetriable } from "../waiting.ts";
 import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
+import type { CommitCopies } from "./commit-copies.ts";
 import { backOff, type InstanceContext } from "./context.ts";
 import { causeOf, fencedError, refusedError } from "./failures.ts";
 import type { LimitWatcher } from "./limit-watcher.ts";
@@ -20,12 +21,13 @@ import type { PartitionerAgreement } from "./partitioner-agreement.ts";
 export interface TransactionsOptions {
   readonly producer: TransactionalProducer;
   readonly consumer: Consumer;
+  readonly copies: CommitCopies;
   readonly deadLetterTopic: string | null;
   readonly limitWatcher: LimitWatcher;
   readonly agreement: PartitionerAgreement;
   /** Called for a task that must start again, so that the cause of a refused record fails. */
   readonly onRefused: (task: ActiveTask) => void;
-  /** The instance's query address, which is the metadata of its offsets. */
+  /** The instance's query address, which is in the metadata of its offsets. */
   readonly address: string;
   /** Called if the outcome of a commit cannot be found out. All tasks must then start again. */
   readonly onOutcomeLost: () => void;
@@ -135,16 +137,22 @@ export class Transactions {
     pending: readonly PendingCheckpoint[],
     writer: CheckpointWriter,
   ): Promise<CommittedCheckpoint[] | null> {
-    const { producer, consumer, address: metadata } = this.#options;
+    const { producer, consumer, copies, address } = this.#options;
     const isOwned = (): boolean => pending.every(({ task }) => task.isOwned);
     await using tx = await producer.transaction();
     // If a closed task's partitions were assigned again, the consumer would accept its old offsets.
     if (!isOwned()) return null;
-    const offsets = pending.flatMap(({ task: { partition }, checkpoint }) =>
-      Array.from(checkpoint.offsets, ([topic, offset]) => ({ topic, partition, offset, metadata })),
-    );
+    const instance = { address, fields: { hasState: Number(copies.hasState) } };
+    const commitsOf = ({ task, checkpoint }: PendingCheckpoint) =>
+      task.commitsOf(checkpoint, instance);
+    const offsets = pending.flatMap(commitsOf);
     // If this fails, so does the commit. The offsets carry the member epoch, which fences a zombie.
     void tx.sendOffsets(consumer, offsets);
+    // Reading markers again is harmless, so a commit that passes only those needs no copy.
+    const effective = pending.filter(
+      ({ checkpoint }) => checkpoint.counts.processed > 0 || checkpoint.changes.size > 0,
+    );
+    await copies.write(tx, effective.flatMap(commitsOf));
     const committed: CommittedCheckpoint[] = [];
     for (const each of pending) {
       committed.push({ ...each, changelogEnds: await writer.write(tx, each) });

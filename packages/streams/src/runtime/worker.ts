@@ -1,11 +1,13 @@
 import type { Admin, ClientApi, Consumer, TransactionalProducer } from "@sordini/client";
 import { within } from "@sordini/base";
+import { statusTopicOf } from "@sordini/model/internal-topics";
 import { metadataTopicOf } from "../admin/metadata-topic.ts";
 import type { SourceStart } from "../admin/start-offsets.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
+import { CommitCopies } from "./commit-copies.ts";
 import { Committer } from "./committer.ts";
 import { type InstanceContext, repeat } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
@@ -72,6 +74,7 @@ export class Worker {
     const consumer = this.#consumer;
     const names = [
       metadataTopicOf(context.app),
+      statusTopicOf(context.app),
       ...sources.map(({ topicName }) => topicName),
       ...stores.map(({ changelogTopic }) => changelogTopic),
     ];
@@ -82,7 +85,9 @@ export class Worker {
     this.#trimmer = new RepartitionTrimmer(context, this.#admin, topicIds);
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
     this.#agreement = this.#newAgreement(subtopologies);
-    this.#transactions = this.#newTransactions();
+    const hasState = stores.length > 0;
+    const copies = new CommitCopies(context, { client, topics: this.#topics, hasState });
+    this.#transactions = this.#newTransactions(copies);
     const lateRecords = new LateRecordReporter(context, options.onFirstLateRecord);
     this.#committer = new Committer(context, {
       transactions: this.#transactions,
@@ -103,6 +108,7 @@ export class Worker {
       stores: options.state,
       topics: this.#topics,
       started: this.#started,
+      copies,
       scheduler,
       committer: this.#committer,
       hasDeadLetterTopic: deadLetter !== undefined,
@@ -178,9 +184,10 @@ export class Worker {
     });
   }
 
-  #newTransactions(): Transactions {
+  #newTransactions(copies: CommitCopies): Transactions {
     return new Transactions(this.#context, {
       producer: this.#producer,
+      copies,
       consumer: this.#consumer,
       deadLetterTopic: this.#deadLetterTopic,
       limitWatcher: this.#limitWatcher,

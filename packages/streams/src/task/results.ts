@@ -1,5 +1,6 @@
 import { hexEncode } from "@sordini/base";
 import type { Bytes } from "@sordini/client";
+import type { CommitMetadata } from "../contracts/commit-metadata.ts";
 import type { SinkNode } from "../contracts/plan.ts";
 import type { Checkpoint, DeadLetter, Origin, Output } from "../contracts/task.ts";
 import type { RecordCounts } from "../types/app.ts";
@@ -87,6 +88,13 @@ interface IndexesByKey {
 export function addCounts(a: RecordCounts, b: RecordCounts): RecordCounts {
   const sum: Record<keyof RecordCounts, number> = { ...a };
   for (const name of Object.keys(sum) as (keyof RecordCounts)[]) sum[name] += b[name];
+  return sum;
+}
+
+/** Returns the sum of the counts in the metadata of committed offsets. */
+export function committedCounts(commits: Iterable<CommitMetadata>): RecordCounts {
+  let sum = noCounts;
+  for (const { fields } of commits) sum = addCounts(sum, { ...noCounts, ...fields });
   return sum;
 }
 

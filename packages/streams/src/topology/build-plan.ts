@@ -1,4 +1,5 @@
 import type { Topic } from "@sordini/client";
+import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { Plan, QueryableTable } from "../contracts/plan.ts";
 import { formatValue } from "../operators/checks.ts";
 import { checkStages } from "../task/stages.ts";
@@ -19,7 +20,7 @@ import { WindowedTableBuilder } from "./windowed.ts";
 /** Calls the function that defines a topology, and validates it. Throws INVALID_TOPOLOGY. */
 export function buildPlan(name: string, define: (sources: Sources) => unknown): Plan {
   checkName(name, "a topology");
-  checkInternalTopicLength(`${name}-metadata`);
+  checkInternalTopicLength(statusTopicOf(name));
   checkFunction(define, "The second argument of topology");
   const graph = new Graph(name);
   const builder = new SourceBuilder(graph);

@@ -88,11 +88,16 @@ describe.concurrent("prepareApp", () => {
     const sourceStarts = [{ topic: "lines", topicId: expect.any(String), offsets: [] }];
     for (const result of results) expect(result).toEqual({ ...described, sourceStarts });
     const names = await topicsOf("race");
-    expect(names).toEqual(["race-by-line-repartition", "race-counts-changelog", "race-metadata"]);
+    expect(names).toEqual([
+      "race-by-line-repartition",
+      "race-counts-changelog",
+      "race-metadata",
+      "race-streams-status",
+    ]);
     const configs = await admin.describeConfigs(names.map((name) => ({ type: "topic", name })));
     const valuesOf = (key: string) =>
       configs.map(({ entries }) => entries.find((entry) => entry.key === key)?.value);
-    expect(valuesOf("cleanup.policy")).toEqual(["delete", "compact", "delete"]);
+    expect(valuesOf("cleanup.policy")).toEqual(["delete", "compact", "delete", "compact"]);
     expect(valuesOf("retention.ms")).toEqual(["-1", "-1", "-1"]);
     expect(valuesOf("retention.bytes")).toEqual(["-1", "-1", "-1"]);
 
@@ -115,7 +120,7 @@ describe.concurrent("prepareApp", () => {
     const plan = counting(`crash${step}`);
     await expect(prepare(plan, {}, crashingAt(step))).rejects.toThrow("crashed");
     await prepare(plan);
-    expect(await topicsOf(plan.name)).toHaveLength(3);
+    expect(await topicsOf(plan.name)).toHaveLength(4);
   });
 
   test("names every missing topic, and creates nothing", async () => {
@@ -236,7 +241,12 @@ describe.concurrent("resetApp", () => {
       await using _ = await join("shop");
       await expect(resetApp(client, "shop")).rejects.toMatchObject({ code: "APP_RUNNING" });
     }
-    const topics = ["shop-by-line-repartition", "shop-counts-changelog", "shop-metadata"];
+    const topics = [
+      "shop-by-line-repartition",
+      "shop-counts-changelog",
+      "shop-streams-status",
+      "shop-metadata",
+    ];
     expect(await resetApp(client, "shop", { dryRun: true })).toEqual({ topics, offsetCount: 2 });
     expect(await resetApp(client, "shop")).toEqual({ topics, offsetCount: 2 });
     expect(await topicsOf("shop")).toEqual(["shop-audit-changelog"]);

@@ -4,6 +4,7 @@ import type { Timers } from "@sordini/base";
 import { type ClientApi, type DeletedRecords, type ProducerOptions } from "@sordini/client";
 import { resetApp, topology } from "@sordini/streams";
 import { planOf } from "@sordini/streams/internal";
+import { inspectApp } from "@sordini/streams/tools";
 import { expect, test } from "vitest";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { type GroupFixture, orders, withCluster } from "../sdk-groups/fixture.ts";
@@ -87,6 +88,61 @@ test.each([
     await run(f, 5 * stages, options);
     expect(await countRecords(f, sink)).toBe(15);
   })(),
+);
+
+test.each([orders.name, repartition])("an app stops if its offset in %s was moved back", (topic) =>
+  withCluster(1, async (f) => {
+    const admin = f.sdk.admin();
+    await f.create(counts.name);
+    await f.send(10);
+    await run(f, 20);
+    await admin.resetGroupOffsets("counter", { to: { shiftBy: -3 }, topics: [topic] });
+    // A refusal must not make the next start accept the offset.
+    expect(await failureOf(f)).toMatchObject({ code: "OFFSETS_REWOUND" });
+    const { message } = (await failureOf(f)) as Error;
+    const to = Number(/--to (\d+)/.exec(message)?.[1]);
+    await admin.resetGroupOffsets("counter", { to, topics: [topic] });
+    await f.send(5);
+    await run(f, 10);
+    expect(await countRecords(f, counts.name)).toBe(15);
+    expect((await inspectApp(f.sdk, "counter")).counts).toMatchObject({ processed: 30 });
+  })(),
+);
+
+test(
+  "an open transaction does not hide how far the state has come",
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    await f.send(10);
+    await run(f, 20);
+    const tx = await f.sdk.producer({ transactionalId: "crashed" }).transaction();
+    await tx.send("counter-streams-status", { partition: 1, key: "other", value: "" });
+    await f.send(5);
+    await run(f, 10);
+    await f.sdk.admin().resetGroupOffsets("counter", { to: 12, topics: [orders.name] });
+    const failure = failureOf(f);
+    await f.process.sleep(1_500);
+    await tx.abort();
+    expect(await failure).toMatchObject({ code: "OFFSETS_REWOUND" });
+  }),
+);
+
+test(
+  "an app may skip records, and one without state may read them again",
+  withCluster(1, async (f) => {
+    const admin = f.sdk.admin();
+    await Promise.all([f.create(counts.name), f.create(copies.name)]);
+    await f.send(10);
+    await run(f, 20);
+    await run(f, 10, copier(orders.name));
+    await f.send(5);
+    await admin.resetGroupOffsets("counter", { to: { shiftBy: 1 }, topics: [orders.name] });
+    await admin.resetGroupOffsets("copier", { to: "earliest" });
+    await run(f, 8);
+    await run(f, 15, copier(orders.name));
+    expect(await countRecords(f, counts.name)).toBe(14);
+    expect(await countRecords(f, copies.name)).toBe(25);
+  }),
 );
 
 test(

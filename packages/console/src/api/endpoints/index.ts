@@ -1,4 +1,5 @@
 import type { Endpoint } from "../endpoint.ts";
+import { appEndpoints } from "./apps.ts";
 import { clusterEndpoints } from "./cluster.ts";
 import { eventEndpoints } from "./events.ts";
 import { moveEndpoints } from "./moves.ts";
@@ -17,6 +18,7 @@ export const endpoints = {
   ...overviewEndpoints,
   ...topicEndpoints,
   ...groupEndpoints,
+  ...appEndpoints,
   ...clusterEndpoints,
   ...eventEndpoints,
   ...moveEndpoints,

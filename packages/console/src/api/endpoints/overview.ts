@@ -1,5 +1,5 @@
 import { formatEndpoint } from "@sordini/base";
-import { isInternalTopic } from "@sordini/model/internal-topics";
+import { appsAmong, isInternalTopic, isNamedAfterApp } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import { query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
@@ -13,7 +13,10 @@ export const overviewEndpoints = {
   /** The counts leave out the internal topics. */
   "overview.size": query(v.object({}), async (_, { admin }) => {
     const [{ brokers }, all] = await Promise.all([admin.describeCluster(), admin.listTopics()]);
-    const topics = all.filter(({ name }) => !isInternalTopic(name));
+    const apps = appsAmong(all);
+    const topics = all.filter(
+      ({ name }) => !isInternalTopic(name) && !apps.some((app) => isNamedAfterApp(name, app)),
+    );
     const active = brokers.filter(({ fenced }) => !fenced);
     return {
       brokers: brokers.length,

@@ -1,4 +1,6 @@
+import { useAppOfTopic } from "../client/apps.ts";
 import { link } from "../routing/links.ts";
+import { Notice } from "./display.tsx";
 import { Page, type PageProps } from "./page.tsx";
 
 export interface TopicLayoutProps
@@ -7,7 +9,8 @@ export interface TopicLayoutProps
 }
 
 /** The header and the tabs that all views of one topic share. */
-export function TopicLayout({ topic, ...props }: TopicLayoutProps) {
+export function TopicLayout({ topic, children, ...props }: TopicLayoutProps) {
+  const app = useAppOfTopic(topic);
   const tabs = [
     { label: "Messages", href: link("topicMessages", { topic }) },
     { label: "Partitions", href: link("topicPartitions", { topic }) },
@@ -15,5 +18,15 @@ export function TopicLayout({ topic, ...props }: TopicLayoutProps) {
     { label: "Configs", href: link("topicConfigs", { topic }) },
   ];
   const breadcrumbs = [{ label: "Topics", href: link("topics") }];
-  return <Page title={topic} breadcrumbs={breadcrumbs} tabs={tabs} {...props} />;
+  return (
+    <Page title={topic} breadcrumbs={breadcrumbs} tabs={tabs} {...props}>
+      {app && (
+        <Notice>
+          This is an internal topic of the Streams app <a href={link("app", { app })}>{app}</a>. Its
+          format is private, and only the app may change it.
+        </Notice>
+      )}
+      {children}
+    </Page>
+  );
 }

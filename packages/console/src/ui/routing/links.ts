@@ -8,6 +8,8 @@ const paths = {
   topicConfigs: "topics/:topic/configs",
   groups: "groups",
   group: "groups/:group",
+  apps: "apps",
+  app: "apps/:app",
   brokers: "cluster/brokers",
   broker: "cluster/brokers/:nodeId",
   quorum: "cluster/quorum",

@@ -1,4 +1,13 @@
-import { FileBraces, Layers, LayoutDashboard, Server, Shield, Users, WifiOff } from "lucide-preact";
+import {
+  FileBraces,
+  Layers,
+  LayoutDashboard,
+  Server,
+  Shield,
+  Users,
+  WifiOff,
+  Workflow,
+} from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { hasView } from "../client/features.ts";
@@ -16,6 +25,7 @@ const sections = [
   { label: "Overview", view: "overview", icon: LayoutDashboard },
   { label: "Topics", view: "topics", icon: Layers },
   { label: "Groups", view: "groups", icon: Users },
+  { label: "Apps", view: "apps", icon: Workflow },
   { label: "Cluster", view: "brokers", icon: Server },
   { label: "Schemas", view: "schemas", icon: FileBraces },
   { label: "Security", view: "users", icon: Shield },

@@ -8,6 +8,8 @@ import {
   Card,
   type Column,
   EmptyState,
+  LinkButton,
+  Notice,
   numberColumn,
   Page,
   QueryView,
@@ -30,13 +32,15 @@ import { trendOf } from "./trend.ts";
 export function GroupPage({ group }: ViewProps<"group">) {
   const query = useQuery("groups.describe", { group }, { refreshMs: 3000 });
   const { data } = query;
+  const isApp = useQuery("apps.names", {}, { refreshMs: null }).data?.includes(group);
   return (
     <Page
       title={groupName(group)}
       breadcrumbs={[{ label: "Groups", href: link("groups") }]}
       badges={data && <StateBadge state={data.state} />}
-      actions={data && <Actions group={data} />}
+      actions={data && isApp === false && <Actions group={data} />}
     >
+      {isApp && <AppNotice app={group} />}
       <QueryView query={query}>
         {(described) => (
           <>
@@ -48,6 +52,16 @@ export function GroupPage({ group }: ViewProps<"group">) {
         )}
       </QueryView>
     </Page>
+  );
+}
+
+function AppNotice({ app }: { app: string }) {
+  const action = <LinkButton href={link("app", { app, reset: 1 })}>Reset app</LinkButton>;
+  return (
+    <Notice action={action}>
+      This is the group of the Streams app <a href={link("app", { app })}>{app}</a>. Its offsets and
+      its state belong together, so reset the app to read its records again.
+    </Notice>
   );
 }
 

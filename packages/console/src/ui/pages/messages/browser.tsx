@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight, SearchX } from "lucide-preact";
 import { useRef, useState } from "preact/hooks";
+import { useAppOfTopic } from "../../client/apps.ts";
 import type { PageUpdate, Row } from "../../../api/messages/model.ts";
 import { useStream } from "../../client/hooks.ts";
 import {
@@ -189,6 +190,7 @@ function KeyLookup({ request, progress }: { request: PageInput; progress: Progre
 
 function NoRecords({ request, isComplete }: { request: PageInput; isComplete: boolean }) {
   const { view, start } = request;
+  const isWritable = useAppOfTopic(view.topic) === null;
   if (!isComplete) {
     return (
       <EmptyState title="Nothing found so far" icon={SearchX}>
@@ -201,5 +203,5 @@ function NoRecords({ request, isComplete }: { request: PageInput; isComplete: bo
     return <EmptyState title="There are no more records in this direction" />;
   }
   const action = <Button onClick={() => openDialog("produce")}>Produce a record</Button>;
-  return <EmptyState title="There are no records yet" action={action} />;
+  return <EmptyState title="There are no records yet" action={isWritable && action} />;
 }

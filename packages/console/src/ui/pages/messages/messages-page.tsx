@@ -1,6 +1,7 @@
-import { Download, Plus, Undo2 } from "lucide-preact";
+import { Download, Lock, Plus, Undo2 } from "lucide-preact";
 import { useState } from "preact/hooks";
-import { Button, TopicLayout } from "../../components/index.ts";
+import { useAppOfTopic } from "../../client/apps.ts";
+import { Button, EmptyState, TopicLayout } from "../../components/index.ts";
 import { urlParameter } from "../../routing/location.ts";
 import { RecordBrowser } from "./browser.tsx";
 import { Controls } from "./controls.tsx";
@@ -22,6 +23,21 @@ import {
 
 /** Browses, tails, searches and produces the records of a topic (docs/adr/0061). */
 export function MessagesPage({ topic }: { topic: string }) {
+  const app = useAppOfTopic(topic);
+  if (app === null || !topic.endsWith("-metadata"))
+    return <Messages topic={topic} isWritable={app === null} />;
+  return (
+    <TopicLayout topic={topic}>
+      {app && (
+        <EmptyState title="The records are not shown" icon={Lock}>
+          They contain the secret with which the app's instances query each other.
+        </EmptyState>
+      )}
+    </TopicLayout>
+  );
+}
+
+function Messages({ topic, isWritable }: { topic: string; isWritable: boolean }) {
   const [refreshCount, setRefreshCount] = useState(0);
   const refresh = () => setRefreshCount((count) => count + 1);
   const view = currentView(topic);
@@ -37,9 +53,11 @@ export function MessagesPage({ topic }: { topic: string }) {
       <Button icon={Download} onClick={() => openDialog("export")}>
         Export
       </Button>
-      <Button icon={Plus} variant="primary" onClick={() => openDialog("produce")}>
-        Produce
-      </Button>
+      {isWritable && (
+        <Button icon={Plus} variant="primary" onClick={() => openDialog("produce")}>
+          Produce
+        </Button>
+      )}
     </>
   );
   return (
@@ -53,7 +71,7 @@ export function MessagesPage({ topic }: { topic: string }) {
       {record && (
         <RecordDialog key={recordId(record)} view={view} address={record} onProduced={refresh} />
       )}
-      {dialog === "produce" && (
+      {dialog === "produce" && isWritable && (
         <ProduceDialog topic={topic} onDone={refresh} onClose={() => openDialog(null)} />
       )}
       {dialog === "key" && <KeyDialog view={view} />}

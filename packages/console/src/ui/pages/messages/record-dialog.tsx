@@ -1,5 +1,6 @@
 import { Download, Pencil, Send } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { useAppOfTopic } from "../../client/apps.ts";
 import type { Field, Message, RecordAddress, Row } from "../../../api/messages/model.ts";
 import { call } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
@@ -30,7 +31,8 @@ interface RecordDialogProps {
 export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
   const { topic, isolation } = view;
   const source = { topic, isolation, ...address };
-  const dialog = urlParameter("dialog");
+  const isWritable = useAppOfTopic(topic) === null;
+  const dialog = isWritable ? urlParameter("dialog") : null;
   const isEditing = dialog === "edit";
   const [wantsWhole, setWantsWhole] = useState(false);
   const isWhole = wantsWhole || isEditing;
@@ -63,12 +65,16 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
       <Button icon={Download} onClick={() => void save()}>
         Download
       </Button>
-      <Button icon={Pencil} disabled={isEditing} onClick={() => openDialog("edit")}>
-        Edit and resend
-      </Button>
-      <Button icon={Send} onClick={() => openDialog("resend")}>
-        Resend
-      </Button>
+      {isWritable && (
+        <>
+          <Button icon={Pencil} disabled={isEditing} onClick={() => openDialog("edit")}>
+            Edit and resend
+          </Button>
+          <Button icon={Send} onClick={() => openDialog("resend")}>
+            Resend
+          </Button>
+        </>
+      )}
     </>
   );
   const loadWhole = isWhole ? undefined : () => setWantsWhole(true);

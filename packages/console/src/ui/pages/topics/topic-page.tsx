@@ -1,6 +1,7 @@
 import { Eraser, Trash2 } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { useAppOfTopic } from "../../client/apps.ts";
 import { Button, ChangeDialog, TopicLayout } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { navigate } from "../../routing/location.ts";
@@ -11,7 +12,7 @@ import { DeleteRecordsDialog } from "./delete-records-dialog.tsx";
 export function TopicPage({ topic, children }: { topic: string; children: ComponentChildren }) {
   const [dialog, setDialog] = useState<"records" | "topic" | null>(null);
   const onClose = () => setDialog(null);
-  const actions = (
+  const actions = useAppOfTopic(topic) === null && (
     <>
       <Button icon={Eraser} onClick={() => setDialog("records")}>
         Delete records

@@ -1,6 +1,7 @@
 import { Layers, Plus, Star } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { isInternalTopic } from "@sordini/model/internal-topics";
+import { useAppsOfTopics } from "../../client/apps.ts";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
@@ -45,7 +46,10 @@ export function TopicsPage() {
 function TopicTable({ listing }: { listing: Output<"topics.list"> }) {
   const { rows, warnings } = useTopicRows(listing);
   const [showsInternal, setShowsInternal] = useUrlFlag("internal");
-  const shown = showsInternal ? rows : rows.filter(({ name }) => !isInternalTopic(name));
+  const apps = useAppsOfTopics(rows);
+  const shown = showsInternal
+    ? rows.map((row) => ({ ...row, app: apps.get(row.name) }))
+    : rows.filter(({ name }) => !isInternalTopic(name) && !apps.has(name));
   const toolbar = (
     <CheckboxField label="Show internal topics" value={showsInternal} onChange={setShowsInternal} />
   );
@@ -81,13 +85,22 @@ const states = {
   online: { tone: "success", label: "Online" },
 } as const;
 
-const columns: readonly Column<TopicRow>[] = [
+const columns: readonly Column<TopicRow & { readonly app?: string | undefined }>[] = [
   { id: "favorite", header: "Favorite", hideHeader: true, width: 38, cell: favoriteButton },
   {
     id: "name",
     header: "Name",
     sortBy: ({ name }) => name,
-    cell: ({ name }) => <a href={link("topicMessages", { topic: name })}>{name}</a>,
+    cell: ({ name, app }) => (
+      <>
+        <a href={link("topicMessages", { topic: name })}>{name}</a>{" "}
+        {app && (
+          <a href={link("app", { app })}>
+            <Badge>App: {app}</Badge>
+          </a>
+        )}
+      </>
+    ),
   },
   {
     id: "state",

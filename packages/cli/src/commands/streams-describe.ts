@@ -1,0 +1,84 @@
+import type { Command } from "commander";
+import type { AppReport, DescribedNode, InstanceReport, TaskReport } from "@sordini/streams/tools";
+import { watchableCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { sizeCell } from "../output/amounts.ts";
+import { type OutputFormat, outputOption, printObject, printWarnings } from "../output/listing.ts";
+import { progressColumns } from "../output/streams.ts";
+import { type Column, formatTable } from "../output/table.ts";
+import { withStreamsTools } from "../streams-apps.ts";
+
+type Store = AppReport["stores"][number] & { readonly changelogBytes: number | null };
+
+const appColumns: readonly Column<AppReport>[] = [
+  { title: "APP", value: ({ app }) => app },
+  { title: "STATE", value: ({ state }) => state },
+  ...progressColumns,
+  { title: "HELD-BY", value: ({ heldBy }) => heldBy },
+  { title: "LATE-TOPICS", value: ({ lateTopics }) => lateTopics.join(",") || null },
+  { title: "DEAD-LETTER-TOPIC", value: ({ deadLetterTopic }) => deadLetterTopic },
+];
+
+const nodeColumns: readonly Column<[number, DescribedNode]>[] = [
+  { title: "NODE", value: ([index]) => index, align: "right" },
+  { title: "INPUTS", value: ([, { inputs }]) => inputs.join(",") || null },
+  { title: "KIND", value: ([, { kind }]) => kind },
+  { title: "NAME", value: ([, { label }]) => label },
+];
+
+const instanceColumns: readonly Column<InstanceReport>[] = [
+  { title: "INSTANCE", value: ({ address }) => address },
+  { title: "HOST", value: ({ host }) => host },
+  { title: "CLIENT-ID", value: ({ clientId }) => clientId },
+  { title: "TASKS", value: ({ taskCount }) => taskCount, align: "right" },
+];
+
+const taskColumns: readonly Column<TaskReport>[] = [
+  { title: "TOPICS", value: ({ topics }) => topics.join(",") },
+  { title: "PARTITION", value: ({ partition }) => partition, align: "right" },
+  { title: "INSTANCE", value: ({ address }) => address },
+  ...progressColumns,
+  { title: "HELD-BY", value: ({ heldBy }) => heldBy },
+];
+
+const storeColumns: readonly Column<Store>[] = [
+  { title: "STORE", value: ({ name }) => name },
+  { title: "CHANGELOG", value: ({ changelogTopic }) => changelogTopic },
+  { title: "SIZE", value: ({ changelogBytes }) => sizeCell(changelogBytes), align: "right" },
+  { title: "CONTENTS", value: ({ layout }) => layout },
+];
+
+/** `sordini streams describe APP` */
+export function streamsDescribe(context: Context): Command {
+  const table = <T>(columns: readonly Column<T>[], items: readonly T[]) =>
+    items.length === 0 ? [] : [formatTable(columns, items, context.stdout)];
+  return watchableCommand("describe", {
+    summary: "Show a Streams app's topology, instances, tasks and stores, even if it is stopped.",
+    examples: [
+      "sordini streams describe shop",
+      "sordini streams describe shop -o json | jq .counts.late",
+    ],
+  })
+    .argument("<app>", "The name of the topology")
+    .addOption(outputOption())
+    .action(async (app: string, { output }: { output: OutputFormat }, command: Command) => {
+      await withAdmin(context, command, async (admin, client) => {
+        const report = await withStreamsTools(({ inspectApp }) => inspectApp(client, app));
+        const { topics } = await admin.summarizeTopics();
+        const stores = report.stores.map((store) => {
+          const changelog = topics.find(({ name }) => name === store.changelogTopic);
+          return { ...store, changelogBytes: changelog?.sizeBytes ?? null };
+        });
+        const text = () =>
+          [
+            ...table(appColumns, [report]),
+            ...table(nodeColumns, [...report.nodes.entries()]),
+            ...table(instanceColumns, report.instances),
+            ...table(taskColumns, report.tasks),
+            ...table(storeColumns, stores),
+          ].join("\n");
+        await printObject(context, output, { object: { ...report, stores }, text });
+        printWarnings(context, report.warnings);
+      });
+    });
+}

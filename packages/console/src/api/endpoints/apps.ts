@@ -1,0 +1,45 @@
+import { appsAmong } from "@sordini/model/internal-topics";
+import {
+  findAppTopics,
+  inspectApp,
+  listApps,
+  resetApp,
+  StreamsError,
+} from "@sordini/streams/tools";
+import * as v from "valibot";
+import { change, query } from "../endpoint.ts";
+import { EndpointError } from "../failures.ts";
+
+const ofApp = v.object({ app: v.string() });
+
+export const appEndpoints = {
+  "apps.names": query(v.object({}), async (_, { admin }) => appsAmong(await admin.listTopics())),
+
+  "apps.list": query(v.object({}), (_, { client }) => listApps(client)),
+
+  "apps.describe": query(ofApp, ({ app }, { client, signal }) =>
+    inspectApp(client, app, signal).catch(explain),
+  ),
+
+  /** Returns a pair of topic and app for each of `topics` that is an internal topic of an app. */
+  "apps.ofTopics": query(
+    v.object({ topics: v.optional(v.pipe(v.array(v.string()), v.maxLength(100))) }),
+    async (input, { client, admin }) => {
+      const listing = await admin.listTopics();
+      const topics = input.topics ?? listing.map(({ name }) => name);
+      return [...(await findAppTopics(client, { apps: appsAmong(listing), topics }))];
+    },
+  ),
+
+  "apps.previewReset": query(ofApp, ({ app }, { client }) =>
+    resetApp(client, app, { dryRun: true }).catch(explain),
+  ),
+
+  "apps.reset": change(ofApp, ({ app }, { client }) => resetApp(client, app).catch(explain)),
+};
+
+function explain(error: unknown): never {
+  if (!(error instanceof StreamsError)) throw error;
+  const { code, message } = error;
+  throw new EndpointError(message, { status: code === "MISSING_TOPIC" ? 404 : 409, code });
+}

@@ -1,0 +1,202 @@
+import { RotateCcw } from "lucide-preact";
+import { useQuery } from "../../client/hooks.ts";
+import {
+  Button,
+  Card,
+  type Column,
+  EmptyState,
+  LinkButton,
+  Notice,
+  numberColumn,
+  Page,
+  QueryView,
+  Stat,
+  Stats,
+  Table,
+  textColumn,
+} from "../../components/index.ts";
+import { link, type ViewProps } from "../../routing/links.ts";
+import { useUrlFlag } from "../../routing/location.ts";
+import { formatBytes, formatDateTime, formatNumber, formatTime } from "../../text/format.ts";
+import { type App, AppStateBadge, progressColumns } from "./progress.tsx";
+import { ResetAppDialog } from "./reset-dialog.tsx";
+import { TopologyGraph } from "./topology-graph.tsx";
+import "./apps.css";
+
+/** Shows what a Streams app has published about itself (docs/adr/0102). */
+export function AppPage({ app }: ViewProps<"app">) {
+  const query = useQuery("apps.describe", { app }, { refreshMs: 3000 });
+  const [isResetting, setResetting] = useUrlFlag("reset");
+  const actions = (
+    <>
+      <LinkButton href={link("group", { group: app })}>Consumer group</LinkButton>
+      <Button icon={RotateCcw} onClick={() => setResetting(true)}>
+        Reset app
+      </Button>
+    </>
+  );
+  return (
+    <Page
+      title={app}
+      breadcrumbs={[{ label: "Streams apps", href: link("apps") }]}
+      badges={query.data && <AppStateBadge state={query.data.state} />}
+      actions={query.data && actions}
+    >
+      <QueryView query={query}>{(report) => <Sections app={report} />}</QueryView>
+      {isResetting && <ResetAppDialog app={app} onClose={() => setResetting(false)} />}
+    </Page>
+  );
+}
+
+function Sections({ app }: { app: App }) {
+  const noTasks = (
+    <EmptyState title="No tasks">
+      The app has no offsets in the topics that you may describe.
+    </EmptyState>
+  );
+  return (
+    <>
+      {app.warnings.map((warning) => (
+        <Notice key={warning} tone="warning">
+          {warning}
+        </Notice>
+      ))}
+      <Summary app={app} />
+      <div class="apps-sections">
+        <Card title="Topology" description="A dashed line is a lookup in a store." flush>
+          <TopologyGraph nodes={app.nodes} />
+        </Card>
+        <div class="apps-side">
+          <Instances app={app} />
+          <Stores app={app} />
+        </div>
+      </div>
+      <Card title="Tasks" description="Each task is shown as of its last commit." flush>
+        <Table
+          label="Tasks"
+          rows={app.tasks}
+          columns={taskColumns}
+          rowKey={({ topics, partition }) => `${topics[0]}/${partition}`}
+          empty={noTasks}
+        />
+      </Card>
+    </>
+  );
+}
+
+function Summary({ app }: { app: App }) {
+  const { counts, watermarkMs, heldBy, lateTopics, deadLetterTopic } = app;
+  const watermarkDetail = (
+    <>
+      <div>{watermarkMs === null ? "None" : formatDateTime(watermarkMs).split(" ")[0]}</div>
+      {heldBy !== null && <div>Held back by {heldBy}</div>}
+    </>
+  );
+  return (
+    <Stats>
+      <Stat label="Lag" value={formatNumber(app.lag)} detail="Offsets left to read" />
+      <Stat label="Watermark" value={formatTime(watermarkMs)} detail={watermarkDetail} />
+      <Stat
+        label="Late records"
+        value={<ProblemCount count={counts?.late} />}
+        detail={lateTopics.length === 0 ? "Left out of the results" : lateTopics.map(topicLink)}
+      />
+      <Stat
+        label="Dead letters"
+        value={<ProblemCount count={counts?.deadLettered} />}
+        detail={deadLetterTopic === null ? "No dead-letter topic" : topicLink(deadLetterTopic)}
+      />
+      <Stat
+        label="Processed"
+        value={formatNumber(counts?.processed)}
+        detail="By all tasks, since the last reset"
+      />
+    </Stats>
+  );
+}
+
+function ProblemCount({ count }: { count: number | undefined }) {
+  return <span class={count ? "apps-problem" : ""}>{formatNumber(count)}</span>;
+}
+
+function Instances({ app }: { app: App }) {
+  const empty = <EmptyState title="No instance is running" />;
+  return (
+    <Card title="Instances" flush>
+      <Table
+        label="Instances"
+        urlPrefix="instances-"
+        rows={app.instances}
+        columns={instanceColumns}
+        rowKey={({ memberId }) => memberId}
+        empty={empty}
+        wrap
+      />
+    </Card>
+  );
+}
+
+function Stores({ app }: { app: App }) {
+  const topics = useQuery("topics.summaries", {}, { refreshMs: 30_000 }).data?.topics;
+  const columns: readonly Column<App["stores"][number]>[] = [
+    {
+      id: "name",
+      header: "Name",
+      cell: ({ name, layout, changelogTopic }) => (
+        <>
+          <a href={link("topicPartitions", { topic: changelogTopic })}>{name}</a>
+          <div class="muted small apps-layout">{layout}</div>
+        </>
+      ),
+    },
+    numberColumn(
+      "Changelog",
+      (store) => topics?.find(({ name }) => name === store.changelogTopic)?.sizeBytes,
+      { format: formatBytes, width: 108 },
+    ),
+  ];
+  return (
+    <Card title="Stores" flush>
+      <Table
+        label="Stores"
+        urlPrefix="stores-"
+        rows={app.stores}
+        columns={columns}
+        rowKey={({ name }) => name}
+        empty={<EmptyState title="The app has no state" />}
+        wrap
+      />
+    </Card>
+  );
+}
+
+function topicLink(topic: string) {
+  return (
+    <div key={topic}>
+      <a href={link("topicMessages", { topic })}>{topic}</a>
+    </div>
+  );
+}
+
+const instanceColumns: readonly Column<App["instances"][number]>[] = [
+  {
+    id: "address",
+    header: "Address",
+    cell: ({ address, clientId, host }) => (
+      <>
+        {address ?? host}
+        <div class="muted small">
+          {clientId} on {host}
+        </div>
+      </>
+    ),
+  },
+  numberColumn("Tasks", (row) => row.taskCount, { width: 80 }),
+];
+
+const taskColumns: readonly Column<App["tasks"][number]>[] = [
+  textColumn("Reads", (row) => row.topics.map((topic) => `${topic}-${row.partition}`).join(", ")),
+  textColumn("Instance", (row) => row.address, { width: 144, wideOnly: true }),
+  ...progressColumns,
+  textColumn("Held back by", (row) => row.heldBy, { width: 150, wideOnly: true }),
+];

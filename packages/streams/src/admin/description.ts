@@ -1,0 +1,98 @@
+// A description is what tools show of a topology. Unlike the manifest, no instance depends on it.
+
+import { statusTopicOf } from "@sordini/model/internal-topics";
+import * as v from "valibot";
+import type { Plan, PlanNode } from "../contracts/plan.ts";
+import { metadataTopicOf } from "./metadata-topic.ts";
+
+const texts = v.array(v.string());
+
+const schema = v.object({
+  /** The topics and the operators. A topic that is both written and read is one node. */
+  nodes: v.array(
+    v.object({
+      kind: v.picklist(["topic", "repartition", "operator"]),
+      /** The topic's name, or a label such as `count "words"`. */
+      label: v.string(),
+      /** The indexes of the nodes whose records it receives. */
+      inputs: v.array(v.number()),
+      /** The store that it writes. */
+      store: v.nullable(v.string()),
+      /** The stores of other nodes that it reads. */
+      reads: texts,
+    }),
+  ),
+  /** The source topics of each subtopology. */
+  subtopologies: v.array(texts),
+  stores: v.array(v.object({ name: v.string(), layout: v.string(), changelogTopic: v.string() })),
+  deadLetterTopic: v.nullable(v.string()),
+  lateTopics: texts,
+});
+const encoded = v.pipe(v.string(), v.parseJson(), schema);
+
+export type AppDescription = v.InferOutput<typeof schema>;
+export type DescribedNode = AppDescription["nodes"][number];
+
+export function descriptionOf(
+  { subtopologies }: Plan,
+  deadLetterTopic: string | null,
+): AppDescription {
+  const identityOf = (node: PlanNode) => ("topicName" in node ? node.topicName : node);
+  const planned = subtopologies.flatMap(({ nodes }) => nodes);
+  const groups = Map.groupBy(planned, identityOf);
+  const identities = [...groups.keys()];
+  const nodes = Array.from(groups.values(), (group) => ({
+    ...describeNode(group[0] as PlanNode),
+    inputs: group.flatMap(({ inputs }) =>
+      inputs.map((input) => identities.indexOf(identityOf(input))),
+    ),
+  }));
+  const lateTopics = planned.flatMap((node) =>
+    node.kind === "sink" && node.lateInput !== undefined ? [node.topicName] : [],
+  );
+  return {
+    nodes,
+    subtopologies: subtopologies.map(({ sources }) => sources.map(({ topicName }) => topicName)),
+    stores: subtopologies.flatMap(({ stores }) =>
+      stores.map(({ name, layout, changelogTopic }) => ({ name, layout, changelogTopic })),
+    ),
+    deadLetterTopic,
+    lateTopics: [...new Set(lateTopics)],
+  };
+}
+
+function describeNode(node: PlanNode): Omit<DescribedNode, "inputs"> {
+  const { label } = node;
+  if (node.kind === "operator") {
+    return { kind: "operator", label, store: node.store, reads: [...node.reads] };
+  }
+  if (node.kind === "async") return { kind: "operator", label, store: null, reads: [] };
+  const kind = node.isRepartition ? "repartition" : "topic";
+  return { kind, label: node.topicName, store: null, reads: [] };
+}
+
+/** Returns null unless the text is a valid description. */
+export function decodeDescription(text: string): AppDescription | null {
+  const parsed = v.safeParse(encoded, text);
+  return parsed.success ? parsed.output : null;
+}
+
+export function internalTopicsIn(app: string, { nodes, stores }: AppDescription): string[] {
+  return [
+    ...stores.map(({ changelogTopic }) => changelogTopic),
+    ...nodes.filter(({ kind }) => kind === "repartition").map(({ label }) => label),
+    statusTopicOf(app),
+    metadataTopicOf(app),
+  ];
+}
+
+/** Returns the user's topics whose records reach a repartition topic. */
+export function topicsBefore({ nodes }: AppDescription, repartition: string): string[] {
+  const upstream = new Set(nodes.filter(({ label }) => label === repartition));
+  // The iteration also visits the nodes that it adds.
+  for (const { kind, inputs } of upstream) {
+    if (kind === "topic") continue;
+    for (const input of inputs.flatMap((index) => nodes[index] ?? [])) upstream.add(input);
+  }
+  return [...upstream].filter(({ kind }) => kind === "topic").map(({ label }) => label);
+}

@@ -1,0 +1,257 @@
+// These functions read what apps publish. They need no running instance, use only Kafka's APIs, and
+// never read `<app>-metadata`, which holds the secret for queries.
+
+import { abortable } from "@sordini/base";
+import {
+  type ClientApi,
+  type GroupLag,
+  type GroupOffset,
+  type GroupState,
+  SordiniError,
+  type TopicPartition,
+} from "@sordini/client";
+import { appsAmong, isNamedAfterApp, statusTopicOf } from "@sordini/model/internal-topics";
+import { ownMetadataOf } from "../contracts/commit-metadata.ts";
+import { listed, StreamsError } from "../errors.ts";
+import { committedCounts } from "../task/results.ts";
+import type { RecordCounts } from "../types/app.ts";
+import { ignoreMissingTopic, recoverFrom } from "./cluster.ts";
+import { type AppDescription, internalTopicsIn, topicsBefore } from "./description.ts";
+import { readDescription } from "./status-topic.ts";
+
+export type AppState = "running" | "rebalancing" | "stopped" | "unknown";
+
+/** What a task, or all tasks of an app, had reached at their last commit. */
+export interface Progress {
+  /** The offsets left to read in sources and repartition topics, or null if that is unknown. */
+  readonly lag: number | null;
+  /** The totals since the last reset. Null if tools have set all of the offsets. */
+  readonly counts: RecordCounts | null;
+  /** The smallest watermark in milliseconds since 1970, or null if there is none yet. */
+  readonly watermarkMs: number | null;
+}
+
+export interface DetailedProgress extends Progress {
+  /** The partition of a source that the watermark waits for, such as "orders-2". */
+  readonly heldBy: string | null;
+}
+
+export interface AppSummary extends Progress {
+  readonly app: string;
+  /** "unknown" if the app has no group that the client may describe. */
+  readonly state: AppState;
+  readonly instanceCount: number | null;
+}
+
+export interface AppReport extends AppDescription, DetailedProgress {
+  readonly app: string;
+  readonly state: AppState;
+  readonly instances: readonly InstanceReport[];
+  readonly tasks: readonly TaskReport[];
+  /** Sentences about offsets that were changed from outside the app, or whose lag is unknown. */
+  readonly warnings: readonly string[];
+}
+
+export interface InstanceReport {
+  readonly memberId: string;
+  readonly clientId: string;
+  readonly host: string;
+  /** The address for queries, or null if the instance has no task. */
+  readonly address: string | null;
+  readonly taskCount: number;
+}
+
+export interface TaskReport extends DetailedProgress {
+  readonly topics: readonly string[];
+  readonly partition: number;
+  readonly memberId: string | null;
+  /** The query address of the instance that last committed. Null if the task has no owner. */
+  readonly address: string | null;
+}
+
+/** Lists the apps whose status topic the client may describe. */
+export async function listApps(
+  client: ClientApi,
+): Promise<{ apps: AppSummary[]; warnings: readonly string[] }> {
+  const admin = client.admin();
+  const names = appsAmong(await admin.listTopics());
+  if (names.length === 0) return { apps: [], warnings: [] };
+  const { groups, warnings } = await admin.summarizeGroups();
+  const apps = names.map(async (app): Promise<AppSummary> => {
+    const group = groups.find((each) => each.group === app);
+    const offsets =
+      group && (await admin.listGroupOffsets(app).catch(recoverFrom("GROUP_AUTHORIZATION_FAILED")));
+    return {
+      app,
+      state: group === undefined ? "unknown" : stateOf(group.state),
+      instanceCount: group?.members ?? null,
+      ...progressOf(offsets ?? [], group === undefined ? [] : [group]),
+    };
+  });
+  return { apps: await Promise.all(apps), warnings };
+}
+
+/**
+ * Describes an app. The client needs Read on its status topic, and Describe on its group and on the
+ * topics that it reads. Rejects with MISSING_TOPIC if there is no such app.
+ */
+export async function inspectApp(
+  client: ClientApi,
+  app: string,
+  signal?: AbortSignal,
+): Promise<AppReport> {
+  const admin = client.admin();
+  const description = await readDescription(client, app, signal).catch(ignoreMissingTopic);
+  if (!description) {
+    throw new StreamsError(
+      "MISSING_TOPIC",
+      `Streams app "${app}" not found: there is no description in topic ` +
+        `"${statusTopicOf(app)}". An app writes one whenever it starts.`,
+    );
+  }
+  const [[group] = [], committed] = await Promise.all([
+    admin.describeGroupLag([app]).catch(recoverFrom("GROUP_ID_NOT_FOUND")),
+    admin.listGroupOffsets(app),
+  ]);
+  const sources = new Set(description.subtopologies.flat());
+  const offsets = committed.filter(({ topic }) => sources.has(topic));
+  const partitions = group?.partitions.filter(({ topic }) => sources.has(topic)) ?? [];
+  const holderOf = holderFinder(description, offsets);
+  const tasks = description.subtopologies.flatMap((topics) =>
+    tasksOf(topics, { partitions, offsets }, holderOf),
+  );
+  const instances = (group?.members ?? []).map(({ memberId, clientId, host }) => {
+    const owned = tasks.filter((task) => task.memberId === memberId);
+    const address = owned[0]?.address ?? null;
+    return { memberId, clientId, host, address, taskCount: owned.length };
+  });
+  return {
+    app,
+    state: stateOf(group?.state ?? "Empty"),
+    ...progressOf(offsets, partitions),
+    heldBy: holderOf(offsets),
+    instances,
+    tasks,
+    ...description,
+    warnings: warningsOf(description, group, offsets),
+  };
+}
+
+/**
+ * Maps those of `topics` that are internal topics of `apps` to their app. If an app's description
+ * cannot be read promptly, the names decide, so that topics can be listed during an outage.
+ */
+export async function findAppTopics(
+  client: ClientApi,
+  { apps, topics }: { readonly apps: readonly string[]; readonly topics: readonly string[] },
+): Promise<Map<string, string>> {
+  const signal = AbortSignal.timeout(2_000);
+  const owned = apps.map(async (app) => {
+    const named = topics.filter((topic) => isNamedAfterApp(topic, app));
+    if (named.length === 0) return [];
+    const reading = abortable(readDescription(client, app, signal), signal);
+    const description = await reading.catch((error: unknown) => {
+      if (error instanceof SordiniError || signal.aborted) return null;
+      throw error;
+    });
+    const internal = description === null ? named : internalTopicsIn(app, description);
+    return named.filter((topic) => internal.includes(topic)).map((topic) => [topic, app] as const);
+  });
+  return new Map((await Promise.all(owned)).flat());
+}
+
+function stateOf(state: GroupState): AppState {
+  if (state === "Stable") return "running";
+  return state === "Empty" ? "stopped" : "rebalancing";
+}
+
+function tasksOf(
+  topics: readonly string[],
+  { partitions, offsets }: Pick<GroupLag, "partitions"> & { offsets: readonly GroupOffset[] },
+  holderOf: HolderFinder,
+): TaskReport[] {
+  const byNumber = <T extends TopicPartition>(items: readonly T[]) =>
+    Map.groupBy(
+      items.filter(({ topic }) => topics.includes(topic)),
+      ({ partition }) => partition,
+    );
+  const offsetsByNumber = byNumber(offsets);
+  return Array.from(byNumber(partitions), ([partition, inputs]) => {
+    const own = offsetsByNumber.get(partition) ?? [];
+    const memberId = inputs[0]?.memberId ?? null;
+    const [metadata] = own.flatMap((each) => ownMetadataOf(each) ?? []);
+    const address = memberId === null ? null : (metadata?.address ?? null);
+    return {
+      topics,
+      partition,
+      memberId,
+      address,
+      ...progressOf(own, inputs),
+      heldBy: holderOf(own),
+    };
+  });
+}
+
+function progressOf(
+  offsets: readonly GroupOffset[],
+  inputs: readonly { readonly lag: number | null }[],
+): Progress {
+  const commits = offsets.flatMap((each) => ownMetadataOf(each) ?? []);
+  const lags = inputs.flatMap(({ lag }) => lag ?? []);
+  const watermarkMs = slowestOf(offsets)?.watermarkMs ?? -1;
+  return {
+    lag: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag),
+    counts: commits.length === 0 ? null : committedCounts(commits),
+    watermarkMs: watermarkMs < 0 ? null : watermarkMs,
+  };
+}
+
+/** Returns the partition with the smallest watermark. */
+function slowestOf(offsets: readonly GroupOffset[]) {
+  const timed = offsets.flatMap((each) => {
+    const watermarkMs = ownMetadataOf(each)?.fields.watermark;
+    return watermarkMs === undefined ? [] : [{ ...each, watermarkMs }];
+  });
+  return timed.sort((a, b) => a.watermarkMs - b.watermarkMs)[0];
+}
+
+/** Names the partition that holds back the watermark of some of an app's partitions. */
+type HolderFinder = (offsets: readonly GroupOffset[]) => string | null;
+
+function holderFinder(description: AppDescription, all: readonly GroupOffset[]): HolderFinder {
+  const repartitions = description.nodes.filter(({ kind }) => kind === "repartition");
+  const upstream = new Map(
+    repartitions.map(({ label }) => {
+      const topics = topicsBefore(description, label);
+      return [label, slowestOf(all.filter(({ topic }) => topics.includes(topic)))];
+    }),
+  );
+  return (offsets) => {
+    const slowest = slowestOf(offsets);
+    if (slowest === undefined) return null;
+    const { topic, partition } = upstream.get(slowest.topic) ?? slowest;
+    return `${topic}-${partition}`;
+  };
+}
+
+function warningsOf(
+  { stores }: AppDescription,
+  group: GroupLag | undefined,
+  offsets: readonly GroupOffset[],
+): string[] {
+  if (group === undefined) {
+    return ["The app has no committed offsets. If it has run before, it needs a reset to start."];
+  }
+  const warnings = [];
+  const moved = offsets.filter((each) => ownMetadataOf(each) === null);
+  if (moved.length > 0 && stores.length > 0) {
+    warnings.push(
+      `A tool has set the app's offsets in ${listed(new Set(moved.map(({ topic }) => topic)))}. ` +
+        "If it moved them back, the app refuses to run until you reset it or restore them. " +
+        "The counts of those tasks are missing until they run again.",
+    );
+  }
+  const error = group.partitions.find((each) => each.error !== null)?.error;
+  if (error) warnings.push(`The lag of some partitions is unknown: ${error.message}`);
+  return warnings;
+}

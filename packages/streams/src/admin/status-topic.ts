@@ -1,0 +1,73 @@
+// The compacted topic `<app>-streams-status` has one partition for the app's description, and one
+// for copies of its commits. It has no secret, so an operator may read it (docs/adr/0102).
+
+import { type ClientApi, type OutgoingRecord, SordiniError } from "@sordini/client";
+import { statusTopicOf } from "@sordini/model/internal-topics";
+import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
+import { type AppDescription, decodeDescription } from "./description.ts";
+
+const descriptionPartition = 0;
+const commitPartition = 1;
+const utf8 = new TextDecoder();
+
+export async function writeDescription(
+  client: ClientApi,
+  app: string,
+  description: AppDescription,
+): Promise<void> {
+  const value = JSON.stringify(description);
+  await append(client, app, { partition: descriptionPartition, key: "description", value });
+}
+
+/** Resolves to the description of the instance that started last, or to null if there is none. */
+export async function readDescription(
+  client: ClientApi,
+  app: string,
+  signal?: AbortSignal,
+): Promise<AppDescription | null> {
+  const source = { topic: statusTopicOf(app), partition: descriptionPartition };
+  const [end] = await client.admin().listOffsets([source], "latest");
+  if (!end?.offset) return null;
+  await using consumer = client.consumer({ stopAtEnd: true });
+  const last = { ...source, from: end.offset - 1 };
+  for await (const { value } of consumer.subscribe(last, { signal })) {
+    if (value !== null) return decodeDescription(utf8.decode(value));
+  }
+  return null;
+}
+
+/** Returns the key of a commit's copy. It has the topic's id, because names can be used again. */
+export function commitKeyOf(topicId: string, partition: number): string {
+  return `${topicId}/${partition}`;
+}
+
+export function commitCopyOf(copy: { key: string; value: string }): OutgoingRecord {
+  return { ...copy, partition: commitPartition };
+}
+
+/**
+ * Resolves to the last copy for each key. It reads up to a barrier record, because an open
+ * transaction would otherwise hide the copies that were committed after it began.
+ */
+export async function readCommitCopies(
+  client: ClientApi,
+  app: string,
+  signal: AbortSignal,
+): Promise<Map<string, CommitMetadata>> {
+  const source = { topic: statusTopicOf(app), partition: commitPartition };
+  const barrierOffset = await append(client, app, commitCopyOf({ key: "barrier", value: "" }));
+  await using consumer = client.consumer({ from: "earliest", isolation: "read_committed" });
+  const texts = new Map<string, string>();
+  for await (const { key, value, offset } of consumer.subscribe(source, { signal })) {
+    if (key !== null && value !== null) texts.set(utf8.decode(key), utf8.decode(value));
+    if (offset < barrierOffset) continue;
+    return new Map(Array.from(texts, ([name, text]) => [name, decodeCommitMetadata(text)]));
+  }
+  throw new SordiniError("CLIENT_CLOSED", `The client was closed while reading ${source.topic}`);
+}
+
+async function append(client: ClientApi, app: string, record: OutgoingRecord): Promise<number> {
+  // A repeated record is harmless, so the producer does not need a producer id.
+  await using producer = client.producer({ idempotent: false });
+  return (await producer.send(statusTopicOf(app), record)).offset;
+}

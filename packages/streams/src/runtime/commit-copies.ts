@@ -1,0 +1,83 @@
+import type { ClientApi, ConsumerOffset, Transaction, TopicPartition } from "@sordini/client";
+import { statusTopicOf } from "@sordini/model/internal-topics";
+import { commitCopyOf, commitKeyOf, readCommitCopies } from "../admin/status-topic.ts";
+import { type CommitMetadata, ownMetadataOf } from "../contracts/commit-metadata.ts";
+import { StreamsError } from "../errors.ts";
+import { oncePerTick } from "../waiting.ts";
+import type { InstanceContext } from "./context.ts";
+import type { TopicWatcher } from "./topic-watcher.ts";
+
+export interface CommitCopiesOptions {
+  readonly client: ClientApi;
+  readonly topics: Pick<TopicWatcher, "idOf">;
+  /** Whether the app has stores. Any other app may be rewound, so it keeps no copies. */
+  readonly hasState: boolean;
+}
+
+/**
+ * Keeps a copy of each commit where a tool that resets the group cannot change it, so that no
+ * record is added to the state twice. The copies are read only after a tool has set an offset.
+ */
+export class CommitCopies {
+  readonly #context: InstanceContext;
+  readonly #options: CommitCopiesOptions;
+
+  constructor(context: InstanceContext, options: CommitCopiesOptions) {
+    this.#context = context;
+    this.#options = options;
+  }
+
+  get hasState(): boolean {
+    return this.#options.hasState;
+  }
+
+  /** Adds the copies to the transaction that commits the offsets. */
+  async write(tx: Transaction, offsets: readonly ConsumerOffset[]): Promise<void> {
+    if (!this.#options.hasState) return;
+    const topic = statusTopicOf(this.#context.app);
+    for (const each of offsets) {
+      const record = commitCopyOf({ key: this.#keyOf(each), value: each.metadata });
+      while (!tx.enqueue(topic, record)) await tx.ready(topic);
+    }
+  }
+
+  /**
+   * Resolves to the metadata that the app last committed for a task's partitions, by topic. Rejects
+   * with OFFSETS_REWOUND if the group's offset in one of them is now smaller.
+   */
+  async verify(committed: readonly ConsumerOffset[]): Promise<Map<string, CommitMetadata>> {
+    const entries = committed.map(async (each) => {
+      const metadata = ownMetadataOf(each) ?? (await this.#verifyMoved(each));
+      return metadata === null ? [] : [[each.topic, metadata] as const];
+    });
+    return new Map((await Promise.all(entries)).flat());
+  }
+
+  async #verifyMoved({ topic, partition, offset }: ConsumerOffset): Promise<CommitMetadata | null> {
+    const { client, hasState } = this.#options;
+    if (offset === null || !hasState) return null;
+    const copy = (await this.#read()).get(this.#keyOf({ topic, partition })) ?? null;
+    const reached = copy?.fields.offset ?? 0;
+    if (offset >= reached) return copy;
+    // A partition that has lost records may continue at its new end.
+    const [end] = await client.admin().listOffsets([{ topic, partition }], "latest");
+    const required = Math.min(reached, end?.offset ?? Infinity);
+    if (offset >= required) return copy;
+    const { app } = this.#context;
+    throw new StreamsError(
+      "OFFSETS_REWOUND",
+      `The offset of app "${app}" in ${topic}-${partition} was moved back to ${offset}, but its ` +
+        `state includes the records before offset ${required}, so they would count twice. To ` +
+        `process them again with empty state, run \`sordini streams reset ${app}\`. To keep the ` +
+        `state, run \`sordini group reset ${app} --topic ${topic}:${partition} --to ${required}\`.`,
+    );
+  }
+
+  #keyOf({ topic, partition }: TopicPartition): string {
+    return commitKeyOf(this.#options.topics.idOf(topic), partition);
+  }
+
+  readonly #read = oncePerTick(() =>
+    readCommitCopies(this.#options.client, this.#context.app, this.#context.signal),
+  );
+}

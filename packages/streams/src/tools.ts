@@ -1,0 +1,8 @@
+// "@sordini/streams/tools" is the entry point for the command line and the console. It loads
+// neither the runtime nor LevelDB, and is not published.
+
+export type { DescribedNode } from "./admin/description.ts";
+export * from "./admin/inspect.ts";
+export { type ResetSummary, resetApp } from "./admin/reset.ts";
+export { ownMetadataOf } from "./contracts/commit-metadata.ts";
+export { StreamsError } from "./errors.ts";
