@@ -73,7 +73,10 @@ export function protobuf(
   const format: RegisteredFormat<Message> = {
     local,
     payloadLayout: `Protobuf with the message index 0x${Buffer.from(ownPath).toString("hex")}`,
-    readerOf: (writer) => readerOf(compileProto(writer), message),
+    readerOf(writer, { isLossless }) {
+      const read = readerOf(compileProto(writer), message);
+      return isLossless ? (payload) => checkedComplete(message, read(payload)) : read;
+    },
     converterTo(latest) {
       const path = pathInLatest(latest, local, message);
       return (payload) => Buffer.concat([path, payload.subarray(ownPath.length)]);
@@ -145,6 +148,15 @@ function readerOf(writer: IndexedFile, own: DescMessage): (payload: Uint8Array) 
     if (message.typeName === own.typeName) return decode(body);
     throw new SchemaError(`Expected a ${own.typeName}, but the record has a ${message.typeName}`);
   };
+}
+
+/** Throws if the message has an unknown field at any depth. */
+function checkedComplete(own: DescMessage, value: Message): Message {
+  const known = toBinary(own, value, { writeUnknownFields: false });
+  if (known.length === toBinary(own, value).length) return value;
+  throw new SchemaError(
+    `The Protobuf schema lacks a field that this ${own.typeName} has. Add it to the schema.`,
+  );
 }
 
 function pathInLatest(latest: ResolvedSchema, local: LocalSchema, own: DescMessage): Uint8Array {

@@ -3,6 +3,7 @@ import { nodeCompression } from "@sordini/compression";
 import type { PartitionRef } from "@sordini/metadata";
 import {
   type BatchHeader,
+  type HeaderView,
   iterateBatches,
   iterateRecords,
   readMarker,
@@ -28,7 +29,10 @@ export interface LogSources {
 /** Returns undefined while the partition does not exist. */
 type FindPartition = () => PartitionRef | undefined;
 
-type NumberedRecord = CommittedRecord & { readonly offset: Offset };
+export interface NumberedRecord extends CommittedRecord {
+  readonly offset: Offset;
+  readonly headers: readonly HeaderView[];
+}
 
 interface FollowedBatch {
   readonly header: BatchHeader;
@@ -133,12 +137,12 @@ function followBatches(
         continue;
       }
       const stored = iterateRecords(recordBytesOf(bytes, batch, decompression), header);
-      const records = Array.from(stored, (record) => ({
-        offset: record.offset,
-        key: record.key,
-        value: record.value,
-        headerNames: record.readHeaders().map(({ key }) => key),
-      }));
+      const records = Array.from(stored, (record) => {
+        const { key, value } = record;
+        const headers = record.readHeaders();
+        const headerNames = headers.map((each) => each.key);
+        return { offset: record.offset, key, value, headers, headerNames };
+      });
       batches.push({ header, marker: undefined, records });
     }
     return batches;

@@ -28,9 +28,14 @@ export interface Reading {
   readonly timeMs: number;
   readonly account: string;
   readonly amount: number;
+  /** Whether the amount is repartitioned as a bigint in a map, which JSON cannot represent. */
+  readonly isItemized?: boolean;
   /** The step of the topology that throws for this record. */
   readonly failsIn: "process" | "mapAsync" | null;
 }
+
+/** The checkers write a key that is not UTF-8 as a store does: in hex, after this character. */
+export const binaryKeyMarker = "\u{10ffff}";
 
 /** An input value that cannot be decoded starts with this text. */
 export const malformedPrefix = "malformed";

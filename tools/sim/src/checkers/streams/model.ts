@@ -2,6 +2,7 @@
 // it spells out the formats of store entries and repartition records.
 
 import {
+  binaryKeyMarker,
   type Chain,
   type ChainedReading,
   malformedPrefix,
@@ -13,6 +14,8 @@ import {
 export interface TextRecord {
   readonly key: string;
   readonly value: string | null;
+  /** The value of the header "trace". */
+  readonly trace?: string | undefined;
 }
 
 export type Entries = ReadonlyMap<string, string>;
@@ -38,7 +41,7 @@ export class ReadingsModel {
 
   constructor(inputs: readonly TextRecord[]) {
     for (const input of inputs) {
-      if (!this.#process(input)) this.deadLetters.push({ key: input.key, value: input.value });
+      if (!this.#process(input)) this.deadLetters.push(input);
     }
   }
 
@@ -59,7 +62,7 @@ export class ReadingsModel {
   }
 
   /** Returns false if the record fails. A failure in `mapAsync` does not undo the earlier stage. */
-  #process({ key: meter, value }: TextRecord): boolean {
+  #process({ key: meter, value, trace }: TextRecord): boolean {
     if (value === null || value.startsWith(malformedPrefix)) return false;
     const reading = JSON.parse(value) as Reading;
     if (reading.failsIn === "process") return false;
@@ -67,9 +70,9 @@ export class ReadingsModel {
     this.#chains.set(meter, { length: (previous?.length ?? 0) + 1, lastId: reading.id });
     this.#chainsTimeMs = Math.max(this.#chainsTimeMs, reading.timeMs);
     if (reading.failsIn === "mapAsync") return false;
-    const chained: ChainedReading = { ...reading, meter, previous };
-    const text = `${reading.timeMs} ${JSON.stringify(chained)}`;
-    this.repartitioned.push({ key: reading.account, value: text });
+    const chained: ChainedReading = { ...reading, meter: keyInCallbacks(meter), previous };
+    const text = `${reading.timeMs} ${encodeReading(chained)}`;
+    this.repartitioned.push({ key: reading.account, value: text, trace });
     this.#count(meter, reading.timeMs);
     this.#closeWindows();
     return true;
@@ -113,14 +116,26 @@ export function totalsOf(inputs: readonly TextRecord[]): {
     const total = { count: old.total.count + 1, sum: old.total.sum + reading.amount };
     const timeMs = Math.max(old.timeMs, reading.timeMs);
     totals.set(input.key, { total, timeMs });
-    updates.push({ key: input.key, value: JSON.stringify(total) });
+    updates.push({ key: input.key, value: JSON.stringify(total), trace: input.trace });
     entries.set(`k${input.key}`, `${timeMs} ${JSON.stringify(total)}`);
   }
   return { updates, entries };
 }
 
 export function parseRepartitioned({ value }: TextRecord): ChainedReading {
-  return JSON.parse((value ?? "").replace(/^\d+ /, "")) as ChainedReading;
+  return JSON.parse((value ?? "").replace(/^\d+ ~?/, "")) as ChainedReading;
+}
+
+function encodeReading(reading: ChainedReading): string {
+  if (!reading.isItemized) return JSON.stringify(reading);
+  const item = [{ $Uint8Array: "/w==" }, { $bigint: `${reading.amount}` }];
+  return `~${JSON.stringify({ ...reading, items: { $Map: [item] } })}`;
+}
+
+function keyInCallbacks(key: string): string {
+  if (!key.startsWith(binaryKeyMarker)) return key;
+  const bytes = Buffer.from(key.slice(binaryKeyMarker.length), "hex");
+  return String.fromCharCode(...Array.from(bytes, (byte) => (byte < 0x80 ? byte : 0xdc00 + byte)));
 }
 
 function withTime(entries: readonly (readonly [string, string])[], timeMs: number): Entries {

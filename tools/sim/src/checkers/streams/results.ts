@@ -123,11 +123,16 @@ function checkSequences(
     const actual = actualByName.get(name) ?? [];
     const expected = expectedByName.get(name) ?? [];
     for (let i = 0; i < Math.max(actual.length, expected.length); i++) {
-      if (actual[i]?.value === expected[i]?.value) continue;
-      const difference = describe({ actual: actual[i]?.value, expected: expected[i]?.value });
+      const contents = { actual: contentOf(actual[i]), expected: contentOf(expected[i]) };
+      if (contents.actual === contents.expected) continue;
+      const difference = describe(contents);
       throw new InvariantViolation("I67", `record ${i} for ${name} in ${topic} ${difference}`);
     }
   }
+}
+
+function contentOf(record: TextRecord | undefined): string | null | undefined {
+  return record?.trace === undefined ? record?.value : `${record.value} with trace ${record.trace}`;
 }
 
 function checkEntries(

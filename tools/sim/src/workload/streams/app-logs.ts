@@ -1,12 +1,18 @@
-import { type Offset, utf8Decode } from "@sordini/base";
+import { isUtf8 } from "node:buffer";
+import { hexEncode, type Offset, utf8Decode } from "@sordini/base";
 import { coordinatorPartitionOf, offsetsTopic } from "@sordini/broker";
 import { decodeRecord } from "@sordini/coordinators";
 import { topicByName } from "@sordini/metadata";
-import { type LogSources, TransactionalLog } from "../../checkers/committed-log.ts";
+import {
+  type LogSources,
+  type NumberedRecord,
+  TransactionalLog,
+} from "../../checkers/committed-log.ts";
 import {
   appName,
   appPartitions,
   appTopics,
+  binaryKeyMarker,
   changelogOf,
   storeNames,
 } from "../../checkers/streams/app.ts";
@@ -28,11 +34,7 @@ export class AppLogs {
     for (const topic of followedTopics) {
       for (const partition of appPartitions) {
         const find = () => partitionsOf(topic)?.get(partition);
-        const log = new TransactionalLog(find, sources, ({ offset, key, value }) => ({
-          offset,
-          key: key === null ? "" : utf8Decode(key),
-          value: value && utf8Decode(value),
-        }));
+        const log = new TransactionalLog(find, sources, storedRecordOf);
         this.#logs.set(`${topic}-${partition}`, log);
       }
     }
@@ -76,4 +78,16 @@ export class AppLogs {
     const [name] = logs.find(([, log]) => log.hasOpenTransaction) ?? [];
     return name && `a transaction is open in ${name}`;
   }
+}
+
+function storedRecordOf(record: NumberedRecord): StoredRecord {
+  const { offset, value } = record;
+  const key = record.key ?? new Uint8Array();
+  const trace = record.headers.find((header) => header.key === "trace")?.value;
+  return {
+    offset,
+    key: isUtf8(key) ? utf8Decode(key) : binaryKeyMarker + hexEncode(key),
+    value: value && utf8Decode(value),
+    trace: trace ? utf8Decode(trace) : undefined,
+  };
 }

@@ -1,11 +1,12 @@
-import { type Producer, SordiniError } from "@sordini/client";
+import { type Bytes, type Producer, SordiniError } from "@sordini/client";
 import { appTopics, malformedPrefix, type Reading } from "../../checkers/streams/app.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { createSdk } from "../sdk-client.ts";
 
-const meters = ["m1", "m2", "m3", "m4", "m5"];
+/** The binary keys differ only in a byte that is not UTF-8, and two of them share a partition. */
+const meters = ["m1", "m2", ...[200, 201, 202].map((id) => Uint8Array.of(0, 0, 0, id))];
 const accounts = ["a1", "a2", "a3", "a4", "a5"];
 /** Bounds the cost of a run whose cluster recovers slowly. */
 const readingsMax = 120;
@@ -48,15 +49,17 @@ export class Feeder extends LoadLoop {
       timeMs: this.#eventTimeMs - (chance.isHit(0.25) ? chance.between(0, 300) : 0),
       account: chance.pick(accounts),
       amount: chance.between(1, 1_000),
+      isItemized: id % 3 === 0,
       failsIn: chance.isHit(0.08) ? chance.pick(["process", "mapAsync"] as const) : null,
     };
     return JSON.stringify(reading);
   }
 
-  async #send(key: string, value: string): Promise<void> {
+  async #send(key: Bytes, value: string): Promise<void> {
+    const headers = this.#nextId % 2 === 0 ? { trace: `${this.#nextId}` } : {};
     this.#pending += 1;
     try {
-      await this.#producer.send(appTopics.readings, { key, value });
+      await this.#producer.send(appTopics.readings, { key, value, headers });
     } catch (error) {
       if (!(error instanceof SordiniError) || error.code === "CLIENT_FAULT") throw error;
     }

@@ -1,4 +1,4 @@
-import { json, string } from "@sordini/client";
+import { json } from "@sordini/client";
 import { topology, tumbling } from "@sordini/streams";
 import { type Plan, planOf } from "@sordini/streams/internal";
 import {
@@ -16,7 +16,7 @@ import {
  * of records within partitions. `wait` simulates a call to another service.
  */
 export function planApp(wait: () => Promise<void>): Plan {
-  const jsonTopic = <T>(name: string) => ({ name, key: string, value: json<T>() });
+  const jsonTopic = <T>(name: string) => ({ name, value: json<T>() });
   const app = topology(appName, ({ stream }) => {
     const readings = stream(jsonTopic<Reading>(appTopics.readings), {
       time: ({ timeMs }) => timeMs,
@@ -45,14 +45,31 @@ export function planApp(wait: () => Promise<void>): Plan {
       .map((count, _meter, { endMs }) => ({ endMs, count }))
       .to(jsonTopic<object>(appTopics.windows));
     readings
+      .map(itemize)
       .keyBy("accounts", ({ account }) => account)
       .aggregate<Total>(
         "totals",
         () => ({ count: 0, sum: 0 }),
-        ({ count, sum }, { amount }) => ({ count: count + 1, sum: sum + amount }),
+        ({ count, sum }, reading) => ({ count: count + 1, sum: sum + amountOf(reading) }),
       )
       .changes()
       .to(jsonTopic<Total>(appTopics.totals));
   });
   return planOf(app);
+}
+
+interface ItemizedReading extends ChainedReading {
+  readonly items?: ReadonlyMap<Uint8Array, bigint>;
+}
+
+function itemize(reading: ChainedReading): ItemizedReading {
+  if (!reading.isItemized) return reading;
+  return { ...reading, items: new Map([[Uint8Array.of(255), BigInt(reading.amount)]]) };
+}
+
+/** Takes the amount from the items, so that the total is wrong if one of their types is lost. */
+function amountOf({ items, amount }: ItemizedReading): number {
+  if (items === undefined) return amount;
+  const billed = [...items].filter(([code]) => code.includes(255));
+  return Number(billed.reduce((sum, [, each]) => sum + each, 0n));
 }

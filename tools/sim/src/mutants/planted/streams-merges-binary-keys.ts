@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-merges-binary-keys",
+  what: "A store converts binary keys to UTF-8 text, so that different keys share their state.",
+  focus: streamsFocus,
+  breaks: ["I67", "I68"],
+  edits: [
+    {
+      file: "packages/streams/src/operators/keys.ts",
+      fragment: 'return hexMarker + bufferOf(bytes).toString("hex");',
+      replacement: "return bufferOf(bytes).toString();",
+    },
+  ],
+} satisfies Mutant;
