@@ -5,11 +5,7 @@ const minuteMs = 60_000;
 
 /** Adds up the delays of each airport in each hour, and writes one final result for the hour. */
 export const flightDelays = topology("flight-delays", ({ stream }) => {
-  // The topic is already keyed by airport, so each task reads one partition in the order in which
-  // it was written. The demo writes in order of departure, and therefore no flight is ever late.
-  //
-  // Grouping by anything else would need `keyBy`. After it, the records of different partitions
-  // interleave arbitrarily, so `graceMs` would have to cover how far one can fall behind another.
+  // The topic is already keyed by airport. To group by anything else, add a `keyBy`.
   const hours = stream(flights, { time: departureMs })
     .window(tumbling({ sizeMs: 60 * minuteMs, graceMs: 15 * minuteMs }))
     .aggregate("hours", noDelays, addFlight);

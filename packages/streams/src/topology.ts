@@ -4,7 +4,7 @@ import { describePlan } from "./topology/describe.ts";
 import { withPlan } from "./topology/plans.ts";
 import type { App, View, ViewOptions } from "./types/app.ts";
 import type { ReaderOf } from "./types/queries.ts";
-import type { Sources, Topology, TopologyResult } from "./types/topology.ts";
+import type { Sources, Topology, TopologyOptions, TopologyResult } from "./types/topology.ts";
 
 /**
  * Defines a stream processing application. `define` is called once, synchronously. It connects
@@ -16,8 +16,9 @@ import type { Sources, Topology, TopologyResult } from "./types/topology.ts";
 export function topology<Tables extends TopologyResult<Tables> = void>(
   name: string,
   define: (sources: Sources) => Tables,
+  options: TopologyOptions = {},
 ): Topology<Tables> {
-  const plan = buildPlan(name, define);
+  const plan = buildPlan(name, define, options);
   const definition: Topology<Tables> = {
     name,
     describe: () => describePlan(plan),

@@ -121,12 +121,12 @@ describe("time windows", () => {
     expect(app.driver.counts.late).toBe(1);
   });
 
-  test("are not closed by records that were filtered out", async () => {
+  test("are also closed by records that were filtered out", async () => {
     const app = run(({ stream }) =>
       withBounds(minutes(stream(a).filter((v) => v !== "x")).closed()),
     );
-    expect(await app.a("k=y@1 k=x@500 k=z@2")).toBe("");
-    expect(await app.a("k=y@70")).toBe("k=yz[0,60]@2");
+    expect(await app.a("k=y@1 k=x@69 k=z@2")).toBe("");
+    expect(await app.a("k=x@70")).toBe("k=yz[0,60]@2");
   });
 
   test("emit final results once, by window and then by key", async () => {

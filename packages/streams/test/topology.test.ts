@@ -225,6 +225,7 @@ test("describe returns a Mermaid flowchart", () => {
         node3["count #quot;counts#quot;"]
         node4["closed"]
         store1[("counts")]
+        store2[("by#95;word-time")]
       end
       topic1 --> node0
       node0 -.-> store0
@@ -232,6 +233,7 @@ test("describe returns a Mermaid flowchart", () => {
       store0 -.-> node1
       node1 --> node2
       node2 --> topic2
+      topic2 -.-> store2
       topic2 --> node3
       node3 -.-> store1
       node3 --> node4

@@ -65,7 +65,8 @@ export function manifestOf(
   };
 }
 
-function sourcesOfStore({ nodes }: Subtopology, store: string): string[] {
+function sourcesOfStore({ nodes, time }: Subtopology, store: string): string[] {
+  for (const [topic, timed] of time?.repartitions ?? []) if (timed.store === store) return [topic];
   const upstream = new Set<PlanNode>(
     nodes.filter((node) => node.kind === "operator" && node.store === store),
   );

@@ -66,9 +66,9 @@ export interface Store {
   get(key: string): string | undefined;
   put(key: string, value: string): void;
   delete(key: string): void;
-  /** The largest event time that has reached the store's operator, or -1. */
+  /** The operator's watermark, or -1. With stream time, the largest time that has reached it. */
   readonly timeMs: number;
-  /** Raises the store's time to at least `timeMs`. */
+  /** Reports a record's time. With stream time, that raises the store's time. */
   advanceTime(timeMs: number): void;
 }
 

@@ -1,6 +1,7 @@
 import type { Bytes, ConsumedRecord, Topic } from "@sordini/client";
 import type { Message, Operator, OperatorContext } from "./operator.ts";
 import type { StateAccess } from "./store.ts";
+import type { TimePlan, TimeUse } from "./time.ts";
 
 /** A validated topology, split into subtopologies at its repartition topics. */
 export interface Plan {
@@ -23,6 +24,8 @@ export interface Subtopology {
   /** All nodes including the sources, each after its inputs. */
   readonly nodes: readonly PlanNode[];
   readonly stores: readonly StoreDefinition[];
+  /** Absent if the subtopology needs no watermarks, or the topology uses stream time. */
+  readonly time?: TimePlan;
 }
 
 export interface StoreDefinition {
@@ -68,6 +71,7 @@ export interface OperatorNode extends NodeBase {
   readonly store: string | null;
   /** The stores of other nodes that the node reads. */
   readonly reads: readonly string[];
+  readonly time?: TimeUse | undefined;
   create(context: OperatorContext): Operator;
 }
 

@@ -2,6 +2,7 @@ import type { Bytes, HeadersInput } from "@sordini/client";
 import type { RecordCounts } from "../types/app.ts";
 import type { InputRecord, OutputRecord, SinkNode, Subtopology } from "./plan.ts";
 import type { CommittedStore, StoreChanges } from "./store.ts";
+import type { SourceTime, TimeAdvice, WatermarkRecord } from "./time.ts";
 
 export interface TaskOptions {
   readonly subtopology: Subtopology;
@@ -11,6 +12,10 @@ export interface TaskOptions {
   readonly stores: ReadonlyMap<string, CommittedStore>;
   /** The committed offset of each source topic. */
   readonly offsets: ReadonlyMap<string, number>;
+  /** The times that were committed with those offsets. */
+  readonly times: ReadonlyMap<string, SourceTime>;
+  /** Returns the partition count of a repartition topic. */
+  readonly partitionCountOf: (topic: string) => number;
   /** Whether a record that fails becomes a dead letter. Otherwise `run` throws. */
   readonly hasDeadLetterTopic: boolean;
   /** A record fails if one of its outputs or store entries violates these. Default: none. */
@@ -42,7 +47,9 @@ export interface Task {
    * a store or a batch that cannot be read. After that, the task can only be closed.
    */
   run(stepsMax: number): RunResult;
-  /** Advances the event time of every store that has one. Call it only while the task is idle. */
+  /** Tells a task that uses watermarks about the other partitions. The next `run` acts on it. */
+  advise(topic: string, advice: TimeAdvice): void;
+  /** Advances the stream time of every store that has one. Call it only while the task is idle. */
   advanceTime(byMs: number): void;
   /** Whether a checkpoint would contain anything. */
   readonly hasChanges: boolean;
@@ -61,7 +68,7 @@ export interface Task {
 /**
  * - "busy": `stepsMax` was reached.
  * - "waiting": the task waits for `onReady`, or for an input that has lag.
- * - "idle": all inputs are processed and at their ends.
+ * - "idle": all inputs are at their ends, and their records are processed or wait for other tasks.
  */
 export type RunResult = "busy" | "waiting" | "idle";
 
@@ -79,6 +86,10 @@ export interface Checkpoint {
   readonly changes: ReadonlyMap<string, StoreChanges>;
   /** The records for sinks and repartition topics, in the order in which they were produced. */
   readonly outputs: readonly Output[];
+  /** They must be written after the outputs, in the same transaction. */
+  readonly watermarks: readonly WatermarkRecord[];
+  /** The time of each source topic on whose watermark an operator depends. */
+  readonly times: ReadonlyMap<string, SourceTime>;
   readonly deadLetters: readonly DeadLetter[];
   readonly counts: RecordCounts;
   /** Tells the task that the stores contain the changes, so that it can forget them. */

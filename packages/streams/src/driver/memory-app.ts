@@ -6,12 +6,14 @@ import { deadLetterRecordOf } from "../task/dead-letters.ts";
 import { Partitioning } from "../task/partitioning.ts";
 import { recordFailed } from "../task/record-failed.ts";
 import { addCounts, noCounts } from "../task/results.ts";
+import { copyOf } from "../task/stored-records.ts";
+import { TimeAdvisor } from "../task/time/advisor.ts";
 import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import type { RecordCounts } from "../types/app.ts";
 import type { TestDriverOptions } from "../types/driver.ts";
 import { limitsOf } from "./limits.ts";
 import { MemoryTask } from "./memory-task.ts";
-import { copyOf, MemoryTopic } from "./memory-topic.ts";
+import { MemoryTopic } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface MemoryAppOptions {
@@ -20,6 +22,8 @@ export interface MemoryAppOptions {
   readonly deadLetterTopic: string | null;
   readonly configs?: TestDriverOptions["configs"];
   readonly scenario: Scenario;
+  /** Whether `settle` lets the partitions become idle. Default: true. */
+  readonly idlePartitions?: boolean;
 }
 
 /** If one input causes this many task runs, the topology is assumed to loop forever. */
@@ -35,6 +39,8 @@ export class MemoryApp implements StateAccess {
   readonly #tasks: MemoryTask[] = [];
   /** The tasks that hold each store, by partition. */
   readonly #tasksByStore = new Map<string, readonly MemoryTask[]>();
+  readonly #tasksByTopic = new Map<string, readonly MemoryTask[]>();
+  readonly #advisor: TimeAdvisor | null;
   #counts = noCounts;
 
   constructor(plan: Plan, options: MemoryAppOptions) {
@@ -42,6 +48,7 @@ export class MemoryApp implements StateAccess {
     this.#options = options;
     this.#name = plan.name;
     this.#limits = limitsOf(plan, deadLetterTopic, options.configs);
+    this.#advisor = TimeAdvisor.of(plan.subtopologies);
     const partitionCounts = resolvePartitionCounts(plan, partitionCountOf);
     for (const subtopology of plan.subtopologies) {
       this.#addTasks(subtopology, partitionCounts.get(subtopology) as number);
@@ -59,9 +66,10 @@ export class MemoryApp implements StateAccess {
   }
 
   /** Runs tasks until all records are processed and committed. An error closes all tasks. */
-  async settle(): Promise<void> {
+  async settle({ idlePartitions = this.#options.idlePartitions ?? true } = {}): Promise<void> {
     try {
       for (let runs = 0; runs < taskRunsMax; ) {
+        if (!this.#tasks.some(({ hasWork }) => hasWork)) this.#advise(idlePartitions, 0);
         const ready = this.#tasks.filter(({ hasWork }) => hasWork);
         if (ready.length === 0) return;
         const task = ready[this.#options.scenario.chooseTask?.(ready.length) ?? 0] as MemoryTask;
@@ -78,8 +86,14 @@ export class MemoryApp implements StateAccess {
     }
   }
 
-  /** Advances one task at a time, so that it first receives what the earlier ones have emitted. */
+  /** Lets all partitions become idle, and then lets time run on. */
   async advanceTime(byMs: number): Promise<void> {
+    if (this.#advisor !== null) {
+      await this.settle({ idlePartitions: true });
+      this.#advise(true, byMs);
+      return this.settle({ idlePartitions: true });
+    }
+    // With stream time, each task first receives what the earlier ones have emitted.
     for (const task of this.#tasks) {
       task.requestAdvance(byMs);
       await this.settle();
@@ -99,6 +113,21 @@ export class MemoryApp implements StateAccess {
   readonly scan: StateAccess["scan"] = async (target, range) =>
     this.#storeAt(target)?.scan(range) ?? [];
 
+  #advise(idlePartitions: boolean, runOnMs: number): void {
+    const advised = this.#advisor?.advise(
+      this.#tasks.flatMap(({ progress }) => progress),
+      {
+        monotonicMs: 0,
+        wallMs: Date.now(),
+        idlePartitionMs: idlePartitions ? 0 : Infinity,
+        runOnMs: () => runOnMs,
+      },
+    );
+    for (const { topic, partition, advice } of advised ?? []) {
+      this.#tasksByTopic.get(topic)?.[partition]?.advise(topic, advice);
+    }
+  }
+
   #storeAt({ store, partition }: StorePartition): LocalStore | undefined {
     return this.#tasksByStore.get(store)?.[partition]?.storeNamed(store);
   }
@@ -115,11 +144,13 @@ export class MemoryApp implements StateAccess {
         limits: this.#limits,
         partitioning,
         scenario: this.#options.scenario,
+        partitionCountOf: (topic) => this.#topic(topic).partitionCount,
         recordsOf: (topic) => this.#topic(topic).recordsOf(partition),
         publish: (checkpoint) => this.#publish(checkpoint, partition),
       });
     const tasks = Array.from({ length: partitionCount }, (_, partition) => createAt(partition));
     this.#tasks.push(...tasks);
+    for (const { topicName } of subtopology.sources) this.#tasksByTopic.set(topicName, tasks);
     for (const { name } of subtopology.stores) this.#tasksByStore.set(name, tasks);
   }
 
@@ -131,9 +162,12 @@ export class MemoryApp implements StateAccess {
     return this.topics.get(name) as MemoryTopic;
   }
 
-  #publish({ outputs, deadLetters, counts }: Checkpoint, partition: number): void {
+  #publish({ outputs, watermarks, deadLetters, counts }: Checkpoint, partition: number): void {
     for (const { sink, record } of outputs) {
       this.#topic(sink.topicName).append({ ...record, timestampMs: record.timestampMs ?? 0 });
+    }
+    for (const { topic, record } of watermarks) {
+      this.#topic(topic).append({ ...record, timestampMs: 0 });
     }
     for (const letter of deadLetters) this.#addDeadLetter(letter, partition);
     this.#counts = addCounts(this.#counts, counts);

@@ -1,9 +1,10 @@
 import type { Subtopology } from "../contracts/plan.ts";
 import type { LocalStore, StoreChanges } from "../contracts/store.ts";
 import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import { noTime, type SourceTime, type TimeAdvice } from "../contracts/time.ts";
 import { createTask } from "../task/task.ts";
-import type { StoredRecord } from "./memory-topic.ts";
-import { consumedRecord } from "./records.ts";
+import type { PartitionState } from "../task/time/advisor.ts";
+import { consumedRecord, type StoredRecord } from "../task/stored-records.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "partitioning"> {
@@ -11,6 +12,7 @@ export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "partiti
   readonly partition: number;
   readonly partitionCount: number;
   readonly hasDeadLetterTopic: boolean;
+  readonly partitionCountOf: (topic: string) => number;
   readonly scenario: Scenario;
   /** Returns the committed records of a source topic in the task's partition. */
   readonly recordsOf: (topic: string) => readonly StoredRecord[];
@@ -22,6 +24,11 @@ export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "partiti
 export class MemoryTask {
   readonly #options: MemoryTaskOptions;
   #committedOffsets: ReadonlyMap<string, number>;
+  #committedTimes: ReadonlyMap<string, SourceTime> = new Map();
+  /** The next offset to fetch. It is ahead of the committed one while records wait in the task. */
+  #positions: Map<string, number>;
+  readonly #advice = new Map<string, TimeAdvice>();
+  #hasNewAdvice = false;
   /** The changes of each commit, by store. The offset of a commit is its index. */
   readonly #changelogs: ReadonlyMap<string, StoreChanges[]>;
   readonly #stores = new Map<string, LocalStore>();
@@ -36,15 +43,31 @@ export class MemoryTask {
     const { sources, stores } = options.subtopology;
     this.#options = options;
     this.#committedOffsets = new Map(sources.map(({ topicName }) => [topicName, 0]));
+    this.#positions = new Map(this.#committedOffsets);
     this.#changelogs = new Map(stores.map(({ name }) => [name, []]));
   }
 
   get hasWork(): boolean {
-    if (this.#draining !== null) return true;
-    for (const [topic, offset] of this.#committedOffsets) {
+    if (this.#draining !== null || this.#hasNewAdvice) return true;
+    for (const [topic, offset] of this.#positions) {
       if (offset < this.#options.recordsOf(topic).length) return true;
     }
     return this.#pendingAdvanceMs > 0;
+  }
+
+  /** What the task has committed for each of its sources. */
+  get progress(): PartitionState[] {
+    const { partition, recordsOf } = this.#options;
+    return Array.from(this.#committedOffsets, ([topic, offset]) => {
+      const time = this.#committedTimes.get(topic) ?? noTime;
+      return { topic, partition, offset, time, endOffset: recordsOf(topic).length };
+    });
+  }
+
+  /** Passes advice to the next `run`. */
+  advise(topic: string, advice: TimeAdvice): void {
+    this.#hasNewAdvice ||= JSON.stringify(advice) !== JSON.stringify(this.#advice.get(topic));
+    this.#advice.set(topic, advice);
   }
 
   /** Returns a local store, or undefined if the task has never been started. */
@@ -68,6 +91,7 @@ export class MemoryTask {
       }
       this.#stores.set(name, store);
     }
+    this.#positions = new Map(this.#committedOffsets);
     this.#task = createTask({
       subtopology,
       partition,
@@ -77,6 +101,8 @@ export class MemoryTask {
       partitioning: this.#options.partitioning,
       stores: this.#stores,
       offsets: this.#committedOffsets,
+      times: this.#committedTimes,
+      partitionCountOf: this.#options.partitionCountOf,
       scanLimit: scenario.scanLimit,
       onReady: () => this.#ready.resolve(),
     });
@@ -107,6 +133,8 @@ export class MemoryTask {
     }
     let task = this.#task ?? (await this.restart());
     for (;;) {
+      for (const [topic, advice] of this.#advice) task.advise(topic, advice);
+      this.#hasNewAdvice = false;
       if (this.#pendingAdvanceMs > 0) task.advanceTime(this.#pendingAdvanceMs);
       if ((yield* this.#runScenario(task, endOffsets)) === "drained") return;
       task = await this.restart();
@@ -138,7 +166,7 @@ export class MemoryTask {
     endOffsets: ReadonlyMap<string, number>,
   ): AsyncGenerator<void, "drained" | "crashed"> {
     const { scenario } = this.#options;
-    const positions = new Map(this.#committedOffsets);
+    const positions = this.#positions;
     let hasLag = this.#fetch(task, positions, endOffsets);
     let result: RunResult = "busy";
     let commit: AsyncGenerator<void, void> | null = null;
@@ -171,6 +199,7 @@ export class MemoryTask {
     this.#options.publish(checkpoint);
     for (const [name, changes] of checkpoint.changes) this.#changelogs.get(name)?.push(changes);
     this.#committedOffsets = checkpoint.offsets;
+    this.#committedTimes = checkpoint.times;
     this.#pendingAdvanceMs = 0;
     yield;
     for (const [name, changes] of checkpoint.changes) {

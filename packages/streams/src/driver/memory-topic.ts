@@ -1,6 +1,6 @@
-import { utf8Encode } from "@sordini/base";
 import { type Bytes, partitionOfKey } from "@sordini/client";
 import type { Header } from "../contracts/plan.ts";
+import { copyOf, type StoredRecord } from "../task/stored-records.ts";
 
 export interface NewRecord {
   readonly key: Bytes | null;
@@ -8,16 +8,6 @@ export interface NewRecord {
   readonly timestampMs: number;
   readonly headers?: readonly Header[] | undefined;
   readonly partition?: number | undefined;
-}
-
-export interface StoredRecord {
-  readonly topic: string;
-  readonly partition: number;
-  readonly offset: number;
-  readonly key: Uint8Array | null;
-  readonly value: Uint8Array | null;
-  readonly timestampMs: number;
-  readonly headers: readonly Header[];
 }
 
 /** The committed records of a topic. */
@@ -56,10 +46,4 @@ export class MemoryTopic {
     log.push(record);
     this.#records.push(record);
   }
-}
-
-/** Copies bytes, so that a test that modifies them cannot change a stored record. */
-export function copyOf(bytes: Bytes | null): Uint8Array | null {
-  if (bytes === null) return null;
-  return typeof bytes === "string" ? utf8Encode(bytes) : new Uint8Array(bytes);
 }

@@ -9,15 +9,18 @@ const partitionCountMax = 1000;
 
 /** Validates the options of `testDriver`, and throws INVALID_OPTION for a bad one. */
 export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppOptions {
-  const { partitions = 1, deadLetter, configs, seed, ...others } = options;
+  const { partitions = 1, deadLetter, configs, seed, idlePartitions = true, ...others } = options;
   const [unknown] = Object.keys(others);
   if (unknown === "idleMs") {
     throw invalidOption("testDriver has no clock, so it has no idleMs. Call advanceTime instead.");
   }
   if (unknown !== undefined) {
     throw invalidOption(
-      `testDriver has no option "${unknown}". It has partitions, configs, seed and deadLetter.`,
+      `testDriver has no option "${unknown}". It has idlePartitions, partitions, configs, seed and deadLetter.`,
     );
+  }
+  if (typeof idlePartitions !== "boolean") {
+    throw invalidOption("idlePartitions must be true or false.");
   }
   const deadLetterTopic = deadLetter === undefined ? null : topicNameOf(deadLetter);
   if (deadLetter !== undefined && (typeof deadLetterTopic !== "string" || deadLetterTopic === "")) {
@@ -32,7 +35,7 @@ export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppO
   const known = topicsOf(plan, ["source", "sink"]);
   if (deadLetterTopic !== null) known.push(deadLetterTopic);
   const partitionCountOf = parsePartitions(partitions, known);
-  return { partitionCountOf, deadLetterTopic, configs, scenario: scenarioOf(seed) };
+  return { partitionCountOf, deadLetterTopic, idlePartitions, configs, scenario: scenarioOf(seed) };
 }
 
 /** Returns the names of the topics that a plan reads or writes, without its repartition topics. */

@@ -5,15 +5,14 @@ import {
   type HeadersInput,
   type OutgoingRecord,
   type RecordSide,
-  type Serde,
   SerializationError,
   type Topic,
 } from "@sordini/client";
-import type { Header, InputRecord } from "../contracts/plan.ts";
+import type { Header } from "../contracts/plan.ts";
 import { checkedText } from "../operators/codecs.ts";
-import { HeaderList } from "../operators/headers.ts";
+import { copyOf, serdeOf } from "../task/stored-records.ts";
 import { topicNameOf } from "../topics.ts";
-import { copyOf, type NewRecord, type StoredRecord } from "./memory-topic.ts";
+import type { NewRecord } from "./memory-topic.ts";
 
 /** A record whose timestamp may still be missing. */
 export type EncodedRecord = Omit<NewRecord, "timestampMs"> & Pick<OutgoingRecord, "timestampMs">;
@@ -72,46 +71,4 @@ function encode(topic: Topic, side: RecordSide, value: unknown): Bytes | null {
 function encodeHeaders(headers: HeadersInput): Header[] {
   const pairs = Symbol.iterator in headers ? [...headers] : Object.entries(headers);
   return pairs.map(([name, value]) => [name, copyOf(value)]);
-}
-
-function serdeOf(topic: Topic, side: RecordSide): Serde<unknown> | undefined {
-  return typeof topic === "string" ? undefined : topic[side];
-}
-
-/** Returns a record as a consumer of `topic` would, which decodes each side on first access. */
-export function consumedRecord(topic: Topic, stored: StoredRecord): InputRecord {
-  const decoded = new Map<RecordSide, unknown>();
-  const read = (side: RecordSide): unknown => {
-    if (!decoded.has(side)) decoded.set(side, decode(topic, side, stored));
-    return decoded.get(side);
-  };
-  return {
-    topic: stored.topic,
-    partition: stored.partition,
-    offset: stored.offset,
-    timestampMs: stored.timestampMs,
-    headers: new HeaderList(stored.headers),
-    rawKey: stored.key,
-    rawValue: stored.value,
-    get key() {
-      return read("key");
-    },
-    get value() {
-      return read("value");
-    },
-  };
-}
-
-function decode(topic: Topic, side: RecordSide, stored: StoredRecord): unknown {
-  const bytes = copyOf(stored[side]);
-  const serde = serdeOf(topic, side);
-  if (bytes === null || serde === undefined) return bytes;
-  try {
-    return serde.deserialize(bytes);
-  } catch (cause) {
-    const { partition, offset } = stored;
-    const where = `${side} of ${stored.topic}-${partition} at offset ${offset}`;
-    const message = `Cannot deserialize the ${where}: ${(cause as Error).message}`;
-    throw new SerializationError(message, { topic: stored.topic, partition, cause });
-  }
 }

@@ -7,6 +7,7 @@ import {
 import type { Plan } from "../contracts/plan.ts";
 import { invalidOption, listed, type RecordFailedError, StreamsError } from "../errors.ts";
 import { losslessText } from "../operators/keys.ts";
+import { consumedRecord } from "../task/stored-records.ts";
 import { topicNameOf } from "../topics.ts";
 import { planOf } from "../topology/plans.ts";
 import type { RecordCounts } from "../types/app.ts";
@@ -16,7 +17,7 @@ import type { KeyOf, TopologyDefinition } from "../types/topology.ts";
 import { MemoryApp } from "./memory-app.ts";
 import type { MemoryTopic } from "./memory-topic.ts";
 import { parseOptions, topicsOf } from "./options.ts";
-import { consumedRecord, encodeRecord } from "./records.ts";
+import { encodeRecord } from "./records.ts";
 
 /**
  * Runs a topology on the same tasks as `start`, but without a broker, a disk or a clock. Serdes

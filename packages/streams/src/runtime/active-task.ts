@@ -11,6 +11,7 @@ import { type CommitMetadata, encodeCommitMetadata } from "../contracts/commit-m
 import type { InputRecord, Subtopology } from "../contracts/plan.ts";
 import type { ChangelogEnd, LocalStore } from "../contracts/store.ts";
 import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import { fieldsOfTime, type TimeAdvice } from "../contracts/time.ts";
 import { addCounts, committedCounts } from "../task/results.ts";
 import { createTask } from "../task/task.ts";
 import { stepsPerRunMax } from "./limits.ts";
@@ -155,7 +156,7 @@ export class ActiveTask {
   }
 
   /**
-   * If the task has been idle for longer than `idleMs`, adds the excess to its event time and
+   * If the task has been idle for longer than `idleMs`, adds the excess to its stream time and
    * returns true.
    */
   advanceIfIdle(idleMs: number): boolean {
@@ -168,6 +169,10 @@ export class ActiveTask {
     return true;
   }
 
+  advise(topic: string, advice: TimeAdvice): void {
+    this.#task.advise(topic, advice);
+  }
+
   checkpoint(): Checkpoint {
     this.#hasCheckpoint = true;
     return this.#task.checkpoint();
@@ -177,7 +182,8 @@ export class ActiveTask {
   commitsOf(checkpoint: Checkpoint, instance: CommitMetadata): GroupOffset[] {
     const totals = addCounts(committedCounts(this.lastCommits.values()), checkpoint.counts);
     return Array.from(checkpoint.offsets, ([topic, offset], index) => {
-      const fields = { ...instance.fields, offset, ...(index === 0 && totals) };
+      const time = fieldsOfTime(checkpoint.times.get(topic));
+      const fields = { ...instance.fields, offset, ...time, ...(index === 0 && totals) };
       this.#pendingCommits.set(topic, { ...instance, fields });
       const metadata = encodeCommitMetadata({ ...instance, fields });
       return { topic, partition: this.partition, offset, metadata };

@@ -85,6 +85,9 @@ export class CheckpointWriter {
     for (const { sink, record, origin } of checkpoint.outputs) {
       yield { topic: sink.topic, record, origin, partition };
     }
+    for (const { topic, record } of checkpoint.watermarks) {
+      yield { topic, record, origin: { kind: "entry", store: topic, key: "watermark" }, partition };
+    }
     for (const letter of checkpoint.deadLetters) {
       // A task has dead letters only if the app has a topic for them.
       const topic = this.#options.deadLetterTopic as string;

@@ -2,8 +2,8 @@ import type { InstanceContext } from "./context.ts";
 import { lateWarningIntervalMs } from "./limits.ts";
 
 export const lateRecordsAdvice =
-  "Raise graceMs, which after a keyBy must also cover the skew between partitions, " +
-  "and check the input for event times in the future.";
+  "Raise graceMs to cover the disorder within a partition, " +
+  "or idlePartitionMs to cover how long a producer can stall.";
 
 /** Warns about late records, at a limited rate, because the results silently lack them. */
 export class LateRecordReporter {

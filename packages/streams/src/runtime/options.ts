@@ -26,6 +26,7 @@ const startSchema = object<keyof StartOptions>({
   commitIntervalMs: integer(1),
   standby: v.boolean("one of true, false"),
   replicationFactor: integer(1, 32_767),
+  idlePartitionMs: integer(0),
   idleMs: integer(0),
   deadLetter: whole(v.union([text, v.object({ name: text })]), "a topic name or { name }"),
   queries: object({

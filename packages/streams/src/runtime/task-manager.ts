@@ -4,6 +4,7 @@ import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { CommittedStore, LocalStore, StorePartition } from "../contracts/store.ts";
 import type { PartitionCheck, WriteLimits } from "../contracts/task.ts";
+import { timeOfCommit } from "../contracts/time.ts";
 import { StreamsError } from "../errors.ts";
 import type { TaskStatus } from "../types/app.ts";
 import { isRetriable } from "../waiting.ts";
@@ -241,6 +242,11 @@ export class TaskManager {
       offsets,
       lastCommits: new Map(assignment.lastCommits),
       hasDeadLetterTopic,
+      times: new Map(
+        Array.from(assignment.lastCommits, ([topic, last]) => [topic, timeOfCommit(last)]),
+      ),
+      partitionCountOf: (topic) =>
+        partitionCounts.get(this.#subtopologyByTopic.get(topic) as Subtopology) as number,
       limits: this.#options.limits,
       partitioning: this.#options.partitionings.get(subtopology),
       onReady: () => scheduler.wake(task),

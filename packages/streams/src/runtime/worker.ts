@@ -5,6 +5,7 @@ import { metadataTopicOf } from "../admin/metadata-topic.ts";
 import type { SourceStart } from "../admin/start-offsets.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
+import { TimeAdvisor } from "../task/time/advisor.ts";
 import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
 import { CommitCopies } from "./commit-copies.ts";
@@ -19,10 +20,11 @@ import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
 import { StartedPartitions } from "./started-partitions.ts";
 import { TaskManager } from "./task-manager.ts";
+import { watchTime } from "./time-watcher.ts";
 import { TopicWatcher } from "./topic-watcher.ts";
 import { Transactions } from "./transactions.ts";
 
-type Settings = "deadLetter" | "idleMs" | "commitIntervalMs" | "producer";
+type Settings = "deadLetter" | "idleMs" | "idlePartitionMs" | "commitIntervalMs" | "producer";
 
 export interface WorkerOptions extends Pick<StartOptions, Settings> {
   readonly client: ClientApi;
@@ -135,8 +137,12 @@ export class Worker {
       this.#agreement.load(),
     ]);
     this.#trimmer.start();
-    const { idleMs } = this.#options;
-    if (idleMs !== undefined) {
+    const { idleMs, idlePartitionMs, partitionCounts } = this.#options;
+    const advisor = TimeAdvisor.of([...partitionCounts.keys()]);
+    if (advisor !== null) {
+      const parts = { advisor, admin: this.#admin, tasks: this.tasks, scheduler: this.#scheduler };
+      watchTime(this.#context, { ...parts, idleMs, idlePartitionMs }).catch(this.#context.fail);
+    } else if (idleMs !== undefined) {
       const tickMs = Math.max(idleTickMs.min, Math.min(idleMs, idleTickMs.max));
       repeat(this.#context, tickMs, () => this.#advanceIdleTasks(idleMs));
     }

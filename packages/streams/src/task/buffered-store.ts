@@ -31,6 +31,8 @@ export class BufferedStore implements Store {
   onNewKey: ((key: string) => void) | null = null;
   /** Called before each change. It throws if the changelog would refuse the entry. */
   checkWrite: ((key: string, value: string | null) => void) | null = null;
+  /** Whether only `raiseTime` changes the store's time, and records do not. */
+  followsWatermark = false;
   readonly #committed: CommittedStore;
   readonly #journal: StoreJournal;
   #changes = new Map<string, string | null>();
@@ -79,6 +81,10 @@ export class BufferedStore implements Store {
   }
 
   advanceTime(timeMs: number): void {
+    if (!this.followsWatermark) this.raiseTime(timeMs);
+  }
+
+  raiseTime(timeMs: number): void {
     if (timeMs <= this.#timeMs) return;
     this.#log(null, undefined);
     this.#timeMs = timeMs;

@@ -63,21 +63,30 @@ export class DueEntries {
    * "scanning" if that will be known only after `onReady`. Call it only between steps.
    */
   next(): DueEntry | "scanning" | null {
+    const entry = this.peek(this.#store.timeMs - this.#options.delayMs);
+    if (entry !== null && entry !== "scanning") this.#removeFirst();
+    return entry;
+  }
+
+  /** Like `next`, for the entries up to a given time. The caller need not delete the entry. */
+  peek(dueUntilMs: number): DueEntry | "scanning" | null {
     if (this.#isScanning) return "scanning";
     if (this.#candidates.length > this.#trimAboveSize) this.#trim();
-    const dueUntilMs = this.#store.timeMs - this.#options.delayMs;
     for (;;) {
       const first = this.#candidates.peek();
       if (first === undefined || first.atMs > dueUntilMs) break;
       if (comparePositions(first, this.#scanFrom) >= 0) break;
-      this.#candidates.pop();
-      this.#candidateKeys.delete(first.key);
       const value = this.#store.get(first.key);
       if (value !== undefined) return { key: first.key, atMs: first.atMs, id: first.id, value };
+      this.#removeFirst();
     }
     if (this.#scanFrom.atMs > dueUntilMs) return null;
     this.#scan().then(this.#options.onReady, this.#options.onError);
     return "scanning";
+  }
+
+  #removeFirst(): void {
+    this.#candidateKeys.delete((this.#candidates.pop() as Position).key);
   }
 
   #addCandidate(key: string): void {

@@ -8,6 +8,8 @@ export interface InputOptions {
   readonly partitionCount: number;
   /** The committed offset. */
   readonly offset: number;
+  /** Whether heads have no message, because the reader of the input decodes them. */
+  readonly isRaw: boolean;
 }
 
 /** The next record of an input, which has been decoded but not processed. */
@@ -28,6 +30,8 @@ export class Input {
   /** The rest of the first batch. */
   #records: Iterator<InputRecord> | null = null;
   #head: Head | null = null;
+  /** The records after the head that `peekAhead` has decoded. */
+  readonly #ahead: Head[] = [];
   #queuedBytes = 0;
   #position: number;
 
@@ -45,7 +49,7 @@ export class Input {
 
   /** The processing of every record below this offset has begun. */
   get position(): number {
-    return this.#position;
+    return this.#head?.record.offset ?? this.#position;
   }
 
   append(batch: InputBatch): void {
@@ -55,23 +59,36 @@ export class Input {
 
   /** Returns the head, or null if the queue is empty. */
   peek(): Head | null {
-    while (this.#head === null) {
-      const batch = this.#batches.first;
-      if (batch === undefined) break;
-      this.#records ??= batch[Symbol.iterator]();
-      const next = this.#records.next();
-      if (next.done) this.#finish(batch);
-      else this.#head = this.#read(next.value);
-    }
+    this.#head ??= this.#readNext();
     return this.#head;
+  }
+
+  /** Returns a record after the head, counted from 0, or null if the queue ends before it. */
+  peekAhead(index: number): Head | null {
+    while (this.#ahead.length <= index) {
+      const next = this.#readNext();
+      if (next === null) return null;
+      this.#ahead.push(next);
+    }
+    return this.#ahead[index] as Head;
   }
 
   /** Removes and returns the head that `peek` has returned. */
   take(): Head {
     const head = this.#head as Head;
-    this.#head = null;
-    this.#position = head.record.offset + 1;
+    this.#head = this.#ahead.shift() ?? null;
+    this.#position = Math.max(this.#position, head.record.offset + 1);
     return head;
+  }
+
+  #readNext(): Head | null {
+    for (let batch = this.#batches.first; batch !== undefined; batch = this.#batches.first) {
+      this.#records ??= batch[Symbol.iterator]();
+      const next = this.#records.next();
+      if (!next.done) return this.#read(next.value);
+      this.#finish(batch);
+    }
+    return null;
   }
 
   #finish(batch: InputBatch): void {
@@ -82,12 +99,21 @@ export class Input {
   }
 
   #read(record: InputRecord): Head {
+    if (this.#options.isRaw) return { record, message: null, failure: null };
     try {
       if (this.#checksKeys) this.#options.partitioning?.check(record, this.#options.partitionCount);
       return { record, message: this.source.read(record), failure: null };
     } catch (error) {
       return { record, message: null, failure: { error } };
     }
+  }
+}
+
+export function decodeHead(source: SourceNode, record: InputRecord): Head {
+  try {
+    return { record, message: source.read(record), failure: null };
+  } catch (error) {
+    return { record, message: null, failure: { error } };
   }
 }
 

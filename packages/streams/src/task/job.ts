@@ -1,5 +1,6 @@
 import type { Message } from "../contracts/operator.ts";
 import type { Origin, Output } from "../contracts/task.ts";
+import type { SourceTime, Watermarks } from "../contracts/time.ts";
 import type { DropReason } from "../types/app.ts";
 import type { Write } from "./buffered-store.ts";
 
@@ -22,8 +23,16 @@ export class Job {
   pendingCalls = 0;
   /** Once a job has failed, the later stages only pass it on. */
   failure: Failure | null = null;
+  readonly role: JobRole;
+  /** Set if the job only carries new watermarks through the stages. */
+  watermarks: Watermarks | null = null;
+  /** The time of the record's partition, including this record. */
+  sourceTime: Pick<SourceTime, "timeMs" | "jumpMs"> | null = null;
+  /** The time by which the task has ordered the record among its inputs. */
+  sortMs = -1;
 
-  constructor(origin: Origin) {
+  constructor(origin: Origin, role: JobRole = "process") {
+    this.role = role;
     this.origin = origin;
   }
 
@@ -36,6 +45,19 @@ export class Job {
     this.handoffs ??= [];
     this.handoffs.push(handoff);
   }
+}
+
+/**
+ * A record that is sorted has two jobs: "receive" moves it from its topic into a store, and
+ * "release" processes it. A watermark record has only the first.
+ */
+export type JobRole = "process" | "receive" | "release";
+
+const noOrigin: Origin = { kind: "entry", store: "", key: "", value: "" };
+
+/** Returns a job that only advances time. It has no output and cannot fail. */
+export function timeJob(): Job {
+  return new Job(noOrigin);
 }
 
 /** A message that crosses from one stage to the next. */

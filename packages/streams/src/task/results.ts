@@ -33,8 +33,9 @@ export class Results {
     return this.#sizeBytes;
   }
 
-  add({ origin, effects, failure }: Job): void {
-    if (origin.kind === "record") this.#counts.processed++;
+  add({ origin, effects, failure, role }: Job): void {
+    if (origin.kind === "record" && (role !== "receive" || failure !== null))
+      this.#counts.processed++;
     if (failure !== null) this.#addDeadLetter({ origin, ...failure });
     if (effects === null) return;
     for (const effect of effects) {

@@ -1,17 +1,21 @@
 import { Fifo } from "@sordini/base";
 import type { Schedule, ScheduledEntry } from "../contracts/operator.ts";
 import type { SourceNode } from "../contracts/plan.ts";
+import type { Watermarks } from "../contracts/time.ts";
 import type { BufferedStore } from "./buffered-store.ts";
 import type { DueEntries, DueEntry } from "./due-entries.ts";
 import type { Executor } from "./executor.ts";
-import { chooseInput, type Input } from "./input.ts";
-import { type Handoff, Job, type Receiver } from "./job.ts";
+import { chooseInput, type Head, type Input } from "./input.ts";
+import { type Handoff, Job, type Receiver, timeJob } from "./job.ts";
 
 /** A store with scheduled entries, and the operator that handles them. */
 export interface ScheduledStore {
   readonly name: string;
   readonly store: BufferedStore;
   readonly entries: DueEntries;
+  readonly delayMs: number;
+  /** Computes the store's time. Null if watermarks do not advance it. */
+  readonly clock: ((watermarks: Watermarks) => number) | null;
   readonly take: Schedule["take"];
   readonly onDue: (entry: ScheduledEntry) => void;
 }
@@ -42,6 +46,8 @@ export interface StageOptions {
 export class Stage {
   readonly #options: StageOptions;
   #isScanning = false;
+  /** A job with new watermarks. It is passed on after all entries that they make due. */
+  #advance: Job | null = null;
 
   constructor(options: StageOptions) {
     this.#options = options;
@@ -63,13 +69,47 @@ export class Stage {
   }
 
   #runNext(): Job | null {
+    const due = this.#runDue();
+    if (due !== null || this.#isScanning) return due;
+    const advance = this.#advance;
+    this.#advance = null;
+    if (advance !== null) return advance;
+    const job = this.#options.feed.runNext();
+    if (job === null || job.watermarks === null) return job;
+    this.#advance = job;
+    return this.#runNext();
+  }
+
+  /**
+   * Advances a store's time, or handles a due entry. Time moves from one entry to the next, and the
+   * later operators catch up in between, so results do not depend on how far a watermark jumps.
+   */
+  #runDue(): Job | null {
+    let watermarks = this.#advance?.watermarks;
+    let due: { schedule: ScheduledStore; entry: DueEntry; atMs: number } | null = null;
     for (const schedule of this.#options.schedules) {
-      const entry = schedule.entries.next();
+      const { store, entries, delayMs, clock } = schedule;
+      const timeMs = Math.max(store.timeMs, watermarks && clock ? clock(watermarks) : -1);
+      const entry = clock === null ? entries.next() : entries.peek(timeMs - delayMs);
       this.#isScanning = entry === "scanning";
       if (entry === "scanning") return null;
-      if (entry !== null) return this.#expire(schedule, entry);
+      if (entry === null && timeMs > store.timeMs) return this.#raiseTime(store, timeMs);
+      if (entry === null) continue;
+      if (clock === null) return this.#expire(schedule, entry);
+      const atMs = entry.atMs + delayMs;
+      due = { schedule, entry, atMs };
+      watermarks = watermarks?.map((watermarkMs) => Math.min(watermarkMs, atMs - 1));
     }
-    return this.#options.feed.runNext();
+    if (due === null) return null;
+    const { schedule, entry, atMs } = due;
+    if (atMs > schedule.store.timeMs) return this.#raiseTime(schedule.store, atMs);
+    return this.#expire(schedule, entry);
+  }
+
+  #raiseTime(store: BufferedStore, timeMs: number): Job {
+    const job = timeJob();
+    this.#options.executor.run(job, (toMs) => store.raiseTime(toMs), timeMs);
+    return job;
   }
 
   #expire({ name, store, take, onDue }: ScheduledStore, entry: DueEntry): Job {
@@ -87,7 +127,7 @@ export class Stage {
   }
 }
 
-/** Feeds the first stage with the records of the source topics. */
+/** Feeds the first stage of a task without watermarks with the records of its source topics. */
 export class RecordFeed implements Feed {
   readonly #inputs: readonly Input[];
   readonly #receivers: ReadonlyMap<SourceNode, Receiver>;
@@ -106,17 +146,23 @@ export class RecordFeed implements Feed {
   runNext(): Job | null {
     const input = chooseInput(this.#inputs);
     if (input === null) return null;
-    const { record, message, failure } = input.take();
-    const job = new Job({ kind: "record", record });
-    if (message !== null) {
-      this.#executor.run(job, this.#receivers.get(input.source) as Receiver, message);
-    } else if (failure !== null) {
-      job.failure = { label: input.source.label, error: failure.error };
-    } else {
-      job.addEffect("nullValue");
-    }
-    return job;
+    const head = input.take();
+    const receiver = this.#receivers.get(input.source) as Receiver;
+    const job = new Job({ kind: "record", record: head.record });
+    return runHead(job, head, { input, receiver, executor: this.#executor });
   }
+}
+
+/** Runs the first step of a record's job, and returns that job. */
+export function runHead(
+  job: Job,
+  { message, failure }: Head,
+  { input, receiver, executor }: { input: Input; receiver: Receiver; executor: Executor },
+): Job {
+  if (message !== null) executor.run(job, receiver, message);
+  else if (failure !== null) job.failure = { label: input.source.label, error: failure.error };
+  else job.addEffect("nullValue");
+  return job;
 }
 
 /** The jobs between two stages. A job leaves when all its calls, and all earlier jobs, are done. */

@@ -2,12 +2,14 @@ import { assert } from "@sordini/base";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { StoreChanges } from "../contracts/store.ts";
 import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import type { TimeAdvice } from "../contracts/time.ts";
+import { TaskTime } from "./time/task-time.ts";
 import { BufferedStore, type Write } from "./buffered-store.ts";
 import { DueEntries } from "./due-entries.ts";
 import { Executor } from "./executor.ts";
-import { buildGraph, type NodeSchedule } from "./graph.ts";
+import { buildGraph, type Graph, type NodeSchedule } from "./graph.ts";
 import { Input } from "./input.ts";
-import type { Job } from "./job.ts";
+import type { Job, Receiver } from "./job.ts";
 import { stoppingError } from "./record-failed.ts";
 import { Results } from "./results.ts";
 import { JobQueue, type Destination, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
@@ -36,6 +38,7 @@ class StagedTask implements Task {
   readonly #stages: Stage[] = [];
   /** The queue with the oldest jobs comes first. */
   readonly #queues: JobQueue[] = [];
+  #time: TaskTime | null = null;
   #results = new Results();
   #hasWorked = false;
   #checkpointedPositions: readonly number[];
@@ -47,9 +50,10 @@ class StagedTask implements Task {
     this.#options = options;
     for (const source of subtopology.sources) {
       const offset = required(options.offsets, source.topicName);
+      const isRaw = source.isRepartition && subtopology.time !== undefined;
       this.#inputs.set(
         source.topicName,
-        new Input(source, { partitioning, partitionCount, offset }),
+        new Input(source, { partitioning, partitionCount, offset, isRaw }),
       );
     }
     for (const { name, changelogTopic } of subtopology.stores) {
@@ -76,14 +80,22 @@ class StagedTask implements Task {
 
   run(stepsMax: number): RunResult {
     this.#executor.checkStores();
-    for (let steps = 0; steps < stepsMax; steps++) {
-      if (!this.#step()) return this.#isIdle() ? "idle" : "waiting";
-      this.#hasWorked = true;
-    }
-    return "busy";
+    let steps = 0;
+    while (steps < stepsMax && this.#step()) steps++;
+    const hasWork = steps === stepsMax || this.#isWaiting();
+    if (this.#time?.onRunEnded({ hasWork }) || steps > 0) this.#hasWorked = true;
+    if (steps === stepsMax) return "busy";
+    return hasWork || [...this.#inputs.values()].some((input) => !input.isAtEnd)
+      ? "waiting"
+      : "idle";
+  }
+
+  advise(topic: string, advice: TimeAdvice): void {
+    this.#time?.feed.advise(topic, advice);
   }
 
   advanceTime(byMs: number): void {
+    if (this.#time !== null) return;
     for (const store of this.#stores.values()) {
       if (store.timeMs < 0) continue;
       store.advanceTime(store.timeMs + byMs);
@@ -109,6 +121,7 @@ class StagedTask implements Task {
     const inFlight = this.#queues.flatMap((queue) => [...queue.jobs]);
     const checkpoint = {
       ...this.#results.take(),
+      ...(this.#time?.checkpoint() ?? { times: new Map(), watermarks: [] }),
       offsets: offsetsBefore(inFlight, this.#inputs),
       changes: takeChangesBefore(inFlight, this.#stores),
       release: () => {
@@ -134,11 +147,12 @@ class StagedTask implements Task {
     return false;
   }
 
-  #isIdle(): boolean {
+  /** Whether a scan or a `mapAsync` call has yet to finish. */
+  #isWaiting(): boolean {
     return (
-      !this.#stages.some((stage) => stage.isScanning) &&
-      this.#queues.every((queue) => queue.jobs.length === 0) &&
-      [...this.#inputs.values()].every((input) => input.isAtEnd)
+      this.#time?.feed.isScanning === true ||
+      this.#stages.some((stage) => stage.isScanning) ||
+      this.#queues.some((queue) => queue.jobs.length > 0)
     );
   }
 
@@ -150,6 +164,7 @@ class StagedTask implements Task {
     if (job.failure !== null && !this.#options.hasDeadLetterTopic) {
       throw stoppingError({ origin: job.origin, ...job.failure }, this.#options.partition);
     }
+    this.#time?.onFinished(job);
     this.#results.add(job);
   }
 
@@ -167,6 +182,7 @@ class StagedTask implements Task {
       signal: this.#closing.signal,
       onReady: this.#onReady,
     });
+    this.#time = this.#createTime(graph);
     const schedulesOf = (stage: number) =>
       graph.schedules.filter((each) => each.stage === stage).map((each) => this.#schedule(each));
     const lastStage = Math.max(...subtopology.nodes.map((node) => outputStage(node, stages)));
@@ -177,13 +193,32 @@ class StagedTask implements Task {
       this.#queues.push(feed);
       destination = feed;
     }
-    const feed = new RecordFeed([...this.#inputs.values()], graph.sources, executor);
+    const feed =
+      this.#time?.feed ?? new RecordFeed([...this.#inputs.values()], graph.sources, executor);
     this.#stages.push(new Stage({ executor, schedules: schedulesOf(0), feed, destination }));
   }
 
   #schedule({ store: name, delayMs, take, onDue }: NodeSchedule): ScheduledStore {
     const store = required(this.#stores, name);
-    const entries = new DueEntries(store, {
+    const clock = this.#time?.clockOf(name) ?? null;
+    store.followsWatermark = this.#time !== null;
+    return { name, store, entries: this.#entriesOf(store, delayMs), delayMs, clock, take, onDue };
+  }
+
+  #createTime({ sources }: Graph): TaskTime | null {
+    const plan = this.#options.subtopology.time;
+    if (plan === undefined) return null;
+    return new TaskTime(this.#options, plan, {
+      inputs: Array.from(this.#inputs.values(), (input) => {
+        return { input, receiver: sources.get(input.source) as Receiver, executor: this.#executor };
+      }),
+      storeOf: (name) => required(this.#stores, name),
+      entriesOf: (store) => this.#entriesOf(store, 0),
+    });
+  }
+
+  #entriesOf(store: BufferedStore, delayMs: number): DueEntries {
+    return new DueEntries(store, {
       delayMs,
       scanLimit: this.#options.scanLimit ?? defaultScanLimit,
       onReady: this.#onReady,
@@ -192,7 +227,6 @@ class StagedTask implements Task {
         this.#onReady();
       },
     });
-    return { name, store, entries, take, onDue };
   }
 }
 
@@ -210,8 +244,9 @@ function offsetsBefore(
   inputs: ReadonlyMap<string, Input>,
 ): Map<string, number> {
   const offsets = new Map(Array.from(inputs, ([topic, input]) => [topic, input.position]));
-  for (const { origin } of inFlight.toReversed()) {
-    if (origin.kind === "record") offsets.set(origin.record.topic, origin.record.offset);
+  for (const { origin, role } of inFlight.toReversed()) {
+    if (origin.kind === "record" && role !== "release")
+      offsets.set(origin.record.topic, origin.record.offset);
   }
   return offsets;
 }

@@ -3,12 +3,13 @@ import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { Plan, QueryableTable } from "../contracts/plan.ts";
 import { formatValue } from "../operators/checks.ts";
 import { checkStages } from "../task/stages.ts";
-import type { Sources } from "../types/topology.ts";
+import type { Sources, TopologyOptions } from "../types/topology.ts";
 import { Graph } from "./graph.ts";
 import { requireOneEncoding } from "./key-sources.ts";
 import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
 import { splitIntoSubtopologies } from "./subtopologies.ts";
 import { TableBuilder } from "./table.ts";
+import { planTime } from "./time-plan.ts";
 import {
   checkFunction,
   checkInternalTopicLength,
@@ -18,7 +19,11 @@ import {
 import { WindowedTableBuilder } from "./windowed.ts";
 
 /** Calls the function that defines a topology, and validates it. Throws INVALID_TOPOLOGY. */
-export function buildPlan(name: string, define: (sources: Sources) => unknown): Plan {
+export function buildPlan(
+  name: string,
+  define: (sources: Sources) => unknown,
+  options: TopologyOptions = {},
+): Plan {
   checkName(name, "a topology");
   checkInternalTopicLength(statusTopicOf(name));
   checkFunction(define, "The second argument of topology");
@@ -30,10 +35,10 @@ export function buildPlan(name: string, define: (sources: Sources) => unknown): 
   };
   const result = define(sources as unknown as Sources);
   const tableSources = builder.finish();
+  const subtopologies = planTime(graph, splitIntoSubtopologies(graph, tableSources), options);
   graph.seal();
   const tables = queryableTablesOf(graph, result);
   checkTopics(graph);
-  const subtopologies = splitIntoSubtopologies(graph, tableSources);
   for (const subtopology of subtopologies) checkStages(subtopology);
   return { name, subtopologies, tables };
 }

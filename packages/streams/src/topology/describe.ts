@@ -9,6 +9,7 @@ export function describePlan(plan: Plan): string {
   const topics = [...new Set(nodes.flatMap((node) => (isTopic(node) ? [node.topicName] : [])))];
   const operators = nodes.filter((node) => !isTopic(node));
   const stores = plan.subtopologies.flatMap((part) => part.stores.map((store) => store.name));
+  const repartitions = plan.subtopologies.find(({ time }) => time)?.time?.repartitions;
   const storeId = (name: string): string => `store${stores.indexOf(name)}`;
   const nodeId = (node: PlanNode): string =>
     isTopic(node) ? `topic${topics.indexOf(node.topicName)}` : `node${operators.indexOf(node)}`;
@@ -23,6 +24,8 @@ export function describePlan(plan: Plan): string {
   ];
   const edgesOf = (node: PlanNode): string[] => {
     const edges = node.inputs.map((input) => `${nodeId(input)} --> ${nodeId(node)}`);
+    const timed = node.kind === "source" ? repartitions?.get(node.topicName) : undefined;
+    if (timed !== undefined) edges.push(`${nodeId(node)} -.-> ${storeId(timed.store)}`);
     if (node.kind !== "operator") return edges;
     if (node.store !== null) edges.push(`${nodeId(node)} -.-> ${storeId(node.store)}`);
     return [...edges, ...node.reads.map((store) => `${storeId(store)} -.-> ${nodeId(node)}`)];

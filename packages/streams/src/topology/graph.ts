@@ -1,4 +1,5 @@
 import type { OperatorNode, PlanNode, StoreDefinition } from "../contracts/plan.ts";
+import type { TimeUse } from "../contracts/time.ts";
 import type { OperatorFactory } from "../operators/stateless.ts";
 import type { KeyedStore } from "../operators/tables.ts";
 import { checkedKeyCodec, type KeySource } from "./key-sources.ts";
@@ -21,6 +22,7 @@ export interface OperatorSpec {
   readonly label: string;
   readonly create: OperatorFactory;
   readonly store?: StoreDefinition;
+  readonly time?: TimeUse | undefined;
   readonly reads?: readonly KeyedStore[];
 }
 
@@ -126,6 +128,7 @@ export function addOperator(inputs: readonly [Outlet, ...Outlet[]], spec: Operat
     inputs: inputs.map((input) => input.node),
     store: spec.store?.name ?? null,
     reads: spec.reads?.map((store) => store.definition.name) ?? [],
+    time: spec.time,
     create: spec.create,
   });
   return { graph, node, keySources: [...new Set(inputs.flatMap((input) => input.keySources))] };

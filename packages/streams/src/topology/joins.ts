@@ -22,7 +22,12 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
   checkedKeyCodec([...stream.keySources, ...table.outlet.keySources], label);
   const isLeftJoin = operator === "leftJoin";
   const create = joinWithTable({ right: table.lookup, joiner, isLeftJoin });
-  return addOperator([stream], { label, reads: table.lookup.stores, create });
+  return addOperator([stream], {
+    label,
+    reads: table.lookup.stores,
+    time: { needsOrder: true },
+    create,
+  });
 }
 
 export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outlet {
@@ -52,6 +57,10 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
   const outlet = addOperator([left, right], {
     label,
     store: left.graph.addStore(options.name, layout),
+    time: {
+      spanMs: join.beforeMs + join.afterMs + join.graceMs,
+      holdBack: join.isLeftJoin ? (timeMs) => timeMs - join.afterMs - join.graceMs : undefined,
+    },
     create: (context) => new StreamJoinOperator(context, join),
   });
   const late = checkedLateOptions(options.late, ["left", "right"], `The late option of ${label}`);

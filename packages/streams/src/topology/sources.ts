@@ -92,7 +92,7 @@ class SharedSource {
     const timeMs =
       time === undefined
         ? checkedTime(record.timestampMs, "The record's timestamp")
-        : checkedTime(checkSynchronous(time(value, record), "time"), timeResultSubject);
+        : checkedTime(toMillis(checkSynchronous(time(value, record), "time")), timeResultSubject);
     const hasSchemaId = this.decoding.key.preparation !== undefined;
     return {
       key: record.key,
@@ -189,4 +189,9 @@ export class SourceBuilder {
     }
     return source;
   }
+}
+
+/** Avro decodes a timestamp as a bigint, and a schema may convert one to a date. */
+function toMillis(time: unknown): unknown {
+  return typeof time === "bigint" || time instanceof Date ? Number(time) : time;
 }

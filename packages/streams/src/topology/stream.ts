@@ -131,7 +131,8 @@ export class StreamBuilder {
     const { onRecord, onTimer }: Partial<Record<keyof AnyProcessor, unknown>> = processor ?? {};
     checkFunction(onRecord, `The onRecord of ${label}`);
     if (onTimer !== undefined) checkFunction(onTimer, `The onTimer of ${label}`);
-    return this.#pipe({ label, store: definition, create: runProcessor(store, processor) });
+    const time = onTimer === undefined ? undefined : { spanMs: 0, needsOrder: true };
+    return this.#pipe({ label, store: definition, time, create: runProcessor(store, processor) });
   }
 
   to(topic: Topic): void {

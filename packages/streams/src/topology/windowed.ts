@@ -100,11 +100,16 @@ export class WindowedStreamBuilder {
       createReader = (access) => sessionReader(store, access);
     }
     const { label, definition } = store;
-    const outlet = addOperator([this.#input], { label, store: definition, create });
+    const time = { spanMs: spanOf(windows) };
+    const outlet = addOperator([this.#input], { label, store: definition, time, create });
     addLateSinks(outlet, [this.#late]);
     // Further aggregations of these windows drop the same records, which are written only once.
     this.#late = undefined;
-    return new WindowedTableBuilder(outlet, { stores: [definition], createReader }, this.#toStream);
+    return new WindowedTableBuilder(
+      outlet,
+      { stores: [definition], createReader },
+      { windows, toStream: this.#toStream },
+    );
   }
 }
 
@@ -113,8 +118,14 @@ export class WindowedTableBuilder {
   readonly outlet: Outlet;
   readonly queryable: QueryableTable;
   readonly #toStream: StreamFactory;
+  readonly #windows: TimeWindows | SessionWindows;
 
-  constructor(outlet: Outlet, queryable: QueryableTable, toStream: StreamFactory) {
+  constructor(
+    outlet: Outlet,
+    queryable: QueryableTable,
+    { windows, toStream }: { windows: TimeWindows | SessionWindows; toStream: StreamFactory },
+  ) {
+    this.#windows = windows;
     this.outlet = outlet;
     this.queryable = queryable;
     this.#toStream = toStream;
@@ -127,6 +138,18 @@ export class WindowedTableBuilder {
 
   closed(): object {
     const create = filterMessages((message) => (message as WindowMessage).isFinal);
-    return this.#toStream(addOperator([this.outlet], { label: "closed", create }));
+    const time = { holdBack: (timeMs: number) => oldestOpenMs(this.#windows, timeMs) };
+    return this.#toStream(addOperator([this.outlet], { label: "closed", time, create }));
   }
+}
+
+function spanOf(windows: TimeWindows | SessionWindows): number {
+  return (windows.kind === "time" ? windows.sizeMs : windows.gapMs) + windows.graceMs;
+}
+
+/** Returns the smallest time that the result of a window that is still open can have. */
+function oldestOpenMs(windows: TimeWindows | SessionWindows, watermarkMs: number): number {
+  const timeMs = watermarkMs - spanOf(windows);
+  if (windows.kind !== "time") return timeMs;
+  return Math.min(watermarkMs, (Math.floor(timeMs / windows.advanceMs) + 1) * windows.advanceMs);
 }

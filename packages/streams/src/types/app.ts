@@ -6,7 +6,12 @@ export interface ProcessingOptions {
   /** An existing topic for records that fail. Without it, such a record stops the app. */
   readonly deadLetter?: Topic;
   /**
-   * After a task has had no input for this long, and has read its inputs to their ends, its event
+   * How long a partition that has been read to its end may hold back the watermark. After that, it
+   * is idle and follows the other partitions. Default: 2 s. A smaller `idleMs` takes its place.
+   */
+  readonly idlePartitionMs?: number;
+  /**
+   * After all input partitions of an operator have been at their ends for this long, its event
    * time advances with the wall clock. Default: event time advances only with records.
    */
   readonly idleMs?: number;

@@ -9,6 +9,11 @@ export interface TestDriverOptions extends Pick<ProcessingOptions, "deadLetter">
   /** The partition count of all topics, or of each topic by name. Default: 1. */
   readonly partitions?: number | Readonly<Record<string, number>>;
   /**
+   * Whether all partitions become idle once a record or a backlog is processed, as if
+   * `idlePartitionMs` had passed. If false, only `advanceTime` makes them idle. Default: true.
+   */
+  readonly idlePartitions?: boolean;
+  /**
    * The settings that make a written topic refuse records, by its name: `max.message.bytes`,
    * `cleanup.policy`, and `message.timestamp.before.max.ms` and `after.max.ms`, which count from
    * the driver's creation. Default: the brokers' default size, and no limit on timestamps.

@@ -13,16 +13,35 @@ export type KeyOf<T extends Topic> = T extends { readonly key: object } ? Receiv
 /** The options of a source. `V` includes null if the source reads tombstones. */
 export interface SourceOptions<T extends Topic, V = ReceivedValue<T>> {
   /**
-   * Returns the event time, in whole milliseconds since 1970. Default: the record's timestamp. If a
-   * topic is read twice, both sources must have the same function.
+   * Returns the event time, as a date or in whole milliseconds since 1970. Default: the record's
+   * timestamp. If a topic is read twice, both sources must have the same function.
    */
-  readonly time?: (value: V, record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>) => number;
+  readonly time?: (
+    value: V,
+    record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>,
+  ) => number | bigint | Date;
 }
 
 /** The options of a source that is read as a table. */
 export interface TableOptions<T extends Topic> extends SourceOptions<T, ReceivedValue<T> | null> {
   /** Names the table's store. Default: the name of the topic. */
   readonly name?: string;
+}
+
+/** The options of `topology`. */
+export interface TopologyOptions {
+  /**
+   * What advances the time of windows, joins and timers. With "watermarks", it is the slowest input
+   * partition, so a backlog gives the same results as live input. With "stream-time", it is the
+   * largest event time that has reached the operator, as in Kafka Streams. Default: "watermarks".
+   */
+  readonly time?: "watermarks" | "stream-time";
+  /**
+   * A record that is more than this far ahead of its partition advances the watermark only once a
+   * second record confirms it. Default: 15 minutes or, if that is more, twice the longest window
+   * including its grace period.
+   */
+  readonly maxJumpMs?: number;
 }
 
 /** The argument of the function that defines a topology. */

@@ -2,7 +2,7 @@ import { Prng, randomBelow, utf8Decode } from "@sordini/base";
 import type { KeyRange, StoreChanges, StoreEntry } from "../../src/contracts/store.ts";
 import type { Plan } from "../../src/contracts/plan.ts";
 import { MemoryApp } from "../../src/driver/memory-app.ts";
-import type { StoredRecord } from "../../src/driver/memory-topic.ts";
+import type { StoredRecord } from "../../src/task/stored-records.ts";
 import { type Action, type Scenario, noFaults } from "../../src/driver/scenario.ts";
 import { MemoryStore } from "../../src/memory/memory-store.ts";
 import { buildPlan } from "../../src/topology/build-plan.ts";

@@ -125,13 +125,13 @@ describe("records that fail", () => {
     await expect(driver.send(orders, order("bob", 1))).rejects.toBe(error);
   });
 
-  test("a dead letter undoes the record's writes and its advance of time", async () => {
+  test("a dead letter undoes the record's writes, but not the watermark", async () => {
     const driver = testDriver(shop, { deadLetter: "failed" });
     await driver.send(orders, order("ann", -1, 500));
     await driver.send("orders", { key: "ann", value: "{" });
     await driver.send(orders, order("ann", 1, 10));
     expect(await driver.tables.counts.get("ann")).toBe(1);
-    expect(driver.counts).toMatchObject({ processed: 3, deadLettered: 2, late: 0 });
+    expect(driver.counts).toMatchObject({ processed: 3, deadLettered: 2, late: 1 });
     expect(driver.deadLetters).toMatchObject([
       { offset: 0, cause: expect.any(RangeError) },
       { offset: 1, cause: expect.any(SerializationError) },

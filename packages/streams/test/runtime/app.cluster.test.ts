@@ -63,7 +63,7 @@ test("counts words, and sums joined orders in windows", async () => {
   await producer.send(orders, { key: "k", value: { cents: 5, atMs: 1_000 } });
   await producer.send(customers, { key: "k", value: { country: "CZ" } });
 
-  await using app = await shop.start(client, { stateDir: stateDirectory() });
+  await using app = await shop.start(client, { idlePartitionMs: 50, stateDir: stateDirectory() });
   await until(async () => (await app.tables.words.get("kafka")) === 2);
   // The table has no new record, so this join proceeds only because the table is at its end.
   await producer.send(orders, { key: "k", value: { cents: 7, atMs: 70_000 } });

@@ -2,7 +2,7 @@ import { utf8Encode } from "@sordini/base";
 import { string } from "@sordini/client";
 import type { Subtopology } from "../../src/contracts/plan.ts";
 import type { Checkpoint, Task, TaskOptions } from "../../src/contracts/task.ts";
-import { consumedRecord } from "../../src/driver/records.ts";
+import { consumedRecord } from "../../src/task/stored-records.ts";
 import type { Sources } from "../../src/index.ts";
 import { MemoryStore } from "../../src/memory/memory-store.ts";
 import { createTask } from "../../src/task/task.ts";
@@ -29,6 +29,8 @@ export class TaskHarness {
       partitionCount: 1,
       stores: this.stores,
       offsets: new Map(subtopology.sources.map(({ topicName }) => [topicName, 0])),
+      times: new Map(),
+      partitionCountOf: () => 1,
       hasDeadLetterTopic: false,
       onReady: () => this.readyCount++,
       ...options,

@@ -136,11 +136,10 @@ describe("checkpoints", () => {
       ["k", "x", 10],
       ["k", "y", 11],
     ]);
-    expect(harness.task.run(10)).toBe("waiting");
-    await vi.waitFor(() => expect(harness.readyCount).toBeGreaterThanOrEqual(102));
-    expect(harness.task.run(31)).toBe("busy");
+    // Two steps carry the watermark to the store, and the others each close a window.
+    expect(harness.task.run(32)).toBe("busy");
     const { outputs, offsets } = await harness.commit();
-    expect([outputs.length, offsets.get("a")]).toEqual([30, 101]);
+    expect([outputs.length, offsets.get("a")]).toEqual([30, 100]);
   });
 });
 

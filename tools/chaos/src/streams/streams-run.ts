@@ -35,7 +35,7 @@ export interface StreamsReport extends LoadReport {
 const partitions = 6;
 /** The plain load only shows when the cluster has recovered from a kill. */
 const plainRecordsPerSecond = 100;
-const quietMs = 20_000;
+const quietMs = 35_000;
 const violationsShownMax = 20;
 const applyWait = { attempts: 5, pauseMs: 200 } as const;
 

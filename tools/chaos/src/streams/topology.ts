@@ -72,7 +72,7 @@ export const loyalty = topology("loyalty", ({ stream, table }) => {
     }),
   );
   accountTotals.changes().to(totals);
-  // The shops' partitions interleave arbitrarily here, so these windows must never close.
+  // These windows never close, so that the final queries can check all of them.
   const accountWindows = byAccount
     .window(tumbling({ sizeMs: windowMs, graceMs: 2 ** 40 }))
     .count("account-windows");

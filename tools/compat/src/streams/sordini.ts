@@ -33,11 +33,15 @@ type Observed = [value: Text, ...window: number[]];
 /** Runs a case in `testDriver`. Every node also writes what it emits to a topic of its own. */
 export async function runInSordini({ nodes, records }: Case): Promise<Trace> {
   const driver = testDriver(
-    topology("oracle", (sources) => {
-      const builder = new Builder(sources);
-      for (const node of nodes) builder.add(node);
-      return {};
-    }),
+    topology(
+      "oracle",
+      (sources) => {
+        const builder = new Builder(sources);
+        for (const node of nodes) builder.add(node);
+        return {};
+      },
+      { time: "stream-time" },
+    ),
   );
   const trace = Object.fromEntries(nodes.map(({ id }) => [id, [] as Output[]]));
   for (const [step, [topic, key, value, timestampMs]] of records.entries()) {

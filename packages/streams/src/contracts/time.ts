@@ -1,0 +1,87 @@
+// The types of watermarks (docs/adr/0098). All times are event times, and -1 means "none yet".
+
+import type { CommitMetadata } from "./commit-metadata.ts";
+
+/** The event time of one source partition. It is committed in the metadata of its offset. */
+export interface SourceTime {
+  readonly watermarkMs: number;
+  /** The largest event time among the partition's own records, apart from unconfirmed jumps. */
+  readonly timeMs: number;
+  /** The time of the last record, if that is far ahead and no later record has confirmed it. */
+  readonly jumpMs: number;
+  /** For a repartition topic: whether the task has read anything that has yet to take effect. */
+  readonly isPending: boolean;
+}
+
+export const noTime: SourceTime = { watermarkMs: -1, timeMs: -1, jumpMs: -1, isPending: false };
+
+/** Returns the fields of a commit's metadata that hold a time. */
+export function fieldsOfTime(time: SourceTime | undefined): CommitMetadata["fields"] {
+  if (time === undefined) return {};
+  const { watermarkMs, timeMs, jumpMs, isPending } = time;
+  return { watermark: watermarkMs, time: timeMs, jump: jumpMs, pending: Number(isPending) };
+}
+
+export function timeOfCommit({ fields }: CommitMetadata): SourceTime {
+  const { watermark = -1, time = -1, jump = -1, pending } = fields;
+  return { watermarkMs: watermark, timeMs: time, jumpMs: jump, isPending: pending === 1 };
+}
+
+/** What a task must know about the other partitions, for one of its sources. */
+export interface TimeAdvice {
+  /** The partition's high watermark. The next two fields say nothing about later records. */
+  readonly endOffset: number;
+  /** Set if the partition is idle, and its watermark should rise to this time. */
+  idleWatermarkMs?: number;
+  /** Set if all upstream tasks are idle, so that no record needs to wait for an older one. */
+  isUpstreamIdle?: boolean;
+  /** The time of the slowest partition that this one must not run far ahead of. */
+  slowestMs?: number;
+}
+
+/** The source topics whose records meet in an operator that uses time. */
+export interface TimeGroup {
+  readonly topics: readonly string[];
+  /** Whether they pass a `keyBy`. Otherwise only partitions with the same number meet. */
+  readonly spansPartitions: boolean;
+}
+
+/** A repartition topic that carries watermarks. */
+export interface TimedRepartition {
+  /** Holds the watermark of each upstream partition, and the records that wait to be sorted. */
+  readonly store: string;
+  readonly isSorted: boolean;
+}
+
+/** How a subtopology uses watermarks. The maps are by topic, and cover the whole plan. */
+export interface TimePlan {
+  readonly maxJumpMs: number;
+  /**
+   * How many records a partition may process beyond the time of the slowest one. A limit in event
+   * time would not bound dense input, and would take many rounds for a sparse backlog.
+   */
+  readonly recordsAheadMax: number;
+  readonly groups: ReadonlyMap<string, TimeGroup>;
+  readonly repartitions: ReadonlyMap<string, TimedRepartition>;
+  /** All topics upstream of the subtopology's sorted sources. It is empty if it has none. */
+  readonly awaitedTopics: readonly string[];
+}
+
+/** The watermark of each source of a task, in the order of the subtopology's `sources`. */
+export type Watermarks = readonly number[];
+
+/** A record that passes a task's watermark to one partition of a repartition topic. */
+export interface WatermarkRecord {
+  readonly topic: string;
+  readonly record: { readonly key: null; readonly value: string; readonly partition: number };
+}
+
+/** How an operator depends on event time. */
+export interface TimeUse {
+  /** Set if the operator's store has a clock: about how long it keeps a record's state. */
+  readonly spanMs?: number;
+  /** Whether the results depend on the order of records from different partitions. */
+  readonly needsOrder?: boolean;
+  /** Returns the smallest time that the node may still emit from its state at a watermark. */
+  readonly holdBack?: ((watermarkMs: number) => number) | undefined;
+}

@@ -1,0 +1,184 @@
+import type { Subtopology } from "../../contracts/plan.ts";
+import type { SourceTime, TimeAdvice, TimeGroup, TimePlan } from "../../contracts/time.ts";
+
+/** What the app has committed for a partition, and where that partition ended afterwards. */
+export interface PartitionState {
+  readonly topic: string;
+  readonly partition: number;
+  /** The committed offset, or -1. */
+  readonly offset: number;
+  readonly time: SourceTime;
+  /** The high watermark, which includes open transactions. It must be read after the rest. */
+  readonly endOffset: number;
+}
+
+export interface AdviceOptions {
+  readonly monotonicMs: number;
+  readonly wallMs: number;
+  readonly idlePartitionMs: number;
+  /** Returns how far time runs on once all partitions of a group have been quiet for `quietMs`. */
+  readonly runOnMs: (quietMs: number) => number;
+}
+
+export interface AdvisedPartition extends PartitionState {
+  readonly advice: TimeAdvice;
+}
+
+interface Observed extends AdvisedPartition {
+  /** For how long the partition has been at its end without new records, or -1. */
+  readonly quietMs: number;
+  /** Whether the partition will cause no more output unless a producer writes again. */
+  isFinished: boolean;
+}
+
+const historyLengthMax = 10_000;
+
+interface GroupHistory {
+  /** The group's largest event time whenever it has changed, oldest first. */
+  readonly times: { readonly seenAtMs: number; readonly timeMs: number }[];
+  /** The event time from which time is running on, or null if it is not. */
+  runsFromMs: number | null;
+}
+
+/**
+ * Decides from snapshots of an app's progress which partitions are idle, and which are too far
+ * ahead. No partition is ever left out of a watermark. Instead, the owner of an idle partition
+ * raises its watermark to a time that the others had before it was seen to be at its end. That
+ * remains true if the owner crashes or a backlog arrives (docs/adr/0098).
+ */
+export class TimeAdvisor {
+  /** The topics that a snapshot must cover. */
+  readonly topics: readonly string[];
+  /** Whether any partition can hold back another one. */
+  readonly hasPeers: boolean;
+  readonly #plan: TimePlan;
+  /** The source topics of each subtopology that sorts records, and the topics that it waits for. */
+  readonly #sorting: { readonly own: string[]; readonly awaited: readonly string[] }[];
+  readonly #quiet = new Map<string, { readonly offset: number; readonly sinceMs: number }>();
+  readonly #histories = new Map<string, GroupHistory>();
+
+  /** Returns null if no subtopology uses watermarks. */
+  static of(parts: readonly Subtopology[]): TimeAdvisor | null {
+    const plan = parts.find(({ time }) => time !== undefined)?.time;
+    return plan === undefined || plan.groups.size === 0 ? null : new TimeAdvisor(parts, plan);
+  }
+
+  private constructor(parts: readonly Subtopology[], plan: TimePlan) {
+    this.#plan = plan;
+    this.#sorting = parts
+      .map(({ sources, time }) => ({
+        own: sources.map(({ topicName }) => topicName),
+        awaited: time?.awaitedTopics ?? [],
+      }))
+      .filter(({ awaited }) => awaited.length > 0);
+    const sortingTopics = this.#sorting.flatMap(({ own, awaited }) => [...own, ...awaited]);
+    this.topics = [...new Set([...plan.groups.keys(), ...sortingTopics])];
+    this.hasPeers = [...plan.groups.values()].some(
+      (one) => one.spansPartitions || one.topics.length > 1,
+    );
+  }
+
+  advise(snapshot: readonly PartitionState[], options: AdviceOptions): AdvisedPartition[] {
+    const all = snapshot.map((state) => this.#observe(state, options.monotonicMs));
+    const of = (topics: readonly string[]) => all.filter(({ topic }) => topics.includes(topic));
+    for (const group of new Set(this.#plan.groups.values())) {
+      const meetings = Map.groupBy(of(group.topics), (each) => meetingOf(group, each.partition));
+      for (const [id, members] of meetings) this.#adviseIdle(id, members, options);
+      if (group.spansPartitions) this.#align(of(group.topics), options);
+    }
+    for (const { own, awaited } of this.#sorting) {
+      if (!of(awaited).every(({ isFinished }) => isFinished)) continue;
+      for (const { advice } of of(own)) advice.isUpstreamIdle = true;
+    }
+    return all;
+  }
+
+  /** Whether a partition has so much lag that it may pause until the next advice. */
+  mayPause(snapshot: readonly PartitionState[]): boolean {
+    return snapshot.some((each) => each.endOffset - each.offset > this.#plan.recordsAheadMax);
+  }
+
+  #observe(state: PartitionState, nowMs: number): Observed {
+    const { topic, partition, offset, endOffset, time } = state;
+    const id = `${topic}/${partition}`;
+    const last = this.#quiet.get(id);
+    // Reference data with the time 0 never advances its own watermark, however often it changes.
+    const isUnchanged = last !== undefined && (last.offset === endOffset || time.timeMs === 0);
+    const sinceMs = isUnchanged ? last.sinceMs : nowMs;
+    this.#quiet.set(id, { offset: endOffset, sinceMs });
+    const isAtEnd = offset >= endOffset;
+    const quietMs = isAtEnd ? nowMs - sinceMs : -1;
+    return { ...state, quietMs, isFinished: isAtEnd && !time.isPending, advice: { endOffset } };
+  }
+
+  #adviseIdle(id: string, members: readonly Observed[], options: AdviceOptions): void {
+    const history = this.#histories.get(id) ?? { times: [], runsFromMs: null };
+    this.#histories.set(id, history);
+    const times = members.map(({ time }) => time);
+    const recordsMs = this.#withJumps(times, Math.max(...times.map(({ timeMs }) => timeMs)));
+    const currentMs = this.#withJumps(times, Math.max(...times.map(reachedMs)));
+    let targetMs = delayedTime(history, currentMs, options);
+    const quietMs = Math.min(...members.map((member) => member.quietMs));
+    const runOnMs = quietMs < 0 ? 0 : Math.floor(options.runOnMs(quietMs));
+    if (runOnMs > 0) {
+      // An app that lets time run on trusts the wall clock, which can therefore confirm a jump.
+      const limitMs = options.wallMs + this.#plan.maxJumpMs;
+      const jumps = times.map(({ jumpMs }) => jumpMs).filter((jumpMs) => jumpMs <= limitMs);
+      history.runsFromMs ??= Math.max(currentMs, ...jumps);
+      if (history.runsFromMs >= 0) targetMs = Math.max(targetMs, history.runsFromMs + runOnMs);
+    } else {
+      history.runsFromMs = null;
+    }
+    for (const member of members) {
+      const isIdle = member.quietMs >= options.idlePartitionMs;
+      if (isIdle && targetMs > member.time.watermarkMs) member.advice.idleWatermarkMs = targetMs;
+      member.isFinished &&= isIdle && member.time.watermarkMs >= recordsMs;
+    }
+  }
+
+  /** Raises a time by the jumps that another partition confirms. */
+  #withJumps(times: readonly SourceTime[], timeMs: number): number {
+    const [largest = -1, second = -1] = times.map(({ jumpMs }) => jumpMs).sort((a, b) => b - a);
+    const confirmedMs = Math.max(timeMs, second);
+    const isNear = largest <= confirmedMs + this.#plan.maxJumpMs;
+    return isNear ? Math.max(confirmedMs, largest) : confirmedMs;
+  }
+
+  /**
+   * Tells each partition the time of the slowest one that is not idle. A source of a sorting task
+   * waits for upstream partitions, so it holds back only its own topic, which prevents a deadlock.
+   */
+  #align(members: readonly Observed[], { idlePartitionMs }: AdviceOptions): void {
+    const waiting = this.#sorting.flatMap(({ own }) => own);
+    const active = members.filter(({ quietMs }) => quietMs < idlePartitionMs);
+    const fastestMs = Math.max(...members.map(({ time }) => reachedMs(time)));
+    for (const [own, partitions] of Map.groupBy(members, ({ topic }) => topic)) {
+      const peers = active.filter(({ topic }) => topic === own || !waiting.includes(topic));
+      const slowestMs = Math.min(fastestMs, ...peers.map(({ time }) => reachedMs(time)));
+      for (const { advice } of partitions) advice.slowestMs = slowestMs;
+    }
+  }
+}
+
+/**
+ * Returns the group's time of `idlePartitionMs` ago. After a long silence, the partition that is
+ * written first must not make the records for the others late.
+ */
+function delayedTime({ times }: GroupHistory, timeMs: number, options: AdviceOptions): number {
+  const { monotonicMs, idlePartitionMs } = options;
+  if (times.at(-1)?.timeMs !== timeMs) times.push({ seenAtMs: monotonicMs, timeMs });
+  const index = times.findLastIndex(({ seenAtMs }) => monotonicMs - seenAtMs >= idlePartitionMs);
+  const delayedMs = times[index]?.timeMs ?? -1;
+  times.splice(0, index);
+  // Dropping the newest entry can only delay a watermark.
+  if (times.length > historyLengthMax) times.pop();
+  return delayedMs;
+}
+
+function meetingOf({ topics, spansPartitions }: TimeGroup, partition: number): string {
+  return `${topics[0]}/${spansPartitions ? "all" : partition}`;
+}
+
+function reachedMs({ timeMs, watermarkMs }: SourceTime): number {
+  return Math.max(timeMs, watermarkMs);
+}

@@ -1,0 +1,51 @@
+// The value of a repartition record normally begins with its event time. Watermarks add two forms:
+//
+//   watermark <upstream partition> <upstream partition count> <time>
+//   <cause> <upstream partition> <sort time> <the normal value>        (in a sorted topic)
+
+import type { InputRecord } from "../../contracts/plan.ts";
+
+export interface UpstreamWatermark {
+  readonly partition: number;
+  readonly partitionCount: number;
+  readonly watermarkMs: number;
+}
+
+/** Determines the position of a record among those of all upstream partitions. */
+export interface SortKey {
+  /** The record was caused by a due entry (e), an input record (r) or an unconfirmed jump (j). */
+  readonly cause: "e" | "r" | "j";
+  readonly partition: number;
+  readonly sortMs: number;
+}
+
+const watermarkPattern = /^watermark (\d+) (\d+) (\d+)$/;
+const sortKeyPattern = /^([erj]) (\d+) (\d+) /;
+
+export function formatWatermark(watermark: UpstreamWatermark): string {
+  return `watermark ${watermark.partition} ${watermark.partitionCount} ${watermark.watermarkMs}`;
+}
+
+/** Returns null for any other record. */
+export function parseWatermark(record: InputRecord): UpstreamWatermark | null {
+  const match = record.rawKey === null ? watermarkPattern.exec(textOf(record)) : null;
+  if (match === null) return null;
+  const [, partition, count, time] = match;
+  return { partition: Number(partition), partitionCount: Number(count), watermarkMs: Number(time) };
+}
+
+export function withSortKey({ cause, partition, sortMs }: SortKey, value: string): string {
+  return `${cause} ${partition} ${sortMs} ${value}`;
+}
+
+/** A record without a sort key comes first. An earlier version of the topology has written it. */
+export function splitSortKey(record: InputRecord): readonly [SortKey, value: string] {
+  const text = textOf(record);
+  const [prefix = "", cause = "e", partition = 0, sortMs = 0] = sortKeyPattern.exec(text) ?? [];
+  const key = { cause, partition: Number(partition), sortMs: Number(sortMs) };
+  return [key as SortKey, text.slice(prefix.length)];
+}
+
+function textOf({ rawValue: bytes }: InputRecord): string {
+  return bytes === null ? "" : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
+}

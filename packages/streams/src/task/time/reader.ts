@@ -1,0 +1,30 @@
+import type { TimeAdvice } from "../../contracts/time.ts";
+import type { Executor } from "../executor.ts";
+import type { Input } from "../input.ts";
+import type { Job, Receiver } from "../job.ts";
+
+/** Reads one input of a task that uses watermarks. */
+export interface TimedReader {
+  readonly input: Input;
+  /** The latest advice for the input's partition. */
+  advice: TimeAdvice | null;
+  /** The input's watermark, as of the last `peek`. */
+  readonly watermarkMs: number;
+  /** The offset of the record that `peek` has found. */
+  readonly nextOffset: number;
+  /** Whether the next record must wait for slower partitions. */
+  readonly isPaused?: boolean;
+  /**
+   * Returns the sort time of the next record: -1 if its order does not matter, and infinity if
+   * there is none. Returns null if that is not known yet, which blocks the task.
+   */
+  peek(): number | null;
+  /** Runs the first step of the record that `peek` has found. */
+  runNext(): Job;
+}
+
+export interface ReaderOptions {
+  readonly input: Input;
+  readonly receiver: Receiver;
+  readonly executor: Executor;
+}

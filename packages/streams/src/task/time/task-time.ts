@@ -1,0 +1,168 @@
+import type { PlanNode } from "../../contracts/plan.ts";
+import type { Checkpoint, Output, TaskOptions } from "../../contracts/task.ts";
+import {
+  noTime,
+  type SourceTime,
+  type TimePlan,
+  type WatermarkRecord,
+  type Watermarks,
+} from "../../contracts/time.ts";
+import type { BufferedStore } from "../buffered-store.ts";
+import type { DueEntries } from "../due-entries.ts";
+import type { Job } from "../job.ts";
+import { formatWatermark, type SortKey, withSortKey } from "./format.ts";
+import type { ReaderOptions, TimedReader } from "./reader.ts";
+import { RepartitionReader, UpstreamWatermarks } from "./repartition-reader.ts";
+import { SortingReader } from "./sorting-reader.ts";
+import { SourceReader } from "./source-reader.ts";
+import { WatermarkFeed } from "./watermark-feed.ts";
+
+/** Computes the watermark of a node from those of the task's sources. */
+export type WatermarkOf = (watermarks: Watermarks) => number;
+
+export interface TaskParts {
+  /** One for each of the subtopology's sources, in their order. */
+  readonly inputs: readonly ReaderOptions[];
+  readonly storeOf: (name: string) => BufferedStore;
+  readonly entriesOf: (store: BufferedStore) => DueEntries;
+}
+
+/**
+ * The event time of one task. Its fields follow the jobs that have finished, so a checkpoint never
+ * has a watermark that is ahead of a record in `mapAsync`, or of a window that has yet to close.
+ */
+export class TaskTime {
+  readonly feed: WatermarkFeed;
+  readonly #options: TaskOptions;
+  readonly #plan: TimePlan;
+  readonly #topics: readonly string[];
+  readonly #sinks: { readonly topic: string; readonly watermarkOf: WatermarkOf; sentMs: number }[];
+  readonly #hasSortedSink: boolean;
+  readonly #sourceTimes: Pick<SourceTime, "timeMs" | "jumpMs">[];
+  #watermarks: Watermarks;
+  #isPending: boolean;
+
+  constructor(options: TaskOptions, plan: TimePlan, parts: TaskParts) {
+    const { sources, nodes } = options.subtopology;
+    this.#options = options;
+    this.#plan = plan;
+    this.#topics = sources.map(({ topicName }) => topicName);
+    const committed = this.#topics.map((topic) => options.times.get(topic) ?? noTime);
+    this.#sourceTimes = committed;
+    this.#watermarks = committed.map(({ watermarkMs }) => watermarkMs);
+    this.#isPending = committed.some(({ isPending }) => isPending);
+    this.#sinks = nodes
+      .filter((node) => node.kind === "sink")
+      .filter(({ topicName }) => plan.repartitions.has(topicName))
+      .map((sink) => ({ topic: sink.topicName, watermarkOf: this.#inputOf(sink), sentMs: -1 }));
+    this.#hasSortedSink = this.#sinks.some(({ topic }) => plan.repartitions.get(topic)?.isSorted);
+    const readers = parts.inputs.map((input) => this.#createReader(input, parts));
+    this.feed = new WatermarkFeed(readers, this.#watermarks);
+  }
+
+  /** Returns the watermark of a store's operator, or null if that operator has no clock. */
+  clockOf(store: string): WatermarkOf | null {
+    const owner = this.#options.subtopology.nodes.find(
+      (node) => node.kind === "operator" && node.store === store && node.time?.spanMs !== undefined,
+    );
+    return owner === undefined ? null : this.#inputOf(owner);
+  }
+
+  /** Notes whether the stages still have work, and returns true if that needs a commit. */
+  onRunEnded({ hasWork }: { readonly hasWork: boolean }): boolean {
+    if (!this.#topics.some((topic) => this.#plan.repartitions.has(topic))) return false;
+    const wasPending = this.#isPending;
+    this.#isPending = hasWork || !this.feed.isDrained;
+    return this.#isPending !== wasPending;
+  }
+
+  /** Records the times of a job that has finished, and adds sort keys to its outputs. */
+  onFinished(job: Job): void {
+    const { origin, watermarks, sourceTime, effects } = job;
+    if (watermarks !== null) this.#watermarks = watermarks;
+    if (sourceTime !== null && origin.kind === "record") {
+      this.#sourceTimes[this.#topics.indexOf(origin.record.topic)] = sourceTime;
+    }
+    if (effects === null || !this.#hasSortedSink) return;
+    job.effects = effects.map((each) => (typeof each === "string" ? each : this.#keyed(each, job)));
+  }
+
+  checkpoint(): Pick<Checkpoint, "times" | "watermarks"> {
+    const { partition, partitionCount, partitionCountOf } = this.#options;
+    const watermarks: WatermarkRecord[] = [];
+    for (const sink of this.#sinks) {
+      const watermarkMs = sink.watermarkOf(this.#watermarks);
+      if (watermarkMs <= sink.sentMs) continue;
+      sink.sentMs = watermarkMs;
+      const value = formatWatermark({ partition, partitionCount, watermarkMs });
+      for (let target = partitionCountOf(sink.topic) - 1; target >= 0; target--) {
+        watermarks.push({ topic: sink.topic, record: { key: null, value, partition: target } });
+      }
+    }
+    const times = new Map<string, SourceTime>();
+    for (const [index, topic] of this.#topics.entries()) {
+      if (!this.#plan.groups.has(topic) && !this.#plan.repartitions.has(topic)) continue;
+      const { timeMs, jumpMs } = this.#sourceTimes[index] as SourceTime;
+      const watermarkMs = this.#watermarks[index] as number;
+      const isPending = this.#isPending && this.#plan.repartitions.has(topic);
+      times.set(topic, { watermarkMs, timeMs, jumpMs, isPending });
+    }
+    return { times, watermarks };
+  }
+
+  #keyed(output: Output, job: Job): Output {
+    if (!this.#plan.repartitions.get(output.sink.topicName)?.isSorted) return output;
+    const text = output.record.value as string;
+    const value = withSortKey(this.#sortKeyOf(job, Number.parseInt(text, 10)), text);
+    return { ...output, record: { ...output.record, value } };
+  }
+
+  #sortKeyOf({ origin, sortMs }: Job, timeMs: number): SortKey {
+    const { partition } = this.#options;
+    if (origin.kind === "entry") return { cause: "e", partition, sortMs: timeMs };
+    const ownMs = this.#watermarks[this.#topics.indexOf(origin.record.topic)] as number;
+    // An update of a table can have the later time of another source. It must not be sorted
+    // before the previous update, which that source has caused.
+    const resultMs = timeMs <= Math.max(...this.#watermarks) ? timeMs : 0;
+    const cause = sortMs > ownMs + this.#plan.maxJumpMs ? "j" : "r";
+    return { cause, partition, sortMs: Math.max(sortMs, ownMs, resultMs) };
+  }
+
+  #inputOf(node: PlanNode): WatermarkOf {
+    return node.inputs
+      .map((input) => this.#outputOf(input))
+      .reduce((a, b) => (watermarks) => Math.min(a(watermarks), b(watermarks)));
+  }
+
+  #outputOf(node: PlanNode): WatermarkOf {
+    if (node.kind === "source") {
+      const index = this.#topics.indexOf(node.topicName);
+      return (watermarks) => watermarks[index] as number;
+    }
+    const input = this.#inputOf(node);
+    const holdBack = node.kind === "operator" ? node.time?.holdBack : undefined;
+    return holdBack === undefined ? input : (watermarks) => holdBack(input(watermarks));
+  }
+
+  #createReader(options: ReaderOptions, { storeOf, entriesOf }: TaskParts): TimedReader {
+    const { subtopology, partition, times } = this.#options;
+    const { groups, repartitions, maxJumpMs } = this.#plan;
+    const { topicName, isRepartition } = options.input.source;
+    if (!isRepartition) {
+      const isAligned = groups.get(topicName)?.spansPartitions ?? false;
+      const recordsAheadMax = isAligned ? this.#plan.recordsAheadMax : Infinity;
+      const committed = times.get(topicName) ?? noTime;
+      return new SourceReader({ ...options, committed, maxJumpMs, recordsAheadMax });
+    }
+    const timed = repartitions.get(topicName);
+    if (timed?.isSorted) {
+      const store = storeOf(timed.store);
+      return new SortingReader({ ...options, partition, store, entries: entriesOf(store) });
+    }
+    const upstream = timed === undefined ? null : new UpstreamWatermarks(storeOf(timed.store));
+    const mergesByTime = subtopology.nodes.some(
+      (node) => node.kind === "operator" && node.time?.needsOrder,
+    );
+    return new RepartitionReader({ ...options, upstream, mergesByTime });
+  }
+}

@@ -1,0 +1,129 @@
+import type { PlanNode, SourceNode, StoreDefinition, Subtopology } from "../contracts/plan.ts";
+import type { TimedRepartition, TimeGroup, TimeUse } from "../contracts/time.ts";
+import { formatValue } from "../operators/checks.ts";
+import type { TopologyOptions } from "../types/topology.ts";
+import type { Graph } from "./graph.ts";
+import { checkedInteger, invalidTopology } from "./validation.ts";
+
+const maxJumpMsDefault = 15 * 60_000;
+const recordsAheadMax = 50_000;
+
+/**
+ * Adds a time plan, and the stores that it needs, to each subtopology that uses event time or
+ * feeds one that does. The others stay as they are, so they pay nothing for watermarks.
+ */
+export function planTime(
+  graph: Graph,
+  parts: readonly Subtopology[],
+  options: TopologyOptions,
+): readonly Subtopology[] {
+  checkOptions(options);
+  if (options.time === "stream-time") return parts;
+  const clocked = graph.nodes.filter((node) => timeUseOf(node).spanMs !== undefined);
+  const spanMs = Math.max(0, ...clocked.map((node) => timeUseOf(node).spanMs as number));
+  const { maxJumpMs = Math.max(maxJumpMsDefault, 2 * spanMs) } = options;
+  const sorted = findSortedSources(parts);
+  const sortedOf = (part: Subtopology) => part.sources.filter((source) => sorted.has(source));
+  const meetings = [...clocked.map((node) => [node]), ...parts.map(sortedOf)].map((nodes) =>
+    sourcesOf(graph, nodes),
+  );
+  const timed = new Set(meetings.flat());
+  const groups = groupTopics(meetings);
+  const repartitions = new Map<string, TimedRepartition>();
+  const addStore = (source: SourceNode): StoreDefinition => {
+    const isSorted = sorted.has(source);
+    const store = source.topicName.slice(graph.name.length + 1).replace(/repartition$/, "time");
+    repartitions.set(source.topicName, { store, isSorted });
+    const layout = isSorted ? "watermarks and records to sort" : "watermarks";
+    return graph.addStore(store, layout);
+  };
+  return parts.map((part) => {
+    const sources = part.sources.filter((source) => timed.has(source));
+    if (sources.length === 0 && !part.nodes.some(needsOrder)) return part;
+    const stores = [...part.stores, ...sources.filter((each) => each.isRepartition).map(addStore)];
+    const awaitedTopics = sourcesOf(graph, sortedOf(part))
+      .filter((source) => !part.sources.includes(source))
+      .map(({ topicName }) => topicName);
+    return {
+      ...part,
+      stores,
+      time: { maxJumpMs, recordsAheadMax, groups, repartitions, awaitedTopics },
+    };
+  });
+}
+
+function checkOptions(options: TopologyOptions): void {
+  const { time = "watermarks", maxJumpMs, ...others } = options;
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) {
+    throw invalidTopology(`topology has no option "${unknown}". It has time and maxJumpMs.`);
+  }
+  if (time !== "watermarks" && time !== "stream-time") {
+    throw invalidTopology(
+      `The option time must be "watermarks" or "stream-time", got ${formatValue(time)}.`,
+    );
+  }
+  if (maxJumpMs === undefined) return;
+  checkedInteger(maxJumpMs, 1, "The maxJumpMs option of topology");
+  if (time === "watermarks") return;
+  throw invalidTopology('maxJumpMs has no effect with time: "stream-time". Remove one of them.');
+}
+
+/**
+ * Returns the repartition sources whose records are sorted: those of a subtopology that needs
+ * order, and those further upstream. A source that its own subtopology feeds is left out, because
+ * the task would wait for itself.
+ */
+function findSortedSources(parts: readonly Subtopology[]): Set<SourceNode> {
+  const writersOf = (source: SourceNode) =>
+    parts.filter(({ nodes }) => nodes.some((node) => writesTo(node, source)));
+  const upstreamOf = (start: readonly Subtopology[]) =>
+    reachable(start, (part) => part.sources.flatMap(writersOf));
+  const ordered = upstreamOf(parts.filter(({ nodes }) => nodes.some(needsOrder)));
+  const sortable = (part: Subtopology) =>
+    part.sources.filter(
+      (each) => each.isRepartition && !upstreamOf(writersOf(each)).includes(part),
+    );
+  return new Set(ordered.flatMap(sortable));
+}
+
+/** Returns the sources whose records reach the nodes, also through repartition topics. */
+function sourcesOf(graph: Graph, nodes: readonly PlanNode[]): SourceNode[] {
+  const inputsOf = (node: PlanNode) =>
+    node.kind === "source" ? graph.nodes.filter((sink) => writesTo(sink, node)) : node.inputs;
+  return reachable(nodes, inputsOf).filter((node) => node.kind === "source");
+}
+
+/** Puts the user's topics of each meeting into one group, and merges groups that overlap. */
+function groupTopics(meetings: readonly (readonly SourceNode[])[]): Map<string, TimeGroup> {
+  const groups = new Map<string, TimeGroup>();
+  for (const sources of meetings) {
+    const own = sources.filter((each) => !each.isRepartition).map(({ topicName }) => topicName);
+    const merged = own.flatMap((topic) => groups.get(topic) ?? []);
+    const group = {
+      topics: [...new Set([...own, ...merged.flatMap(({ topics }) => topics)])],
+      spansPartitions: own.length < sources.length || merged.some((each) => each.spansPartitions),
+    };
+    for (const topic of group.topics) groups.set(topic, group);
+  }
+  return groups;
+}
+
+function reachable<T>(start: readonly T[], neighborsOf: (item: T) => readonly T[]): T[] {
+  const found = new Set(start);
+  // The iteration also visits the items that it adds.
+  for (const item of found) for (const neighbor of neighborsOf(item)) found.add(neighbor);
+  return [...found];
+}
+
+function writesTo(node: PlanNode, source: SourceNode): boolean {
+  return node.kind === "sink" && node.isRepartition && node.topicName === source.topicName;
+}
+
+function needsOrder(node: PlanNode): boolean {
+  return timeUseOf(node).needsOrder === true;
+}
+
+function timeUseOf(node: PlanNode): TimeUse {
+  return (node.kind === "operator" ? node.time : undefined) ?? {};
+}
