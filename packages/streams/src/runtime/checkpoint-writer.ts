@@ -1,5 +1,5 @@
 import { itemsPerTickMax } from "@sordini/base";
-import { type SordiniError, type OnDelivery, type Transaction } from "@sordini/client";
+import type { OnDelivery, Transaction } from "@sordini/client";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import type { ChangelogEnd, StoreChanges } from "../contracts/store.ts";
 import {
@@ -11,7 +11,7 @@ import {
 } from "../contracts/task.ts";
 import { deadLetterRecordOf } from "../task/dead-letters.ts";
 import type { InstanceContext } from "./context.ts";
-import { isRecordError, type RefusedRecord } from "./failures.ts";
+import type { RefusedRecord } from "./failures.ts";
 
 export interface CheckpointWriterOptions {
   readonly deadLetterTopic: string | null;
@@ -41,9 +41,7 @@ export class CheckpointWriter {
    * The first record that has failed, if records are traced. The later ones fail only because the
    * transaction is aborted.
    */
-  refused: RefusedRecord | null = null;
-  /** The records that were refused for their content, by their errors, if records are traced. */
-  readonly refusals = new Map<SordiniError, Write & Pick<TaskCheckpoint, "task">>();
+  refused: (Write & Pick<TaskCheckpoint, "task">) | null = null;
   readonly #context: Pick<InstanceContext, "app" | "timers">;
   readonly #options: CheckpointWriterOptions;
   #recordsInTick = 0;
@@ -62,7 +60,7 @@ export class CheckpointWriter {
       try {
         while (!tx.enqueue(topic, record, onDelivery)) await tx.ready(topic);
       } catch (error) {
-        this.#onFailed(write, source, error);
+        this.refused ??= { ...write, task: source.task };
         throw error;
       }
       if (++this.#recordsInTick < itemsPerTickMax) continue;
@@ -97,18 +95,11 @@ export class CheckpointWriter {
     }
   }
 
-  #onFailed(write: Write, { task }: TaskCheckpoint, error: unknown): void {
-    this.refused ??= write;
-    // The batches behind a refused record may fail with the same error, although they are valid.
-    if (!isRecordError(error) || this.refusals.has(error)) return;
-    this.refusals.set(error, { ...write, task });
-  }
-
   #callbackOf(write: Write, source: TaskCheckpoint): OnDelivery | undefined {
     if (write.onStored === undefined && !this.#options.tracesRecords) return undefined;
     return (error, { offset }, leaderEpoch) => {
       if (error === null) write.onStored?.({ nextOffset: offset + 1, leaderEpoch });
-      else this.#onFailed(write, source, error);
+      else this.refused ??= { ...write, task: source.task };
     };
   }
 }

@@ -47,7 +47,7 @@ export class LimitWatcher {
 
   /** Reads the settings of topics. A topic that cannot be described now keeps its limit. */
   async refresh(topics: readonly string[]): Promise<void> {
-    const allowed = [...new Set(topics)].filter((topic) => !this.#denied.has(topic));
+    const allowed = topics.filter((topic) => !this.#denied.has(topic));
     const keepLimit = (error: unknown) => isRetriable(error) || ignoreMissingTopic(error);
     await Promise.all(allowed.map((topic) => this.#describe(topic).catch(keepLimit)));
   }

@@ -14,7 +14,7 @@ import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
 import type { CommitCopies } from "./commit-copies.ts";
 import { backOff, type InstanceContext } from "./context.ts";
-import { causeOf, fencedError, refusedError } from "./failures.ts";
+import { causeOf, fencedError, isRecordError, refusedError } from "./failures.ts";
 import type { LimitWatcher } from "./limit-watcher.ts";
 import type { PartitionerAgreement } from "./partitioner-agreement.ts";
 
@@ -26,7 +26,7 @@ export interface TransactionsOptions {
   readonly limitWatcher: LimitWatcher;
   readonly agreement: PartitionerAgreement;
   /** Called for a task that must start again, so that the cause of a refused record fails. */
-  readonly onRefused: (task: ActiveTask) => void;
+  readonly onRefused: (task: object) => void;
   /** The instance's query address, which is in the metadata of its offsets. */
   readonly address: string;
   /** Called if the outcome of a commit cannot be found out. All tasks must then start again. */
@@ -97,7 +97,7 @@ export class Transactions {
           return [];
         }
         if (isPermanent(error) && pending.every(({ task }) => task.isOwned)) {
-          if (tracesRecords && !(await this.#learnFrom(writer, pending))) {
+          if (tracesRecords && !(await this.#learnFrom(writer, cause))) {
             throw refusedError(cause, writer.refused);
           }
           tracesRecords = true;
@@ -109,27 +109,19 @@ export class Transactions {
   }
 
   /**
-   * Adds the refused records to the limits, and restarts their tasks. A refused dead letter is only
+   * Adds the refused record to the limits, and restarts its task. A refused dead letter is only
    * written in another form. Resolves to false if the next attempt would fail in the same way.
    */
-  async #learnFrom(
-    writer: CheckpointWriter,
-    pending: readonly PendingCheckpoint[],
-  ): Promise<boolean> {
+  async #learnFrom({ refused }: CheckpointWriter, error: unknown): Promise<boolean> {
     const { deadLetterTopic, limitWatcher, onRefused } = this.#options;
-    if (deadLetterTopic === null) return false;
-    const refusals = Array.from(writer.refusals, ([error, write]) => {
-      return { ...write, topic: topicNameOf(write.topic), error };
-    });
-    await limitWatcher.refresh(refusals.map(({ topic }) => topic));
+    if (deadLetterTopic === null || refused === null || !isRecordError(error)) return false;
+    const topic = topicNameOf(refused.topic);
+    if (error.topic !== topic) return false;
+    await limitWatcher.refresh([topic]);
     const wallMs = this.#context.clock.wallMs();
-    const learned = refusals.filter((each) =>
-      limitWatcher.limits.of(each.topic).learn(each, wallMs),
-    );
-    for (const { task } of pending) {
-      if (learned.some((each) => each.task === task && !each.isDeadLetter)) onRefused(task);
-    }
-    return learned.length > 0;
+    if (!limitWatcher.limits.of(topic).learn({ ...refused, error }, wallMs)) return false;
+    if (!refused.isDeadLetter) onRefused(refused.task);
+    return true;
   }
 
   /** Returns null if a task was lost before the commit. The transaction is then aborted. */

@@ -114,7 +114,8 @@ export class Stage {
 
   #expire({ name, store, take, onDue }: ScheduledStore, entry: DueEntry): Job {
     const { executor } = this.#options;
-    const job = new Job({ kind: "entry", store: name, key: entry.key, value: entry.value });
+    const origin = { kind: "entry" as const, store: name, key: entry.key, value: entry.value };
+    const job = new Job(origin);
     let taken: ScheduledEntry = entry;
     const remove = (key: string): void => {
       store.delete(key);
@@ -122,6 +123,7 @@ export class Stage {
     };
     // The deletion is a step of its own, so that an entry that fails does not become due again.
     executor.run(job, remove, entry.key);
+    origin.value = taken.value;
     executor.run(job, onDue, taken);
     return job;
   }

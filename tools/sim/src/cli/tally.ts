@@ -89,6 +89,7 @@ const activities: Readonly<Record<string, string>> = {
   "records decoded with a registered schema": "records decoded with a registered schema",
   "Streams aggregates checked": "Streams totals checked",
   "Streams windows checked": "Streams windows checked",
+  "Streams late records checked": "Streams late records checked",
   "Streams dead letters checked": "Streams dead letters checked",
   "Streams transactions retried": "Retrying a transaction of a streams app",
   "Streams instances closed": "Streams instances closed",

@@ -37,6 +37,7 @@ const correct: Readonly<Record<string, Records>> = {
     ["a", repartitioned(5, 120, { length: 2, lastId: 4 })],
     ["a", repartitioned(6, 99, { length: 3, lastId: 5 })],
   ],
+  [appTopics.late]: [["m", repartitioned(6, 99, { length: 3, lastId: 5 }).slice("99 ".length)]],
   [appTopics.windows]: [["m", '{"endMs":100,"count":1}']],
   [appTopics.totals]: totals,
   [changelogOf("chains")]: [

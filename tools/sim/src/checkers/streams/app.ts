@@ -6,6 +6,9 @@ export const appTopics = {
   readings: "meters-readings",
   windows: "meters-windows",
   totals: "meters-totals",
+  late: "meters-late",
+  /** Every result for this topic is too large. */
+  alarms: "meters-alarms",
   deadLetters: "meters-dead-letters",
   repartition: "meters-accounts-repartition",
 } as const;
@@ -20,6 +23,9 @@ export function changelogOf(store: string): string {
 /** Every topic but the metadata topic has this many partitions. */
 export const appPartitions = [0, 1] as const;
 
+/** The `max.message.bytes` of the alarms. */
+export const alarmBytesMax = 200;
+
 export const windowSettings = { sizeMs: 100, graceMs: 20 };
 
 /** The value of an input record. Its key names a meter. */
@@ -30,8 +36,8 @@ export interface Reading {
   readonly amount: number;
   /** Whether the amount is repartitioned as a bigint in a map, which JSON cannot represent. */
   readonly isItemized?: boolean;
-  /** The step of the topology that throws for this record. */
-  readonly failsIn: "process" | "mapAsync" | null;
+  /** The step of the topology in which this record fails. */
+  readonly failsIn: "process" | "sink" | "broker" | "mapAsync" | null;
 }
 
 /** The checkers write a key that is not UTF-8 as a store does: in hex, after this character. */

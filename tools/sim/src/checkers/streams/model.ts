@@ -33,6 +33,7 @@ const timeKey = "!time";
 export class ReadingsModel {
   readonly repartitioned: TextRecord[] = [];
   readonly closedWindows: TextRecord[] = [];
+  readonly late: TextRecord[] = [];
   readonly deadLetters: TextRecord[] = [];
   readonly #chains = new Map<string, Chain>();
   readonly #windows = new Map<string, OpenWindow>();
@@ -65,7 +66,7 @@ export class ReadingsModel {
   #process({ key: meter, value, trace }: TextRecord): boolean {
     if (value === null || value.startsWith(malformedPrefix)) return false;
     const reading = JSON.parse(value) as Reading;
-    if (reading.failsIn === "process") return false;
+    if (reading.failsIn !== null && reading.failsIn !== "mapAsync") return false;
     const previous = this.#chains.get(meter) ?? null;
     this.#chains.set(meter, { length: (previous?.length ?? 0) + 1, lastId: reading.id });
     this.#chainsTimeMs = Math.max(this.#chainsTimeMs, reading.timeMs);
@@ -73,19 +74,23 @@ export class ReadingsModel {
     const chained: ChainedReading = { ...reading, meter: keyInCallbacks(meter), previous };
     const text = `${reading.timeMs} ${encodeReading(chained)}`;
     this.repartitioned.push({ key: reading.account, value: text, trace });
-    this.#count(meter, reading.timeMs);
+    if (!this.#count(meter, reading.timeMs)) {
+      this.late.push({ key: meter, value: JSON.stringify(chained), trace });
+    }
     this.#closeWindows();
     return true;
   }
 
-  #count(meter: string, timeMs: number): void {
+  /** Returns false if the record is late. */
+  #count(meter: string, timeMs: number): boolean {
     const { sizeMs } = windowSettings;
     const endMs = timeMs - (timeMs % sizeMs) + sizeMs;
     this.#windowsTimeMs = Math.max(this.#windowsTimeMs, timeMs);
-    if (this.#isClosed(endMs)) return;
+    if (this.#isClosed(endMs)) return false;
     const key = `@${String(endMs).padStart(16, "0")}${meter}`;
     const old = this.#windows.get(key) ?? { meter, endMs, count: 0, timeMs };
     this.#windows.set(key, { ...old, count: old.count + 1, timeMs: Math.max(old.timeMs, timeMs) });
+    return true;
   }
 
   #closeWindows(): void {

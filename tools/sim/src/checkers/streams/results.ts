@@ -42,12 +42,14 @@ export function checkResults(read: ReadCommitted): void {
   const readers = appPartitions.map((each) => new ReadingsModel(read(appTopics.readings, each)));
   const compare = (topic: string, expected: readonly TextRecord[], sequenceOf = keyOf): void =>
     checkSequences(topic, { actual: readAll(topic), expected }, sequenceOf);
-  const all = (output: "repartitioned" | "closedWindows" | "deadLetters") =>
+  const all = (output: "repartitioned" | "closedWindows" | "deadLetters" | "late") =>
     readers.flatMap((model) => model[output]);
   // The meters of one account interleave in any order, so each pair has its own sequence.
   const pairOf = (record: TextRecord) => `${record.key} from ${parseRepartitioned(record).meter}`;
   compare(appTopics.repartition, all("repartitioned"), pairOf);
   compare(appTopics.windows, all("closedWindows"));
+  compare(appTopics.late, all("late"));
+  compare(appTopics.alarms, []);
   compare(appTopics.deadLetters, all("deadLetters"));
 
   const totals = appPartitions.map((each) => totalsOf(read(appTopics.repartition, each)));

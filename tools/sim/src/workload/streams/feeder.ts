@@ -1,5 +1,11 @@
+import { crc32 } from "node:zlib";
 import { type Bytes, type Producer, SordiniError } from "@sordini/client";
-import { appTopics, malformedPrefix, type Reading } from "../../checkers/streams/app.ts";
+import {
+  appPartitions,
+  appTopics,
+  malformedPrefix,
+  type Reading,
+} from "../../checkers/streams/app.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
@@ -50,7 +56,9 @@ export class Feeder extends LoadLoop {
       account: chance.pick(accounts),
       amount: chance.between(1, 1_000),
       isItemized: id % 3 === 0,
-      failsIn: chance.isHit(0.08) ? chance.pick(["process", "mapAsync"] as const) : null,
+      failsIn: chance.isHit(0.12)
+        ? chance.pick(["process", "sink", "broker", "mapAsync"] as const)
+        : null,
     };
     return JSON.stringify(reading);
   }
@@ -59,7 +67,9 @@ export class Feeder extends LoadLoop {
     const headers = this.#nextId % 2 === 0 ? { trace: `${this.#nextId}` } : {};
     this.#pending += 1;
     try {
-      await this.#producer.send(appTopics.readings, { key, value, headers });
+      // This is the default partitioner of librdkafka.
+      const partition = crc32(key) % appPartitions.length;
+      await this.#producer.send(appTopics.readings, { key, value, headers, partition });
     } catch (error) {
       if (!(error instanceof SordiniError) || error.code === "CLIENT_FAULT") throw error;
     }

@@ -10,6 +10,7 @@ import {
 import type { StorePartition } from "@sordini/streams/internal";
 import type { ReplicationChecker } from "../../checkers/replication/replication-checker.ts";
 import {
+  alarmBytesMax,
   appPartitions,
   appTopics,
   changelogOf,
@@ -188,6 +189,7 @@ export class StreamsLoad {
     for (const partition of appPartitions) {
       counts.add("Streams totals checked", read(appTopics.totals, partition).length);
       counts.add("Streams windows checked", read(appTopics.windows, partition).length);
+      counts.add("Streams late records checked", read(appTopics.late, partition).length);
       counts.add("Streams dead letters checked", read(appTopics.deadLetters, partition).length);
     }
     counts.add("repartition topics trimmed", this.#deletions.length);
@@ -222,12 +224,16 @@ export class StreamsLoad {
       partitions: appPartitions.length,
       replicationFactor: cluster.shape.replicationFactor,
       assignments: [],
-      configs: Object.entries(userTopicConfigs).map(([key, value]) => ({ key, value })),
     };
+    const alarmConfigs = { ...userTopicConfigs, "max.message.bytes": `${alarmBytesMax}` };
+    const configsOf = (name: string) =>
+      Object.entries(name === appTopics.alarms ? alarmConfigs : userTopicConfigs).map(
+        ([key, value]) => ({ key, value }),
+      );
     const names = Object.values(appTopics).filter((name) => name !== appTopics.repartition);
     const missing = () => names.filter((name) => !cluster.image.topicIds.has(name));
     while (missing().length > 0) {
-      const topics = missing().map((name) => ({ name, ...settings }));
+      const topics = missing().map((name) => ({ name, ...settings, configs: configsOf(name) }));
       await this.#client.submit({ kind: "createTopics", validateOnly: false, topics }, submitMs);
       await process.sleep(pollMs);
     }

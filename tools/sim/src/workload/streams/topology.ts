@@ -2,6 +2,7 @@ import { json } from "@sordini/client";
 import { topology, tumbling } from "@sordini/streams";
 import { type Plan, planOf } from "@sordini/streams/internal";
 import {
+  alarmBytesMax,
   appName,
   appTopics,
   type Chain,
@@ -18,28 +19,34 @@ import {
 export function planApp(wait: () => Promise<void>): Plan {
   const jsonTopic = <T>(name: string) => ({ name, value: json<T>() });
   const app = topology(appName, ({ stream }) => {
-    const readings = stream(jsonTopic<Reading>(appTopics.readings), {
+    const chained = stream(jsonTopic<Reading>(appTopics.readings), {
       time: ({ timeMs }) => timeMs,
-    })
-      .process<Chain, ChainedReading>("chains", {
-        onRecord(reading, context) {
-          const previous = context.get() ?? null;
-          context.set({ length: (previous?.length ?? 0) + 1, lastId: reading.id });
-          context.emit({ ...reading, meter: context.key, previous });
-          // The task must undo the two calls above.
-          if (reading.failsIn === "process") throw new Error("The processor rejects the reading");
-        },
-      })
-      .mapAsync(
-        async (reading) => {
-          await wait();
-          if (reading.failsIn === "mapAsync") throw new Error("The service rejects the reading");
-          return reading;
-        },
-        { concurrency: 3 },
-      );
+    }).process<Chain, ChainedReading>("chains", {
+      onRecord(reading, context) {
+        const previous = context.get() ?? null;
+        context.set({ length: (previous?.length ?? 0) + 1, lastId: reading.id });
+        context.emit({ ...reading, meter: context.key, previous });
+        // The task must undo the two calls above.
+        if (reading.failsIn === "process") throw new Error("The processor rejects the reading");
+      },
+    });
+    // Without headers, the shorter alarm is so close to the limit that only the broker refuses it.
+    chained
+      .filter(({ failsIn }) => failsIn === "sink" || failsIn === "broker")
+      .map(({ failsIn }, meter) =>
+        "!".repeat(alarmBytesMax - (failsIn === "sink" ? 0 : 68 + meter.length)),
+      )
+      .to(appTopics.alarms);
+    const readings = chained.mapAsync(
+      async (reading) => {
+        await wait();
+        if (reading.failsIn === "mapAsync") throw new Error("The service rejects the reading");
+        return reading;
+      },
+      { concurrency: 3 },
+    );
     readings
-      .window(tumbling(windowSettings))
+      .window(tumbling(windowSettings), { late: jsonTopic<ChainedReading>(appTopics.late) })
       .count("counts")
       .closed()
       .map((count, _meter, { endMs }) => ({ endMs, count }))

@@ -1,0 +1,106 @@
+import { randomBytes } from "node:crypto";
+import { crc32 } from "node:zlib";
+import { Client, partitionOfKey, type Serde, string } from "@sordini/client";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { topology } from "../../src/index.ts";
+import { createTopics, readAtLeast, runningTasks, stateDirectory, until } from "./support.ts";
+
+let cluster: TestCluster;
+let client: Client;
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 });
+  client = new Client({ bootstrap: cluster.bootstrap });
+});
+
+afterAll(async () => {
+  await client?.close({ timeoutMs: 0 });
+  await cluster?.close();
+});
+
+const text = (name: string) => ({ name, key: string, value: string }) as const;
+const noise = () => randomBytes(6_000).toString("base64");
+const config = {
+  "cleanup.policy": "compact",
+  "max.message.bytes": "4000",
+  "message.timestamp.after.max.ms": "3600000",
+};
+
+/** This serde fails only in the producer, as the conversion to a subject's latest schema can. */
+const framed: Serde<string> = {
+  ...string,
+  preparation: {
+    prepareFramer: async () => (bytes) => (bytes === "unframed" ? expect.unreachable() : bytes),
+    schemaIdOf: () => null,
+    prepareDecoder: () => expect.unreachable(),
+  },
+};
+
+test.each(["none", "gzip"] as const)("refused results become dead letters (%s)", async (codec) => {
+  const [input, output, failed] = [
+    text(`${codec}-in`),
+    text(`${codec}-out`),
+    text(`${codec}-dead`),
+  ];
+  await createTopics(client, 1, [input]);
+  await client
+    .admin()
+    .createTopics([output, failed].map(({ name }) => ({ name, partitions: 1, config })));
+  const app = topology(codec, ({ stream }) => {
+    const values = stream(input, { time: (value) => (value === "future" ? 9e12 : 1) });
+    const counts = values.count("counts");
+    values.map((value) => (value === "large" ? noise() : value)).to({ ...output, value: framed });
+    return { counts };
+  });
+  const faults = ["large", "keyless", "unframed", noise(), ...Array<string>(50).fill("future")];
+  const records = faults.flatMap((value, index) => [
+    { key: value === "keyless" ? null : "k", value },
+    { key: "k", value: `${index}` },
+  ]);
+  await client.producer().sendMany(input, records);
+  const options = { deadLetter: failed, producer: { compression: codec } };
+  await using instance = await app.start(client, { stateDir: stateDirectory(), ...options });
+  await Promise.race([instance.stopped, until(() => instance.counts.processed >= records.length)]);
+
+  const results = await readAtLeast(client, output, faults.length);
+  expect(results.map(({ value }) => Number(value))).toEqual([...faults.keys()]);
+  expect(await instance.tables.counts.get("k")).toBe(faults.length);
+  const letters = await readAtLeast(client, failed, faults.length);
+  expect(letters.map(({ value }) => value)).toEqual(faults.with(3, ""));
+  expect(letters[3]?.headers.get("sordini.dead-letter.offset")).toBe("6");
+});
+
+test("instances agree on a partitioner, and find each other's keys", async () => {
+  const [clicks, users, output, failed] = [
+    text("clicks"),
+    text("users"),
+    text("out"),
+    text("dead"),
+  ];
+  await createTopics(client, 2, [clicks, users, output, failed]);
+  const app = topology("joiner", ({ stream, table }) => {
+    stream(clicks)
+      .leftJoin(table(users), (_click, user) => user)
+      .to(output);
+    return { users: table(users) };
+  });
+  const start = () => app.start(client, { stateDir: stateDirectory(), deadLetter: failed });
+  await using first = await start();
+  await using second = await start();
+  await until(() => runningTasks(first) === 1 && runningTasks(second) === 1);
+  const keys = Array.from({ length: 20 }, (_, index) => `key${index}`);
+  const key = keys.find((each) => crc32(each) % 2 !== partitionOfKey(each, 2)) as string;
+  const byCrc = { key, value: "Ada", partition: crc32(key) % 2 };
+  const producer = client.producer();
+  await producer.send(users, byCrc);
+  await until(async () => (await first.tables.users.get(key)) === "Ada");
+  expect(await second.tables.users.get(key)).toBe("Ada");
+  await using view = await app.view(client, "users");
+  await until(async () => (await view.get(key)) === "Ada");
+
+  // The owner of the other partition has seen no record that rules out murmur2.
+  await producer.sendMany(clicks, [{ key, value: "by murmur2" }, byCrc]);
+  expect(await readAtLeast(client, failed, 1)).toMatchObject([{ value: "by murmur2" }]);
+  expect(await readAtLeast(client, output, 1)).toMatchObject([{ value: "Ada" }]);
+});

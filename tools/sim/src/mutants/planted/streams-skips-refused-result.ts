@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-skips-refused-result",
+  what: "A result that its topic refuses is left out, and its record does not fail.",
+  focus: streamsFocus,
+  breaks: ["I67", "I68"],
+  edits: [
+    {
+      file: "packages/streams/src/task/graph.ts",
+      fragment: "check(output.record, output.origin);",
+      replacement: "try { check(output.record, output.origin); } catch { return; }",
+    },
+  ],
+} satisfies Mutant;
