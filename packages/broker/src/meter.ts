@@ -1,6 +1,7 @@
-import type { Millis, TopicId } from "@sordini/base";
+import type { Millis, Steps, TopicId } from "@sordini/base";
 import type { ClientQuotaKey, MetadataDelta } from "@sordini/metadata";
-import type { TrafficSample } from "@sordini/model";
+import type { HistorySeries, TrafficSample } from "@sordini/model";
+import type { HistoryRead } from "@sordini/model/history";
 
 export type {
   LatencyHistogram,
@@ -28,6 +29,8 @@ export interface TrafficSource {
   readonly activeTopicCount: number;
   /** Returns a copy of the counters, which later traffic does not change. */
   sample(options: { readonly includeTopics: boolean }): Promise<TrafficSample>;
+  /** Returns null if this broker keeps no history. */
+  readHistory(query: HistoryRead): Steps<HistorySeries[]> | null;
 }
 
 /** What the scrubber has done since the broker started. */

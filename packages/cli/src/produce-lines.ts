@@ -88,9 +88,8 @@ class LineProducer {
   }
 
   async sendAll(stdin: Context["stdin"]): Promise<void> {
-    const { producer, topic, stop } = this.#production;
-    // Fail on an unknown topic before consuming any input.
-    await producer.ready(topic, { signal: stop });
+    const { producer, stop } = this.#production;
+    stop.throwIfAborted();
     const end = (): void => {
       stdin.destroy();
       void producer.close({ timeoutMs: stopGraceMs }); // Records left after that count as failed.

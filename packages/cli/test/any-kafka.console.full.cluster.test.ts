@@ -75,6 +75,14 @@ test.each([
   expect(await (await call("topics.list", {})).text()).toContain(topic);
 });
 
+test.each([
+  [{ of: "lag", group }, /,1\]/],
+  [{ of: "traffic", topic }, /recordsIn/],
+])("the process keeps the history %j", async (query, expected) => {
+  const read = async () => (await call("history.read", query)).text();
+  await expect.poll(read, { interval: 500 }).toMatch(expected);
+});
+
 test("a request for another host name is refused, even with the secret", async () => {
   const headers = { ...headersOf(url), Host: `example.com:${url.port}` };
   const request = get(new URL("session", url), { headers });

@@ -42,6 +42,20 @@ test("JSON lines are encoded and decoded, and a jsonl copy keeps the bytes", asy
   expect(JSON.parse(copied)).toEqual({ ...JSON.parse(jsonl), topic: "copy" });
 });
 
+test("produce uses the topic's schemas unless it is told not to", async () => {
+  await client.admin().createTopics([{ name: "counts", partitions: 1 }]);
+  for (const side of ["key", "value"]) {
+    await client.schemaRegistry().register(`counts-${side}`, { schema: '"int"' });
+  }
+  await run("produce counts -k :", "1:2\n");
+  const { stdout: jsonl } = await run("consume counts --exit-at-end -o jsonl");
+  expect(JSON.parse(jsonl)).toMatchObject({ keyDecoded: 1, valueDecoded: 2 });
+  await run("produce counts -i jsonl", jsonl);
+  expect((await run("produce counts", "three\n")).stderr).toContain("pass --value-schema none");
+  await run("produce counts --value-schema none", "four\n");
+  expect((await run("consume counts --exit-at-end")).stdout).toBe("2\n2\nfour\n");
+});
+
 test("produce names the line and the field that the schema refuses", async () => {
   const { stderr, exitCode } = await run("produce orders --value-schema id:1", '{"id":true}\n');
   expect(stderr).toMatch(/line 1 has a value that schema 1 refuses: .* at field "id"/);

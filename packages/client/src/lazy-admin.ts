@@ -60,6 +60,7 @@ const methods: Record<MethodName, true> = {
   describeQuotas: true,
   describeTopics: true,
   describeTraffic: true,
+  describeHistory: true,
   describeTransaction: true,
   describeUsers: true,
   drainBroker: true,

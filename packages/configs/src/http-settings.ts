@@ -15,7 +15,12 @@ export const httpSettings: Readonly<Record<string, ServerSetting>> = {
   "sordini.http.console.enable": {
     type: boolean(),
     defaultValue: "true",
-    doc: "Whether a broker serves the web console at `/ui/`.",
+    doc: "Whether a broker serves the web console at `/ui/`, and keeps the history for its charts.",
+  },
+  "sordini.http.console.cluster.name": {
+    type: anyText("string"),
+    defaultValue: "",
+    doc: "The name on every page of the console, such as `production`. Empty shows the cluster id.",
   },
   "sordini.http.registry.enable": {
     type: boolean(),

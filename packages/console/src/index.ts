@@ -4,6 +4,7 @@ import { type ApiEnv, type ApiOptions, createApi } from "./api/routes.ts";
 import { createAssetRoutes } from "./assets/routes.ts";
 
 export type { HttpUser } from "./api/endpoint.ts";
+export { LocalHistory } from "./api/local-history.ts";
 export { type RemoteCluster, secretHeader } from "./protocol.ts";
 
 export type ConsoleOptions = ApiOptions;

@@ -11,7 +11,7 @@ import type {
   Sample,
 } from "./health/facts.ts";
 import type { Exchange, NoFields, RegistryOperations } from "./schemas/operations.ts";
-import type { TrafficSample } from "./traffic.ts";
+import type { HistoryQuery, HistorySeries, TrafficSample } from "./traffic.ts";
 
 /** The request and the response of each method, as JSON. */
 export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
@@ -22,6 +22,8 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   /** Describes the broker that receives the call. It involves no other node. */
   inspectBroker: Exchange<NoFields, BrokerReport & { hasSession: boolean }>;
   describeTraffic: Exchange<{ includeTopics: boolean }, { sample: TrafficSample | null }>;
+  /** Returns the part that the receiving broker has measured, or null if it keeps no history. */
+  describeHistory: Exchange<HistoryQuery, { series: readonly HistorySeries[] | null }>;
   /** The leader serves it. An age that it has not found within the call's timeout is null. */
   describeBacklogs: Exchange<{ positions: readonly ReadPosition[] }, readonly BacklogResult[]>;
   /** The coordinator of the groups serves it. */

@@ -46,3 +46,23 @@ export interface LatencyHistogram {
   /** The total duration of the requests. */
   readonly sumMs: number;
 }
+
+/** Selects a part of the last hour's history. */
+export interface HistoryQuery {
+  readonly of: "traffic" | "lag";
+  /** Only the traffic of this topic, or the lag in it. */
+  readonly topic?: string | undefined;
+  /** Only the lag of this group. Without it, the lag of all groups is returned in less detail. */
+  readonly group?: string | undefined;
+}
+
+/** One quantity over time. */
+export interface HistorySeries {
+  /**
+   * For lag, which is in records, this is the group's id. For traffic, it is a field of
+   * `TrafficCounters`, as a rate per second, or `produceP99Ms` or `fetchP99Ms`.
+   */
+  readonly name: string;
+  /** The oldest value is first. Null means that the value is unknown. */
+  readonly values: readonly (number | null)[];
+}

@@ -27,6 +27,11 @@ export interface SchemaCodec {
   toJson(payload: Uint8Array): string;
   /** `messageName` selects one of the messages in a Protobuf schema. */
   fromJson(text: string, options?: { readonly messageName?: string | undefined }): Uint8Array;
+  /**
+   * Returns indented JSON text for a user to edit, with `nowMs` in its dates and times. `fromJson`
+   * accepts it, unless a JSON Schema has conditions that depend on each other, such as `not`.
+   */
+  sample(options: { readonly nowMs: number; readonly messageName?: string | undefined }): string;
 }
 
 /** A schema is invalid, or data does not match its schema. The message is meant for users. */
@@ -39,3 +44,6 @@ export const nestingDepthMax = 200;
 
 /** A comparison reports at most this many incompatibilities. */
 export const incompatibilitiesMax = 20;
+
+/** After this many values, a sample gets only the parts that its schema requires. */
+export const sampleValuesMax = 500;

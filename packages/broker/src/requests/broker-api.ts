@@ -33,7 +33,7 @@ import * as partitionOperations from "./partition-operations.ts";
 import { type Method, type PipelineOptions, RequestPipeline } from "./pipeline.ts";
 import * as quotaOperations from "./quota-operations.ts";
 import { alterReplicaLogDirs, listReassignments } from "./reassignment-operations.ts";
-import { describeTraffic } from "./traffic-operations.ts";
+import { describeHistory, describeTraffic } from "./traffic-operations.ts";
 import { schemaOperations } from "./schema-operations.ts";
 import * as transactionOperations from "./transaction-operations.ts";
 import * as userOperations from "./user-operations.ts";
@@ -54,6 +54,7 @@ export const operations = {
   describeMoves,
   describeBacklogs,
   describeTraffic,
+  describeHistory,
   listConnections,
   planBalance,
   listReassignments,

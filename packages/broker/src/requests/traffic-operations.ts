@@ -1,4 +1,6 @@
-import { clusterResource, topicResource } from "@sordini/metadata";
+import { clusterResource, groupResource, topicResource } from "@sordini/metadata";
+import type { CallResponse } from "@sordini/model/calls";
+import type { HistoryRead, HistorySubject } from "@sordini/model/history";
 import type { TopicTraffic, TrafficSample } from "../meter.ts";
 import { mapInSlices, operation } from "./operation.ts";
 
@@ -31,3 +33,29 @@ export const describeTraffic = operation<TrafficRequest, TrafficReport>({
     return { sample: { ...sample, topics } };
   },
 });
+
+/** Returns the last hour of this broker's traffic, or of the lag of the groups it coordinates. */
+export const describeHistory = operation<HistoryRead, CallResponse<"describeHistory">>({
+  authorize(request, permissions) {
+    if (request.of === "traffic") {
+      const resource = request.topic === undefined ? clusterResource : topicResource(request.topic);
+      return permissions.check("describe", resource) ?? { request };
+    }
+    const isVisible = ({ group = "", topic = "" }: HistorySubject) =>
+      permissions.allows("describe", groupResource(group)) &&
+      permissions.allows("describe", topicResource(topic));
+    return { request: { ...request, isVisible } };
+  },
+  cost: () => historyCost,
+  async handle(request, { core, pause }) {
+    const steps = core.traffic?.readHistory(request) ?? null;
+    if (steps === null) return { series: null };
+    for (let step = steps.next(); ; step = steps.next()) {
+      if (step.done === true) return { series: step.value };
+      await pause();
+    }
+  },
+});
+
+/** The history has at most about this many series. */
+const historyCost = 2_000;

@@ -37,7 +37,7 @@ const examples = [
   "echo 'SFO:' | sordini produce flights -k : -Z",
   "sordini consume flights --exit-at-end -o jsonl | sordini produce copy -i jsonl",
   "sordini produce flights --compression zstd --linger 50ms < flights.txt",
-  "echo '{\"delay\":12}' | sordini produce flights --value-schema latest",
+  "echo '{\"delay\":12}' | sordini produce flights --value-schema 2",
   "seq 1000 | sordini produce numbers -p 0 --acks 1",
 ];
 
@@ -70,7 +70,6 @@ export function produce(context: Context): Command {
       checkEncodeOptions(command);
       const { acks, compression, linger, timeout } = options;
       await using client = await connect(context, command, { timeoutMs: timeout });
-      const parse = await withEncoding(lineParser(options), { client, topic, options });
       await using producer = client.producer({
         acks,
         compression,
@@ -78,6 +77,10 @@ export function produce(context: Context): Command {
         ...(timeout === undefined ? {} : { deliveryTimeoutMs: timeout }),
       });
       await interruptible(context, async (stop) => {
+        // Fail on an unknown topic before looking up its schemas or consuming any input.
+        await producer.ready(topic, { signal: stop });
+        const encoding = { client, topic, options, signal: stop };
+        const parse = await withEncoding(lineParser(options), encoding);
         const outcome = await produceLines(context, {
           producer,
           topic,

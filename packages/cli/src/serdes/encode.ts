@@ -1,12 +1,12 @@
 import { type Command, InvalidArgumentError } from "commander";
-import type { Bytes, ClientApi, RecordSide } from "@sordini/client";
-import { schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
+import type { Bytes, ClientApi, RecordSide, SordiniError } from "@sordini/client";
+import { readRecordFrame, schemaIdHeaders, writeFrame } from "@sordini/schemas/wire";
 import { messageOf, UserError } from "../errors.ts";
-import type { Header, LineParser } from "../line-formats.ts";
+import type { Header, LineFormat, LineParser } from "../line-formats.ts";
 import { codecOf } from "./codec.ts";
 
-/** Selects a schema by its id, or as a version of the topic's subject. */
-type SchemaChoice = { readonly id: number } | { readonly version: number | "latest" };
+/** Selects a schema by its id, or as a version of the topic's subject, or no schema. */
+type SchemaChoice = "none" | { readonly id: number } | { readonly version: number | "latest" };
 
 /** The options with which `produce` encodes by the schema registry. */
 export interface EncodeOptions {
@@ -21,7 +21,9 @@ const sides = ["value", "key"] as const;
 /** Adds the options of `EncodeOptions`. */
 export function withEncodeOptions(command: Command): Command {
   for (const side of sides) {
-    const help = `Encode JSON ${side}s with a schema: latest, a version of TOPIC-${side}, or id:N`;
+    const help =
+      `Encode JSON ${side}s with a version of TOPIC-${side}, latest, id:N or none ` +
+      "(default: latest, if there is one)";
     command
       .option(`--${side}-schema <schema>`, help, schemaChoice)
       .option(`--${side}-message <name>`, `The Protobuf message of ${side}s (default: the first)`);
@@ -33,16 +35,19 @@ export function withEncodeOptions(command: Command): Command {
 export function checkEncodeOptions(command: Command): void {
   const options = command.opts<EncodeOptions>();
   for (const side of sides) {
-    if (options[`${side}Message`] === undefined || options[`${side}Schema`] !== undefined) continue;
-    command.error(`error: --${side}-message needs --${side}-schema`);
+    if (options[`${side}Message`] === undefined || options[`${side}Schema`] !== "none") continue;
+    command.error(`error: --${side}-message cannot be used with --${side}-schema none`);
   }
 }
 
 function schemaChoice(text: string): SchemaChoice {
+  if (text === "none") return text;
   if (text === "latest") return { version: text };
   const [, isId, digits] = /^(id:)?([1-9]\d{0,9})$/.exec(text) ?? [];
   if (digits === undefined) {
-    throw new InvalidArgumentError("Expected latest, a version such as 3, or an id such as id:42.");
+    throw new InvalidArgumentError(
+      "Expected latest, none, a version such as 3, or an id such as id:42.",
+    );
   }
   return isId === undefined ? { version: Number(digits) } : { id: Number(digits) };
 }
@@ -50,56 +55,81 @@ function schemaChoice(text: string): SchemaChoice {
 interface Encoding {
   readonly client: ClientApi;
   readonly topic: string;
-  readonly options: EncodeOptions;
+  readonly options: EncodeOptions & LineFormat;
+  readonly signal: AbortSignal;
 }
 
-/** Fetches the selected schemas, and returns a parser that also encodes the JSON in each line. */
+/** Fetches the schemas, and returns a parser that also encodes the JSON in each line. */
 export async function withEncoding(parse: LineParser, encoding: Encoding): Promise<LineParser> {
   const key = await encoderOf("key", encoding);
   const value = await encoderOf("value", encoding);
-  if (key === null && value === null) return parse;
-  // Readers prefer a schema id in a header, so an old one would hide the new id.
-  const replaced: unknown[] = [];
-  if (key !== null) replaced.push(schemaIdHeaders.key);
-  if (value !== null) replaced.push(schemaIdHeaders.value);
-  return (line) => {
-    const record = parse(line);
-    const headers = record.headers as readonly Header[] | undefined;
-    return {
-      ...record,
-      key: key === null ? record.key : key(record.key ?? null),
-      value: value === null ? record.value : value(record.value),
-      headers: headers?.filter(([name]) => !replaced.includes(name)),
-    };
-  };
+  return (line) => value(key(parse(line)));
 }
 
-type Encoder = (json: Bytes | null) => Uint8Array | null;
+type Encoder = (record: ReturnType<LineParser>) => ReturnType<LineParser>;
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
-async function encoderOf(side: RecordSide, encoding: Encoding): Promise<Encoder | null> {
-  const { client, topic, options } = encoding;
-  const choice = options[`${side}Schema`];
-  if (choice === undefined) return null;
-  const registry = client.schemaRegistry();
-  const schema = await ("id" in choice
-    ? registry.getSchema(choice.id)
-    : registry.getVersion(`${topic}-${side}`, choice.version));
+async function encoderOf(side: RecordSide, encoding: Encoding): Promise<Encoder> {
+  const { client, options } = encoding;
+  const schema = await findSchema(side, encoding);
+  if (schema === null) return (record) => record;
   const messageName = options[`${side}Message`];
   if (messageName !== undefined && schema.schemaType !== "PROTOBUF") {
     throw new UserError(
       `--${side}-message is for Protobuf, but the schema is ${schema.schemaType}`,
     );
   }
-  const codec = await codecOf(schema, registry);
-  return (json) => {
-    if (json === null) return null;
+  const codec = await codecOf(schema, client.schemaRegistry());
+  const isDefault = options[`${side}Schema`] === undefined;
+  const isIdHeader = ([name]: Header) => name === schemaIdHeaders[side];
+  return (record) => {
+    const json = record[side] ?? null;
+    const given = record.headers as readonly Header[] | undefined;
+    // A record that is copied from another topic has been encoded already.
+    if (isDefault && (json === null || hasSchemaId(json, given?.findLast(isIdHeader))))
+      return record;
+    // Readers prefer a schema id in a header, so an old one would hide the new id.
+    const headers = given?.filter((header) => !isIdHeader(header));
+    if (json === null) return { ...record, headers };
     try {
       const text = typeof json === "string" ? json : utf8.decode(json);
-      return writeFrame(schema.id, codec.fromJson(text, { messageName }));
+      const encoded = writeFrame(schema.id, codec.fromJson(text, { messageName }));
+      return { ...record, [side]: encoded, headers };
     } catch (error) {
-      throw new UserError(`has a ${side} that schema ${schema.id} refuses: ${messageOf(error)}`);
+      const reason = messageOf(error) + (isDefault ? ` (${optOut(side)})` : "");
+      throw new UserError(`has a ${side} that schema ${schema.id} refuses: ${reason}`);
     }
   };
+}
+
+/** Without a choice, it uses the topic's schema, because other data would stop its consumers. */
+async function findSchema(side: RecordSide, { client, topic, options, signal }: Encoding) {
+  const choice = options[`${side}Schema`];
+  if (choice === "none") return null;
+  const registry = client.schemaRegistry();
+  if (choice !== undefined && "id" in choice) return registry.getSchema(choice.id, { signal });
+  const subject = `${topic}-${side}`;
+  const lookUp = () => registry.getVersion(subject, choice?.version ?? "latest", { signal });
+  if (choice !== undefined || options[`${side}Message`] !== undefined) return lookUp();
+  const hasKeys = options.input === "jsonl" || (options.key ?? options.fixedKey) !== undefined;
+  if (side === "key" && !hasKeys) return null;
+  try {
+    return await lookUp();
+  } catch (error) {
+    signal.throwIfAborted();
+    const { code } = error as SordiniError;
+    // The second code means that the cluster is Kafka, and that no registry was named.
+    if (code === "SUBJECT_NOT_FOUND" || code === "UNSUPPORTED_VERSION") return null;
+    throw new UserError(`cannot look up "${subject}": ${messageOf(error)} (${optOut(side)})`);
+  }
+}
+
+function hasSchemaId(data: Bytes, header: Header | undefined): boolean {
+  const toBytes = (each: Bytes) => (typeof each === "string" ? Buffer.from(each) : each);
+  return readRecordFrame(toBytes(data), header?.[1] ? toBytes(header[1]) : null) !== null;
+}
+
+function optOut(side: RecordSide): string {
+  return `to write without a schema, pass --${side}-schema none`;
 }

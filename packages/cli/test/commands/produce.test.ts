@@ -32,6 +32,16 @@ describe("sordini produce", () => {
     expect(producerOptions).toEqual({ acks: "all", compression: "none" });
   });
 
+  test("writes nothing while the schema cannot be looked up, unless it is told to", async () => {
+    const producer = new FakeProducer();
+    const getVersion = () => Promise.reject(new SordiniError("COORDINATOR_NOT_AVAILABLE", "Down"));
+    const client = new FakeClient({ producer, schemaRegistry: { getVersion } });
+    const { stderr } = await runIn({ client, stdin: ["a"] }, ["produce", "flights"]);
+    expect(stderr).toContain('cannot look up "flights-value"');
+    await runIn({ client, stdin: ["b"] }, ["produce", "flights", "--value-schema", "none"]);
+    expect(producer.sent.map(({ value }) => value)).toEqual(["b"]);
+  });
+
   test("splits the key at the first separator", async () => {
     const { sent } = await produce(['SFO:{"delay":12}\n:none\n'], { options: ["-k", ":"] });
     expect(sent).toEqual([

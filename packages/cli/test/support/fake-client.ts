@@ -90,7 +90,8 @@ export class FakeClient implements ClientApi {
   }
 
   schemaRegistry(): SchemaRegistry {
-    return (this.#parts.schemaRegistry ?? {}) as SchemaRegistry;
+    const getVersion = () => Promise.reject(new SordiniError("SUBJECT_NOT_FOUND", "Not found"));
+    return (this.#parts.schemaRegistry ?? { getVersion }) as SchemaRegistry;
   }
 
   async close(): Promise<void> {

@@ -45,7 +45,12 @@ import type {
 import type { GroupSummaryFilter, HealthOptions, StopOptions } from "../types/health-admin.ts";
 import type { MoveAdmin } from "../types/move-admin.ts";
 import type { QuotaChange, QuotaDescription, QuotaEntity } from "../types/quota-admin.ts";
-import type { BrokerTraffic, TrafficOptions } from "../types/traffic-admin.ts";
+import type {
+  BrokerTraffic,
+  ClusterHistory,
+  HistoryQuery,
+  TrafficOptions,
+} from "../types/traffic-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "../types/transaction-admin.ts";
 import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
@@ -64,7 +69,7 @@ import { listEpochEnds } from "./epoch-ends.ts";
 import { listEvents } from "./events.ts";
 import { readBatches } from "./read-batches.ts";
 import { listConnections } from "./list-connections.ts";
-import { describeTraffic } from "./traffic.ts";
+import { describeHistory, describeTraffic } from "./traffic.ts";
 import { deleteGroupOffsets, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { expandPartitions } from "../cluster/topic-partitions.ts";
@@ -256,6 +261,14 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
     const { brokers } = this.#context;
     const requested = await this.#describeBrokers(nodeIds);
     return Promise.all(requested.map((each) => describeTraffic(brokers, each, { includeTopics })));
+  }
+
+  async describeHistory(query: HistoryQuery): Promise<ClusterHistory> {
+    checkOptions(query, {
+      subject: "describeHistory",
+      fields: { of: is.string, topic: is.string, group: is.string },
+    });
+    return describeHistory(this.#context.brokers, await this.#describeBrokers(undefined), query);
   }
 
   /** Returns the brokers with these ids, or all brokers. */

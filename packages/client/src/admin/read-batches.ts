@@ -1,4 +1,4 @@
-import { chunkBytesMax, formatEndpoint } from "@sordini/base";
+import { chunkBytesMax } from "@sordini/base";
 import { iterateBatches } from "@sordini/records";
 import { apis } from "@sordini/wire";
 import { AbortedBatchFilter } from "../cluster/aborted-batches.ts";
@@ -22,6 +22,7 @@ import { batchReadMs, responseBytesMax, surveyCallMs, surveyRetryMs } from "../l
 import * as is from "../option-schemas.ts";
 import { checkArray, checkNumbers, checkOptions } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
+import { targetOf } from "../runtime/sockets.ts";
 import type { BatchPosition, ReadBatchesOptions, StoredBatches } from "../types/batch-admin.ts";
 
 type Received = LeaderResult & RecordSet & Pick<FetchedPartition, "abortedTransactions">;
@@ -80,7 +81,7 @@ function checkPositions(positions: readonly BatchPosition[]): void {
  * nothing are fetched again while bytes are left. Rejects if nothing arrives at all.
  */
 async function readFromLeader(context: LeadersContext, read: LeaderRead): Promise<Received[]> {
-  const { address, routed, partitionMaxBytes } = read;
+  const { routed, partitionMaxBytes } = read;
   const received = new Map<Routed, Received>();
   let maxBytes = Math.min(partitionMaxBytes * routed.length, responseBytesMax / 2);
   while (received.size < routed.length && maxBytes > 0) {
@@ -94,7 +95,8 @@ async function readFromLeader(context: LeadersContext, read: LeaderRead): Promis
     }
   }
   if (received.size === 0) {
-    throw new TimeoutError(`${formatEndpoint(address)} sent no batches within ${batchReadMs} ms`);
+    const target = targetOf(context.runtime, read.address);
+    throw new TimeoutError(`${target} sent no batches within ${batchReadMs} ms`);
   }
   return routed.map((each) => received.get(each) ?? nothingReceived);
 }

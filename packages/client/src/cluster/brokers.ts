@@ -6,6 +6,7 @@ import type { Body, Response, VersionRange } from "../connection/request.ts";
 import { AuthenticationError, type SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import { targetOf } from "../runtime/sockets.ts";
 import type { Address } from "../runtime/address.ts";
 import { retriesExhausted, type OnFailed } from "./attempts.ts";
 import type { Connections } from "./connections.ts";
@@ -133,7 +134,7 @@ export class Brokers {
       } catch (caught) {
         const error = caught as SordiniError;
         if (!isWorthRetrying(error, { isReadOnly })) throw error;
-        const target = formatEndpoint(address);
+        const target = targetOf(runtime, address);
         runtime.log?.debug({ address: target, attempt, err: error }, "A request failed");
         // If the deadline shortened this attempt, the address's earlier error is more informative.
         const isShortened = ms < attemptMs && error instanceof TimeoutError;
@@ -142,7 +143,7 @@ export class Brokers {
           onFailed?.(error, target);
         }
         // A concurrent call may already have rotated. Rotating again could return to this broker.
-        if (formatEndpoint(this.#current()) === target) this.rotate();
+        if (targetOf(runtime, this.#current()) === target) this.rotate();
       }
       this.#throwIfRefused(tried);
       const afterMs = clock.monotonicMs() - startMs;
@@ -162,7 +163,8 @@ export class Brokers {
     const refusals = [...tried.values()].filter((error) => error instanceof AuthenticationError);
     const [first] = refusals;
     if (first === undefined) return;
-    if (this.#addresses.some((address) => !tried.has(formatEndpoint(address)))) return;
+    if (this.#addresses.some((address) => !tried.has(targetOf(this.#options.runtime, address))))
+      return;
     if (!this.#hasConnected || refusals.length === tried.size) throw first;
   }
 

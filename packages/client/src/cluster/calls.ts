@@ -20,6 +20,7 @@ interface Call<Name extends CallName> {
 const features: Partial<Record<CallName, string>> = {
   alterReplicationFactor: "Changing a replication factor without naming the brokers",
   checkAcl: "Checking an access against the ACLs",
+  describeHistory: "The history of traffic and lag",
   describeTraffic: "Describing traffic",
   findSchemaRegistry: "A schema registry without the client option schemaRegistry: { url }",
   listConnections: "Listing connections",

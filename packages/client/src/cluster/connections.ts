@@ -8,6 +8,7 @@ import type { Request, Response } from "../connection/request.ts";
 import { ConnectionError, SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import { targetOf } from "../runtime/sockets.ts";
 import { describeProblem, SecurityFailures } from "./security-failures.ts";
 
 export interface ConnectionsOptions extends Pick<BrokerConnectionOptions, "clientId" | "sasl"> {
@@ -108,10 +109,11 @@ export class Connections {
   }
 
   #peerAt(address: Address): Peer {
-    const target = formatEndpoint(address);
-    const known = this.#peers.get(target);
+    const key = formatEndpoint(address);
+    const known = this.#peers.get(key);
     if (known !== undefined) return known;
     const runtime = this.#runtime;
+    const target = targetOf(runtime, address);
     const poolOptions = { runtime, target, open: () => this.open(address) };
     // Until a broker has responded, wrong settings are far more likely than a transient failure.
     const toleranceMs = () => (this.#reachable === null ? 0 : this.#options.requestTimeoutMs);
@@ -125,7 +127,7 @@ export class Connections {
       isUnreachable: false,
       suspectsLogin: false,
     };
-    this.#peers.set(target, peer);
+    this.#peers.set(key, peer);
     return peer;
   }
 

@@ -1,10 +1,10 @@
-import { errorName, formatEndpoint, type Timer } from "@sordini/base";
+import { errorName, type Timer } from "@sordini/base";
 import { ConnectError, type SaslOptions, secureStepMsMax } from "@sordini/security";
 import { type Api, apis, decodeResponse, encodeRequest, sdkSoftwareName } from "@sordini/wire";
 import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { Socket } from "../runtime/sockets.ts";
+import { type Socket, targetOf } from "../runtime/sockets.ts";
 import { Capabilities } from "./capabilities.ts";
 import {
   checkLoginNotRequired,
@@ -87,7 +87,7 @@ export class BrokerConnection {
 
   constructor(options: BrokerConnectionOptions) {
     this.#options = options;
-    this.#target = formatEndpoint(options.address);
+    this.#target = targetOf(options.runtime, options.address);
     const frames = new ResponseFrames((frame) => this.#onFrame(frame));
     try {
       this.#socket = options.runtime.sockets.connect(options.address, {

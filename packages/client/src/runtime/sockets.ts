@@ -1,3 +1,4 @@
+import { formatEndpoint } from "@sordini/base";
 import type { ConnectError } from "@sordini/security";
 import type { Address } from "./address.ts";
 
@@ -12,6 +13,8 @@ export interface Sockets {
    * of DNS, TCP and TLS go to `onClosed`.
    */
   connect(address: Address, handlers: SocketHandlers): Socket;
+  /** Returns what errors call an address, if the address itself means nothing to the user. */
+  nameOf?(address: Address): string | undefined;
 }
 
 /** The handlers never throw, and they ignore every event after the socket has been closed. */
@@ -31,4 +34,9 @@ export interface Socket {
   /** Sends the parts in order. They must not change until `onWritten` has been called. */
   write(parts: readonly Uint8Array[], onWritten?: () => void): void;
   close(): void;
+}
+
+/** Returns the name of an address in errors, which is usually `host:port`. */
+export function targetOf({ sockets }: { readonly sockets: Sockets }, address: Address): string {
+  return sockets.nameOf?.(address) ?? formatEndpoint(address);
 }

@@ -19,7 +19,12 @@ import type {
   ResetOffset,
 } from "./group-admin.ts";
 import type { HealthAdmin } from "./health-admin.ts";
-import type { BrokerTraffic, TrafficOptions } from "./traffic-admin.ts";
+import type {
+  BrokerTraffic,
+  ClusterHistory,
+  HistoryQuery,
+  TrafficOptions,
+} from "./traffic-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
 import type { UserAdmin } from "./user-admin.ts";
 
@@ -362,6 +367,12 @@ export interface Admin
    * the cluster. Each result has its own `error`.
    */
   describeTraffic(options?: TrafficOptions): Promise<BrokerTraffic[]>;
+  /**
+   * Returns the last hour of traffic or lag, which brokers that serve the console keep in memory.
+   * Traffic needs Describe on the topic, or else on the cluster. Lag includes only the groups and
+   * topics that the caller may describe. Rejects if every broker fails.
+   */
+  describeHistory(query: HistoryQuery): Promise<ClusterHistory>;
 
   /**
    * Lists consumer groups by name. Rejects instead of returning a partial list. Without Describe on

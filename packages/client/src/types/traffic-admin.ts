@@ -1,7 +1,9 @@
-import type { TrafficSample } from "@sordini/model";
+import type { HistorySeries, TrafficSample } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
 
 export type {
+  HistoryQuery,
+  HistorySeries,
   LatencyHistogram,
   TopicTraffic,
   TrafficCounters,
@@ -26,4 +28,13 @@ export interface BrokerTraffic {
   readonly traffic: TrafficSample | null;
   /** Why the broker could not be queried, or null. */
   readonly error: SordiniError | null;
+}
+
+/** The result of `describeHistory`. */
+export interface ClusterHistory {
+  /** How long ago each value of a series was measured, oldest first. */
+  readonly agesMs: readonly number[];
+  readonly series: readonly HistorySeries[];
+  /** The brokers whose part is missing. `error` is null if a broker does not serve the console. */
+  readonly missing: readonly { readonly nodeId: number; readonly error: SordiniError | null }[];
 }

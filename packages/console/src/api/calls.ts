@@ -20,6 +20,7 @@ export const callLimits = {
 /** Bounds the running calls, and owns everything that they hold. */
 export class Calls {
   readonly #node: CallContext["node"];
+  readonly #history: CallContext["history"] | undefined;
   readonly #budgets = {
     requests: new Budget(callLimits.requests),
     streams: new Budget(callLimits.streams),
@@ -28,7 +29,8 @@ export class Calls {
   readonly #resources = new Map<SharedResource<unknown>, unknown>();
   #isClosed = false;
 
-  constructor(node: CallContext["node"]) {
+  constructor(node: CallContext["node"], history?: CallContext["history"]) {
+    this.#history = history;
     this.#node = node;
   }
 
@@ -73,6 +75,7 @@ export class Calls {
       admin,
       signal,
       node: this.#node,
+      history: this.#history ?? admin,
       use: (each) => this.#use(each),
     };
   }

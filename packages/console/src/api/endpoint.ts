@@ -25,7 +25,13 @@ export interface CallContext {
   /** Aborts when the browser leaves, the deadline passes, a login ends or the console closes. */
   readonly signal: AbortSignal;
   /** The node that serves the console. Its id is null for `sordini console`. */
-  readonly node: { readonly nodeId: number | null; readonly version: string };
+  readonly node: {
+    readonly nodeId: number | null;
+    readonly version: string;
+    readonly clusterName?: string | undefined;
+  };
+  /** Reads the history from the brokers, or from `sordini console` itself. */
+  readonly history: Pick<Admin, "describeHistory">;
   /** Returns the console's one instance of a resource, and opens it on first use. */
   readonly use: <T>(resource: SharedResource<T>) => T;
 }

@@ -7,7 +7,7 @@ import * as v from "valibot";
 import { acceptsGzip, securityHeaders } from "../headers.ts";
 import { apiPath, callDeadlineMs } from "../protocol.ts";
 import { type Call, Calls } from "./calls.ts";
-import type { Endpoint, HttpUser } from "./endpoint.ts";
+import type { CallContext, Endpoint, HttpUser } from "./endpoint.ts";
 import { EndpointError, failureOf } from "./failures.ts";
 import { streamBody } from "./stream-body.ts";
 
@@ -17,6 +17,10 @@ export interface ApiOptions {
   readonly nodeId: number | null;
   /** The version of Sordini, which the page displays. */
   readonly version: string;
+  /** Without it, the page displays the cluster's id. */
+  readonly clusterName?: string | undefined;
+  /** Replaces the brokers' history. It checks no ACLs, so it suits only a console of one user. */
+  readonly history?: CallContext["history"];
 }
 
 export interface ApiEnv {
@@ -30,10 +34,10 @@ const responseHeaders = { ...securityHeaders, "Cache-Control": "no-store" };
 /** Serves a table of endpoints. Every failure is an `ApiFailure` in JSON. */
 export function createApi(
   table: Readonly<Record<string, Endpoint>>,
-  { log, nodeId, version }: ApiOptions,
+  { log, history, ...node }: ApiOptions,
 ): { routes: Hono<ApiEnv>; close: () => Promise<void> } {
   const endpoints = new Map(Object.entries(table));
-  const calls = new Calls({ nodeId, version });
+  const calls = new Calls(node, history);
   const routes = new Hono<ApiEnv>();
   const limit = bodyLimit({ maxSize: inputBytesMax, onError: refuseLargeInput });
 

@@ -21,6 +21,7 @@ import { QuotasPage } from "./pages/security/quotas-page.tsx";
 import { UsersPage } from "./pages/security/users-page.tsx";
 import { TopicConfigsPage } from "./pages/topics/configs-page.tsx";
 import { TopicPartitionsPage } from "./pages/topics/partitions-page.tsx";
+import { TopicSchemaPage } from "./pages/topics/schema-page.tsx";
 import { TopicGroupsPage } from "./pages/topics/topic-groups-page.tsx";
 import { TopicsPage } from "./pages/topics/topics-page.tsx";
 import { MessagesPage } from "./pages/messages/messages-page.tsx";
@@ -35,6 +36,7 @@ const views: { readonly [V in View]: ComponentType<ViewProps<V>> } = {
   topics: TopicsPage,
   topicPartitions: TopicPartitionsPage,
   topicGroups: TopicGroupsPage,
+  topicSchema: TopicSchemaPage,
   topicConfigs: TopicConfigsPage,
   groups: GroupsPage,
   group: GroupPage,

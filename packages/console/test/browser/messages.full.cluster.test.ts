@@ -180,7 +180,7 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     const page = await fixture.open("/ui/topics/orders");
     await button(page, "Produce a record").click();
     await field(page, "Key").fill("it's $HOME");
-    await field(page, "Value format").selectOption("schema");
+    await button(page, "Change value schema").click();
     await field(page, "Value schema").selectOption({ label: "orders-value, version 1" });
     await field(page, "Value").fill('{"id":"one"}');
     await page.getByText("The value is invalid").waitFor();
@@ -191,7 +191,7 @@ describeConsole("the Messages page", { settings }, (fixture) => {
     await look(page, "produce");
     await shell(await shownCommand(page));
     await button(page, "Produce").click();
-    const decoded = 'Avro{"id":9007199254740993}';
+    const decoded = "9007199254740993";
     await expect.poll(() => column(page, 5).allInnerTexts()).toEqual([decoded, decoded]);
 
     await page.getByRole("link", { name: "Offset 0 of" }).click();

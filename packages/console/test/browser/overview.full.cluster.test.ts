@@ -24,7 +24,7 @@ describeConsole("the overview", { brokers: 3 }, (fixture) => {
     keepProducing(fixture, "orders");
     const page = await fixture.open("/ui/");
     await page
-      .getByRole("img", { name: /^Records over the last \d\d.* In was between [1-9]/ })
+      .getByRole("img", { name: /^Records over the last \d.* In was between \S+ and [1-9]/ })
       .waitFor();
     await page.getByRole("img", { name: /^Latency.* Produce was between/ }).waitFor();
     const group = page.getByRole("link", { name: hostileGroup });
@@ -45,6 +45,10 @@ describeConsole("the overview", { brokers: 3 }, (fixture) => {
     expect(await page.getByText("Lost the connection").count()).toBe(0);
     await expectAccessible(page);
     await screenshot(page, "overview-broker-down");
+
+    await page.goto(new URL("/ui/cluster/connections", page.url()).href);
+    await page.getByText(/connections of broker 3\. .*Broker 3/).waitFor();
+    await page.goBack();
 
     await fixture.cluster.node(3).start();
     await heading(page, "The cluster is healthy").waitFor();

@@ -26,6 +26,8 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
     ),
   inspectBroker: (_, { broker, context, encode }) =>
     broker.describeBrokerHealth({}, context, encode),
+  describeHistory: (request, { broker, context, encode }) =>
+    broker.describeHistory(request, context, encode),
   describeTraffic: (request, { broker, context, encode }) =>
     broker.describeTraffic(request, context, encode),
   describeBacklogs: ({ positions }, { broker, context, encode }) =>

@@ -57,6 +57,11 @@ export const requestSchemas: {
 } = {
   inspectCluster: v.object({ brokerId: v.nullable(int32), wholeHost: flag }),
   inspectBroker: noFields,
+  describeHistory: v.object({
+    of: v.picklist(["traffic", "lag"]),
+    topic: v.optional(text),
+    group: v.optional(text),
+  }),
   describeTraffic: v.object({ includeTopics: flag }),
   describeBacklogs: v.object({ positions: list(position, entriesPerRequestMax) }),
   describeGroupProgress: v.object({ groupIds: list(text, groupsPerCallMax) }),

@@ -6,6 +6,7 @@ import { avroToJson } from "./decode.ts";
 import { avroFromJson } from "./encode.ts";
 import { normalizeAvro } from "./normalize.ts";
 import { parseAvro } from "./parse.ts";
+import { sampleAvro } from "./sample.ts";
 
 export const avroFormat: SchemaFormat = {
   parse(schema, { strictness = "default" } = {}) {
@@ -28,6 +29,7 @@ export const avroFormat: SchemaFormat = {
     return {
       toJson: (payload) => avroToJson(type, payload),
       fromJson: (text) => avroFromJson(type, text),
+      sample: ({ nowMs }) => JSON.stringify(sampleAvro(type, nowMs), null, 2),
     };
   },
 };

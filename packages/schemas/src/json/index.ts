@@ -9,6 +9,7 @@ import { SchemaError, type SchemaFormat } from "../format.ts";
 import { Comparison } from "./compare/comparison.ts";
 import type { Problem } from "./compare/context.ts";
 import { SchemaGraph } from "./graph.ts";
+import { sampleJson } from "./sample.ts";
 import { StructuralComparison } from "./structural/comparison.ts";
 import { rootShapeOf } from "./structural/shapes.ts";
 
@@ -35,6 +36,7 @@ export const jsonFormat: SchemaFormat = {
         }
         return stringifyJson(parseJson(new TextDecoder().decode(payload), "The data"));
       },
+      sample: ({ nowMs }) => JSON.stringify(sampleJson(schema, nowMs), null, 2),
       fromJson(text) {
         const compact = stringifyJson(parseJson(text, "The value"));
         validate(JSON.parse(compact));

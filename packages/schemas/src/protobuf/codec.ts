@@ -11,6 +11,7 @@ import { nestedTypes } from "@bufbuild/protobuf/reflect";
 import { type SchemaCodec, SchemaError } from "../format.ts";
 import type { CompiledSchema } from "./compile.ts";
 import { readIndexPath, writeIndexPath } from "./index-path.ts";
+import { sampleMessage } from "./sample.ts";
 
 /** Converts by Protobuf's JSON mapping, in which 64-bit integers are strings. */
 export function createCodec(schema: CompiledSchema): SchemaCodec {
@@ -22,6 +23,8 @@ export function createCodec(schema: CompiledSchema): SchemaCodec {
         toJsonString(message, fromBinary(message, body), { registry }),
       );
     },
+    sample: ({ messageName, nowMs }) =>
+      JSON.stringify(sampleMessage(selectMessage(file, messageName), nowMs), null, 2),
     fromJson(text, options) {
       const message = selectMessage(file, options?.messageName);
       const body = explainFailure(`The JSON is not a valid ${message.typeName}`, () =>

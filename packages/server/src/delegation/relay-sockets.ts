@@ -38,6 +38,11 @@ export interface RelaySocketsOptions {
  */
 export function relaySockets({ user, channels, timers, routeTo }: RelaySocketsOptions): Sockets {
   return {
+    // The user knows the brokers by their ids, and not by their inter-broker ports.
+    nameOf(address) {
+      const route = routeTo(address);
+      return route === null ? undefined : `Broker ${route.target.nodeId}`;
+    },
     connect(address, handlers) {
       // The route is looked up for each stream, because a restart changes a broker's token.
       const route = routeTo(address);

@@ -11,6 +11,7 @@ import type { ClientApi } from "@sordini/client";
 import {
   createConsole,
   type HttpUser,
+  LocalHistory,
   type RemoteCluster,
   secretHeader,
   type WebConsole,
@@ -42,15 +43,20 @@ const loopback = "127.0.0.1";
 /** Serves the console of any Kafka cluster. Rejects with Node's error if it cannot listen. */
 export async function serveLocalConsole(options: LocalConsoleOptions): Promise<LocalConsole> {
   const secret = randomBytes(32).toString("hex");
-  const webConsole = createConsole({ log: options.log, nodeId: null, version: sordiniVersion() });
+  const { client, cluster, log } = options;
+  const history = new LocalHistory(client.admin(), cluster);
+  const node = { nodeId: null, version: sordiniVersion(), clusterName: cluster.bootstrap };
+  const webConsole = createConsole({ ...node, log, history });
   const routes = createRoutes(webConsole, secret, options);
   const handle = getRequestListener(routes.fetch, { overrideGlobalObjects: false });
   const server = createServer((incoming, outgoing) => void handle(incoming, outgoing));
   await once(server.listen(options.port, loopback), "listening");
+  history.start();
   const { port } = server.address() as AddressInfo;
   return {
     url: `http://${loopback}:${port}/ui/#secret=${secret}`,
     async close() {
+      history.close();
       const closed = once(server.close(), "close");
       server.closeAllConnections();
       await Promise.all([closed, webConsole.close()]);

@@ -7,6 +7,7 @@ import { OffsetExchange } from "./exchange.ts";
 import type { Brokers, Scope } from "./exchange-round.ts";
 import { groupLines } from "./group-lines.ts";
 import { HealthMetrics } from "./health-metrics.ts";
+import { HistorySampler } from "./history-sampler.ts";
 import { KnownOffsets } from "./known-offsets.ts";
 import {
   clusterLines,
@@ -41,6 +42,7 @@ export class BrokerMetrics {
   readonly #options: BrokerMetricsOptions;
   readonly #exchange: OffsetExchange;
   readonly #health: HealthMetrics;
+  readonly #sampler: HistorySampler | null;
   #isClosed = false;
 
   constructor(options: BrokerMetricsOptions) {
@@ -49,10 +51,13 @@ export class BrokerMetrics {
     const brokers = this.#brokers();
     const probe = async (id: NodeId) => (await brokers.describeBacklogs(id, [], 0)) !== null;
     this.#health = new HealthMetrics({ ...options, check: () => broker.checkHealth(probe) });
+    const image = () => broker.statistics.image;
+    const { history } = options.recorder;
+    this.#sampler = history && new HistorySampler({ ...options, history, brokers, image });
     this.#exchange = new OffsetExchange({
       ...options,
       brokers,
-      image: () => broker.statistics.image,
+      image,
       onIdle: () => peers.disconnect(),
     });
   }
@@ -116,6 +121,7 @@ export class BrokerMetrics {
     this.#isClosed = true;
     this.#exchange.close();
     this.#health.close();
+    this.#sampler?.close();
     this.#options.peers.disconnect();
   }
 

@@ -95,10 +95,22 @@ export async function collect(
     }),
   );
   const plan = new QueryPlan(image);
-  if (scope === "cluster") await runInSlices(plan.addPartitions(), timers);
+  if (scope === "cluster") await runInSlices(plan.addPartitions(image.topics.keys()), timers);
   for (const report of reports.values()) await runInSlices(plan.addGroups(report), timers);
   await Promise.all([...plan.byLeader].map(([leader, queries]) => send(leader, queries, options)));
   return { reports, lags: plan.lags, offsets: plan.offsets };
+}
+
+/** Collects the offsets of these topics' partitions from their leaders, which read no logs. */
+export async function collectOffsets(
+  image: Image,
+  topicIds: Iterable<TopicId>,
+  options: RoundOptions,
+): Promise<ByPartition<PartitionOffsets>> {
+  const plan = new QueryPlan(image);
+  await runInSlices(plan.addPartitions(topicIds), options.timers);
+  await Promise.all([...plan.byLeader].map(([leader, queries]) => send(leader, queries, options)));
+  return plan.offsets;
 }
 
 interface Query extends BacklogQuery {
@@ -116,9 +128,10 @@ class QueryPlan {
     this.#image = image;
   }
 
-  *addPartitions(): Steps<void> {
-    for (const { topicId, partitions } of this.#image.topics.values()) {
-      for (let partition = 0; partition < partitions.size; partition++) {
+  *addPartitions(topicIds: Iterable<TopicId>): Steps<void> {
+    for (const topicId of topicIds) {
+      const count = this.#image.topics.get(topicId)?.partitions.size ?? 0;
+      for (let partition = 0; partition < count; partition++) {
         const onBacklog = (backlog: Backlog) => this.offsets.set({ topicId, partition }, backlog);
         this.#add({ topicId, partition, offset: endOfLog, onBacklog });
         yield;

@@ -3,6 +3,7 @@
 import type { Uuid } from "@sordini/base";
 import type { GroupReport } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
+import { History } from "@sordini/model/history";
 import { MetricsPeers } from "@sordini/peers";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";
@@ -43,7 +44,8 @@ export class NodeMetrics implements MetricsSource {
     const hasOwnDirectory = config.isController && config.metadataDirectory !== null;
     const ports = { files: new NodeFiles(), timers: systemTimers };
     const paths = new Set(hasOwnDirectory ? [first, metadata] : [first]);
-    this.recorder = new Recorder(config.nodeId);
+    const hasConsole = config.boolean("sordini.http.console.enable");
+    this.recorder = new Recorder(config.nodeId, hasConsole ? new History() : null);
     this.#options = options;
     this.#disks = Array.from(paths, (directory) => new DiskSpaceReader(directory, ports));
   }

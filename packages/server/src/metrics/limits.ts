@@ -23,3 +23,10 @@ export const diskSpaceWaitMsMax = 500;
 export const descriptorsWaitMsMax = 1_000;
 /** A slice ends early at this many characters, because a client can choose a very long group id. */
 export const sliceLengthMax = 256 << 10;
+
+// The history
+
+/** A sample with more topics or committed offsets than this is followed by a longer pause. */
+export const sampledItemsPerIntervalMax = 2_000;
+/** The longest such pause. */
+export const samplePauseMsMax = 120_000;

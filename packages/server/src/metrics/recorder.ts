@@ -1,5 +1,5 @@
 import { Histogram, Registry } from "@prometheus-io/client";
-import type { ErrorName, Millis, NodeId, TopicId } from "@sordini/base";
+import type { ErrorName, Millis, NodeId, Steps, TopicId } from "@sordini/base";
 import type {
   BrokerMeter,
   CompletedRequest,
@@ -10,6 +10,8 @@ import type {
   TrafficSource,
 } from "@sordini/broker";
 import type { ClientQuotaKey, Image, MetadataDelta, PartitionDelta } from "@sordini/metadata";
+import type { HistorySeries } from "@sordini/model";
+import type { History, HistoryRead } from "@sordini/model/history";
 import { systemClock } from "@sordini/platform/system";
 import { type MetricName, metrics } from "./definitions.ts";
 import { family, type Labels, labelsOf, type Lines, single } from "./text.ts";
@@ -35,6 +37,8 @@ interface TopicTraffic {
  * fixed names, and a topic has counters only while the metadata contains it.
  */
 export class Recorder implements RequestObserver, BrokerMeter, TrafficSource {
+  /** Null if the broker does not serve the console. */
+  readonly history: History | null;
   readonly #nodeId: NodeId;
   readonly #registry = new Registry();
   readonly #requestSeconds = this.#histogram("sordini_request_duration_seconds");
@@ -53,7 +57,8 @@ export class Recorder implements RequestObserver, BrokerMeter, TrafficSource {
   #isrShrinks = 0;
   #isrExpansions = 0;
 
-  constructor(nodeId: NodeId) {
+  constructor(nodeId: NodeId, history: History | null = null) {
+    this.history = history;
     this.#nodeId = nodeId;
   }
 
@@ -128,6 +133,10 @@ export class Recorder implements RequestObserver, BrokerMeter, TrafficSource {
       produceLatency: latencyOf("produce", values),
       fetchLatency: latencyOf("fetch", values),
     };
+  }
+
+  readHistory(query: HistoryRead): Steps<HistorySeries[]> | null {
+    return this.history?.read(query, systemClock.monotonicMs()) ?? null;
   }
 
   /** Returns the text of the histograms. Its size depends only on the operations that were used. */

@@ -51,6 +51,13 @@ const methods: Record<CallName, Variant | Variant[]> = {
   inspectCluster: describesCluster({ brokerId: 1, wholeHost: false }),
   inspectBroker: describesCluster({}),
   describeTraffic: describesCluster({ includeTopics: true }),
+  describeHistory: [
+    describesCluster({ of: "traffic" }),
+    {
+      variant: "of a topic",
+      ...reads([onTopic("describe")], ({ topic }) => ({ of: "traffic", topic })),
+    },
+  ],
   describeBacklogs: reads([onTopic("describe")], ({ topicId }) => ({
     positions: [{ topicId, partition: 0, leaderEpoch: -1, offset: 0 }],
   })),

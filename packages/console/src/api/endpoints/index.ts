@@ -2,6 +2,7 @@ import type { Endpoint } from "../endpoint.ts";
 import { appEndpoints } from "./apps.ts";
 import { clusterEndpoints } from "./cluster.ts";
 import { eventEndpoints } from "./events.ts";
+import { historyEndpoints } from "./history.ts";
 import { moveEndpoints } from "./moves.ts";
 import { overviewEndpoints } from "./overview.ts";
 import { groupEndpoints } from "./groups.ts";
@@ -16,6 +17,7 @@ export const endpoints = {
   ...messagesEndpoints,
   ...shellEndpoints,
   ...overviewEndpoints,
+  ...historyEndpoints,
   ...topicEndpoints,
   ...groupEndpoints,
   ...appEndpoints,

@@ -98,6 +98,11 @@ export const messagesEndpoints = {
     });
   }),
 
+  "messages.sample": query(
+    v.object({ schemaId: wholeNumber, messageName: v.optional(shortText) }),
+    (input, call) => inspectionOf(call).sample(input),
+  ),
+
   /** Checks a draft, and returns the input with which `sordini produce` sends the same bytes. */
   "messages.encode": query(draft, async (input, call) => {
     const { jsonLine } = await inspectionOf(call).encode(input);

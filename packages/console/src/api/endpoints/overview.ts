@@ -2,7 +2,6 @@ import { formatEndpoint } from "@sordini/base";
 import { appsAmong, isInternalTopic, isNamedAfterApp } from "@sordini/model/internal-topics";
 import * as v from "valibot";
 import { query } from "../endpoint.ts";
-import { throwIfAllFailed } from "../failures.ts";
 
 const laggingGroupsMax = 5;
 
@@ -25,16 +24,6 @@ export const overviewEndpoints = {
       topics: topics.length,
       partitions: topics.reduce((sum, { partitions }) => sum + partitions, 0),
     };
-  }),
-
-  "overview.traffic": query(v.object({}), async (_, { admin }) => {
-    const brokers = await admin.describeTraffic();
-    throwIfAllFailed(brokers);
-    return brokers.map(({ nodeId, traffic, error }) => ({
-      nodeId,
-      traffic,
-      isUnreachable: error !== null,
-    }));
   }),
 
   "overview.lag": query(v.object({}), async (_, { admin }) => {

@@ -42,6 +42,21 @@ export const schemaEndpoints = {
     return (await admin.listTopics()).some(({ name }) => name === topic) ? topic : null;
   }),
 
+  /** Returns the latest schemas of a topic's keys and values. Null means that there is none. */
+  "schemas.ofTopic": query(
+    v.object({ topic: v.string() }),
+    async ({ topic }, { client, signal }) => {
+      const registry = client.schemaRegistry();
+      const latest = (side: string) =>
+        nullOnError(
+          "SUBJECT_NOT_FOUND",
+          registry.getVersion(`${topic}-${side}`, "latest", { signal }),
+        );
+      const [key, value] = await Promise.all([latest("key"), latest("value")]);
+      return { key, value };
+    },
+  ),
+
   "schemas.versions": query(v.object({ subject }), async (input, { client }) => {
     const registry = client.schemaRegistry();
     const all = await registry.listVersions(input.subject, { deleted: true });

@@ -48,6 +48,12 @@ export class Inspection {
     return valueOf(await this.#worker.call("encode", { request: draft, schemas: this.#schemas }));
   }
 
+  /** Returns a value of a schema as JSON text. */
+  async sample(request: { schemaId: number; messageName?: string | undefined }): Promise<string> {
+    await this.#lookUpAll([request.schemaId]);
+    return valueOf(await this.#worker.call("sample", { request, schemas: this.#schemas }));
+  }
+
   /** The lookups share one deadline, so that an unavailable registry delays the page only once. */
   async #lookUpAll(keys: readonly SchemaKey[]): Promise<void> {
     const signal = AbortSignal.timeout(schemaLookupMs);

@@ -31,6 +31,8 @@ export const workerDeadlineMs = 5_000;
 export const schemaLookupsMax = 100;
 export const schemasLengthMax = 4 << 20;
 export const schemaLookupMs = 3_000;
+/** The longest sample value of a schema. */
+export const sampleLengthMax = 100_000;
 
 /** A live tail sends at most `tailRowsMax` rows at this interval, and skips the rest. */
 export const tailIntervalMs = 400;

@@ -22,6 +22,8 @@ export interface Field {
   readonly sizeBytes: number;
   /** The registry's id of the schema that decoded it. */
   readonly schemaId?: number;
+  /** True if the bytes or a header name a schema, even one that did not decode them. */
+  readonly hasSchemaId?: boolean;
   /** Why the chosen decoder or the record's schema could not be used. */
   readonly problem?: string;
 }
@@ -39,6 +41,21 @@ export interface Message extends RecordAddress {
   /** The first headers, in their order and with any duplicates. */
   readonly headers: readonly { readonly name: string; readonly value: Field | null }[];
   readonly headerCount: number;
+  /** In a preview of a value that is an object: its first fields, by paths such as `user.name`. */
+  readonly cells?: readonly (readonly [path: string, text: string])[] | undefined;
+  /** Present if the record is a dead letter. */
+  readonly failure?: Failure | undefined;
+}
+
+/** What the headers of a dead letter say. Each part is empty if its header is missing. */
+export interface Failure {
+  /** The name of the error's class. */
+  readonly error: string;
+  readonly message: string;
+  /** The operator of a Streams app, or the stage of a connector. */
+  readonly step: string;
+  /** The topic from which the record was consumed. */
+  readonly topic: string;
 }
 
 /** Takes the place of the records of a batch that is corrupt or too large to decompress. */

@@ -16,6 +16,7 @@ const requirements: Partial<Record<View, () => boolean>> = {
   events: isSordini,
   connections: isSordini,
   schemas: hasSchemaRegistry,
+  topicSchema: hasSchemaRegistry,
   subject: hasSchemaRegistry,
 };
 

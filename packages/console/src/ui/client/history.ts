@@ -1,4 +1,6 @@
-import { useRef } from "preact/hooks";
+import { useMemo, useRef } from "preact/hooks";
+import type { Input } from "./calls.ts";
+import { useQuery } from "./hooks.ts";
 
 export interface Sample<Value> {
   /** When the value arrived, in milliseconds since 1970. */
@@ -16,6 +18,20 @@ export function useHistory<Value>(
     history.current = [...history.current, { timeMs: Date.now(), value }].slice(-lengthMax);
   }
   return history.current;
+}
+
+/** Reads the last hour of traffic or lag, from its first known value on. */
+export function useLastHour(input: Input<"history.read">, refreshMs = 2500) {
+  const query = useQuery("history.read", input, { refreshMs });
+  const hour = useMemo(() => {
+    const { agesMs = [], series = [] } = query.data ?? {};
+    const first = agesMs.findIndex((_, at) => series.some(({ values }) => values[at] !== null));
+    const nowMs = Date.now();
+    const timesMs = agesMs.slice(first).map((ageMs) => nowMs - ageMs);
+    const byName = new Map(series.map(({ name, values }) => [name, values.slice(first)]));
+    return { timesMs, valuesOf: (name: string) => byName.get(name) ?? timesMs.map(() => null) };
+  }, [query.data]);
+  return { query, ...hour };
 }
 
 /** Returns the pause between queries whose cost to the brokers grows with the number of items. */

@@ -134,14 +134,22 @@ export function ProgressBar({ label, fraction, tone = "info" }: ProgressBarProps
 }
 
 /** Shows a trend without axes, from zero to the largest value. Show the current value beside it. */
-export function Sparkline({ values }: { values: readonly (number | null)[] }) {
+export function Sparkline({
+  values,
+  timesMs,
+}: {
+  values: readonly (number | null)[];
+  timesMs?: readonly number[];
+}) {
+  const xOf = (index: number) =>
+    timesMs ? ((timesMs[index] ?? 0) - (timesMs[0] ?? 0)) / 1000 : index;
   const largest = Math.max(Number.MIN_VALUE, ...values.map((value) => value ?? 0));
   const steps = values.map((value, index) => {
     if (value === null) return "";
     const startsLine = (values[index - 1] ?? null) === null;
-    return `${startsLine ? "M" : "L"}${index} ${(1 - value / largest).toFixed(3)}`;
+    return `${startsLine ? "M" : "L"}${xOf(index)} ${(1 - value / largest).toFixed(3)}`;
   });
-  const viewBox = `0 0 ${Math.max(1, values.length - 1)} 1`;
+  const viewBox = `0 0 ${Math.max(1, xOf(values.length - 1))} 1`;
   return (
     <svg class="sparkline" viewBox={viewBox} preserveAspectRatio="none" aria-hidden="true">
       <path d={steps.join("")} />

@@ -15,6 +15,8 @@ export interface Column<Row> {
   readonly id: string;
   readonly header: string;
   readonly cell: (row: Row) => ComponentChildren;
+  /** How many columns a row's cell covers, or 0 if an earlier cell covers it. Default: 1. */
+  readonly span?: (row: Row) => number;
   /** Makes the column sortable. */
   readonly sortBy?: (row: Row) => SortValue;
   /** In pixels. The columns without a width share the remaining space. */
@@ -195,11 +197,18 @@ function BodyRow<Row>({ table, row, index }: { table: TableProps<Row>; row: Row;
       aria-current={isSelected?.(row) || undefined}
       onClick={onClick}
     >
-      {columns.map((column) => (
-        <td key={column.id} class={classesOf(column)} onMouseEnter={revealClippedText}>
-          {column.cell(row)}
-        </td>
-      ))}
+      {columns
+        .filter(({ span }) => span?.(row) !== 0)
+        .map((column) => (
+          <td
+            key={column.id}
+            colSpan={column.span?.(row)}
+            class={classesOf(column)}
+            onMouseEnter={revealClippedText}
+          >
+            {column.cell(row)}
+          </td>
+        ))}
     </tr>
   );
 }

@@ -1,4 +1,5 @@
 import { useAppOfTopic } from "../client/apps.ts";
+import { hasView } from "../client/features.ts";
 import { link } from "../routing/links.ts";
 import { Notice } from "./display.tsx";
 import { Page, type PageProps } from "./page.tsx";
@@ -15,6 +16,7 @@ export function TopicLayout({ topic, children, ...props }: TopicLayoutProps) {
     { label: "Messages", href: link("topicMessages", { topic }) },
     { label: "Partitions", href: link("topicPartitions", { topic }) },
     { label: "Groups", href: link("topicGroups", { topic }) },
+    ...(hasView("topicSchema") ? [{ label: "Schema", href: link("topicSchema", { topic }) }] : []),
     { label: "Configs", href: link("topicConfigs", { topic }) },
   ];
   const breadcrumbs = [{ label: "Topics", href: link("topics") }];

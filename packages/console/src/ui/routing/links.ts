@@ -5,6 +5,7 @@ const paths = {
   topicMessages: "topics/:topic/messages",
   topicPartitions: "topics/:topic/partitions",
   topicGroups: "topics/:topic/groups",
+  topicSchema: "topics/:topic/schema",
   topicConfigs: "topics/:topic/configs",
   groups: "groups",
   group: "groups/:group",

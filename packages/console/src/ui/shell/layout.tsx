@@ -53,7 +53,10 @@ export function Layout({ children }: { children: ComponentChildren }) {
         <button type="button" class="skip-link" onClick={() => main.current?.focus()}>
           Skip to content
         </button>
-        <Brand />
+        <div class="sidebar-title">
+          <Brand />
+          <ClusterName />
+        </div>
         <Navigation />
         <UserMenu node={node} />
       </header>
@@ -64,6 +67,15 @@ export function Layout({ children }: { children: ComponentChildren }) {
         </div>
       </main>
     </div>
+  );
+}
+
+function ClusterName() {
+  const name = useQuery("shell.clusterName", {}, { refreshMs: null }).data;
+  return (
+    <p class="cluster-name small" title={name}>
+      <span class="muted">Cluster</span> {name}
+    </p>
   );
 }
 

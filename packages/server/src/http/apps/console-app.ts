@@ -15,7 +15,8 @@ export interface ConsoleApp {
 /** Puts the console's endpoints behind the login. Its static files need no login. */
 export function createConsoleApp(users: Users, { config, http, log }: UsersOptions): ConsoleApp {
   const { nodeId } = config;
-  const webConsole = createConsole({ log, nodeId, version: sordiniVersion() });
+  const clusterName = config.text("sordini.http.console.cluster.name") || undefined;
+  const webConsole = createConsole({ log, nodeId, clusterName, version: sordiniVersion() });
   const admit = admitUser(users, {
     clientId: "sordini-console",
     sessionSecretOf: (context: Context) => sessionSecretOf(context, nodeId),

@@ -1,6 +1,6 @@
 // The entry of the worker thread, in which records are decompressed, decoded, searched and encoded.
 import { serveCalls } from "@sordini/schemas";
-import { schemaLookupsMax } from "../limits.ts";
+import { sampleLengthMax, schemaLookupsMax } from "../limits.ts";
 import { Codecs, type SchemaLookups } from "./codecs.ts";
 import { type Draft, encodeDraft } from "./encode.ts";
 import { examine, type ExamineRequest } from "./examine.ts";
@@ -18,6 +18,13 @@ const functions = {
     const examined = examine(request, codecs);
     const missing = [...codecs.missing].slice(0, schemaLookupsMax);
     return { examined, missing };
+  },
+  async sample({ request, schemas }: Call<{ schemaId: number; messageName?: string | undefined }>) {
+    const found = (await Codecs.load(schemas)).find(request.schemaId);
+    if (found instanceof Error) throw found;
+    const text = found.codec.sample({ messageName: request.messageName, nowMs: Date.now() });
+    if (text.length <= sampleLengthMax) return text;
+    throw new Error(`A sample would be longer than ${sampleLengthMax} characters.`);
   },
   async encode({ request, schemas }: Call<Draft>) {
     const record = encodeDraft(request, await Codecs.load(schemas));

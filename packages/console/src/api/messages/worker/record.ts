@@ -1,5 +1,5 @@
 import type { HeaderView, RecordView } from "@sordini/records";
-import { schemaIdHeaders } from "@sordini/schemas/wire";
+import { readRecordFrame, schemaIdHeaders } from "@sordini/schemas/wire";
 import type { Decoders, Field, Side } from "../model.ts";
 import type { Codecs } from "./codecs.ts";
 import { decode } from "./decode.ts";
@@ -32,6 +32,8 @@ export class InspectedRecord {
     if (bytes === null) return null;
     const { decoders, codecs } = this.#source;
     const schemaHeader = this.headers.findLast(({ key }) => key === schemaIdHeaders[side])?.value;
-    return decode(bytes, { side, decoder: decoders[side], codecs, schemaHeader, lengthMax });
+    const field = decode(bytes, { side, decoder: decoders[side], codecs, schemaHeader, lengthMax });
+    // A small 64-bit integer looks like a frame with the id 0.
+    return readRecordFrame(bytes, schemaHeader)?.id ? { ...field, hasSchemaId: true } : field;
   }
 }

@@ -2,6 +2,7 @@ import { isUtf8 } from "node:buffer";
 import type { Message, RawRecord, Rendering, Renderings, Row, UnreadableBatch } from "../model.ts";
 import { decodeHeader, truncate } from "./decode.ts";
 import { InspectedRecord } from "./record.ts";
+import { cellsOf, failureOf } from "./summary.ts";
 
 /** How much of a record is shown. The lengths are in characters. */
 interface Extent {
@@ -32,7 +33,9 @@ export function render(found: InspectedRecord | UnreadableBatch, rendering: Rend
       return measured(found);
     throw new Error(found.problem);
   }
-  if (rendering === "preview") return { row: toMessage(found, preview), sizeBytes: 0 };
+  if (rendering === "preview") {
+    return { row: { ...toMessage(found, preview), cells: cellsOf(found) }, sizeBytes: 0 };
+  }
   if (rendering === "detail") return measured(toMessage(found, detail));
   if (sizeOf(found) <= copiedBytesMax) {
     const rendered = renderCompletely(found, rendering);
@@ -104,6 +107,7 @@ function toMessage(record: InspectedRecord, extent: Extent): Message {
       value: value && decodeHeader(value, extent.headerLength),
     })),
     headerCount: headers.length,
+    failure: failureOf(record, Math.min(extent.fieldLength, detail.headerLength)),
   };
 }
 

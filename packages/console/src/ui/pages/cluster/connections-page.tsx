@@ -22,7 +22,8 @@ type Brokers = Output<"cluster.connections">;
 type Connection = Brokers[number]["connections"][number];
 
 const views = [
-  { value: "open", label: "Open", selects: ({ open }: Connection) => open },
+  { value: "clients", label: "Clients", selects: (each: Connection) => each.open && !isOwn(each) },
+  { value: "open", label: "Clients, nodes and console", selects: ({ open }: Connection) => open },
   { value: "throttled", label: "Throttled", selects: (each: Connection) => !!each.throttledBy },
   {
     value: "plaintext",
@@ -66,7 +67,7 @@ export function ConnectionsPage() {
 }
 
 function Connections({ brokers }: { brokers: Brokers }) {
-  const [view, setView] = useUrlState("show", "open");
+  const [view, setView] = useUrlState("show", "clients");
   const [broker, setBroker] = useUrlState("broker");
   const selectedId = parseNodeId(broker);
   const selected = brokers.filter(
@@ -100,6 +101,11 @@ function Connections({ brokers }: { brokers: Brokers }) {
       />
     </>
   );
+}
+
+/** Only nodes speak gRPC. The listener decides, because a client can choose any client id. */
+function isOwn({ protocol, listener, clientId }: Connection): boolean {
+  return protocol === "grpc" || (listener === "HTTP" && clientId === "sordini-console");
 }
 
 function warningsOf({ nodeId, error, omittedCount }: Brokers[number]): string[] {

@@ -1,7 +1,7 @@
 import { Eraser, History, Trash2 } from "lucide-preact";
-import { useMemo, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { isSordini } from "../../client/features.ts";
-import { useHistory } from "../../client/history.ts";
+import { useLastHour } from "../../client/history.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Button,
@@ -13,7 +13,6 @@ import {
   numberColumn,
   Page,
   QueryView,
-  Sparkline,
   Stat,
   Stats,
   Table,
@@ -22,12 +21,21 @@ import {
 import { link, type ViewProps } from "../../routing/links.ts";
 import { formatAge, formatNumber, groupName, partitionName } from "../../text/format.ts";
 import { DeleteGroupDialog, DeleteOffsetsDialog } from "./delete-dialogs.tsx";
-import { formatTimeLag, lagColumns, StateBadge, TrendBadge, useLagHistory } from "./lag.tsx";
+import {
+  BehindBadge,
+  formatTimeLag,
+  LagChart,
+  lagColumns,
+  readingsOf,
+  StateBadge,
+  TrendBadge,
+  useLagHistory,
+} from "./lag.tsx";
 import { Members } from "./members.tsx";
-import { type Group, type PartitionLag, totalLag } from "./model.ts";
+import { type Group, type PartitionLag, timeLag, totalLag } from "./model.ts";
 import { Rebalances } from "./rebalances.tsx";
 import { ResetDialog } from "./reset-dialog.tsx";
-import { trendOf } from "./trend.ts";
+import { isFarBehind, trendOf } from "./trend.ts";
 
 export function GroupPage({ group }: ViewProps<"group">) {
   const query = useQuery("groups.describe", { group }, { refreshMs: 3000 });
@@ -37,8 +45,8 @@ export function GroupPage({ group }: ViewProps<"group">) {
     <Page
       title={groupName(group)}
       breadcrumbs={[{ label: "Groups", href: link("groups") }]}
-      badges={data && <StateBadge state={data.state} />}
       actions={data && isApp === false && <Actions group={data} />}
+      badges={data && <Badges group={data} />}
     >
       {isApp && <AppNotice app={group} />}
       <QueryView query={query}>
@@ -87,15 +95,23 @@ function Actions({ group }: { group: Group }) {
   );
 }
 
+function Badges({ group: { state, partitions } }: { group: Group }) {
+  const summary = { lag: totalLag(partitions), lagMs: timeLag(partitions) };
+  return (
+    <>
+      <StateBadge state={state} isBehind={isFarBehind(summary)} />
+      <BehindBadge {...summary} />
+    </>
+  );
+}
+
 function Summary({ group }: { group: Group }) {
   const { partitions, members, type, assignor } = group;
   const lag = totalLag(partitions);
   // A total that lacks a partition would look as if the group had caught up.
   const isComplete = partitions.every(({ error }) => error === null);
-  const reading = useMemo(() => ({ lag: isComplete ? lag : null }), [partitions]);
-  const readings = useHistory(reading, 100).map(({ timeMs, value }) => ({ timeMs, ...value }));
-  const trend = trendOf(readings);
-  const [lagMs = null] = partitions.flatMap((each) => each.lagMs ?? []).sort((a, b) => b - a);
+  const hour = useLastHour({ of: "lag", group: group.group });
+  const trend = trendOf(readingsOf(hour, { group: group.group, lag: isComplete ? lag : null }));
   const [commitAgeMs] = partitions.flatMap((each) => each.commitAgeMs ?? []).sort((a, b) => a - b);
   // A partition without a committed offset has an unknown lag, unless it has never had a record.
   const isPartial =
@@ -106,26 +122,29 @@ function Summary({ group }: { group: Group }) {
   let outlook = isSordini() ? lastCommit : undefined;
   if (trend.kind === "catchingUp") outlook = `About ${formatTimeLag(trend.timeLeftMs)} to go`;
   return (
-    <Stats>
-      <Stat
-        label="Lag"
-        value={formatNumber(lag) + (isPartial ? "+" : "")}
-        detail={<Sparkline values={readings.map((each) => each.lag)} />}
-      />
-      {isSordini() && (
+    <>
+      <Stats>
         <Stat
-          label="Time lag"
-          value={formatTimeLag(lagMs)}
-          detail="Age of the oldest unread record"
+          label="Lag"
+          value={formatNumber(lag) + (isPartial ? "+" : "")}
+          detail="Unread records"
         />
-      )}
-      <Stat label="Trend" value={<TrendBadge trend={trend} />} detail={outlook} />
-      <Stat
-        label="Members"
-        value={formatNumber(members.length)}
-        detail={`${type} protocol${assignor ? ` (${assignor})` : ""}`}
-      />
-    </Stats>
+        {isSordini() && (
+          <Stat
+            label="Time lag"
+            value={formatTimeLag(timeLag(partitions))}
+            detail="Age of the oldest unread record"
+          />
+        )}
+        <Stat label="Trend" value={<TrendBadge trend={trend} />} detail={outlook} />
+        <Stat
+          label="Members"
+          value={formatNumber(members.length)}
+          detail={`${type} protocol${assignor ? ` (${assignor})` : ""}`}
+        />
+      </Stats>
+      <LagChart group={group.group} hour={hour} />
+    </>
   );
 }
 

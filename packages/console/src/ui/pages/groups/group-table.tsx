@@ -1,13 +1,23 @@
 import type { GroupSummaries, GroupSummary } from "@sordini/client";
 import type { ComponentChildren } from "preact";
-import { type Column, numberColumn, Table, Warnings } from "../../components/index.ts";
+import { refreshMsFor, useLastHour } from "../../client/history.ts";
+import { Badge, type Column, numberColumn, Table, Warnings } from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { groupName } from "../../text/format.ts";
-import { lagColumns, StateBadge, useLagHistory } from "./lag.tsx";
+import { lagColumns, readingsOf, StateBadge, useLagHistory } from "./lag.tsx";
+import { isFarBehind } from "./trend.ts";
 
-export function GroupTable(props: { summaries: GroupSummaries; empty: ComponentChildren }) {
+export function GroupTable(props: {
+  summaries: GroupSummaries;
+  topic?: string;
+  empty: ComponentChildren;
+}) {
   const { groups, warnings } = props.summaries;
-  const historyOf = useLagHistory(groups, ({ group }) => group);
+  const hour = useLastHour({ of: "lag", topic: props.topic }, refreshMsFor(groups.length));
+  const seenOf = useLagHistory(groups, ({ group }) => group);
+  // The history is bounded, so a group may have only the readings that this page has seen.
+  const historyOf = (row: GroupSummary) =>
+    hour.valuesOf(row.group).some((lag) => lag !== null) ? readingsOf(hour, row) : seenOf(row);
   return (
     <>
       <Warnings sentences={warnings} />
@@ -34,8 +44,17 @@ const columns: readonly Column<GroupSummary>[] = [
     id: "state",
     header: "State",
     width: 108,
-    sortBy: ({ state }) => state,
-    cell: ({ state }) => <StateBadge state={state} />,
+    sortBy: (row) => (isStableButBehind(row) ? "Behind" : row.state),
+    cell: (row) =>
+      isStableButBehind(row) ? (
+        <Badge tone="warning">Behind</Badge>
+      ) : (
+        <StateBadge state={row.state} />
+      ),
   },
   numberColumn("Members", (row) => row.members, { wideOnly: true }),
 ];
+
+function isStableButBehind(group: GroupSummary): boolean {
+  return group.state === "Stable" && isFarBehind(group);
+}

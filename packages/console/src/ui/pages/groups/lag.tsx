@@ -1,11 +1,18 @@
-// The brokers keep no history of the lag, so a trend starts when its page is opened.
-
 import type { GroupState, LagSummary } from "@sordini/client";
 import { useMemo } from "preact/hooks";
-import { useHistory } from "../../client/history.ts";
-import { Badge, type Column, numberColumn, Sparkline, type Tone } from "../../components/index.ts";
-import { formatDuration, unknownValue } from "../../text/format.ts";
-import { type LagReading, type Trend, trendOf } from "./trend.ts";
+import { useHistory, type useLastHour } from "../../client/history.ts";
+import {
+  Badge,
+  Card,
+  Chart,
+  type Column,
+  numberColumn,
+  QueryView,
+  Sparkline,
+  type Tone,
+} from "../../components/index.ts";
+import { formatCompact, formatDuration, unknownValue } from "../../text/format.ts";
+import { isFarBehind, type LagReading, type Trend, trendOf } from "./trend.ts";
 import "./groups.css";
 
 const historyLength = 40;
@@ -21,6 +28,29 @@ export function useLagHistory<Row extends LagSummary>(
     history.map(({ timeMs, value }) => ({ timeMs, lag: value.get(keyOf(row)) ?? null }));
 }
 
+type LastHour = ReturnType<typeof useLastHour>;
+
+/** Returns a group's readings of the last hour, in which the latest is its current lag. */
+export function readingsOf(
+  { timesMs, valuesOf }: LastHour,
+  { group, lag }: { group: string; lag: number | null },
+): LagReading[] {
+  const lags = [...valuesOf(group).slice(0, -1), lag];
+  return lags.map((each, index) => ({ timeMs: timesMs[index] ?? 0, lag: each }));
+}
+
+/** Shows the last hour of a group's lag. */
+export function LagChart({ group, hour }: { group: string; hour: LastHour }) {
+  const series = [{ label: "Unread records", values: hour.valuesOf(group) }];
+  return (
+    <Card title="Lag over time">
+      <QueryView query={hour.query}>
+        {() => <Chart label="Lag" timesMs={hour.timesMs} series={series} format={formatCompact} />}
+      </QueryView>
+    </Card>
+  );
+}
+
 /** The columns for the lag in records, the lag in time, and the trend. */
 export function lagColumns<Row extends LagSummary>(
   historyOf: (row: Row) => LagReading[],
@@ -31,7 +61,10 @@ export function lagColumns<Row extends LagSummary>(
     if (trend.kind === "unknown") return <TrendBadge trend={trend} />;
     return (
       <div class="groups-trend">
-        <Sparkline values={readings.map(({ lag }) => lag)} />
+        <Sparkline
+          values={readings.map(({ lag }) => lag)}
+          timesMs={readings.map(({ timeMs }) => timeMs)}
+        />
         <TrendBadge trend={trend} />
       </div>
     );
@@ -73,8 +106,16 @@ const states: Readonly<Record<GroupState, { tone: Tone; label: string }>> = {
   Reconciling: { tone: "warning", label: "Reconciling" },
 };
 
-export function StateBadge({ state }: { state: GroupState }) {
+/** Warns of a group that is far behind, and otherwise shows nothing. */
+export function BehindBadge({ lag, lagMs }: LagSummary) {
+  if (!isFarBehind({ lag, lagMs })) return null;
+  const amount = lagMs === null ? `${formatCompact(lag)} records` : formatTimeLag(lagMs);
+  return <Badge tone="warning">{amount} behind</Badge>;
+}
+
+/** "Stable" describes only the membership, so it is not green for a group that is far behind. */
+export function StateBadge({ state, isBehind }: { state: GroupState; isBehind?: boolean }) {
   // A newer broker may report a state that this page does not know.
   const { tone, label } = states[state] ?? { tone: "neutral", label: state };
-  return <Badge tone={tone}>{label}</Badge>;
+  return <Badge tone={isBehind && tone === "success" ? "neutral" : tone}>{label}</Badge>;
 }

@@ -1,3 +1,5 @@
+import type { LagSummary } from "@sordini/client";
+
 export interface LagReading {
   readonly timeMs: number;
   /** Null if the lag was unknown. */
@@ -7,6 +9,14 @@ export interface LagReading {
 export type Trend =
   | { readonly kind: "unknown" | "caughtUp" | "steady" | "fallingBehind" }
   | { readonly kind: "catchingUp"; readonly timeLeftMs: number };
+
+const behindFromMs = 60_000;
+const behindFromRecords = 1_000;
+
+/** The number of records decides only if their age is unknown, as it is on Kafka. */
+export function isFarBehind({ lag, lagMs }: LagSummary): boolean {
+  return lagMs === null ? (lag ?? 0) >= behindFromRecords : lagMs >= behindFromMs;
+}
 
 const readingsMin = 3;
 const readingsMax = 12;

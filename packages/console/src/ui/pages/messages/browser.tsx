@@ -14,6 +14,7 @@ import {
   ProgressBar,
 } from "../../components/index.ts";
 import { formatCount, formatNumber } from "../../text/format.ts";
+import { ColumnPicker } from "./columns.tsx";
 import { VisibleText } from "./field.tsx";
 import { MessageTable, MissingRecords } from "./message-table.tsx";
 import { currentOrigin, hasConditions, openDialog, type PageInput, select } from "./url-state.ts";
@@ -56,6 +57,7 @@ export function RecordBrowser({ request }: { request: PageInput }) {
               {isRunning ? "Stop" : "Continue"}
             </Button>
           )}
+          <ColumnPicker />
           <Pager progress={isRunning ? undefined : progress} />
         </div>
         <MessageTable rows={rows} empty={empty} />

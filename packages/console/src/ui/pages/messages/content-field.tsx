@@ -2,7 +2,8 @@ import { useEffect, useState } from "preact/hooks";
 import type { Encoding } from "../../../api/messages/model.ts";
 import type { Input } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
-import { FieldRow, SelectField, TextAreaField, TextField } from "../../components/index.ts";
+import { Button, FieldRow, SelectField, TextAreaField, TextField } from "../../components/index.ts";
+import { typeLabels } from "../schemas/labels.ts";
 import { optionsOf } from "./url-state.ts";
 
 export type Draft = Input<"messages.encode">;
@@ -13,7 +14,7 @@ interface ContentFieldProps {
   readonly topic: string;
   readonly content: Content;
   readonly encodings: Partial<Record<Encoding, string>>;
-  readonly onChange: (content: Content) => void;
+  readonly onChange: (changes: Partial<Content>) => void;
 }
 
 /** Edits a key or value, and how it becomes bytes. */
@@ -23,16 +24,16 @@ export function ContentField(props: ContentFieldProps) {
     <div class="messages-content">
       <TextAreaField
         label={label}
-        rows={label === "Key" ? 1 : 6}
+        rows={Math.min(12, Math.max(label === "Key" ? 1 : 6, content.text.split("\n").length))}
         value={content.encoding === "none" ? "" : content.text}
         disabled={content.encoding === "none"}
-        onChange={(text) => onChange({ ...content, text })}
+        onChange={(text) => onChange({ text })}
       />
       <SelectField
         label={`${label} format`}
         value={content.encoding}
         options={optionsOf(encodings)}
-        onChange={(encoding) => onChange({ ...content, encoding })}
+        onChange={(encoding) => onChange({ encoding })}
       />
       {content.encoding === "schema" && <SchemaChoice {...props} />}
     </div>
@@ -43,13 +44,28 @@ function SchemaChoice({ label, topic, content, onChange }: ContentFieldProps) {
   const [prefix, setPrefix] = useState(topic);
   const { data = [], error } = useQuery("messages.schemas", { prefix }, { refreshMs: null });
   const { schemaId } = content;
-  const usualId = data.findLast(({ subject }) => subject === `${topic}-${label.toLowerCase()}`)?.id;
+  const usual = data.findLast(({ subject }) => subject === `${topic}-${label.toLowerCase()}`);
+  const usualId = usual?.id;
   // The topic's own subject is selected until the user chooses another.
   useEffect(() => {
     if (schemaId !== undefined || usualId === undefined) return;
-    onChange({ ...content, schemaId: usualId });
+    onChange({ schemaId: usualId });
   }, [schemaId, usualId]);
-  const chosen = data.find(({ id }) => id === schemaId);
+  const [isChoosing, setChoosing] = useState(false);
+  const chosen = [usual, ...data].find((each) => each?.id === schemaId);
+  if (chosen && !isChoosing) {
+    return (
+      <div class="row messages-schema">
+        <span class="muted small">
+          It is encoded as {typeLabels[chosen.schemaType]} with {chosen.subject}, version{" "}
+          {chosen.version}.
+        </span>
+        <Button small onClick={() => setChoosing(true)}>
+          Change {label.toLowerCase()} schema
+        </Button>
+      </div>
+    );
+  }
   const options = data.map(({ id, subject, version }) => {
     return { value: String(id), label: `${subject}, version ${version}` };
   });
@@ -64,14 +80,14 @@ function SchemaChoice({ label, topic, content, onChange }: ContentFieldProps) {
         options={options}
         hint="Write the data as JSON."
         error={error?.message}
-        onChange={(id) => onChange({ ...content, schemaId: Number(id) })}
+        onChange={(id) => onChange({ schemaId: Number(id) })}
       />
       {schemaId !== undefined && (chosen?.schemaType ?? "PROTOBUF") === "PROTOBUF" && (
         <TextField
           label="Protobuf message"
           placeholder="The first one"
           value={content.messageName ?? ""}
-          onChange={(name) => onChange({ ...content, messageName: name || undefined })}
+          onChange={(name) => onChange({ messageName: name || undefined })}
           mono
         />
       )}

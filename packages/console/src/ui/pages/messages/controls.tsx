@@ -66,6 +66,7 @@ export function Controls({ view, limit, isLive, onRefresh }: ControlsProps) {
         <Button icon={Radio} onClick={() => apply({ live: isLive ? null : "1" })}>
           {isLive ? "Stop live tail" : "Live tail"}
         </Button>
+        <OptionsToggle />
       </Toolbar>
       <Toolbar>
         {!isLive && (
@@ -92,6 +93,16 @@ export function Controls({ view, limit, isLive, onRefresh }: ControlsProps) {
       </Toolbar>
       <FilterHelp />
     </form>
+  );
+}
+
+/** On a phone, the stylesheet hides the second toolbar until this is expanded. */
+function OptionsToggle() {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div class={isOpen ? "messages-options" : "messages-options collapsed"}>
+      <Button onClick={() => setOpen(!isOpen)}>{isOpen ? "Less" : "More"}</Button>
+    </div>
   );
 }
 

@@ -1,6 +1,6 @@
 // These components show keys, values and headers. They only ever create text nodes from them.
 import type { ComponentChildren } from "preact";
-import type { Field, Format } from "../../../api/messages/model.ts";
+import type { Failure, Field, Format } from "../../../api/messages/model.ts";
 import { Badge, CodeBlock, Notice } from "../../components/index.ts";
 
 export const formatLabels: Readonly<Record<Format, string>> = {
@@ -56,6 +56,25 @@ export function InlineField({ field, absent = "null" }: { field: Field | null; a
   );
 }
 
+/** Why a dead letter has failed. */
+export function Reason({ failure: { error, message, step } }: { failure: Failure }) {
+  if (error === "" && message === "") return <span class="muted">No reason was recorded.</span>;
+  return (
+    <p class="messages-reason">
+      <strong>
+        <VisibleText text={error.split(".").at(-1) ?? ""} />
+      </strong>{" "}
+      <VisibleText text={message} multiline />
+      {step !== "" && (
+        <span class="muted">
+          {" "}
+          in <VisibleText text={step} />
+        </span>
+      )}
+    </p>
+  );
+}
+
 /** A field with all of the text that has been loaded. */
 export function FieldBlock({ label, field }: { label: string; field: Field }) {
   const isFormatted = isJson(field) && !field.isTruncated;
@@ -101,7 +120,7 @@ function Json({ text }: { text: string }) {
     if (token === ":") return ": ";
     const kind = token.startsWith('"') ? "string" : "literal";
     return (
-      <bdi dir="ltr" class={`messages-json-${tokens[index + 1] === ":" ? "key" : kind}`}>
+      <bdi dir="ltr" class={`code-${tokens[index + 1] === ":" ? "key" : kind}`}>
         <VisibleText text={token} multiline />
       </bdi>
     );

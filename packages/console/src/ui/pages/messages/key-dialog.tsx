@@ -36,7 +36,7 @@ export function KeyDialog({ view }: { view: View }) {
         topic={view.topic}
         content={key}
         encodings={keyEncodings}
-        onChange={setKey}
+        onChange={(changes) => setKey({ ...key, ...changes })}
       />
       <p class="muted">
         This finds the key's partition, and searches it for exactly these bytes, starting with the

@@ -11,6 +11,7 @@ import {
   ErrorState,
 } from "../../components/index.ts";
 import { formatCount, formatNumber, formatRate } from "../../text/format.ts";
+import { ColumnPicker } from "./columns.tsx";
 import { MessageTable, MissingRecords } from "./message-table.tsx";
 import { hasConditions, type View } from "./url-state.ts";
 
@@ -70,7 +71,8 @@ export function LiveTail({ view }: { view: View }) {
           {tail.skippedOffsets > 0 && (
             <span class="muted">{formatCount(tail.skippedOffsets, "record")} skipped so far</span>
           )}
-          <div class="messages-pager">
+          <div class="row messages-pager">
+            <ColumnPicker />
             <Button
               small
               icon={isPaused ? Play : Pause}

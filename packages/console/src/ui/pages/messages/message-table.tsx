@@ -1,10 +1,18 @@
-import type { ComponentChildren } from "preact";
+import { signal } from "@preact/signals";
+import { type ComponentChildren, Fragment } from "preact";
+import { useEffect, useMemo } from "preact/hooks";
 import type { Message, Notices, Row } from "../../../api/messages/model.ts";
 import { Badge, Button, type Column, Notice, Table } from "../../components/index.ts";
 import { hrefWith, navigate } from "../../routing/location.ts";
 import { formatCount, formatTimestamp } from "../../text/format.ts";
-import { InlineField, VisibleText } from "./field.tsx";
+import { chosenPaths } from "./columns.tsx";
+import { InlineField, Reason, VisibleText } from "./field.tsx";
+import { shownMessages } from "./shown-messages.ts";
 import { currentRecord, recordId, select } from "./url-state.ts";
+
+const narrowScreen = matchMedia("(width < 760px)");
+const isNarrow = signal(narrowScreen.matches);
+narrowScreen.addEventListener("change", ({ matches }) => (isNarrow.value = matches));
 
 const recordHref = (row: Row) => hrefWith({ record: recordId(row) });
 
@@ -13,11 +21,11 @@ function ofMessage(cell: (message: Message) => ComponentChildren): Column<Row>["
   return (row) => ("problem" in row ? null : cell(row));
 }
 
-const columns: readonly Column<Row>[] = [
+const positionColumns: readonly Column<Row>[] = [
   {
     id: "time",
     header: "Time",
-    width: 216,
+    width: 208,
     optional: true,
     cell: ofMessage((row) => <span class="messages-time">{formatTimestamp(row.timestampMs)}</span>),
   },
@@ -32,7 +40,7 @@ const columns: readonly Column<Row>[] = [
   {
     id: "offset",
     header: "Offset",
-    width: 96,
+    width: 84,
     align: "end",
     cell: (row) => (
       <a href={recordHref(row)} aria-label={`Offset ${row.offset} of partition ${row.partition}`}>
@@ -40,37 +48,142 @@ const columns: readonly Column<Row>[] = [
       </a>
     ),
   },
-  { id: "key", header: "Key", cell: ofMessage((row) => <InlineField field={row.key} />) },
-  {
-    id: "value",
-    header: "Value",
-    cell: (row) =>
-      "problem" in row ? (
-        <>
-          <Badge tone="danger">unreadable</Badge> {row.problem}
-        </>
-      ) : (
-        <InlineField field={row.value} absent="tombstone" />
-      ),
-  },
-  {
-    id: "headers",
-    header: "Headers",
-    width: 80,
-    align: "end",
-    optional: true,
-    cell: ofMessage((row) => <span class="muted">{row.headerCount || ""}</span>),
-  },
 ];
+
+const keyColumn: Column<Row> = {
+  id: "key",
+  header: "Key",
+  cell: ofMessage((row) => <InlineField field={row.key} />),
+};
+
+const valueColumn: Column<Row> = {
+  id: "value",
+  header: "Value",
+  cell: (row) =>
+    "problem" in row ? (
+      <>
+        <Badge tone="danger">unreadable</Badge> {row.problem}
+      </>
+    ) : (
+      <InlineField field={row.value} absent={row.failure ? "no value" : "tombstone"} />
+    ),
+};
+
+const reasonColumn: Column<Row> = {
+  id: "reason",
+  header: "Reason",
+  width: 320,
+  cell: ofMessage(({ failure }) => failure && <Reason failure={failure} />),
+};
+
+const headersColumn: Column<Row> = {
+  id: "headers",
+  header: "Headers",
+  width: 80,
+  align: "end",
+  optional: true,
+  cell: ofMessage((row) => <span class="muted">{row.headerCount || ""}</span>),
+};
+
+function hasCells(row: Row): row is Message {
+  return !("problem" in row) && row.cells !== undefined;
+}
+
+function textAt({ cells }: Message, path: string): string {
+  return cells?.find(([name]) => name === path)?.[1] ?? "";
+}
+
+/** A row without fields, such as a tombstone, shows its whole value across these columns. */
+function fieldColumn(path: string, index: number, paths: readonly string[]): Column<Row> {
+  const wholeSpan = index === 0 ? paths.length : 0;
+  return {
+    id: `value.${path}`,
+    header: path,
+    span: (row) => (hasCells(row) ? 1 : wholeSpan),
+    cell: (row) =>
+      hasCells(row) ? (
+        <bdi class="mono" dir="ltr">
+          <VisibleText text={textAt(row, path)} />
+        </bdi>
+      ) : (
+        valueColumn.cell(row)
+      ),
+  };
+}
+
+/** Returns the pixels that fit these texts in the monospace font, within limits. */
+function widthFor(texts: readonly string[], lengthMax: number): number {
+  const longest = Math.max(4, ...texts.map(({ length }) => length));
+  return 26 + 7.3 * Math.min(longest, lengthMax);
+}
+
+function columnsOf(messages: readonly Message[], paths: readonly string[]): Column<Row>[] {
+  // Most formats have a label in front of the text.
+  const keys = messages.map(({ key }) =>
+    key?.format === "text" ? key.text : `${key?.format ?? ""} ${key?.text}`,
+  );
+  const fields = paths.map(fieldColumn).map((column) => {
+    const texts = messages.map((each) => textAt(each, column.header));
+    return { ...column, width: widthFor([column.header, ...texts], 25) };
+  });
+  return [
+    ...positionColumns,
+    { ...keyColumn, width: widthFor(keys, 18) },
+    ...(messages.some(({ failure }) => failure) ? [reasonColumn] : []),
+    ...(fields.length > 0 ? fields : [valueColumn, headersColumn]),
+  ];
+}
+
+/** On a phone, each part of a record has a line of its own. */
+function MessageCard({ row, paths }: { row: Row; paths: readonly string[] }) {
+  const message = "problem" in row ? undefined : row;
+  const parts = useMemo(() => {
+    const values = hasCells(row) && paths.length > 0 ? paths.map(fieldColumn) : [valueColumn];
+    return (message?.key ? [keyColumn, ...values] : values).map(({ id, header, cell }) => (
+      <Fragment key={id}>
+        <dt>
+          <VisibleText text={header} />
+        </dt>
+        <dd>{cell(row)}</dd>
+      </Fragment>
+    ));
+  }, [row, paths.join()]);
+  return (
+    <article class="messages-card">
+      <header class="small">
+        <a href={recordHref(row)}>
+          Offset {row.offset} of partition {row.partition}
+        </a>
+        {message && <span class="messages-time">{formatTimestamp(message.timestampMs)}</span>}
+      </header>
+      {message?.failure && <Reason failure={message.failure} />}
+      <dl>{parts}</dl>
+    </article>
+  );
+}
 
 export function MessageTable({ rows, empty }: { rows: readonly Row[]; empty: ComponentChildren }) {
   const open = currentRecord();
+  const messages = rows.filter((row): row is Message => !("problem" in row));
+  useEffect(() => {
+    if (messages.length > 0) shownMessages.value = messages;
+  }, [messages[0], messages.length]);
+  const paths = chosenPaths(messages);
+  if (isNarrow.value && rows.length > 0) {
+    return (
+      <div>
+        {rows.map((row) => (
+          <MessageCard key={recordId(row)} row={row} paths={paths} />
+        ))}
+      </div>
+    );
+  }
   return (
     <div class="messages-table">
       <Table
         label="Messages"
         rows={rows}
-        columns={columns}
+        columns={columnsOf(messages, paths)}
         rowKey={recordId}
         empty={empty}
         urlPrefix="table-"

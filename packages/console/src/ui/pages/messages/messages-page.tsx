@@ -1,5 +1,6 @@
+import { useComputed } from "@preact/signals";
 import { Download, Lock, Plus, Undo2 } from "lucide-preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { useAppOfTopic } from "../../client/apps.ts";
 import { Button, EmptyState, TopicLayout } from "../../components/index.ts";
 import { urlParameter } from "../../routing/location.ts";
@@ -12,6 +13,7 @@ import "./messages.css";
 import { ProduceDialog } from "./produce-dialog.tsx";
 import { RecordDialog } from "./record-dialog.tsx";
 import { RedriveDialog } from "./redrive-dialog.tsx";
+import { shownMessages } from "./shown-messages.ts";
 import {
   currentRecord,
   currentStart,
@@ -45,11 +47,17 @@ function Messages({ topic, isWritable }: { topic: string; isWritable: boolean })
   const isLive = urlParameter("live") !== null;
   const record = currentRecord();
   const dialog = urlParameter("dialog");
+  const hasDeadLetters = useComputed(() =>
+    shownMessages.value.some(({ failure }) => failure),
+  ).value;
+  useEffect(() => () => void (shownMessages.value = []), []);
   const actions = (
     <>
-      <Button icon={Undo2} onClick={() => openDialog("redrive")}>
-        Redrive
-      </Button>
+      {hasDeadLetters && (
+        <Button icon={Undo2} onClick={() => openDialog("redrive")}>
+          Redrive
+        </Button>
+      )}
       <Button icon={Download} onClick={() => openDialog("export")}>
         Export
       </Button>

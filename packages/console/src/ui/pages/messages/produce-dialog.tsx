@@ -13,6 +13,7 @@ import {
 } from "../../components/index.ts";
 import { cli, pipe, withInput } from "../../text/cli.ts";
 import { type Content, ContentField, type Draft } from "./content-field.tsx";
+import { sides, useContent, useSchemaConfirmation, useTopicSchemas } from "./topic-schemas.tsx";
 import { encodingLabels, optionsOf } from "./url-state.ts";
 
 interface DialogHandlers {
@@ -20,37 +21,32 @@ interface DialogHandlers {
   readonly onClose: () => void;
 }
 
-const emptyDraft: Draft = {
-  key: { encoding: "text", text: "" },
-  value: { encoding: "text", text: "" },
-  headers: [],
-};
 const valueEncodings = { ...encodingLabels, none: "Null (tombstone)" };
 const headerEncodings = optionsOf<Content["encoding"]>({ text: "Text", hex: "Hex", none: "Null" });
 
 /** Produces a new record, or an edited copy of `original`. */
 export function ProduceDialog(props: DialogHandlers & { topic: string; original?: Message }) {
   const { original } = props;
-  const [draft, setDraft] = useState(() => (original ? draftOf(original) : emptyDraft));
   const { destination, fields } = useDestination(props.topic);
-  // An empty text field means no key, unless the original record's key was empty.
-  const hasKey =
-    draft.key.encoding !== "text" || draft.key.text !== "" || original?.key?.sizeBytes === 0;
-  const sent: Draft = hasKey ? draft : { ...draft, key: { encoding: "none", text: "" } };
-  const settled = useDebounced(JSON.stringify(sent));
-  const isSettled = settled === JSON.stringify(sent);
-  const encoded = useQuery("messages.encode", JSON.parse(settled) as Draft, { refreshMs: null });
+  const { topic } = destination;
+  const { draft, key, value, setHeaders, confirmation } = useDraft(topic, original);
+  const current = JSON.stringify(key.isLoading || value.isLoading ? null : draft);
+  const settled = useDebounced(current);
+  const checked = JSON.parse(settled) as Draft | null;
+  const encoded = useQuery("messages.encode", checked, { refreshMs: null });
+  const isReady = settled === current && encoded.data !== undefined && confirmation.isAllowed;
   const produce = cli("produce", [destination.topic], {
     input: "jsonl",
     partition: destination.partition,
+    "key-schema": confirmation.flagOf("key"),
+    "value-schema": confirmation.flagOf("value"),
   });
-  const { topic } = destination;
   return (
     <ChangeDialog
       title={original ? "Edit and resend" : "Produce a record"}
       action="Produce"
       endpoint="messages.produce"
-      input={isSettled && encoded.data ? { ...destination, draft: sent } : null}
+      input={isReady ? { ...destination, draft } : null}
       command={encoded.data ? withInput(encoded.data.jsonLine, produce) : produce}
       warning={
         draft.value.encoding === "none"
@@ -65,33 +61,56 @@ export function ProduceDialog(props: DialogHandlers & { topic: string; original?
       <ContentField
         label="Key"
         topic={topic}
-        content={draft.key}
+        content={key.content}
         encodings={encodingLabels}
-        onChange={(key) => setDraft({ ...draft, key })}
+        onChange={key.edit}
       />
       <ContentField
         label="Value"
         topic={topic}
         content={draft.value}
         encodings={valueEncodings}
-        onChange={(value) => setDraft({ ...draft, value })}
+        onChange={value.edit}
       />
-      <HeaderFields
-        headers={draft.headers}
-        onChange={(headers) => setDraft({ ...draft, headers })}
-      />
+      {confirmation.notice}
+      <HeaderFields headers={draft.headers} onChange={setHeaders} />
       {fields}
-      <ErrorNotice error={encoded.error} />
+      <ErrorNotice error={encoded.error ?? value.error ?? key.error} />
     </ChangeDialog>
   );
 }
 
+function useDraft(topic: string, original: Message | undefined) {
+  const [initial] = useState(() => original && draftOf(original));
+  const schemas = useTopicSchemas(topic);
+  const key = useContent(schemas.key, initial?.key);
+  const value = useContent(schemas.value, initial?.value);
+  const [headers, setHeaders] = useState(initial?.headers ?? []);
+  // An empty text field means no key, unless the original record's key was empty.
+  const { encoding, text } = key.content;
+  const hasKey = encoding !== "text" || text !== "" || original?.key?.sizeBytes === 0;
+  const draft: Draft = {
+    key: hasKey ? key.content : contentOf(null),
+    value: value.content,
+    headers,
+  };
+  const plain = sides.filter((side) => !["schema", "none"].includes(draft[side].encoding));
+  const confirmation = useSchemaConfirmation(schemas, { topic, plain });
+  return { draft, key, value, setHeaders, confirmation };
+}
+
 /** Copies a record's exact bytes, which never pass through the browser. */
 export function ResendDialog(
-  props: DialogHandlers & { source: Input<"messages.resend">["source"] },
+  props: DialogHandlers & {
+    source: Input<"messages.resend">["source"];
+    original: Message | undefined;
+  },
 ) {
-  const { source } = props;
+  const { source, original } = props;
   const { destination, fields } = useDestination(source.topic, source.partition);
+  const { topic } = destination;
+  const plain = sides.filter((side) => original?.[side] !== null && !original?.[side]?.hasSchemaId);
+  const confirmation = useSchemaConfirmation(useTopicSchemas(topic), { topic, plain });
   const consume = cli("consume", [source.topic], {
     partition: source.partition,
     from: source.offset,
@@ -103,6 +122,8 @@ export function ResendDialog(
   const produce = cli("produce", [destination.topic], {
     input: "jsonl",
     "new-timestamp": true,
+    "key-schema": confirmation.flagOf("key"),
+    "value-schema": confirmation.flagOf("value"),
     partition: destination.partition,
   });
   return (
@@ -110,7 +131,7 @@ export function ResendDialog(
       title="Resend the record"
       action="Resend"
       endpoint="messages.resend"
-      input={{ ...destination, source }}
+      input={confirmation.isAllowed ? { ...destination, source } : null}
       command={pipe(consume, produce)}
       success={describeStored}
       onDone={props.onDone}
@@ -121,6 +142,7 @@ export function ResendDialog(
         Every consumer of the topic will receive it.
       </p>
       {fields}
+      {confirmation.notice}
     </ChangeDialog>
   );
 }

@@ -17,7 +17,7 @@ import {
 import { setUrlParameters, urlParameter } from "../../routing/location.ts";
 import { formatBytes, formatTimestamp } from "../../text/format.ts";
 import { download } from "./download.ts";
-import { FieldBlock, formatLabels, InlineField, VisibleText } from "./field.tsx";
+import { FieldBlock, formatLabels, InlineField, Reason, VisibleText } from "./field.tsx";
 import { ProduceDialog, ResendDialog } from "./produce-dialog.tsx";
 import { openDialog, type View } from "./url-state.ts";
 
@@ -51,7 +51,7 @@ export function RecordDialog({ view, address, onProduced }: RecordDialogProps) {
     onProduced();
   };
   const handlers = { onDone, onClose: () => openDialog(null) };
-  if (dialog === "resend") return <ResendDialog source={source} {...handlers} />;
+  if (dialog === "resend") return <ResendDialog source={source} original={message} {...handlers} />;
   if (isEditing && message && isComplete(message)) {
     return <ProduceDialog topic={topic} original={message} {...handlers} />;
   }
@@ -100,6 +100,11 @@ function Details({ row, onLoadWhole }: { row: Row; onLoadWhole: (() => void) | u
   const { timestampMs, headers, headerCount } = row;
   return (
     <>
+      {row.failure && (
+        <Notice tone="neutral">
+          <Reason failure={row.failure} />
+        </Notice>
+      )}
       <Properties items={{ "Local time": formatTimestamp(timestampMs), Timestamp: timestampMs }} />
       {!isComplete(row) && (
         <Notice

@@ -115,7 +115,7 @@ export function select(changes: Readonly<Record<string, string | null>>): void {
   setUrlParameters(all, { replace: false });
 }
 
-type DialogName = "produce" | "resend" | "edit" | "export" | "redrive" | "key";
+type DialogName = "produce" | "resend" | "edit" | "export" | "redrive" | "key" | "columns";
 
 /** Opens a dialog, or closes the open one if `name` is null. */
 export function openDialog(name: DialogName | null): void {

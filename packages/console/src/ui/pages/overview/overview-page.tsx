@@ -1,6 +1,5 @@
 import type { GroupSummary } from "@sordini/client";
 import { CircleCheck, Users } from "lucide-preact";
-import { isSordini } from "../../client/features.ts";
 import type { Output } from "../../client/calls.ts";
 import { type Query, useQuery } from "../../client/hooks.ts";
 import {
@@ -45,7 +44,7 @@ export function OverviewPage() {
         <Notice tone="warning">Cannot count the brokers and topics. {size.error.message}</Notice>
       )}
       {topics === 0 && bootstrap && <FirstSteps bootstrap={bootstrap} />}
-      {isSordini() && <Traffic />}
+      <Traffic />
       <WorstLag query={lag} />
     </Page>
   );

@@ -1,17 +1,11 @@
-import { signal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
-import { useQuery } from "../../client/hooks.ts";
+import { useLastHour } from "../../client/history.ts";
 import { Card, Chart, type ChartProps, Notice, QueryView } from "../../components/index.ts";
 import { formatByteRate, formatDuration, formatRate } from "../../text/format.ts";
-import { addReading, emptyHistory, type TrafficPoint } from "./traffic-history.ts";
-
-/** The history outlives the component, so that the charts survive a visit to another page. */
-const history = signal(emptyHistory);
 
 interface ChartDefinition extends Pick<ChartProps, "label" | "format" | "binary"> {
-  /** The field of each line, by the line's label. */
-  readonly lines: Readonly<Record<string, keyof TrafficPoint>>;
+  /** The series of each line, by the line's label. */
+  readonly lines: Readonly<Record<string, string>>;
 }
 
 const charts: readonly ChartDefinition[] = [
@@ -23,58 +17,54 @@ const charts: readonly ChartDefinition[] = [
     lines: { In: "bytesIn", Out: "bytesOut" },
   },
   {
-    label: "Latency (p99)",
+    label: "Latency (p99, slowest broker)",
     format: formatDuration,
     lines: { Produce: "produceP99Ms", Fetch: "fetchP99Ms" },
   },
 ];
 
-export function Traffic() {
-  const query = useQuery("overview.traffic", {}, { refreshMs: 2000 });
-  const { data } = query;
-  useEffect(() => {
-    if (data) history.value = addReading(history.value, { timeMs: Date.now(), brokers: data });
-  }, [data]);
-
-  if (data === undefined) {
+/** Shows the last hour of the cluster's traffic, or of one topic's. */
+export function Traffic({ topic }: { topic?: string }) {
+  const { query, timesMs, valuesOf } = useLastHour({ of: "traffic", topic });
+  if (query.data === undefined) {
     return (
       <Card title="Traffic" flush>
         <QueryView query={query}>{() => null}</QueryView>
       </Card>
     );
   }
-  const { points } = history.value;
+  // A topic has no latency, and end offsets reveal only the incoming records.
+  const measured = new Set(["recordsIn", ...query.data.series.map(({ name }) => name)]);
+  const shown = charts.flatMap(({ lines, ...chart }) => {
+    const series = Object.entries(lines)
+      .filter(([, name]) => measured.has(name))
+      .map(([label, name]) => ({ label, values: valuesOf(name) }));
+    return series.length === 0 ? [] : { ...chart, series };
+  });
   return (
     <QueryView query={query}>
-      {(brokers) => (
+      {({ series, missing }) => (
         <>
-          <div class="overview-charts">
-            {charts.map(({ lines, ...chart }) => (
-              <Card key={chart.label} title={chart.label}>
-                <Chart
-                  {...chart}
-                  timesMs={points.map(({ timeMs }) => timeMs)}
-                  series={Object.entries(lines).map(([label, field]) => ({
-                    label,
-                    values: points.map((point) => point[field]),
-                  }))}
-                />
-              </Card>
-            ))}
-          </div>
-          <MissingBrokers brokers={brokers} />
+          {(topic === undefined || series.length > 0) && (
+            <div class="overview-charts">
+              {shown.map((chart) => (
+                <Card key={chart.label} title={chart.label}>
+                  <Chart {...chart} timesMs={timesMs} />
+                </Card>
+              ))}
+            </div>
+          )}
+          <MissingBrokers missing={missing} />
         </>
       )}
     </QueryView>
   );
 }
 
-function MissingBrokers({ brokers }: { brokers: Output<"overview.traffic"> }) {
-  const missing = brokers
-    .filter(({ traffic }) => traffic === null)
-    .map(({ nodeId, isUnreachable }) => {
-      return `broker ${nodeId} (${isUnreachable ? "no response" : "no HTTP listener"})`;
-    });
+function MissingBrokers({ missing }: Pick<Output<"history.read">, "missing">) {
   if (missing.length === 0) return null;
-  return <Notice tone="neutral">The charts do not include {missing.join(", ")}.</Notice>;
+  const names = missing.map(({ nodeId, isUnreachable }) => {
+    return `broker ${nodeId} (${isUnreachable ? "no response" : "its console is off"})`;
+  });
+  return <Notice tone="neutral">The charts do not include {names.join(", ")}.</Notice>;
 }

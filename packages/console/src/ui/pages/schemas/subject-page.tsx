@@ -1,4 +1,4 @@
-import { formatSchema, type SubjectVersion } from "@sordini/model/schemas";
+import type { SubjectVersion } from "@sordini/model/schemas";
 import { Plus, Trash2 } from "lucide-preact";
 import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
@@ -7,7 +7,6 @@ import {
   Badge,
   Button,
   Card,
-  CodeBlock,
   Page,
   Properties,
   QueryView,
@@ -21,6 +20,7 @@ import { typeLabels } from "./labels.ts";
 import { ReadOnlyBanner } from "./read-only-banner.tsx";
 import { RegisterDialog } from "./register-dialog.tsx";
 import { SchemaDiff } from "./schema-diff.tsx";
+import { SchemaText } from "./schema-text.tsx";
 import { Settings } from "./settings.tsx";
 
 type Versions = Output<"schemas.versions">;
@@ -149,7 +149,7 @@ function VersionView({ version }: { version: Version }) {
       {since ? (
         <QueryView query={older}>{(data) => <SchemaDiff older={data} newer={version} />}</QueryView>
       ) : (
-        <CodeBlock label="schema" text={formatSchema(version)} />
+        <SchemaText schema={version} />
       )}
     </>
   );

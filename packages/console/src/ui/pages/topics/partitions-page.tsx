@@ -19,6 +19,7 @@ import { link, type ViewProps } from "../../routing/links.ts";
 import { formatBytes, formatDuration, formatNumber } from "../../text/format.ts";
 import { replicasColumn } from "../cluster/plan-dialog.tsx";
 import { copiedFraction } from "../cluster/work-card.tsx";
+import { Traffic } from "../overview/traffic.tsx";
 import { AddPartitionsDialog, ReplicationFactorDialog } from "./partition-dialogs.tsx";
 import { TopicPage } from "./topic-page.tsx";
 
@@ -80,6 +81,7 @@ function Partitions({ topic, partitions }: Props) {
           detail="Of one replica"
         />
       </Stats>
+      <Traffic topic={topic} />
       {partitions.some(({ adding, removing }) => adding.length + removing.length > 0) && (
         <Moves topic={topic} />
       )}

@@ -17,7 +17,7 @@ export function TopicGroupsPage({ topic }: ViewProps<"topicGroups">) {
     <TopicPage topic={topic}>
       <Card flush>
         <QueryView query={query}>
-          {(summaries) => <GroupTable summaries={summaries} empty={empty} />}
+          {(summaries) => <GroupTable topic={topic} summaries={summaries} empty={empty} />}
         </QueryView>
       </Card>
     </TopicPage>

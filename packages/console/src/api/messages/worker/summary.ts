@@ -1,0 +1,84 @@
+// These functions extract what the list shows of a record, even from beyond its truncated preview.
+import { deadLetterPrefix } from "@sordini/model";
+import { isObject, type Json, parseJson, SchemaError, stringifyJson } from "@sordini/schemas";
+import type { Failure, Message } from "../model.ts";
+import { truncate } from "./decode.ts";
+import type { InspectedRecord } from "./record.ts";
+
+/** A larger value is not split into fields. */
+const valueLengthMax = 64 << 10;
+const cellLengthMax = 80;
+/** The limit for all paths and texts of one record. */
+const cellsLengthMax = 4_000;
+const cellOverhead = 8;
+const depthMax = 3;
+
+/** Returns the fields of a value that is an object. Numbers keep all of their digits. */
+export function cellsOf(record: InspectedRecord): Message["cells"] {
+  const value = parseValue(record);
+  if (!isObject(value) || value.size === 0) return undefined;
+  const cells: [string, string][] = [];
+  let length = 0;
+  for (const [path, leaf] of leavesOf(value, [])) {
+    const whole = typeof leaf === "string" && leaf !== "" ? leaf : stringifyJson(leaf);
+    const text = shorten(whole, cellLengthMax);
+    length += path.length + text.length + cellOverhead;
+    if (length > cellsLengthMax) break;
+    cells.push([path, text]);
+  }
+  return cells;
+}
+
+function parseValue(record: InspectedRecord): Json {
+  if ((record.view.value?.length ?? 0) > valueLengthMax) return null;
+  const field = record.field("value", valueLengthMax);
+  if (field === null || field.isTruncated || field.problem !== undefined) return null;
+  if (field.format === "text" || field.format === "hex") return null;
+  try {
+    return parseJson(field.text, "The value");
+  } catch (error) {
+    // A value that is nested too deeply is shown as a whole.
+    if (error instanceof SchemaError) return null;
+    throw error;
+  }
+}
+
+function* leavesOf(value: Json, path: readonly string[]): Generator<[string, Json]> {
+  if (!isObject(value) || value.size === 0 || path.length === depthMax) {
+    yield [path.join("."), value];
+    return;
+  }
+  for (const [name, child] of value) yield* leavesOf(child, [...path, name]);
+}
+
+const spring = { error: "exception-fqcn", message: "exception-message", topic: "original-topic" };
+
+/** The headers of the SDK and Streams, of Kafka Connect (KIP-298) and of Spring, by prefix. */
+const conventions: readonly (readonly [string, Partial<Failure>])[] = [
+  [deadLetterPrefix, { error: "error", message: "message", step: "node", topic: "topic" }],
+  [
+    "__connect.errors.",
+    { error: "exception.class.name", message: "exception.message", step: "stage", topic: "topic" },
+  ],
+  ["kafka_dlt-", spring],
+  ["kafka_", spring],
+];
+
+/** Returns why a dead letter has failed, or undefined for any other record. */
+export function failureOf({ headers }: InspectedRecord, lengthMax: number): Failure | undefined {
+  for (const [prefix, names] of conventions) {
+    const read = (name: string | undefined): string => {
+      const bytes = name && headers.findLast(({ key }) => key === prefix + name)?.value;
+      return bytes ? shorten(utf8.decode(bytes.subarray(0, 4 * lengthMax)), lengthMax) : "";
+    };
+    const [error, message, topic] = [read(names.error), read(names.message), read(names.topic)];
+    if (error || message || topic) return { error, message, topic, step: read(names.step) };
+  }
+  return undefined;
+}
+
+const utf8 = new TextDecoder();
+
+function shorten(text: string, lengthMax: number): string {
+  return text.length > lengthMax ? `${truncate(text, lengthMax)}…` : text;
+}
