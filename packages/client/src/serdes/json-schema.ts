@@ -1,4 +1,5 @@
 // The entry "@sordini/client/json-schema".
+import { SchemaError } from "@sordini/schemas/format";
 import { jsonValidator } from "@sordini/schemas/json";
 import { invalid } from "../options.ts";
 import { json as plainJson, type StandardSchema, string } from "../serializers.ts";
@@ -65,7 +66,9 @@ export function json(
     : validatedJson(parseLocal(local, (own) => jsonValidator(own, "default")));
   const format: RegisteredFormat<unknown> = {
     local,
-    readerOf: () => (payload) => serde.deserialize(payload),
+    readerOf(_writer, { isLossless }) {
+      return (payload) => (isLossless ? readComplete(serde, payload) : serde.deserialize(payload));
+    },
     converterTo(latest) {
       const validate = jsonValidator(latest);
       return (payload) => {
@@ -75,6 +78,23 @@ export function json(
     },
   };
   return { ...serde, preparation: registeredPreparation(format, options) };
+}
+
+/** Throws if the schema removes or changes a part of the payload. It may add defaults. */
+function readComplete(serde: Serde<unknown>, payload: Uint8Array): unknown {
+  const value = serde.deserialize(payload);
+  const written: unknown = JSON.parse(string.deserialize(payload));
+  if (contains(JSON.parse(serde.serialize(value) as string), written)) return value;
+  throw new SchemaError(
+    "The JSON schema lacks or changes a property, so different values could become equal. " +
+      "Declare every property as it is written.",
+  );
+}
+
+function contains(whole: unknown, part: unknown): boolean {
+  if (typeof part !== "object" || part === null) return whole === part;
+  const fields = Object(whole) as Record<string, unknown>;
+  return Object.entries(part).every(([name, each]) => contains(fields[name], each));
 }
 
 function isStandardSchema(schema: unknown): schema is StandardJsonSchema {

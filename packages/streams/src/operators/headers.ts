@@ -1,5 +1,4 @@
-import { utf8Decode } from "@sordini/base";
-import type { Bytes, RecordHeaders, RecordSide } from "@sordini/client";
+import { type Bytes, type RecordHeaders, type RecordSide, string } from "@sordini/client";
 import type { Header, InputRecord } from "../contracts/plan.ts";
 import { haveSameBytes } from "./codecs.ts";
 import { parseExtended, stringifyExtended } from "./extended-json.ts";
@@ -29,7 +28,7 @@ export class HeaderList implements RecordHeaders {
 
   get(name: string): string | null | undefined {
     const last = this.getAll(name).at(-1);
-    return last === undefined || last === null ? last : utf8Decode(last);
+    return last === undefined || last === null ? last : string.deserialize(last);
   }
 
   getAll(name: string): (Uint8Array | null)[] {

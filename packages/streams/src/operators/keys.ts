@@ -1,7 +1,6 @@
 // Two keys are the same key if they have the same bytes (docs/adr/0099).
 
-import { isUtf8 } from "node:buffer";
-import { utf8Decode } from "@sordini/base";
+import { utf8DecodeExact } from "@sordini/base";
 import { type Bytes, type Serde, string } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
 import { type AnySerde, bufferOf, checkedText, serializeWith } from "./codecs.ts";
@@ -31,8 +30,8 @@ export const losslessText: Serde<string> = {
     return losslessText.deserialize(bytes) === key ? bytes : checkedText(key);
   },
   deserialize(bytes) {
-    const text = utf8Decode(bytes);
-    if (!text.includes("\ufffd") || isUtf8(bytes)) return text;
+    const text = utf8DecodeExact(bytes);
+    if (text !== null) return text;
     const characterOf = (byte: number) =>
       String.fromCharCode(byte < 0x80 ? byte : surrogateBase + byte);
     return Array.from(bytes, characterOf).join("");

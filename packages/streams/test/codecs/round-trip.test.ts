@@ -1,0 +1,139 @@
+import { deepStrictEqual } from "node:assert";
+import { runInNewContext } from "node:vm";
+import { bytes, json, string } from "@sordini/client";
+import { avro } from "@sordini/client/avro";
+import { protobuf } from "@sordini/client/protobuf";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import {
+  type AnySerde,
+  bufferOf,
+  type Codec,
+  decodeTimed,
+  encodeTimed,
+  jsonValues,
+  valueCodecOf,
+} from "../../src/operators/codecs.ts";
+import { decodeHeaders, encodeHeaders, HeaderList } from "../../src/operators/headers.ts";
+import { keyCodecOf, keyedBy, losslessText } from "../../src/operators/keys.ts";
+
+const units = ["a", "é", "$", "~", " ", "\n", "\0", "\ufeff", "\ufffd", "\u{10ffff}"];
+const surrogates = ["\ud83d", "\udc41", "\udcc3", "\udca9"];
+const texts = fc.string({ unit: fc.constantFrom(...units, ...surrogates), maxLength: 4 });
+const names = fc.oneof(texts, fc.constantFrom("__proto__", "constructor", "toJSON", "$bigint"));
+const buffers = fc.uint8Array().map((each) => Buffer.from(each));
+const scalars = [texts, fc.double(), fc.bigInt(), fc.boolean(), fc.uint8Array(), buffers];
+const values = [...scalars, fc.date({ noInvalidDate: true }), fc.constantFrom(null, undefined, -0)];
+const shapes = { key: names, withMap: true, withSet: true, withNullPrototype: true, maxDepth: 3 };
+
+/** Passes text through UTF-8, as a changelog does. */
+function stored(text: string): string {
+  return Buffer.from(text).toString();
+}
+
+function roundTrip(codec: Codec, value: unknown): unknown {
+  const text = stored(encodeTimed(codec, 7, value));
+  expect(text).not.toContain("\n");
+  return decodeTimed(codec, text).value;
+}
+
+function throws(action: () => unknown): boolean {
+  try {
+    action();
+    return false;
+  } catch {
+    return true;
+  }
+}
+
+test("the default codec keeps every storable value", () => {
+  const storable = fc.anything({ ...shapes, values }).filter((value) => value !== undefined);
+  const keeps = (value: unknown) => deepStrictEqual(roundTrip(jsonValues, value), value);
+  fc.assert(fc.property(storable, keeps), { numRuns: 500 });
+});
+
+test.each<[string, AnySerde | undefined]>([
+  ["no serde", undefined],
+  ["string", string],
+  ["Avro", avro(["string", "boolean", "double", { type: "array", items: "string" }])],
+])("the codec for %s keeps any value or throws", (_name, serde) => {
+  const others = fc.constantFrom(/x/, new Error("x"), new (class extends Map {})(), Symbol, String);
+  const anything = fc.anything({ ...shapes, values: [...values, others], withTypedArray: true });
+  const codec = valueCodecOf(serde);
+  fc.assert(
+    fc.property(fc.oneof(anything, texts), (value) => {
+      if (!throws(() => codec.encode(value))) deepStrictEqual(roundTrip(codec, value), value);
+    }),
+    { numRuns: 300 },
+  );
+});
+
+test("values stay readable", () => {
+  expect(jsonValues.encode({ $ref: [1, null] })).toBe('{"$ref":[1,null]}');
+  expect(jsonValues.encode({ id: 7n })).toBe('~{"id":{"$bigint":"7"}}');
+});
+
+test("the default codec refuses a cycle, and accepts values of another context", () => {
+  const cycle: unknown[] = [];
+  cycle.push(cycle, cycle);
+  expect(() => jsonValues.encode(cycle)).toThrow("contains itself");
+  const foreign: unknown = runInNewContext("({ list: [new Set([new Date(NaN)])] })");
+  expect(roundTrip(jsonValues, foreign)).toEqual({ list: [new Set([new Date(Number.NaN)])] });
+});
+
+test("a proto2 message keeps its defaults, its unset fields and its unknown fields", () => {
+  const serde = protobuf('syntax = "proto2"; message M { optional int64 n = 1 [default = 5]; }');
+  const payload = Buffer.from([0, 0x10, 1]);
+  for (const codec of [jsonValues, valueCodecOf(serde)]) {
+    const message = roundTrip(codec, serde.deserialize(payload)) as Record<string, unknown>;
+    expect([message["n"], serde.serialize(message)]).toEqual([5n, payload]);
+  }
+});
+
+test("a stored Avro value is read correctly after its schema has changed", () => {
+  const codecOf = (...fields: object[]) =>
+    valueCodecOf(avro({ type: "record", name: "R", fields }));
+  const id = { name: "id", type: "long" };
+  const text = codecOf(id).encode({ id: 7 });
+  const age = { name: "age", type: "int" };
+  expect(codecOf({ ...age, default: 1 }, id).decode(text)).toEqual({ age: 1, id: 7n });
+  expect(() => codecOf(age, id).decode(text)).toThrow("age");
+});
+
+test("every key keeps its bytes in a store, with or without a serde", () => {
+  const lossy = { ...json(), deserialize: () => 0 };
+  const keys = fc.oneof(
+    buffers,
+    texts.map((text) => Buffer.from(text)),
+  );
+  const serdes = fc.constantFrom<AnySerde>(losslessText, bytes, lossy);
+  fc.assert(
+    fc.property(keys, serdes, (raw, serde) => {
+      const codec = keyCodecOf(serde);
+      const keyed = { key: serde.deserialize(raw), keyBytes: serde === losslessText ? null : raw };
+      expect(bufferOf(codec.serialize(codec.decode(stored(codec.encode(keyed)))))).toEqual(raw);
+    }),
+    { numRuns: 500 },
+  );
+});
+
+test("a new text key is kept or refused", () => {
+  const codec = keyCodecOf(losslessText);
+  fc.assert(
+    fc.property(texts.map(keyedBy), (keyed) => {
+      if (throws(() => codec.encode(keyed))) expect(String(keyed.key).isWellFormed()).toBe(false);
+      else expect(codec.decode(stored(codec.encode(keyed)))).toEqual(keyed);
+    }),
+    { numRuns: 500 },
+  );
+});
+
+test("stored headers keep their order, their bytes and their nulls", () => {
+  const none = { key: null, value: null };
+  fc.assert(
+    fc.property(fc.array(fc.tuple(names, fc.option(fc.uint8Array()))), (headers) => {
+      const text = stored(encodeHeaders(new HeaderList(headers), none));
+      expect([...decodeHeaders(text, none)]).toEqual(headers);
+    }),
+  );
+});
