@@ -61,6 +61,8 @@ export interface SourceNode extends NodeBase {
    * in equal partitions.
    */
   readonly requiresKeyPartitioning: boolean;
+  /** Whether a repartition must be read in event-time order, whichever operators follow it. */
+  readonly needsOrder?: boolean;
   /** Decodes a record and finds its event time. Returns null to skip it, and throws if invalid. */
   read(record: InputRecord): Message | null;
 }

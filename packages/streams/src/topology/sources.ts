@@ -82,7 +82,9 @@ class SharedSource {
     }
     const name = `${this.topicName}-keys`;
     const spec = { name, label: `repartition "${name}"`, keySource: this.#keys, values };
-    return graph.insertAfter(node, () => addRepartitionTopic(this.outlet, spec).node);
+    const source = graph.insertAfter(node, () => addRepartitionTopic(this.outlet, spec).node);
+    // After a change of the id, a key's older records come from another partition than its newer.
+    return Object.assign(source, { needsOrder: true });
   }
 
   #read(record: InputRecord): Message | null {

@@ -121,7 +121,7 @@ function writesTo(node: PlanNode, source: SourceNode): boolean {
 }
 
 function needsOrder(node: PlanNode): boolean {
-  return timeUseOf(node).needsOrder === true;
+  return (node.kind === "source" ? node : timeUseOf(node)).needsOrder === true;
 }
 
 function timeUseOf(node: PlanNode): TimeUse {

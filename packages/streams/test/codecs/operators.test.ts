@@ -148,6 +148,17 @@ test("records without a key and values of a class pass the repartition of Avro k
   ]);
 });
 
+test("a table keeps the newer value of a key that a new schema id has moved", async () => {
+  const rows = { name: "rows", key: avroKey, value: string } as const;
+  const app = topology("app", ({ table }) => ({ rows: table(rows) }));
+  const driver = testDriver(app, { partitions: 2 });
+  driver.pause();
+  await driver.send(rows, { key: { id: 1 }, value: "old", partition: 1, timestampMs: 1 });
+  await driver.send(rows, { key: { id: 1 }, value: "new", partition: 0, timestampMs: 2 });
+  await driver.resume();
+  expect(await driver.tables.rows.get({ id: 1n })).toBe("new");
+});
+
 test("the layout of a store names the encoding of its Avro keys", () => {
   const app = topology("app", ({ table }) => ({ rows: table({ name: "rows", key: avroKey }) }));
   expect(planOf(app).tables.get("rows")?.stores[0]?.layout).toContain("keys as Avro {id: long}");
