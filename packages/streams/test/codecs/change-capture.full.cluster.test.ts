@@ -99,8 +99,8 @@ test.each<[string, Serde<unknown>, Serde<unknown>]>([
   await createTopics(client, 1, [name]);
   const counts = topology(name, ({ stream }) => void stream({ name, key }).count("n"));
   const app = await counts.start(client, { stateDir: stateDirectory() });
-  const stopped = expect(app.stopped).rejects.toThrow("schema lacks");
+  const stopped = app.stopped.catch((error: Error) => error.message);
   await using producer = client.producer();
   await producer.send({ name, key: written }, { key: { id: 1, tenant: 2 }, value: "v" });
-  await stopped;
+  expect(await stopped).toContain("schema lacks");
 });

@@ -122,7 +122,7 @@ test.each([
     const numbers = (_: string, value: unknown) =>
       typeof value === "bigint" ? Number(value) : value;
     const left: Serde<object> = { ...plain, serialize: (own) => JSON.stringify(own, numbers) };
-    const rows = table({ name: "rows", key: serde as Serde<object> });
+    const rows = table({ name: "rows", key: serde });
     stream({ name: "in", key: left }).join(rows, (value) => value);
   });
   const driver = testDriver(app);

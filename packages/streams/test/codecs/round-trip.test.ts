@@ -3,7 +3,7 @@ import { runInNewContext } from "node:vm";
 import { bytes, json, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
 import { protobuf } from "@sordini/client/protobuf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   type AnySerde,
@@ -121,8 +121,8 @@ test("a new text key is kept or refused", () => {
   const codec = keyCodecOf(losslessText);
   fc.assert(
     fc.property(texts.map(keyedBy), (keyed) => {
-      if (throws(() => codec.encode(keyed))) expect(String(keyed.key).isWellFormed()).toBe(false);
-      else expect(codec.decode(stored(codec.encode(keyed)))).toEqual(keyed);
+      if (!String(keyed.key).isWellFormed() && throws(() => codec.encode(keyed))) return;
+      expect(codec.decode(stored(codec.encode(keyed)))).toEqual(keyed);
     }),
     { numRuns: 500 },
   );
