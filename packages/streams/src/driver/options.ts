@@ -16,7 +16,8 @@ export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppO
   }
   if (unknown !== undefined) {
     throw invalidOption(
-      `testDriver has no option "${unknown}". It has idlePartitions, partitions, configs, seed and deadLetter.`,
+      `testDriver has no option "${unknown}". ` +
+        "It has partitions, idlePartitions, configs, seed and deadLetter.",
     );
   }
   if (typeof idlePartitions !== "boolean") {
