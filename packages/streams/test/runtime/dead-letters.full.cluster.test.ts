@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { Client, partitionOfKey, type Serde, string } from "@sordini/client";
+import { Client, partitionOfKey, redrive, type Serde, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { topology } from "../../src/index.ts";
@@ -69,6 +69,16 @@ test.each(["none", "gzip"] as const)("refused results become dead letters (%s)",
   const letters = await readAtLeast(client, failed, faults.length);
   expect(letters.map(({ value }) => value)).toEqual(faults.with(3, ""));
   expect(letters[3]?.headers.get("sordini.dead-letter.offset")).toBe("6");
+
+  await instance.close();
+  await redrive(client, { topic: failed.name });
+  const returned = await readAtLeast(client, input, records.length + 4);
+  expect(returned.slice(records.length, records.length + 4)).toMatchObject([
+    { key: "k", value: "large" },
+    { key: null, value: "keyless" },
+    { key: "k", value: "unframed" },
+    { key: "k", value: "future" },
+  ]);
 });
 
 test("instances agree on a partitioner, and find each other's keys", async () => {
