@@ -16,6 +16,8 @@ export const appTopics = {
 export const storeNames = ["chains", "counts", "totals"] as const;
 export type StoreName = (typeof storeNames)[number];
 
+export const statusTopic = `${appName}-streams-status`;
+
 export function changelogOf(store: string): string {
   return `${appName}-${store}-changelog`;
 }

@@ -14,12 +14,15 @@ import {
   appTopics,
   binaryKeyMarker,
   changelogOf,
+  statusTopic,
   storeNames,
 } from "../../checkers/streams/app.ts";
 import type { ReadCommitted, StoredRecord, TimedOffset } from "../../checkers/streams/results.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 
-const followedTopics = [...Object.values(appTopics), ...storeNames.map(changelogOf)];
+const followedTopics = [...Object.values(appTopics), ...storeNames.map(changelogOf), statusTopic];
+
+type Commit = TimedOffset & { readonly topic: string; readonly metadata: string };
 
 /**
  * The committed records of the app's topics and of its group, taken from the checkers' view of the
@@ -27,7 +30,7 @@ const followedTopics = [...Object.values(appTopics), ...storeNames.map(changelog
  */
 export class AppLogs {
   readonly #logs = new Map<string, TransactionalLog<StoredRecord>>();
-  readonly #group: TransactionalLog<TimedOffset & { readonly topic: string }>;
+  readonly #group: TransactionalLog<Commit>;
 
   constructor(cluster: SimCluster, sources: LogSources) {
     const partitionsOf = (topic: string) => topicByName(cluster.image, topic)?.partitions;
@@ -47,7 +50,8 @@ export class AppLogs {
       if (record?.kind !== "offsetCommit" || record.value === null) return null;
       const { group, topic, partition } = record.key;
       if (group !== appName) return null;
-      return { topic, partition, offset: record.value.offset, groupLogOffset: offset };
+      const { metadata } = record.value;
+      return { topic, partition, metadata, offset: record.value.offset, groupLogOffset: offset };
     });
   }
 
@@ -59,7 +63,7 @@ export class AppLogs {
   }
 
   /** Returns the group's commits for a topic, oldest first. */
-  commitsOf(topic: string): readonly TimedOffset[] {
+  commitsOf(topic: string): readonly Commit[] {
     return this.#group.records.filter((commit) => commit.topic === topic);
   }
 

@@ -26,6 +26,7 @@ import {
   type LocalEntries,
   type TimedOffset,
 } from "../../checkers/streams/results.ts";
+import { checkStatus } from "../../checkers/streams/status.ts";
 import { anyTimestampConfigs } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
@@ -178,7 +179,7 @@ export class StreamsLoad {
   }
 
   #check(): void {
-    const { counts } = this.#options.cluster;
+    const { counts, image } = this.#options.cluster;
     const { read } = this.#logs;
     checkResults(read);
     for (const write of this.#writes) checkWrite(write, read);
@@ -186,6 +187,8 @@ export class StreamsLoad {
     for (const copy of copies) checkCopy(copy, read);
     const commits = this.#logs.commitsOf(appTopics.repartition);
     for (const deletion of this.#deletions) checkDeletion(deletion, commits);
+    const topicId = image.topicIds.get(appTopics.readings) as string;
+    checkStatus(read, { topicId, commits: this.#logs.commitsOf(appTopics.readings) });
     for (const partition of appPartitions) {
       counts.add("Streams totals checked", read(appTopics.totals, partition).length);
       counts.add("Streams windows checked", read(appTopics.windows, partition).length);
