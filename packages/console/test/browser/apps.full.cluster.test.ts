@@ -35,7 +35,7 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
 
   test("a running app shows its topology and its progress, and cannot be reset", async () => {
     await using directory = await mkdtempDisposable(join(tmpdir(), "sordini-console-"));
-    const options = { stateDir: directory.path, deadLetter: "failed-orders" };
+    const options = { stateDir: directory.path, deadLetter: "failed-orders", idlePartitionMs: 100 };
     await using app = await shop.start(fixture.client, options);
     await using producer = fixture.client.producer();
     const order = (ageMs: number) =>
@@ -58,6 +58,7 @@ describeConsole("the pages of Streams apps", { secure: true }, (fixture) => {
     await page.getByRole("group", { name: "Topology" }).getByText('count "per-minute"').waitFor();
     expect(await statOf(page, "Late records")).toBe("1");
     expect(await statOf(page, "Dead letters")).toBe("1");
+    await expect.poll(() => statOf(page, "Watermark"), patient).toMatch(/\d\d:\d\d/);
     await expectAccessible(page);
     await screenshot(page, "app");
 

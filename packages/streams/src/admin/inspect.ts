@@ -32,7 +32,7 @@ export interface Progress {
 }
 
 export interface DetailedProgress extends Progress {
-  /** The partition of a source that the watermark waits for, such as "orders-2". */
+  /** The partition that the watermark waits for, such as "orders-2". Null if none is behind. */
   readonly heldBy: string | null;
 }
 
@@ -116,7 +116,7 @@ export async function inspectApp(
   const sources = new Set(description.subtopologies.flat());
   const offsets = committed.filter(({ topic }) => sources.has(topic));
   const partitions = group?.partitions.filter(({ topic }) => sources.has(topic)) ?? [];
-  const holderOf = holderFinder(description, offsets);
+  const holderOf = holderFinder(description, { partitions, offsets });
   const tasks = description.subtopologies.flatMap((topics) =>
     tasksOf(topics, { partitions, offsets }, holderOf),
   );
@@ -165,9 +165,14 @@ function stateOf(state: GroupState): AppState {
   return state === "Empty" ? "stopped" : "rebalancing";
 }
 
+/** What the group knows about the partitions that an app reads. */
+interface Inputs extends Pick<GroupLag, "partitions"> {
+  readonly offsets: readonly GroupOffset[];
+}
+
 function tasksOf(
   topics: readonly string[],
-  { partitions, offsets }: Pick<GroupLag, "partitions"> & { offsets: readonly GroupOffset[] },
+  { partitions, offsets }: Inputs,
   holderOf: HolderFinder,
 ): TaskReport[] {
   const byNumber = <T extends TopicPartition>(items: readonly T[]) =>
@@ -198,7 +203,7 @@ function progressOf(
 ): Progress {
   const commits = offsets.flatMap((each) => ownMetadataOf(each) ?? []);
   const lags = inputs.flatMap(({ lag }) => lag ?? []);
-  const watermarkMs = slowestOf(offsets)?.watermarkMs ?? -1;
+  const watermarkMs = byWatermark(offsets)[0]?.watermarkMs ?? -1;
   return {
     lag: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag),
     counts: commits.length === 0 ? null : committedCounts(commits),
@@ -206,32 +211,44 @@ function progressOf(
   };
 }
 
-/** Returns the partition with the smallest watermark. */
-function slowestOf(offsets: readonly GroupOffset[]) {
+/** Returns the partitions that have a watermark, with the smallest first. */
+function byWatermark(offsets: readonly GroupOffset[]) {
   const timed = offsets.flatMap((each) => {
     const watermarkMs = ownMetadataOf(each)?.fields.watermark;
     return watermarkMs === undefined ? [] : [{ ...each, watermarkMs }];
   });
-  return timed.sort((a, b) => a.watermarkMs - b.watermarkMs)[0];
+  return timed.sort((a, b) => a.watermarkMs - b.watermarkMs);
 }
 
 /** Names the partition that holds back the watermark of some of an app's partitions. */
 type HolderFinder = (offsets: readonly GroupOffset[]) => string | null;
 
-function holderFinder(description: AppDescription, all: readonly GroupOffset[]): HolderFinder {
+function holderFinder(
+  description: AppDescription,
+  { partitions, offsets: all }: Inputs,
+): HolderFinder {
+  const largestMs = byWatermark(all).at(-1)?.watermarkMs;
+  const lagging = new Set(partitions.filter(({ lag }) => lag).map(nameOf));
   const repartitions = description.nodes.filter(({ kind }) => kind === "repartition");
   const upstream = new Map(
     repartitions.map(({ label }) => {
       const topics = topicsBefore(description, label);
-      return [label, slowestOf(all.filter(({ topic }) => topics.includes(topic)))];
+      return [label, byWatermark(all.filter(({ topic }) => topics.includes(topic)))[0]];
     }),
   );
   return (offsets) => {
-    const slowest = slowestOf(offsets);
+    const [slowest] = byWatermark(offsets);
     if (slowest === undefined) return null;
-    const { topic, partition } = upstream.get(slowest.topic) ?? slowest;
-    return `${topic}-${partition}`;
+    const source = upstream.get(slowest.topic) ?? slowest;
+    // A later watermark may already be in the backlog of a repartition topic.
+    const isQueued = source.watermarkMs > slowest.watermarkMs && lagging.has(nameOf(slowest));
+    if (isQueued) return nameOf(slowest);
+    return source.watermarkMs === largestMs ? null : nameOf(source);
   };
+}
+
+function nameOf({ topic, partition }: TopicPartition): string {
+  return `${topic}-${partition}`;
 }
 
 function warningsOf(
@@ -248,7 +265,7 @@ function warningsOf(
     warnings.push(
       `A tool has set the app's offsets in ${listed(new Set(moved.map(({ topic }) => topic)))}. ` +
         "If it moved them back, the app refuses to run until you reset it or restore them. " +
-        "The counts of those tasks are missing until they run again.",
+        "The counts of those tasks may be missing until they run again.",
     );
   }
   const error = group.partitions.find((each) => each.error !== null)?.error;

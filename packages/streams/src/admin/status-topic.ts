@@ -1,13 +1,19 @@
 // The compacted topic `<app>-streams-status` has one partition for the app's description, and one
 // for copies of its commits. It has no secret, so an operator may read it (docs/adr/0102).
 
-import { type ClientApi, type OutgoingRecord, SordiniError } from "@sordini/client";
+import {
+  type ClientApi,
+  type ConsumedRecord,
+  type OutgoingRecord,
+  SordiniError,
+} from "@sordini/client";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import { type CommitMetadata, decodeCommitMetadata } from "../contracts/commit-metadata.ts";
 import { type AppDescription, decodeDescription } from "./description.ts";
 
 const descriptionPartition = 0;
 const commitPartition = 1;
+const recentOffsetCount = 2_000;
 const utf8 = new TextDecoder();
 
 export async function writeDescription(
@@ -16,7 +22,7 @@ export async function writeDescription(
   description: AppDescription,
 ): Promise<void> {
   const value = JSON.stringify(description);
-  await append(client, app, { partition: descriptionPartition, key: "description", value });
+  await appendStatus(client, app, { partition: descriptionPartition, key: "description", value });
 }
 
 /** Resolves to the description of the instance that started last, or to null if there is none. */
@@ -55,18 +61,49 @@ export async function readCommitCopies(
   signal: AbortSignal,
 ): Promise<Map<string, CommitMetadata>> {
   const source = { topic: statusTopicOf(app), partition: commitPartition };
-  const barrierOffset = await append(client, app, commitCopyOf({ key: "barrier", value: "" }));
+  const barrierOffset = await appendStatus(
+    client,
+    app,
+    commitCopyOf({ key: "barrier", value: "" }),
+  );
   await using consumer = client.consumer({ from: "earliest", isolation: "read_committed" });
-  const texts = new Map<string, string>();
-  for await (const { key, value, offset } of consumer.subscribe(source, { signal })) {
-    if (key !== null && value !== null) texts.set(utf8.decode(key), utf8.decode(value));
-    if (offset < barrierOffset) continue;
-    return new Map(Array.from(texts, ([name, text]) => [name, decodeCommitMetadata(text)]));
+  const copies = new Map<string, CommitMetadata>();
+  for await (const record of consumer.subscribe(source, { signal })) {
+    addCopy(copies, record);
+    if (record.offset >= barrierOffset) return copies;
   }
   throw new SordiniError("CLIENT_CLOSED", `The client was closed while reading ${source.topic}`);
 }
 
-async function append(client: ClientApi, app: string, record: OutgoingRecord): Promise<number> {
+/** Like `readCommitCopies`, but it never waits for a transaction, and may miss any copy. */
+export async function readRecentCommitCopies(
+  client: ClientApi,
+  app: string,
+  signal: AbortSignal,
+): Promise<Map<string, CommitMetadata>> {
+  const source = { topic: statusTopicOf(app), partition: commitPartition };
+  const isolation = "read_committed";
+  const [end] = await client.admin().listOffsets([source], "latest", { isolation });
+  const copies = new Map<string, CommitMetadata>();
+  if (!end?.offset) return copies;
+  await using consumer = client.consumer({ isolation, stopAtEnd: true, outOfRange: "earliest" });
+  const from = Math.max(0, end.offset - recentOffsetCount);
+  for await (const record of consumer.subscribe({ ...source, from }, { signal }))
+    addCopy(copies, record);
+  return copies;
+}
+
+function addCopy(copies: Map<string, CommitMetadata>, { key, value }: ConsumedRecord): void {
+  if (key === null || value === null) return;
+  copies.set(utf8.decode(key), decodeCommitMetadata(utf8.decode(value)));
+}
+
+/** Appends a record outside any transaction, and resolves to its offset. */
+export async function appendStatus(
+  client: ClientApi,
+  app: string,
+  record: OutgoingRecord,
+): Promise<number> {
   // A repeated record is harmless, so the producer does not need a producer id.
   await using producer = client.producer({ idempotent: false });
   return (await producer.send(statusTopicOf(app), record)).offset;

@@ -1,7 +1,17 @@
 import type { ClientApi, ConsumerOffset, Transaction, TopicPartition } from "@sordini/client";
 import { statusTopicOf } from "@sordini/model/internal-topics";
-import { commitCopyOf, commitKeyOf, readCommitCopies } from "../admin/status-topic.ts";
-import { type CommitMetadata, ownMetadataOf } from "../contracts/commit-metadata.ts";
+import {
+  appendStatus,
+  commitCopyOf,
+  commitKeyOf,
+  readCommitCopies,
+  readRecentCommitCopies,
+} from "../admin/status-topic.ts";
+import {
+  type CommitMetadata,
+  encodeCommitMetadata,
+  ownMetadataOf,
+} from "../contracts/commit-metadata.ts";
 import { StreamsError } from "../errors.ts";
 import { oncePerTick } from "../waiting.ts";
 import type { InstanceContext } from "./context.ts";
@@ -16,11 +26,12 @@ export interface CommitCopiesOptions {
 
 /**
  * Keeps a copy of each commit where a tool that resets the group cannot change it, so that no
- * record is added to the state twice. The copies are read only after a tool has set an offset.
+ * record is added to the state twice. All copies are read only after a tool has set an offset.
  */
 export class CommitCopies {
   readonly #context: InstanceContext;
   readonly #options: CommitCopiesOptions;
+  #recent = new Map<string, CommitMetadata>();
 
   constructor(context: InstanceContext, options: CommitCopiesOptions) {
     this.#context = context;
@@ -29,6 +40,13 @@ export class CommitCopies {
 
   get hasState(): boolean {
     return this.#options.hasState;
+  }
+
+  /** Reads the latest copies, to also notice an old offset that was restored with its metadata. */
+  async start(): Promise<void> {
+    const { app, signal } = this.#context;
+    const { client, hasState } = this.#options;
+    if (hasState) this.#recent = await readRecentCommitCopies(client, app, signal);
   }
 
   /** Adds the copies to the transaction that commits the offsets. */
@@ -47,7 +65,9 @@ export class CommitCopies {
    */
   async verify(committed: readonly ConsumerOffset[]): Promise<Map<string, CommitMetadata>> {
     const entries = committed.map(async (each) => {
-      const metadata = ownMetadataOf(each) ?? (await this.#verifyMoved(each));
+      const reached = this.#recent.get(this.#keyOf(each))?.fields.offset ?? 0;
+      const own = (each.offset ?? 0) < reached ? null : ownMetadataOf(each);
+      const metadata = own ?? (await this.#verifyMoved(each));
       return metadata === null ? [] : [[each.topic, metadata] as const];
     });
     return new Map((await Promise.all(entries)).flat());
@@ -56,14 +76,19 @@ export class CommitCopies {
   async #verifyMoved({ topic, partition, offset }: ConsumerOffset): Promise<CommitMetadata | null> {
     const { client, hasState } = this.#options;
     if (offset === null || !hasState) return null;
-    const copy = (await this.#read()).get(this.#keyOf({ topic, partition })) ?? null;
+    const key = this.#keyOf({ topic, partition });
+    const copy = (await this.#read()).get(key) ?? null;
     const reached = copy?.fields.offset ?? 0;
-    if (offset >= reached) return copy;
+    if (copy === null || offset >= reached) return copy;
     // A partition that has lost records may continue at its new end.
     const [end] = await client.admin().listOffsets([{ topic, partition }], "latest");
     const required = Math.min(reached, end?.offset ?? Infinity);
-    if (offset >= required) return copy;
     const { app } = this.#context;
+    if (offset >= required) {
+      const value = encodeCommitMetadata({ ...copy, fields: { ...copy.fields, offset } });
+      await appendStatus(client, app, commitCopyOf({ key, value }));
+      return copy;
+    }
     throw new StreamsError(
       "OFFSETS_REWOUND",
       `The offset of app "${app}" in ${topic}-${partition} was moved back to ${offset}, but its ` +

@@ -58,6 +58,7 @@ export class Worker {
   readonly #topics: TopicWatcher;
   readonly #limitWatcher: LimitWatcher;
   readonly #agreement: PartitionerAgreement;
+  readonly #copies: CommitCopies;
   readonly #started: StartedPartitions;
   readonly #trimmer: RepartitionTrimmer;
   readonly #input: InputLoop;
@@ -88,8 +89,8 @@ export class Worker {
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
     this.#agreement = this.#newAgreement(subtopologies);
     const hasState = stores.length > 0;
-    const copies = new CommitCopies(context, { client, topics: this.#topics, hasState });
-    this.#transactions = this.#newTransactions(copies);
+    this.#copies = new CommitCopies(context, { client, topics: this.#topics, hasState });
+    this.#transactions = this.#newTransactions();
     const lateRecords = new LateRecordReporter(context, options.onFirstLateRecord);
     this.#committer = new Committer(context, {
       transactions: this.#transactions,
@@ -110,7 +111,7 @@ export class Worker {
       stores: options.state,
       topics: this.#topics,
       started: this.#started,
-      copies,
+      copies: this.#copies,
       scheduler,
       committer: this.#committer,
       hasDeadLetterTopic: deadLetter !== undefined,
@@ -133,6 +134,7 @@ export class Worker {
     await Promise.all([
       this.#transactions.fencePredecessor(),
       this.#topics.start(),
+      this.#copies.start(),
       this.#limitWatcher.start(),
       this.#agreement.load(),
     ]);
@@ -190,10 +192,10 @@ export class Worker {
     });
   }
 
-  #newTransactions(copies: CommitCopies): Transactions {
+  #newTransactions(): Transactions {
     return new Transactions(this.#context, {
       producer: this.#producer,
-      copies,
+      copies: this.#copies,
       consumer: this.#consumer,
       deadLetterTopic: this.#deadLetterTopic,
       limitWatcher: this.#limitWatcher,

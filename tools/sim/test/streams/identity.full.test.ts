@@ -110,6 +110,27 @@ test.each([orders.name, repartition])("an app stops if its offset in %s was move
 );
 
 test(
+  "an app stops if an old offset was restored together with its metadata",
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    await f.send(10);
+    await run(f, 20);
+    const saved = await f.sdk.admin().listGroupOffsets("counter");
+    await f.send(5);
+    await run(f, 10);
+    await f.send(1);
+    const tool = f.sdk.consumer({ group: "counter", autoCommitMs: false });
+    for await (const _ of tool.subscribe(orders)) {
+      await tool.commit(saved.filter(({ topic }) => topic === orders.name));
+      break;
+    }
+    await tool.close();
+    expect((await inspectApp(f.sdk, "counter")).warnings).toEqual([]);
+    expect(await failureOf(f)).toMatchObject({ code: "OFFSETS_REWOUND" });
+  }),
+);
+
+test(
   "an open transaction does not hide how far the state has come",
   withCluster(1, async (f) => {
     await f.create(counts.name);

@@ -94,7 +94,11 @@ function Summary({ app }: { app: App }) {
   );
   return (
     <Stats>
-      <Stat label="Lag" value={formatNumber(app.lag)} detail="Offsets left to read" />
+      <Stat
+        label="Lag"
+        value={formatNumber(app.lag)}
+        detail={counts && `${formatNumber(counts.processed)} processed by all tasks`}
+      />
       <Stat label="Watermark" value={formatTime(watermarkMs)} detail={watermarkDetail} />
       <Stat
         label="Late records"
@@ -105,11 +109,6 @@ function Summary({ app }: { app: App }) {
         label="Dead letters"
         value={<ProblemCount count={counts?.deadLettered} />}
         detail={deadLetterTopic === null ? "No dead-letter topic" : topicLink(deadLetterTopic)}
-      />
-      <Stat
-        label="Processed"
-        value={formatNumber(counts?.processed)}
-        detail="By all tasks, since the last reset"
       />
     </Stats>
   );

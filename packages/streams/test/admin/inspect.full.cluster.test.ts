@@ -1,0 +1,62 @@
+import { Client, json, string } from "@sordini/client";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { readMetadata } from "../../src/admin/metadata-topic.ts";
+import { topology, tumbling } from "../../src/index.ts";
+import { inspectApp, listApps, resetApp } from "../../src/tools.ts";
+import { createTopics, read, stateDirectory, until } from "../runtime/support.ts";
+
+let cluster: TestCluster;
+let client: Client;
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 });
+  client = new Client({ bootstrap: cluster.bootstrap });
+});
+
+afterAll(async () => {
+  await client?.close({ timeoutMs: 0 });
+  await cluster?.close();
+});
+
+const clicks = { name: "clicks", value: json<number>() } as const;
+const site = topology("site", ({ stream }) => {
+  stream(clicks, { time: (atMs) => atMs })
+    .keyBy("all", () => "all")
+    .window(tumbling({ sizeMs: 1_000, graceMs: 0 }))
+    .count("counts");
+});
+
+test("an app's status survives restarts, and a rewound app refuses to run", async () => {
+  await createTopics(client, 2, [clicks]);
+  await using producer = client.producer();
+  const start = () => site.start(client, { stateDir: stateDirectory(), idlePartitionMs: 600_000 });
+  const expectStatus = (status: object) =>
+    expect.poll(() => inspectApp(client, "site"), { timeout: 100_000 }).toMatchObject(status);
+
+  await using first = await start();
+  await producer.send(clicks, { partition: 0, value: 9_000 });
+  await producer.send(clicks, { partition: 1, value: 5_000 });
+  await expectStatus({ watermarkMs: 5_000, heldBy: "clicks-1", instances: [{ taskCount: 4 }] });
+  await producer.send(clicks, { partition: 1, value: 1 });
+  await until(() => first.counts.late === 1);
+  await first.close();
+
+  await using second = await start();
+  await producer.send(clicks, { partition: 1, value: 2 });
+  await producer.send(clicks, { partition: 1, value: 9_000 });
+  await expectStatus({ watermarkMs: 9_000, heldBy: null, counts: { processed: 10, late: 2 } });
+  await second.close();
+  await expectStatus({ state: "stopped", warnings: [] });
+  expect((await listApps(client)).apps).toMatchObject([{ app: "site", counts: { late: 2 } }]);
+  const published = await read(client, { name: "site-streams-status", value: string });
+  const metadata = await readMetadata(client, "site");
+  expect(published.map(({ value }) => value).join()).not.toContain(metadata!.secret);
+
+  await client.admin().resetGroupOffsets("site", { to: "earliest" });
+  const stopped = start().then((app) => app.stopped);
+  await expect(stopped).rejects.toMatchObject({ code: "OFFSETS_REWOUND" });
+  await expectStatus({ state: "stopped" });
+  await resetApp(client, "site");
+  await until(async () => (await listApps(client)).apps.length === 0);
+});
