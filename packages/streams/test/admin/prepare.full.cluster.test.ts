@@ -98,8 +98,8 @@ describe.concurrent("prepareApp", () => {
     const valuesOf = (key: string) =>
       configs.map(({ entries }) => entries.find((entry) => entry.key === key)?.value);
     expect(valuesOf("cleanup.policy")).toEqual(["delete", "compact", "delete", "compact"]);
-    expect(valuesOf("retention.ms")).toEqual(["-1", "-1", "-1"]);
-    expect(valuesOf("retention.bytes")).toEqual(["-1", "-1", "-1"]);
+    expect(valuesOf("retention.ms")).toEqual(["-1", "-1", "-1", "-1"]);
+    expect(valuesOf("retention.bytes")).toEqual(["-1", "-1", "-1", "-1"]);
 
     const ends = await admin.listOffsets(["race-metadata"], "latest");
     await prepare(plan);

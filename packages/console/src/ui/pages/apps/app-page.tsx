@@ -1,4 +1,5 @@
 import { RotateCcw } from "lucide-preact";
+import { useLastHour } from "../../client/history.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Button,
@@ -18,6 +19,7 @@ import {
 import { link, type ViewProps } from "../../routing/links.ts";
 import { useUrlFlag } from "../../routing/location.ts";
 import { formatBytes, formatDateTime, formatNumber, formatTime } from "../../text/format.ts";
+import { LagChart } from "../groups/lag.tsx";
 import { type App, AppStateBadge, progressColumns } from "./progress.tsx";
 import { ResetAppDialog } from "./reset-dialog.tsx";
 import { TopologyGraph } from "./topology-graph.tsx";
@@ -49,6 +51,7 @@ export function AppPage({ app }: ViewProps<"app">) {
 }
 
 function Sections({ app }: { app: App }) {
+  const hour = useLastHour({ of: "lag", group: app.app });
   const noTasks = (
     <EmptyState title="No tasks">
       The app has no offsets in the topics that you may describe.
@@ -80,6 +83,7 @@ function Sections({ app }: { app: App }) {
           empty={noTasks}
         />
       </Card>
+      <LagChart group={app.app} hour={hour} />
     </>
   );
 }
