@@ -25,6 +25,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   Streams: {
     Guide: "streams/index",
+    "Tutorial: an order service": "streams/tutorial",
     "Running an app": "streams/running",
     "From Kafka Streams": "streams/from-kafka-streams",
   },
