@@ -102,8 +102,9 @@ describe.each<[string, AnySerde, fc.Arbitrary<unknown>]>([
   ["Protobuf wrapper", protoField("google.protobuf.StringValue"), validText],
   ["Protobuf Struct", protoField("google.protobuf.Struct"), textMap],
 ])("%s", (_name, serde, valid) => {
-  const expectField = (bytes: Uint8Array, f: unknown) =>
+  const expectField = (bytes: Uint8Array, f: unknown) => {
     expect(comparable((serde.deserialize(bytes) as { f: unknown }).f)).toEqual(comparable(f));
+  };
 
   test("round-trips its own values", () => {
     fc.assert(fc.property(valid, (f) => expectField(write(serde, { f }), f)));
