@@ -1,3 +1,4 @@
+import { failure } from "@sordini/base";
 import { clusterResource, groupResource, topicResource } from "@sordini/metadata";
 import type { CallResponse } from "@sordini/model/calls";
 import type { HistoryRead, HistorySubject } from "@sordini/model/history";
@@ -37,7 +38,7 @@ export const describeTraffic = operation<TrafficRequest, TrafficReport>({
 /** Returns the last hour of this broker's traffic, or of the lag of the groups it coordinates. */
 export const describeHistory = operation<HistoryRead, CallResponse<"describeHistory">>({
   authorize(request, permissions) {
-    if (request.of === "traffic") {
+    if (request.of !== "lag") {
       const resource = request.topic === undefined ? clusterResource : topicResource(request.topic);
       return permissions.check("describe", resource) ?? { request };
     }
@@ -48,6 +49,9 @@ export const describeHistory = operation<HistoryRead, CallResponse<"describeHist
   },
   cost: () => historyCost,
   async handle(request, { core, pause }) {
+    if (!["traffic", "lag"].includes(request.of)) {
+      return failure("INVALID_REQUEST", 'The field "of" must be "traffic" or "lag"');
+    }
     const steps = core.traffic?.readHistory(request) ?? null;
     if (steps === null) return { series: null };
     for (let step = steps.next(); ; step = steps.next()) {

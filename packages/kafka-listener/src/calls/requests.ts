@@ -58,7 +58,7 @@ export const requestSchemas: {
   inspectCluster: v.object({ brokerId: v.nullable(int32), wholeHost: flag }),
   inspectBroker: noFields,
   describeHistory: v.object({
-    of: v.picklist(["traffic", "lag"]),
+    of: choice<"traffic" | "lag">(),
     topic: v.optional(text),
     group: v.optional(text),
   }),
