@@ -88,6 +88,7 @@ const activities: Readonly<Record<string, string>> = {
   "changes refused after a foreign record": "registry errors REGISTRY_OPERATION_NOT_PERMITTED",
   "records decoded with a registered schema": "records decoded with a registered schema",
   "Streams aggregates checked": "Streams totals checked",
+  "Streams results compared with a batch": "Streams reports checked",
   "Streams windows checked": "Streams windows checked",
   "Streams late records checked": "Streams late records checked",
   "Streams dead letters checked": "Streams dead letters checked",

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { appTopics, changelogOf, type Reading } from "../../src/checkers/streams/app.ts";
+import { appTopics, changelogOf, futureMs, type Reading } from "../../src/checkers/streams/app.ts";
 import {
   checkCopy,
   checkDeletion,
@@ -7,6 +7,7 @@ import {
   checkWrite,
   type ReadCommitted,
 } from "../../src/checkers/streams/results.ts";
+import { checkReports } from "../../src/checkers/streams/visits.ts";
 
 type Records = readonly (readonly [key: string, value: string | null])[];
 
@@ -19,7 +20,7 @@ function repartitioned(id: number, timeMs: number, previous: object | null): str
   return `${timeMs} ${JSON.stringify(chained)}`;
 }
 
-const failing = [reading(2, 900, "process"), "malformed 3", reading(4, 300, "mapAsync")];
+const failing = [reading(2, 90, "process"), "malformed 3", reading(4, 30, "mapAsync")];
 const totals: Records = [
   ["a", '{"count":1,"sum":10}'],
   ["a", '{"count":2,"sum":60}'],
@@ -40,10 +41,7 @@ const correct: Readonly<Record<string, Records>> = {
   [appTopics.late]: [["m", repartitioned(6, 99, { length: 3, lastId: 5 }).slice("99 ".length)]],
   [appTopics.windows]: [["m", '{"endMs":100,"count":1}']],
   [appTopics.totals]: totals,
-  [changelogOf("chains")]: [
-    ["km", '{"length":4,"lastId":6}'],
-    ["!time", "300"],
-  ],
+  [changelogOf("chains")]: [["km", '{"length":4,"lastId":6}']],
   [changelogOf("counts")]: [
     ["@0000000000000100m", "10 1"],
     ["@0000000000000100m", null],
@@ -97,6 +95,27 @@ describe("the results of a Streams app", () => {
   });
 });
 
+describe("the reports about visits", () => {
+  const visits: Records = [10, futureMs, 99, 120].map((timeMs, id) => [
+    "",
+    JSON.stringify({ id, timeMs, page: "a1", isPurchase: false }),
+  ]);
+  const check = (...values: string[]) => {
+    const reports: Records = values.map((value) => ["a1", value]);
+    return checkReports(readerOf({ [appTopics.visits]: visits, [appTopics.reports]: reports }));
+  };
+
+  test("are complete once every window that is due has closed", () => {
+    expect(check()).toContain('"2 views until 100" for a1 is missing');
+    expect(check("2 views until 100")).toBeUndefined();
+  });
+
+  test("violate I82 if a window has lost a record, or has closed twice", () => {
+    expect(() => check("1 views until 100")).toThrow("I82");
+    expect(() => check("2 views until 100", "2 views until 100")).toThrow("I82");
+  });
+});
+
 describe("a local store", () => {
   const older = '10 {"count":1,"sum":10}';
   const newer = '120 {"count":3,"sum":120}';
@@ -127,13 +146,14 @@ describe("a local store", () => {
 });
 
 test("a repartition topic may only be trimmed to an offset that was committed before", () => {
+  const topic = appTopics.repartition;
   const commits = [
-    { partition: 0, offset: 5, groupLogOffset: 10 },
-    { partition: 1, offset: 9, groupLogOffset: 11 },
-    { partition: 0, offset: 8, groupLogOffset: 20 },
+    { topic, partition: 0, offset: 5, groupLogOffset: 10 },
+    { topic, partition: 1, offset: 9, groupLogOffset: 11 },
+    { topic, partition: 0, offset: 8, groupLogOffset: 20 },
   ];
   const trim = (offset: number, groupLogOffset: number) => () =>
-    checkDeletion({ partition: 0, offset, groupLogOffset }, commits);
+    checkDeletion({ topic, partition: 0, offset, groupLogOffset }, commits);
   expect(trim(5, 20)).not.toThrow();
   expect(trim(8, 21)).not.toThrow();
   expect(trim(8, 20)).toThrow("I69: meters-accounts-repartition-0 was trimmed to offset 8");

@@ -11,10 +11,24 @@ export const appTopics = {
   alarms: "meters-alarms",
   deadLetters: "meters-dead-letters",
   repartition: "meters-accounts-repartition",
+  visits: "meters-visits",
+  reports: "meters-reports",
+  pages: "meters-pages-repartition",
+  sites: "meters-sites-repartition",
 } as const;
 
-export const storeNames = ["chains", "counts", "totals"] as const;
-export type StoreName = (typeof storeNames)[number];
+export const repartitionTopics: readonly string[] = [
+  appTopics.repartition,
+  appTopics.pages,
+  appTopics.sites,
+];
+
+/** The stores whose entries `model.ts` computes. */
+export const modeledStores = ["chains", "counts", "totals"] as const;
+export type StoreName = (typeof modeledStores)[number];
+
+const visitStores = ["pages-time", "views", "purchases", "sites-time", "periods"];
+export const storeNames = [...modeledStores, ...visitStores];
 
 export const statusTopic = `${appName}-streams-status`;
 
@@ -64,6 +78,21 @@ export interface Total {
   readonly count: number;
   readonly sum: number;
 }
+
+/** The value of a record in the second input, which is ordered within the grace period. */
+export interface Visit {
+  readonly id: number;
+  readonly timeMs: number;
+  /** The first letter of a page names its site. */
+  readonly page: string;
+  readonly isPurchase: boolean;
+}
+
+/** A period consists of whole windows. */
+export const visitSettings = { sizeMs: 100, graceMs: 20, withinMs: 60, periodMs: 200 };
+
+/** The time of a visit whose producer had a wrong clock. */
+export const futureMs = 10_000_000_000;
 
 export function isAppTopic(name: string): boolean {
   return name.startsWith(`${appName}-`);

@@ -37,7 +37,6 @@ export class ReadingsModel {
   readonly deadLetters: TextRecord[] = [];
   readonly #chains = new Map<string, Chain>();
   readonly #windows = new Map<string, OpenWindow>();
-  #chainsTimeMs = -1;
   #windowsTimeMs = -1;
 
   constructor(inputs: readonly TextRecord[]) {
@@ -51,7 +50,7 @@ export class ReadingsModel {
       this.#chains,
       ([meter, chain]) => [`k${meter}`, JSON.stringify(chain)] as const,
     );
-    return withTime(entries, this.#chainsTimeMs);
+    return new Map(entries);
   }
 
   get counts(): Entries {
@@ -66,10 +65,12 @@ export class ReadingsModel {
   #process({ key: meter, value, trace }: TextRecord): boolean {
     if (value === null || value.startsWith(malformedPrefix)) return false;
     const reading = JSON.parse(value) as Reading;
+    // The watermark advances before the record is processed, and so also if the record fails.
+    this.#windowsTimeMs = Math.max(this.#windowsTimeMs, reading.timeMs);
+    this.#closeWindows();
     if (reading.failsIn !== null && reading.failsIn !== "mapAsync") return false;
     const previous = this.#chains.get(meter) ?? null;
     this.#chains.set(meter, { length: (previous?.length ?? 0) + 1, lastId: reading.id });
-    this.#chainsTimeMs = Math.max(this.#chainsTimeMs, reading.timeMs);
     if (reading.failsIn === "mapAsync") return false;
     const chained: ChainedReading = { ...reading, meter: keyInCallbacks(meter), previous };
     const text = `${reading.timeMs} ${encodeReading(chained)}`;
@@ -77,7 +78,6 @@ export class ReadingsModel {
     if (!this.#count(meter, reading.timeMs)) {
       this.late.push({ key: meter, value: JSON.stringify(chained), trace });
     }
-    this.#closeWindows();
     return true;
   }
 
@@ -85,7 +85,6 @@ export class ReadingsModel {
   #count(meter: string, timeMs: number): boolean {
     const { sizeMs } = windowSettings;
     const endMs = timeMs - (timeMs % sizeMs) + sizeMs;
-    this.#windowsTimeMs = Math.max(this.#windowsTimeMs, timeMs);
     if (this.#isClosed(endMs)) return false;
     const key = `@${String(endMs).padStart(16, "0")}${meter}`;
     const old = this.#windows.get(key) ?? { meter, endMs, count: 0, timeMs };

@@ -1,6 +1,6 @@
 import type { Offset } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
-import { appPartitions, appTopics, changelogOf, type StoreName, storeNames } from "./app.ts";
+import { appPartitions, appTopics, changelogOf, modeledStores, type StoreName } from "./app.ts";
 import {
   type Entries,
   parseRepartitioned,
@@ -25,8 +25,9 @@ export interface LocalEntries {
   readonly entries: ReadonlyMap<string, string | null>;
 }
 
-/** An offset of the repartition topic, and where the group's log was when the app used it. */
+/** An offset of a repartition topic, and where the group's log was when the app used it. */
 export interface TimedOffset {
+  readonly topic: string;
   readonly partition: number;
   readonly offset: Offset;
   /** For a commit, the offset of its record. For a deletion, the log's high watermark. */
@@ -61,7 +62,7 @@ export function checkResults(read: ReadCommitted): void {
     counts: readers.map(({ counts }) => counts),
     totals: totals.map(({ entries }) => entries),
   };
-  for (const store of storeNames) {
+  for (const store of modeledStores) {
     for (const [partition, expected] of states[store].entries()) {
       const actual = replay(read(changelogOf(store), partition));
       checkEntries(`${changelogOf(store)}-${partition}`, { actual, expected });
@@ -99,13 +100,13 @@ export function checkWrite(write: LocalEntries, read: ReadCommitted): void {
 
 /** Checks that the group had committed the offset before which the app deleted records (I69). */
 export function checkDeletion(deletion: TimedOffset, commits: readonly TimedOffset[]): void {
-  const { partition, offset, groupLogOffset } = deletion;
+  const { topic, partition, offset, groupLogOffset } = deletion;
   const earlier = commits.filter(
     (commit) => commit.partition === partition && commit.groupLogOffset < groupLogOffset,
   );
   const committed = earlier.at(-1)?.offset ?? 0;
   if (offset <= committed) return;
-  const what = `${appTopics.repartition}-${partition} was trimmed to offset ${offset}`;
+  const what = `${topic}-${partition} was trimmed to offset ${offset}`;
   throw new InvariantViolation("I69", `${what}, but the committed offset was ${committed}`);
 }
 

@@ -14,6 +14,7 @@ import {
   appTopics,
   binaryKeyMarker,
   changelogOf,
+  repartitionTopics,
   statusTopic,
   storeNames,
 } from "../../checkers/streams/app.ts";
@@ -22,7 +23,7 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 
 const followedTopics = [...Object.values(appTopics), ...storeNames.map(changelogOf), statusTopic];
 
-type Commit = TimedOffset & { readonly topic: string; readonly metadata: string };
+type Commit = TimedOffset & { readonly metadata: string };
 
 /**
  * The committed records of the app's topics and of its group, taken from the checkers' view of the
@@ -69,7 +70,7 @@ export class AppLogs {
 
   /** Describes a record that the app has not processed or committed yet, if there is one. */
   get backlog(): string | undefined {
-    for (const topic of [appTopics.readings, appTopics.repartition]) {
+    for (const topic of [appTopics.readings, appTopics.visits, ...repartitionTopics]) {
       for (const partition of appPartitions) {
         const commit = this.commitsOf(topic).findLast((each) => each.partition === partition);
         const committed = commit?.offset ?? 0;

@@ -20,7 +20,7 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { SimProcess } from "../../world/sim-process.ts";
 import { createSdk } from "../sdk-client.ts";
 import type { StateDirectory } from "./state-directory.ts";
-import { planApp } from "./topology.ts";
+import { planApp, withRecordsAheadMax } from "./topology.ts";
 
 export interface AppInstanceOptions {
   readonly cluster: SimCluster;
@@ -81,7 +81,10 @@ export class AppInstance {
   async #run(): Promise<void> {
     const { world, counts } = this.#options.cluster;
     const callMsMax = this.#chance.pick([1, 20, 150]);
-    const plan = planApp(() => this.process.sleep(this.#chance.within(0, callMsMax)));
+    const plan = withRecordsAheadMax(
+      planApp(() => this.process.sleep(this.#chance.within(0, callMsMax))),
+      this.#chance.pick([10, 1_000, 1_000]),
+    );
     try {
       this.#app = await startInstance(plan, this.#drawOptions());
       await this.#app.stopped;
@@ -113,6 +116,7 @@ export class AppInstance {
       deadLetter: appTopics.deadLetters,
       standby: chance.isHit(0.3),
       commitIntervalMs: chance.pick([20, 100, 300]),
+      idlePartitionMs: chance.pick([250, 500]),
       onRestore: ({ isDone, restoredRecords }) => {
         if (isDone) cluster.counts.add("changelog records restored", restoredRecords);
       },

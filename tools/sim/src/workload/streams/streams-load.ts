@@ -15,6 +15,7 @@ import {
   appTopics,
   changelogOf,
   isAppTopic,
+  repartitionTopics,
   storeNames,
 } from "../../checkers/streams/app.ts";
 import {
@@ -27,6 +28,7 @@ import {
   type TimedOffset,
 } from "../../checkers/streams/results.ts";
 import { checkStatus } from "../../checkers/streams/status.ts";
+import { checkReports } from "../../checkers/streams/visits.ts";
 import { anyTimestampConfigs } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
@@ -34,6 +36,7 @@ import type { PartitionTruth } from "../groups/sdk-group.ts";
 import { AppLogs } from "./app-logs.ts";
 import { Feeder } from "./feeder.ts";
 import { Host } from "./host.ts";
+import { VisitFeeder } from "./visit-feeder.ts";
 
 export interface StreamsLoadOptions {
   readonly cluster: SimCluster;
@@ -64,6 +67,7 @@ export class StreamsLoad {
   readonly #options: StreamsLoadOptions;
   readonly #client: ClusterClient;
   readonly #feeder: Feeder;
+  readonly #visitFeeder: VisitFeeder;
   readonly #hosts: readonly Host[];
   readonly #logs: AppLogs;
   readonly #writes: LocalEntries[] = [];
@@ -77,6 +81,7 @@ export class StreamsLoad {
     this.#options = options;
     this.#client = new ClusterClient(cluster);
     this.#feeder = new Feeder(cluster);
+    this.#visitFeeder = new VisitFeeder(cluster);
     this.#logs = new AppLogs(cluster, { appended: cluster.appended, replication });
     const hostOptions = {
       cluster,
@@ -103,6 +108,8 @@ export class StreamsLoad {
   async prepare(): Promise<void> {
     const { chance, process } = this.#client;
     await this.#createUserTopics();
+    await this.#visitFeeder.sendBacklog();
+    this.#visitFeeder.start();
     this.#feeder.start();
     const [first] = this.#hosts;
     if (first === undefined || chance.isHit(0.2)) return;
@@ -133,6 +140,7 @@ export class StreamsLoad {
   /** Ends the input and the faults of the instances. They keep running until `finish`. */
   stop(): void {
     this.#feeder.stop();
+    this.#visitFeeder.stop();
     for (const host of this.#hosts) host.stopChurn();
     if (this.#phase === "churning") this.#phase = "catching up";
   }
@@ -164,7 +172,9 @@ export class StreamsLoad {
   #isCaughtUp(): boolean {
     const stale = storePartitions.find((target) => !this.#hasCurrentTask(target));
     const unowned = stale && `no task has the current state of ${stale.store}/${stale.partition}`;
-    const reason = this.#logs.backlog ?? unowned ?? (this.#feeder.isDone ? "" : "a send hangs");
+    const sending = this.#feeder.isDone && this.#visitFeeder.isDone ? undefined : "a send hangs";
+    const unfinished = this.#logs.backlog ?? unowned ?? sending;
+    const reason = unfinished ?? checkReports(this.#logs.read) ?? "";
     if (reason !== this.outstanding) this.#options.cluster.world.note(`STREAMS ${reason}`);
     this.outstanding = reason;
     return reason === "";
@@ -185,14 +195,16 @@ export class StreamsLoad {
     for (const write of this.#writes) checkWrite(write, read);
     const copies = this.#hosts.flatMap(({ instance }) => instance?.directory.copies ?? []);
     for (const copy of copies) checkCopy(copy, read);
-    const commits = this.#logs.commitsOf(appTopics.repartition);
-    for (const deletion of this.#deletions) checkDeletion(deletion, commits);
     const topicId = image.topicIds.get(appTopics.readings) as string;
     checkStatus(read, { topicId, commits: this.#logs.commitsOf(appTopics.readings) });
+    for (const deletion of this.#deletions) {
+      checkDeletion(deletion, this.#logs.commitsOf(deletion.topic));
+    }
     for (const partition of appPartitions) {
       counts.add("Streams totals checked", read(appTopics.totals, partition).length);
       counts.add("Streams windows checked", read(appTopics.windows, partition).length);
       counts.add("Streams late records checked", read(appTopics.late, partition).length);
+      counts.add("Streams reports checked", read(appTopics.reports, partition).length);
       counts.add("Streams dead letters checked", read(appTopics.deadLetters, partition).length);
     }
     counts.add("repartition topics trimmed", this.#deletions.length);
@@ -202,11 +214,11 @@ export class StreamsLoad {
     const { cluster, replication } = this.#options;
     const state = topicByName(cluster.image, topic)?.partitions.get(partition);
     // The replication checker reports any other deletion as a violation of I43.
-    if (topic !== appTopics.repartition || state === undefined) return;
+    if (!repartitionTopics.includes(topic) || state === undefined) return;
     if (typeof beforeOffset !== "number") return;
     replication.onDeletionRequested(state, beforeOffset);
     const groupLogOffset = this.#logs.groupHighWatermark;
-    this.#deletions.push({ partition, offset: beforeOffset, groupLogOffset });
+    this.#deletions.push({ topic, partition, offset: beforeOffset, groupLogOffset });
   }
 
   async #supervise(): Promise<void> {
@@ -233,7 +245,7 @@ export class StreamsLoad {
       Object.entries(name === appTopics.alarms ? alarmConfigs : userTopicConfigs).map(
         ([key, value]) => ({ key, value }),
       );
-    const names = Object.values(appTopics).filter((name) => name !== appTopics.repartition);
+    const names = Object.values(appTopics).filter((name) => !repartitionTopics.includes(name));
     const missing = () => names.filter((name) => !cluster.image.topicIds.has(name));
     while (missing().length > 0) {
       const topics = missing().map((name) => ({ name, ...settings, configs: configsOf(name) }));

@@ -1,5 +1,5 @@
-import { json } from "@sordini/client";
-import { topology, tumbling } from "@sordini/streams";
+import { json, string } from "@sordini/client";
+import { type Stream, topology, tumbling } from "@sordini/streams";
 import { type Plan, planOf } from "@sordini/streams/internal";
 import {
   alarmBytesMax,
@@ -9,6 +9,8 @@ import {
   type ChainedReading,
   type Reading,
   type Total,
+  type Visit,
+  visitSettings,
   windowSettings,
 } from "../../checkers/streams/app.ts";
 
@@ -61,8 +63,17 @@ export function planApp(wait: () => Promise<void>): Plan {
       )
       .changes()
       .to(jsonTopic<Total>(appTopics.totals));
+    addReports(stream(jsonTopic<Visit>(appTopics.visits), { time: ({ timeMs }) => timeMs }));
   });
   return planOf(app);
+}
+
+/** Returns a plan whose source partitions pause when they are this far ahead of the slowest one. */
+export function withRecordsAheadMax(plan: Plan, recordsAheadMax: number): Plan {
+  const subtopologies = plan.subtopologies.map((part) =>
+    part.time === undefined ? part : { ...part, time: { ...part.time, recordsAheadMax } },
+  );
+  return { ...plan, subtopologies };
 }
 
 interface ItemizedReading extends ChainedReading {
@@ -79,4 +90,40 @@ function amountOf({ items, amount }: ItemizedReading): number {
   if (items === undefined) return amount;
   const billed = [...items].filter(([code]) => code.includes(255));
   return Number(billed.reduce((sum, [, each]) => sum + each, 0n));
+}
+
+/**
+ * Adds what `checkers/streams/visits.ts` describes: a window and a join after one repartition, and
+ * timers after a second one.
+ */
+function addReports(visits: Stream<string | null, Visit>): void {
+  const { sizeMs, graceMs, withinMs, periodMs } = visitSettings;
+  const reports = { name: appTopics.reports, key: string, value: string };
+  const byPage = visits.keyBy("pages", ({ page }) => page);
+  byPage
+    .filter(({ isPurchase }) => isPurchase)
+    .leftJoin(
+      byPage.filter(({ isPurchase }) => !isPurchase),
+      (purchase, other) => `purchase ${purchase.id} near ${other?.id ?? "none"}`,
+      { name: "purchases", withinMs, graceMs },
+    )
+    .to(reports);
+  const views = byPage.window(tumbling({ sizeMs, graceMs })).count("views").closed();
+  views.map((count, _page, { endMs }) => `${count} views until ${endMs}`).to(reports);
+  views
+    .keyBy("sites", (_count, page) => page.charAt(0))
+    .process<Record<string, number>, string>("periods", {
+      onRecord(count, context) {
+        const endMs = context.timeMs - (context.timeMs % periodMs) + periodMs;
+        const sums = context.get() ?? {};
+        context.set({ ...sums, [endMs]: (sums[endMs] ?? 0) + count });
+        context.setTimer(endMs);
+      },
+      onTimer(context) {
+        const { [context.timeMs]: sum, ...open } = context.get() ?? {};
+        context.set(open);
+        context.emit(`${sum} in the period until ${context.timeMs}`);
+      },
+    })
+    .to(reports);
 }

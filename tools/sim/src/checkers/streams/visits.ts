@@ -1,0 +1,79 @@
+// The part of the simulated app whose results depend on watermarks. Its input is ordered within the
+// grace period, so its results must equal a batch computation over the committed input (I82).
+
+import { InvariantViolation } from "../cluster-view.ts";
+import { appPartitions, appTopics, futureMs, type Visit, visitSettings } from "./app.ts";
+import type { ReadCommitted } from "./results.ts";
+
+interface Report {
+  readonly key: string;
+  readonly value: string;
+  /** The report must appear once the input has reached this event time. */
+  readonly dueMs: number;
+}
+
+const { sizeMs, graceMs, withinMs, periodMs } = visitSettings;
+
+/**
+ * Throws InvariantViolation (I82) if the app has written a report that the batch computation does
+ * not have, or has written one twice. Returns a description of a report that is due but missing, if
+ * there is one, so that the caller can wait for it (L15).
+ */
+export function checkReports(read: ReadCommitted): string | undefined {
+  const readAll = (topic: string) => appPartitions.flatMap((partition) => read(topic, partition));
+  const visits = readAll(appTopics.visits).map(({ value }) => JSON.parse(value ?? "") as Visit);
+  const missing = [...viewsOf(visits), ...purchasesOf(visits), ...periodsOf(visits)];
+  for (const { key, value } of readAll(appTopics.reports)) {
+    const index = missing.findIndex((report) => report.key === key && report.value === value);
+    if (index < 0) {
+      const what = `the report "${value}" for ${key}`;
+      throw new InvariantViolation("I82", `${what} is repeated, or not in the batch computation`);
+    }
+    missing.splice(index, 1);
+  }
+  const times = visits.map(({ timeMs }) => timeMs).filter((timeMs) => timeMs < futureMs);
+  const reachedMs = Math.max(...times);
+  const due = missing.find(({ dueMs }) => dueMs <= reachedMs);
+  return due && `the report "${due.value}" for ${due.key} is missing at event time ${reachedMs}`;
+}
+
+/** Counts the visits of each page in each window. */
+function viewsOf(visits: readonly Visit[]): Report[] {
+  return countBy(visits, ({ page }) => page, sizeMs).map(({ key, endMs, count }) => ({
+    key,
+    value: `${count} views until ${endMs}`,
+    dueMs: endMs + graceMs,
+  }));
+}
+
+/** Pairs each purchase with the other visits of its page at about the same time. */
+function purchasesOf(visits: readonly Visit[]): Report[] {
+  const others = visits.filter(({ isPurchase }) => !isPurchase);
+  const purchases = visits.filter(({ isPurchase }) => isPurchase);
+  return purchases.flatMap(({ id, page, timeMs }) => {
+    const partners = others
+      .filter((other) => other.page === page && Math.abs(other.timeMs - timeMs) <= withinMs)
+      .map((other) => other.id);
+    return (partners.length > 0 ? partners : ["none"]).map((partner) => ({
+      key: page,
+      value: `purchase ${id} near ${partner}`,
+      dueMs: timeMs + withinMs + graceMs + 1,
+    }));
+  });
+}
+
+/** Counts the visits of each site in each period. The app adds up closed windows instead. */
+function periodsOf(visits: readonly Visit[]): Report[] {
+  return countBy(visits, ({ page }) => page.charAt(0), periodMs).map(({ key, endMs, count }) => ({
+    key,
+    value: `${count} in the period until ${endMs}`,
+    dueMs: endMs + graceMs,
+  }));
+}
+
+function countBy(visits: readonly Visit[], keyOf: (visit: Visit) => string, lengthMs: number) {
+  return [...Map.groupBy(visits, keyOf)].flatMap(([key, own]) => {
+    const byEnd = Map.groupBy(own, ({ timeMs }) => (Math.floor(timeMs / lengthMs) + 1) * lengthMs);
+    return Array.from(byEnd, ([endMs, { length }]) => ({ key, endMs, count: length }));
+  });
+}

@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-follows-fastest-partition",
+  what: "After a repartition, time follows the largest upstream watermark.",
+  focus: streamsFocus,
+  breaks: ["I82"],
+  edits: [
+    {
+      file: "packages/streams/src/task/time/repartition-reader.ts",
+      fragment: "Math.min(...times);",
+      replacement: "Math.max(...times);",
+    },
+  ],
+} satisfies Mutant;

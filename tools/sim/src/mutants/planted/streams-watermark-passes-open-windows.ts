@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-watermark-passes-open-windows",
+  what: "The watermark after a window ignores the results that the window has yet to emit.",
+  focus: streamsFocus,
+  breaks: ["I82"],
+  edits: [
+    {
+      file: "packages/streams/src/task/time/task-time.ts",
+      fragment: "holdBack(input(watermarks))",
+      replacement: "input(watermarks)",
+    },
+  ],
+} satisfies Mutant;
