@@ -73,8 +73,8 @@ describeConsole("schemas, fields and history", { secure: true, settings }, (fixt
     await screenshot(page, "groups-behind");
     await page.goto(new URL("/ui/topics/orders/partitions", page.url()).href);
     await page.getByRole("img", { name: /^Records .* In was between/ }).waitFor();
-    const { series } = await local.describeHistory({ of: "traffic", topic: "orders" });
-    expect(series).toMatchObject([{ name: "recordsIn" }]);
+    const traffic = () => local.describeHistory({ of: "traffic", topic: "orders" });
+    await expect.poll(traffic).toMatchObject({ series: [{ name: "recordsIn" }] });
   });
 
   test("fields are columns, and a phone shows them in full", async () => {

@@ -175,7 +175,7 @@ function testActiveGroup(fixture: ConsoleFixture): void {
     const page = await fixture.open("/ui/topics/clicks/groups");
     await expect
       .poll(() => rowsOf(page, "Groups"))
-      .toEqual([expect.stringContaining(`${hostile} Stable 1 16 `)]);
+      .toEqual([expect.stringContaining(`${hostile} Behind 1 16 `)]);
     await page
       .getByRole("navigation", { name: "Main" })
       .getByRole("link", { name: "Groups" })
