@@ -35,6 +35,10 @@ export interface TimeAdvice {
   idleWatermarkMs?: number;
   /** Set if all upstream tasks are idle, so that no record needs to wait for an older one. */
   isUpstreamIdle?: boolean;
+  /** Whether the partition has stayed at `endOffset` for `idlePartitionMs`. */
+  isIdle?: boolean;
+  /** The partition's high watermark of `idlePartitionMs` ago, or -1. */
+  earlierEndOffset?: number;
   /** The time of the slowest partition that this one must not run far ahead of. */
   slowestMs?: number;
 }

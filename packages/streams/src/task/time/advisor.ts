@@ -33,9 +33,12 @@ interface Observed extends AdvisedPartition {
 
 const historyLengthMax = 10_000;
 
+/** A value whenever it has changed, oldest first. */
+type History = { readonly seenAtMs: number; readonly value: number }[];
+
 interface GroupHistory {
-  /** The group's largest event time whenever it has changed, oldest first. */
-  readonly times: { readonly seenAtMs: number; readonly timeMs: number }[];
+  /** The group's largest event time. */
+  readonly times: History;
   /** The event time from which time is running on, or null if it is not. */
   runsFromMs: number | null;
 }
@@ -56,6 +59,7 @@ export class TimeAdvisor {
   readonly #sorting: { readonly own: string[]; readonly awaited: readonly string[] }[];
   readonly #quiet = new Map<string, { readonly offset: number; readonly sinceMs: number }>();
   readonly #histories = new Map<string, GroupHistory>();
+  readonly #endOffsets = new Map<string, History>();
 
   /** Returns null if no subtopology uses watermarks. */
   static of(parts: readonly Subtopology[]): TimeAdvisor | null {
@@ -79,7 +83,7 @@ export class TimeAdvisor {
   }
 
   advise(snapshot: readonly PartitionState[], options: AdviceOptions): AdvisedPartition[] {
-    const all = snapshot.map((state) => this.#observe(state, options.monotonicMs));
+    const all = snapshot.map((state) => this.#observe(state, options));
     const of = (topics: readonly string[]) => all.filter(({ topic }) => topics.includes(topic));
     for (const group of new Set(this.#plan.groups.values())) {
       const meetings = Map.groupBy(of(group.topics), (each) => meetingOf(group, each.partition));
@@ -98,7 +102,8 @@ export class TimeAdvisor {
     return snapshot.some((each) => each.endOffset - each.offset > this.#plan.recordsAheadMax);
   }
 
-  #observe(state: PartitionState, nowMs: number): Observed {
+  #observe(state: PartitionState, options: AdviceOptions): Observed {
+    const nowMs = options.monotonicMs;
     const { topic, partition, offset, endOffset, time } = state;
     const id = `${topic}/${partition}`;
     const last = this.#quiet.get(id);
@@ -108,7 +113,11 @@ export class TimeAdvisor {
     this.#quiet.set(id, { offset: endOffset, sinceMs });
     const isAtEnd = offset >= endOffset;
     const quietMs = isAtEnd ? nowMs - sinceMs : -1;
-    return { ...state, quietMs, isFinished: isAtEnd && !time.isPending, advice: { endOffset } };
+    const ends = this.#endOffsets.get(id) ?? [];
+    this.#endOffsets.set(id, ends);
+    const isIdle = quietMs >= options.idlePartitionMs;
+    const advice = { endOffset, isIdle, earlierEndOffset: delayed(ends, endOffset, options) };
+    return { ...state, quietMs, isFinished: isAtEnd && !time.isPending, advice };
   }
 
   #adviseIdle(id: string, members: readonly Observed[], options: AdviceOptions): void {
@@ -117,7 +126,7 @@ export class TimeAdvisor {
     const times = members.map(({ time }) => time);
     const recordsMs = this.#withJumps(times, Math.max(...times.map(({ timeMs }) => timeMs)));
     const currentMs = this.#withJumps(times, Math.max(...times.map(reachedMs)));
-    let targetMs = delayedTime(history, currentMs, options);
+    let targetMs = delayed(history.times, currentMs, options);
     const quietMs = Math.min(...members.map((member) => member.quietMs));
     const runOnMs = quietMs < 0 ? 0 : Math.floor(options.runOnMs(quietMs));
     if (runOnMs > 0) {
@@ -161,18 +170,18 @@ export class TimeAdvisor {
 }
 
 /**
- * Returns the group's time of `idlePartitionMs` ago. After a long silence, the partition that is
- * written first must not make the records for the others late.
+ * Records a value, and returns that of `idlePartitionMs` ago. After a long silence, the partition
+ * that is written first must not make the records for the others late.
  */
-function delayedTime({ times }: GroupHistory, timeMs: number, options: AdviceOptions): number {
+function delayed(history: History, value: number, options: AdviceOptions): number {
   const { monotonicMs, idlePartitionMs } = options;
-  if (times.at(-1)?.timeMs !== timeMs) times.push({ seenAtMs: monotonicMs, timeMs });
-  const index = times.findLastIndex(({ seenAtMs }) => monotonicMs - seenAtMs >= idlePartitionMs);
-  const delayedMs = times[index]?.timeMs ?? -1;
-  times.splice(0, index);
+  if (history.at(-1)?.value !== value) history.push({ seenAtMs: monotonicMs, value });
+  const index = history.findLastIndex(({ seenAtMs }) => monotonicMs - seenAtMs >= idlePartitionMs);
+  const earlier = history[index]?.value ?? -1;
+  history.splice(0, index);
   // Dropping the newest entry can only delay a watermark.
-  if (times.length > historyLengthMax) times.pop();
-  return delayedMs;
+  if (history.length > historyLengthMax) history.pop();
+  return earlier;
 }
 
 function meetingOf({ topics, spansPartitions }: TimeGroup, partition: number): string {

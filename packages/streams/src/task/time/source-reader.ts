@@ -85,6 +85,35 @@ export class SourceReader implements TimedReader {
     return runHead(job, head, this.#options);
   }
 
+  /**
+   * Returns false if this partition may still receive a record that precedes the next record of
+   * `other`. If that record is older than this partition's silence, the watermark follows it.
+   */
+  yieldTo(other: TimedReader, sortMs: number): boolean {
+    const timeMs = Math.min(sortMs, other.watermarkMs);
+    if (this.watermarkMs >= timeMs) return true;
+    const isOlder = other.nextOffset < (other.advice?.earlierEndOffset ?? -1);
+    if (!isOlder || !this.#isSilent()) return false;
+    this.watermarkMs = timeMs;
+    return true;
+  }
+
+  /** Accepts the time of the next record, even if it is a jump, if `other` has come close to it. */
+  confirmBy(other: TimedReader, sortMs: number): void {
+    if (other === this) return;
+    const jumpMs = other instanceof SourceReader ? other.#jumpMs : -1;
+    const reachedMs = Math.max(other.watermarkMs, jumpMs);
+    if (sortMs <= reachedMs + this.#options.maxJumpMs) this.#accept(sortMs);
+  }
+
+  #isSilent(): boolean {
+    const { input, advice } = this;
+    if (advice === null) return false;
+    if (input.peek() === null) return advice.isIdle === true && advice.endOffset === input.position;
+    // The partition ends with an unconfirmed jump, which waits for all other records.
+    return advice.earlierEndOffset === advice.endOffset && input.position < advice.endOffset;
+  }
+
   /** Lets the following record decide whether time has jumped, or one timestamp is wrong. */
   #peekJump(jumpMs: number): number | null {
     for (let index = 0; index < lookAheadMax; index++) {

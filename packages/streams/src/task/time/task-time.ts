@@ -57,7 +57,11 @@ export class TaskTime {
       .map((sink) => ({ topic: sink.topicName, watermarkOf: this.#inputOf(sink), sentMs: -1 }));
     this.#hasSortedSink = this.#sinks.some(({ topic }) => plan.repartitions.get(topic)?.isSorted);
     const readers = parts.inputs.map((input) => this.#createReader(input, parts));
-    this.feed = new WatermarkFeed(readers, this.#watermarks);
+    const merges = nodes
+      .filter(hasTimers)
+      .map((node) => readers.filter(({ input }) => isFedBy(node, input.source)))
+      .filter(({ length }) => length > 1);
+    this.feed = new WatermarkFeed(readers, this.#watermarks, merges);
   }
 
   /** Returns the watermark of a store's operator, or null if that operator has no clock. */
@@ -165,4 +169,14 @@ export class TaskTime {
     );
     return new RepartitionReader({ ...options, upstream, mergesByTime });
   }
+}
+
+function hasTimers(node: PlanNode): boolean {
+  return (
+    node.kind === "operator" && node.time?.needsOrder === true && node.time.spanMs !== undefined
+  );
+}
+
+function isFedBy(node: PlanNode, source: PlanNode): boolean {
+  return node === source || node.inputs.some((input) => isFedBy(input, source));
 }

@@ -4,6 +4,7 @@ import type { Feed } from "../stage.ts";
 import type { TimedReader } from "./reader.ts";
 import { RepartitionReader } from "./repartition-reader.ts";
 import { SortingReader } from "./sorting-reader.ts";
+import { SourceReader } from "./source-reader.ts";
 
 /**
  * Feeds the first stage with the records of all inputs, by their sort times. Whenever a watermark
@@ -12,10 +13,17 @@ import { SortingReader } from "./sorting-reader.ts";
 export class WatermarkFeed implements Feed {
   readonly #readers: readonly TimedReader[];
   readonly #sorters: readonly SortingReader[];
+  /** For each processor with timers that has several inputs, the readers of those inputs. */
+  readonly #merges: readonly (readonly TimedReader[])[];
   #watermarks: Watermarks;
   #isEmpty = false;
 
-  constructor(readers: readonly TimedReader[], committed: Watermarks) {
+  constructor(
+    readers: readonly TimedReader[],
+    committed: Watermarks,
+    merges: readonly (readonly TimedReader[])[],
+  ) {
+    this.#merges = merges;
     this.#readers = readers;
     this.#sorters = readers.filter((reader) => reader instanceof SortingReader);
     this.#watermarks = committed;
@@ -55,9 +63,29 @@ export class WatermarkFeed implements Feed {
     if (this.#canAdvance(limitMs)) return this.#advance(limitMs);
     if (next === null || sortMs >= Math.max(0, completeBeforeMs)) return this.#receive();
     if (next.isPaused) return null;
+    if (this.#merges.length > 0) {
+      if (!this.#isFirstOfMerges(next, sortMs)) return null;
+      if (this.#canAdvance(limitMs)) return this.#advance(limitMs);
+    }
     const job = next.runNext();
     job.sortMs = sortMs;
     return job;
+  }
+
+  /**
+   * Timers follow the slowest input of their processor. A record waits for that input too, because
+   * it could otherwise cancel a timer that should have fired before it.
+   */
+  #isFirstOfMerges(next: TimedReader, sortMs: number): boolean {
+    if (next instanceof RepartitionReader) return true;
+    for (const readers of this.#merges) {
+      if (!readers.includes(next)) continue;
+      if (next instanceof SourceReader) for (const peer of readers) next.confirmBy(peer, sortMs);
+      for (const peer of readers) {
+        if (peer instanceof SourceReader && !peer.yieldTo(next, sortMs)) return false;
+      }
+    }
+    return true;
   }
 
   /** Returns the time before which no sorted input can receive a record that precedes `next`. */

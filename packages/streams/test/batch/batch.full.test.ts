@@ -1,0 +1,18 @@
+import * as fc from "fast-check";
+import { describe, test } from "vitest";
+import { anyChain, namedChains } from "./chains.ts";
+import { casesOf, expectBatchResults } from "./property.ts";
+
+describe("I82: the results equal a batch computation", () => {
+  test.each(namedChains.map((chain) => [chain.join(", "), chain] as const))(
+    "%s",
+    async (_, chain) => {
+      const cases = casesOf(fc.constant(chain));
+      await fc.assert(fc.asyncProperty(cases, expectBatchResults), { numRuns: 30 });
+    },
+  );
+
+  test("any chain of operators", async () => {
+    await fc.assert(fc.asyncProperty(casesOf(anyChain), expectBatchResults), { numRuns: 600 });
+  });
+});

@@ -1,0 +1,54 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import { anyChain } from "./chains.ts";
+import { type KnownGap, knownGapOf } from "./known-gaps.ts";
+import { type Case, casesOf, expectBatchResults } from "./property.ts";
+
+test("I82: the results of any chain of operators equal a batch computation", async () => {
+  await fc.assert(fc.asyncProperty(casesOf(anyChain), expectBatchResults), { numRuns: 60 });
+});
+
+const plain = {
+  partitions: 1,
+  graceMs: 0,
+  seed: 0,
+  firstMs: 100,
+  pauseMs: 25,
+  lags: null,
+  futureIndex: null,
+};
+const draw = (source: number, advanceMs: number | "pause", key = "a") =>
+  ({ source, key, advanceMs, delayMs: 0, next: "catch up" }) as const;
+
+test("a record does not cancel an earlier timer while a merged topic is behind", () =>
+  expectBatchResults({ ...plain, chain: ["merge", "silence"], draws: [draw(0, 0), draw(1, 25)] }));
+
+const examples: Record<KnownGap, Case> = {
+  "a result is emitted after its own time": {
+    ...plain,
+    chain: ["tumbling", "changingTable"],
+    draws: [draw(0, 0), draw(1, 1)],
+  },
+  "a producer lags behind a join with a table": {
+    ...plain,
+    chain: ["changingTable"],
+    lags: [5, 0],
+    draws: [draw(1, 0), draw(0, 1)],
+  },
+  "an unconfirmed jump precedes earlier timers": {
+    ...plain,
+    chain: ["silence"],
+    pauseMs: 3_600_000,
+    draws: [draw(0, 0), draw(0, "pause")],
+  },
+  "only some inputs of a processor are repartitioned": {
+    ...plain,
+    chain: ["keyBy", "merge", "silence"],
+    draws: [draw(0, 0), draw(0, 0), draw(1, 25, "c")],
+  },
+};
+
+test.each(Object.entries(examples))("known gap: the results differ if %s", async (gap, subject) => {
+  expect(knownGapOf(subject)).toBe(gap);
+  await expect(expectBatchResults(subject)).rejects.toThrow("to deeply equal");
+});

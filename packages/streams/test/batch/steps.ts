@@ -1,0 +1,257 @@
+// Each step is defined twice: with the library's operators, and as a naive computation over all
+// records at once, which knows nothing of partitions, arrival order or watermarks.
+
+import { string } from "@sordini/client";
+import { hopping, type Sources, type Stream, session, tumbling } from "../../src/index.ts";
+
+export interface Event {
+  readonly key: string;
+  readonly value: string;
+  readonly timeMs: number;
+}
+
+export type Events = Stream<string | null, string>;
+
+export interface BuildContext extends Sources {
+  /** Names the step's store, and the topic that is its second input. */
+  readonly name: string;
+  readonly graceMs: number;
+}
+
+export interface BatchContext {
+  readonly name: string;
+  readonly graceMs: number;
+  /** The records of the step's second input. */
+  readonly others: readonly Event[];
+}
+
+export interface Step {
+  /** What the step reads besides the previous step. All records of a fixed table have time 0. */
+  readonly reads?: "stream" | "fixed table" | "changing table";
+  /** True if the step has no grace period, so that its input must be in order. */
+  readonly needsOrder?: boolean;
+  build(input: Events, context: BuildContext): Events;
+  batch(input: readonly Event[], context: BatchContext): Event[];
+}
+
+export const topicNamed = (name: string) => ({ name, key: string, value: string }) as const;
+
+export const keys = ["a", "b", "c", "d", "e", "f"];
+/** This time is in the year 2286. */
+export const futureMs = 10_000_000_000_000;
+const sizeMs = 10;
+const gapMs = 4;
+const withinMs = { before: 3, after: 6 };
+
+const filter: Step = {
+  build: (input) => input.filter(isKept),
+  batch: (input) => input.filter(({ value, key }) => isKept(value, key)),
+};
+
+const mapAsync: Step = {
+  build: (input) => input.mapAsync(markSlowly, { concurrency: 3 }),
+  batch: (input) => input.map((event) => ({ ...event, value: `${event.value}'` })),
+};
+
+const keyBy: Step = {
+  build: (input, { name }) => input.keyBy(`${name}-keys`, (value) => newKey(name + value)),
+  batch: (input, { name }) => input.map((each) => ({ ...each, key: newKey(name + each.value) })),
+};
+
+const merge: Step = {
+  reads: "stream",
+  build: (input, { name, stream }) => input.merge(stream(topicNamed(name))),
+  batch: (input, { others }) => [...input, ...others],
+};
+
+const sessions: Step = {
+  build: (input, { name, graceMs }) =>
+    input
+      .window(session({ gapMs, graceMs }))
+      .aggregate(name, noValues, withValue, { merge: (earlier, later) => [...earlier, ...later] })
+      .closed()
+      .map((values, _key, { startMs }) => listOf(startMs, values)),
+  batch(input) {
+    const startOf = (event: Event): number => {
+      const earlier = input.find(
+        ({ key, timeMs }) =>
+          key === event.key && timeMs < event.timeMs && timeMs >= event.timeMs - gapMs,
+      );
+      return earlier === undefined ? event.timeMs : startOf(earlier);
+    };
+    return collect(input, (event) => [startOf(event)]);
+  },
+};
+
+/** Collects each key's values until a timer fires. A timer that fires early splits a result. */
+const timers: Step = {
+  build: (input, { name, graceMs }) =>
+    input.process<{ atMs: number; value: string }[], string>(name, {
+      onRecord(value, context) {
+        const atMs = deadlineOf(context.timeMs, graceMs);
+        context.set([...(context.get() ?? []), { atMs, value }]);
+        context.setTimer(atMs);
+      },
+      onTimer(context) {
+        const all = context.get() ?? [];
+        const due = all.filter(({ atMs }) => atMs === context.timeMs).map(({ value }) => value);
+        context.emit(listOf(context.timeMs, due));
+        context.set(all.filter(({ atMs }) => atMs !== context.timeMs));
+      },
+    }),
+  batch: (input, { graceMs }) =>
+    collect(input, ({ timeMs }) => [deadlineOf(timeMs, graceMs)]).map((result) => ({
+      ...result,
+      timeMs: deadlineOf(result.timeMs, graceMs),
+    })),
+};
+
+/** Reports each key that stays silent. Each record cancels the timer of the one before. */
+const silence: Step = {
+  needsOrder: true,
+  build: (input, { name }) =>
+    input.process<number, string>(name, {
+      onRecord(_value, context) {
+        if (context.timeMs >= futureMs) return;
+        context.cancelTimer(context.get() ?? 0);
+        context.set(context.timeMs + sizeMs);
+        context.setTimer(context.timeMs + sizeMs);
+      },
+      onTimer: (context) => context.emit(`${context.key}@${context.timeMs}`),
+    }),
+  batch: (input) =>
+    [...Map.groupBy(input, ({ key }) => key)].flatMap(([key, events]) => {
+      const times = [...new Set(events.map(({ timeMs }) => timeMs))];
+      return times
+        .filter((lastMs) => !times.some((timeMs) => timeMs > lastMs && timeMs < lastMs + sizeMs))
+        .map((lastMs) => ({ key, value: `${key}@${lastMs + sizeMs}`, timeMs: lastMs + sizeMs }));
+    }),
+};
+
+export const steps = {
+  filter,
+  mapAsync,
+  keyBy,
+  merge,
+  tumbling: timeWindows(sizeMs),
+  hopping: timeWindows(4),
+  sessions,
+  timers,
+  silence,
+  join: streamJoin({ isLeft: false, rekeysRight: false }),
+  leftJoin: streamJoin({ isLeft: true, rekeysRight: false }),
+  leftJoinRekeyed: streamJoin({ isLeft: true, rekeysRight: true }),
+  fixedTable: tableJoin("fixed table"),
+  changingTable: tableJoin("changing table"),
+} satisfies Record<string, Step>;
+
+export type StepName = keyof typeof steps;
+
+function timeWindows(advanceMs: number): Step {
+  const startsOf = ({ timeMs }: Event) =>
+    Array.from({ length: sizeMs }, (_, ageMs) => timeMs - ageMs).filter(
+      (startMs) => startMs >= 0 && startMs % advanceMs === 0,
+    );
+  const windowsOf = (graceMs: number) =>
+    advanceMs === sizeMs ? tumbling({ sizeMs, graceMs }) : hopping({ sizeMs, advanceMs, graceMs });
+  return {
+    build: (input, { name, graceMs }) =>
+      input
+        .window(windowsOf(graceMs))
+        .aggregate(name, noValues, withValue)
+        .closed()
+        .map((values, _key, { startMs }) => listOf(startMs, values)),
+    batch: (input) => collect(input, startsOf),
+  };
+}
+
+function streamJoin({ isLeft, rekeysRight }: { isLeft: boolean; rekeysRight: boolean }): Step {
+  return {
+    reads: "stream",
+    build(input, context) {
+      const { name, graceMs, stream } = context;
+      const source = stream(topicNamed(name));
+      const right = rekeysRight ? keyBy.build(source, context) : source;
+      const options = { name, withinMs, graceMs };
+      return isLeft ? input.leftJoin(right, pairOf, options) : input.join(right, pairOf, options);
+    },
+    batch(input, context) {
+      const right = rekeysRight ? keyBy.batch(context.others, context) : context.others;
+      return input.flatMap(({ key, value, timeMs }) => {
+        const partners = right
+          .filter((other) => other.key === key && other.timeMs >= timeMs - withinMs.before)
+          .filter((other) => other.timeMs <= timeMs + withinMs.after);
+        if (isLeft && partners.length === 0) return [{ key, value: pairOf(value, null), timeMs }];
+        return partners.map((other) => ({
+          key,
+          value: pairOf(value, other.value),
+          timeMs: Math.max(timeMs, other.timeMs),
+        }));
+      });
+    },
+  };
+}
+
+/** Joins each record with the value that the table had at the record's time. */
+function tableJoin(reads: "fixed table" | "changing table"): Step {
+  return {
+    reads,
+    needsOrder: reads === "changing table",
+    build: (input, { name, table }) => input.leftJoin(table(topicNamed(name)), pairOf),
+    batch: (input, { others }) =>
+      input.map(({ key, value, timeMs }) => {
+        const row = others.findLast((other) => other.key === key && other.timeMs <= timeMs);
+        return { key, value: pairOf(value, row?.value ?? null), timeMs };
+      }),
+  };
+}
+
+/** Returns one result for each key and group, with the largest time of its records. */
+function collect(input: readonly Event[], groupsOf: (event: Event) => number[]): Event[] {
+  return [...Map.groupBy(input, ({ key }) => key)].flatMap(([key, events]) =>
+    Array.from(new Set(events.flatMap(groupsOf)), (group) => {
+      const members = events.filter((event) => groupsOf(event).includes(group));
+      const values = members.map(({ value }) => value);
+      const timeMs = Math.max(...members.map((member) => member.timeMs));
+      return { key, value: listOf(group, values), timeMs };
+    }),
+  );
+}
+
+/** Drops half of the keys, and so often everything that a partition has. */
+function isKept(value: string, key: string | null): boolean {
+  return key !== null && key < "d" && hashOf(value) % 4 > 0;
+}
+
+async function markSlowly(value: string): Promise<string> {
+  for (let ticks = hashOf(value) % 20; ticks > 0; ticks--) await Promise.resolve();
+  return `${value}'`;
+}
+
+function deadlineOf(timeMs: number, graceMs: number): number {
+  return timeMs - (timeMs % sizeMs) + sizeMs + graceMs;
+}
+
+function newKey(text: string): string {
+  return keys[hashOf(text) % 4] as string;
+}
+
+function hashOf(text: string): number {
+  return Buffer.from(text).reduce((hash, byte) => (hash * 31 + byte) % 1009, 0);
+}
+
+function noValues(): string[] {
+  return [];
+}
+
+function withValue(values: string[], value: string): string[] {
+  return [...values, value];
+}
+
+function listOf(group: number, values: readonly string[]): string {
+  return `${group}[${values.toSorted().join(" ")}]`;
+}
+
+function pairOf(left: string, right: string | null): string {
+  return `(${left}+${right})`;
+}
