@@ -108,7 +108,9 @@ describe("corrupting logs", () => {
     const [one, two, three] = brokers as [Node, Node, Node];
     expect(budget.isUnavailable(partition())).toBe(false);
     for (const node of [two, three]) cluster.kill(node);
-    await small.until(() => small.isr().length === 1);
+    const leads = () =>
+      [...(one.broker?.replicas ?? [])].every(({ replica }) => replica.role === "leader");
+    await small.until(() => small.isr().length === 1 && leads());
     budget.spendLogs(one);
     expect(budget.isUnavailable(partition())).toBe(false); // The broker still leads.
     loseDisk(small, one);
