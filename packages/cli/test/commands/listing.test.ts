@@ -193,10 +193,13 @@ describe("changes", () => {
     const two = await runWith({ createTopics }, "topic", "create", "flights", ...all);
     expect(two.stdout).toMatch(/^would create topic flights/);
     expect(requested).toEqual([
-      { topics: [{ name: "flights", config: {} }], options: { validateOnly: false } },
+      {
+        topics: [{ name: "flights", config: {} }],
+        options: { validateOnly: false, ifNotExists: false },
+      },
       {
         topics: [{ name: "flights", partitions: 3, replicationFactor: 2, config: { a: "b=c" } }],
-        options: { validateOnly: true },
+        options: { validateOnly: true, ifNotExists: false },
       },
     ]);
   });
