@@ -124,6 +124,8 @@ test("a replica that copies a compacted log has the same view and producer state
   topic.cluster.killAndFence(2);
   topic.cluster.disks.delete(2);
   await topic.rejoin(2);
+  // A new replica serves old offsets after its first pass, which the open transaction must allow.
+  await topic.cluster.time.until(() => !topic.partitionOn(2).needsCleaningAt(0), removalMs);
   expect(await topic.readCommitted(2)).toEqual(["a=commit", "end=1"]);
   expect(await topic.fetch(2)).toMatchObject({ lastStable: 9, highWatermark: 10 });
 

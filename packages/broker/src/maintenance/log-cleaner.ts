@@ -165,12 +165,12 @@ export class LogCleaner {
     const startedMs = clock.monotonicMs();
     try {
       const retained = await retainedProducersOf(producers, { below: part.to, timers });
-      const { lastStable } = producers;
+      const cleanableEnd = cleanableEndOf(partition, repairEnd);
       // The log may have been truncated or closed meanwhile.
-      if (retained === null || lastStable === undefined) return false;
+      if (retained === null || cleanableEnd === undefined) return false;
       const aborted = producers.abortedBatches();
       const report = await log.clean({
-        lastStable: Math.min(lastStable, retained.end),
+        lastStable: Math.min(cleanableEnd, retained.end),
         isAborted: (header) => aborted?.transactionOf(header) !== undefined,
         loadAborted: (offset, read) => aborted?.load(offset, read) ?? true,
         producers: retained,
@@ -224,6 +224,16 @@ function repairOf(partition: Partition): Candidate | null {
   return part === null ? null : { partition, part, repairEnd };
 }
 
+/**
+ * Returns the offset below which a pass may rewrite segments. A repair copies the batches from
+ * `repairEnd` on unchanged, so an open transaction among them need not keep its consumers waiting.
+ */
+function cleanableEndOf({ producers, replica }: Partition, repairEnd?: Offset): Offset | undefined {
+  const lastStable = producers?.lastStable;
+  if (lastStable === undefined || repairEnd === undefined) return lastStable;
+  return lastStable >= repairEnd ? replica.highWatermark : lastStable;
+}
+
 function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | null {
   const compaction = log?.config.compaction ?? null;
   const lastStable = producers?.lastStable;
@@ -235,12 +245,13 @@ function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | n
 
 /** Returns the dirty part, with the highest urgency, unless the log is compacted below `end`. */
 function partBelow(
-  { log, isBusy, producers }: Partition,
+  partition: Partition,
   end: Offset,
   scope: Pick<Candidate, "repairEnd"> = {},
 ): DirtyPart | null {
+  const { log, isBusy } = partition;
   if (log === null || log.config.compaction === null || end <= log.cleanedEnd) return null;
-  const cleanableEnd = producers?.lastStable ?? 0;
+  const cleanableEnd = cleanableEndOf(partition, scope.repairEnd) ?? 0;
   if (cleanableEnd < end || isBusy) return null;
   log.sealBelow(end);
   const part = log.dirtyPart(cleanableEnd, scope);

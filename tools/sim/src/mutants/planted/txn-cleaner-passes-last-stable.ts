@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/log-cleaner.ts",
-      fragment: "Math.min(lastStable, retained.end)",
+      fragment: "Math.min(cleanableEnd, retained.end)",
       replacement: "retained.end",
     },
     {
