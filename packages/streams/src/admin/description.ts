@@ -5,6 +5,10 @@ import * as v from "valibot";
 import type { Plan, PlanNode } from "../contracts/plan.ts";
 import { metadataTopicOf } from "./metadata-topic.ts";
 
+// Any writer of a status topic can make a broker's console analyze a description.
+const lengthMax = 256 * 1024;
+const nodesAndInputsMax = 2_000;
+
 const texts = v.array(v.string());
 
 const schema = v.object({
@@ -28,7 +32,16 @@ const schema = v.object({
   deadLetterTopic: v.nullable(v.string()),
   lateTopics: texts,
 });
-const encoded = v.pipe(v.string(), v.parseJson(), schema);
+const encoded = v.pipe(
+  v.string(),
+  v.maxLength(lengthMax),
+  v.parseJson(),
+  schema,
+  v.check(
+    ({ nodes }) =>
+      nodes.reduce((sum, { inputs }) => sum + 1 + inputs.length, 0) <= nodesAndInputsMax,
+  ),
+);
 
 export type AppDescription = v.InferOutput<typeof schema>;
 export type DescribedNode = AppDescription["nodes"][number];
@@ -71,9 +84,9 @@ function describeNode(node: PlanNode): Omit<DescribedNode, "inputs"> {
   return { kind, label: node.topicName, store: null, reads: [] };
 }
 
-/** Returns null unless the text is a valid description. */
+/** Returns null unless the text is a valid description, of at most about 1,000 nodes. */
 export function decodeDescription(text: string): AppDescription | null {
-  const parsed = v.safeParse(encoded, text);
+  const parsed = v.safeParse(encoded, text, { abortEarly: true });
   return parsed.success ? parsed.output : null;
 }
 

@@ -143,7 +143,7 @@ export class TopicLimit implements WriteLimit {
 
   #timestampError(timestampMs: number, side: "before" | "after"): SordiniError {
     const message =
-      `Topic "${this.#topic}" refuses the timestamp ${timestampMs}, because it is too long ` +
+      `Topic "${this.#topic}" refuses the timestamp ${timestampMs}, because it is too far ` +
       `${side} the broker's time (message.timestamp.${side}.max.ms)`;
     return new SordiniError("INVALID_TIMESTAMP", message, { topic: this.#topic });
   }

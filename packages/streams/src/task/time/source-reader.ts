@@ -87,7 +87,7 @@ export class SourceReader implements TimedReader {
 
   /**
    * Returns false if this partition may still receive a record that precedes the next record of
-   * `other`. If that record is older than this partition's silence, the watermark follows it.
+   * `other`. If it was written before this partition became idle, the watermark follows it.
    */
   yieldTo(other: TimedReader, sortMs: number): boolean {
     const timeMs = Math.min(sortMs, other.watermarkMs);
