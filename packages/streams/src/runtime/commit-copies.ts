@@ -94,8 +94,9 @@ export class CommitCopies {
       `The offset of app "${app}" in ${topic}-${partition} was moved back to ${offset}, but its ` +
         `state includes the records before offset ${required}, so they would count twice. To ` +
         `process them again with empty state, run \`sordini streams reset ${app}\`. To keep the ` +
-        `state, run \`sordini group reset ${app} --topic ${topic}:${partition} --to ${required}\`. ` +
-        "If the partition was truncated, that skips the records that have replaced the lost ones.",
+        `state, run \`sordini group reset ${app} --topic ${topic}:${partition} --to ` +
+        `${required}\`. If the partition was truncated, that skips the records that have ` +
+        "replaced the lost ones.",
     );
   }
 
