@@ -96,6 +96,27 @@ describe("one bad byte", () => {
   });
 });
 
+test.each([0, 5000])("a bad sector at byte %i loses only the batches in its page", async (at) => {
+  const files = new MemoryFiles();
+  const world = await openOn(files);
+  const log = await createLog(world, logId(0), { segmentBytesMax: 20_000 });
+  appendMany(log, 40, { valueBytes: 930 });
+  await world.directory.flush();
+  await world.directory.close();
+  const path = files.paths().filter((each) => each.endsWith(".log"))[1] as string;
+  const base = Number(path.slice(-24, -4));
+  const size = batchSizeAt(files.bytesOf(path), 0);
+  files.makeUnreadable(path, at);
+  const opened = await openOn(files);
+  const { report } = await repaired(opened.directory);
+  const page = at - (at % 4096);
+  const from = base + Math.floor(page / size);
+  const to = base + Math.ceil((page + 4096) / size);
+  expect(report.lostRanges).toEqual([{ from, to }]);
+  const { records } = await offsetsOf(opened.directory.get(logId(0)) as PartitionLog);
+  expect(records).toEqual(all.filter((offset) => offset < from || offset >= to));
+});
+
 test("keeps the leader epochs of the records that are lost", async () => {
   const { files, bases } = await written();
   for (const base of bases) files.plant(segment(base), new Uint8Array());

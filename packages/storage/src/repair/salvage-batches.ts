@@ -21,11 +21,12 @@ import {
   stampBatch,
 } from "@sordini/records";
 import { segmentOffsetsLimit } from "../limits.ts";
+import { readAroundErrors } from "../log/bad-sectors.ts";
 import type { File } from "../ports/files.ts";
 
 // Salvages every batch with a valid CRC from a corrupt segment file. The CRC does not cover the
 // base offset, length, leader epoch and magic, so wrong values there are corrected from the
-// neighbouring batches where possible.
+// neighbouring batches where possible. A bad sector reads as zeros, which no CRC accepts.
 
 /** An intact batch, with its base offset, epoch and magic corrected. */
 export interface SalvagedBatch {
@@ -166,7 +167,9 @@ class BatchReader {
   async #bytes(position: number, length: number): Promise<Uint8Array> {
     const from = position - this.#start;
     if (from < 0 || from + length > this.#buffer.length) {
-      this.#buffer = await this.#file.read({ position, length: Math.max(length, chunkBytesMax) });
+      const aheadBytes = Math.min(chunkBytesMax, this.#sizeBytes - position);
+      const range = { position, length: Math.max(length, aheadBytes) };
+      this.#buffer = await readAroundErrors(this.#file, range);
       this.#start = position;
       return this.#buffer.subarray(0, length);
     }

@@ -16,6 +16,7 @@ import {
 import { fillerBatch } from "../cleaning/fillers.ts";
 import { type LogState, type SegmentState } from "../journal/log-state.ts";
 import { segmentOffsetsLimit } from "../limits.ts";
+import { readUntilError } from "../log/bad-sectors.ts";
 import { parseSegmentName, salvagedFileName, segmentPath } from "../log/names.ts";
 import { type File, type Files, withFile } from "../ports/files.ts";
 import type { OffsetRange, RepairReport } from "../types.ts";
@@ -153,11 +154,11 @@ class Salvage {
     this.#segments.push(out.state);
   }
 
-  /** Returns the leader epoch of a segment's first batch, or -1 if the file is too short. */
+  /** Returns the leader epoch of a segment's first batch, or -1 if it cannot be read. */
   async #firstEpoch(path: string): Promise<Epoch> {
     const { files } = this.#options;
-    const head = await withFile(files, { path, mode: "read" }, (file) =>
-      file.read({ position: 0, length: batchOverheadBytes }),
+    const { bytes: head } = await withFile(files, { path, mode: "read" }, (file) =>
+      readUntilError(file, { position: 0, length: batchOverheadBytes }),
     );
     return head.length < batchOverheadBytes ? -1 : leaderEpochAt(head, 0);
   }
