@@ -273,16 +273,35 @@ async function startCorrupt() {
   const { cluster, ref, mover, corrupt } = await start([1, 2]);
   for (const id of [2, 1]) await cluster.shutdown(id, 100);
   corrupt(1, 2);
-  const salvage = async () => {
+  const startSalvaged = async () => {
     await cluster.change(1, ref, (_, directory) => directory.repair(ref));
     await cluster.time.advance(10);
     await cluster.startBroker(1);
+  };
+  /** Lets broker 1 lead without "c", which requires the operator to give up broker 2. */
+  const salvage = async () => {
+    await startSalvaged();
+    const brokerEpoch = cluster.controller.image.brokers.get(2)?.brokerEpoch ?? -1;
+    cluster.controller.commit([{ kind: "brokerUnregistered", v: 1, brokerId: 2, brokerEpoch }]);
     await cluster.time.until(() => mover.logOn(1, ref)?.integrity.isSalvaged === false, 25_000);
     await cluster.time.advance(500);
   };
   const pathsOn = (id: NodeId) => cluster.disks.get(id)!.paths().join();
-  return { cluster, ref, mover, salvage, pathsOn };
+  return { cluster, ref, mover, startSalvaged, salvage, pathsOn };
 }
+
+test("a salvaged leader waits for a replica that may have its lost records", async () => {
+  const { cluster, ref, startSalvaged } = await startCorrupt();
+  await startSalvaged();
+  await cluster.time.advance(60_000);
+  expect(await cluster.at(1).fetch(ref)).toMatchObject({
+    error: "KAFKA_STORAGE_ERROR",
+    message: expect.stringMatching(/broker 2 may have.*`sordini cluster unregister 2 --yes`/),
+  });
+  await cluster.startBroker(2);
+  await cluster.time.until(() => cluster.state(ref).isr.length === 2, 10_000);
+  expect((await cluster.at(1).read(ref)).join("")).toBe("abcde");
+});
 
 test.each([
   [[1, 3], "abcdef"],

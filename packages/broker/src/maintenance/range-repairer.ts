@@ -23,7 +23,7 @@ import { type OtherReplicas, pollDelayMs } from "./other-replicas.ts";
 
 const concurrentRepairsMax = 4;
 /** How long a repair is retried before the whole log may be replaced. */
-export const repairMsMax = 15_000;
+const repairMsMax = 15_000;
 /** How long it is retried if all other replicas lack the range, which may still be in flight. */
 const missingRangeMsMax = 500;
 

@@ -1,15 +1,15 @@
-import { type NodeId, sleep } from "@sordini/base";
+import { type LogSink, type NodeId, sleep } from "@sordini/base";
 import { completeReplicas, partitionOf, type PartitionState } from "@sordini/metadata";
 import type { PartitionLog, RangeSource } from "@sordini/storage";
 import { slowRetryMs } from "../limits.ts";
+import { awaitedCopyError } from "../replicas/log-outage.ts";
 import type { Partition } from "../replicas/partition.ts";
-import { pollDelayMs } from "./other-replicas.ts";
-import { type RangeRepairerOptions, repairMsMax } from "./range-repairer.ts";
+import type { RangeRepairerOptions } from "./range-repairer.ts";
 
-type SalvageOptions = Pick<
-  RangeRepairerOptions,
-  "nodeId" | "view" | "otherReplicas" | "clock" | "timers"
->;
+interface SalvageOptions
+  extends Pick<RangeRepairerOptions, "nodeId" | "view" | "otherReplicas" | "timers"> {
+  readonly log: LogSink;
+}
 
 // `sordini log repair` leaves holes that no comparison of epochs and offsets reveals. Such a log
 // is therefore only a last resort: it either leads, or is replaced like a corrupt one.
@@ -33,50 +33,56 @@ export function giveUpSalvagedLog(log: PartitionLog | undefined): void {
 /**
  * Keeps a salvaged log if this broker leads, and marks it as corrupt if another broker does. The
  * holes are filled before the replica takes its role, so that no consumer skips them, no follower
- * copies them, and the producer state includes the restored batches and markers.
+ * copies them, and the producer state includes the restored batches and markers. The partition
+ * therefore stays offline until every registered broker that may have a copy has responded.
  */
 export function resolveSalvagedLog(
   partition: Partition,
   state: PartitionState,
   options: SalvageOptions,
 ): void {
-  const { log } = partition;
+  const { nodeId, view, timers } = options;
+  const { log, name } = partition;
   if (log?.online !== true || !log.integrity.isSalvaged || state.leader < 0) return;
-  if (state.leader !== options.nodeId) return giveUpSalvagedLog(log);
+  if (state.leader !== nodeId) return giveUpSalvagedLog(log);
   if (partition.isBusy) return;
   partition.exclusively(async () => {
     try {
       partition.producers?.unload();
-      await fillHoles(log, options);
-      const isLeader = partitionOf(options.view.image, log.id)?.leader === options.nodeId;
-      if (isLeader && log.online) await log.integrity.acceptLosses();
+      const [awaitedId] = await fillHoles(log, options);
+      if (!log.online || partitionOf(view.image, log.id)?.leader !== nodeId) return;
+      if (awaitedId === undefined) {
+        await log.integrity.acceptLosses();
+        partition.logError = null;
+        return;
+      }
+      const error = awaitedCopyError({ name, nodeId, awaitedId });
+      if (error.message !== partition.logError?.message) {
+        const fields = { partition: name, message: error.message };
+        options.log.warn("A salvaged log is waiting for another replica", fields);
+      }
+      partition.logError = error;
     } catch (error) {
       partition.failed(error);
-      await sleep(options.timers, slowRetryMs);
     }
+    await sleep(timers, slowRetryMs);
   });
 }
 
-/** Retries for a limited time while an unfenced broker does not respond. */
-async function fillHoles(log: PartitionLog, options: SalvageOptions): Promise<void> {
-  const { otherReplicas, view, clock, timers } = options;
-  const sinceMs = clock.monotonicMs();
-  while (log.online) {
-    const unreachable = new Set<NodeId>();
-    const sourceOf = (id: NodeId): RangeSource => ({
-      read: async (range) => {
-        if (unreachable.has(id)) return null;
-        const copy = await otherReplicas.readRange(id, { ...log.id, ...range, cleanedEndMin: 0 });
-        if (copy === null) unreachable.add(id);
-        return copy;
-      },
-      needsCleaning: () => undefined,
-    });
-    const sources = otherReplicas.sourcesOf(partitionOf(view.image, log.id));
-    await log.integrity.fillHoles(sources.map(sourceOf));
-    const mayRespond = [...unreachable].some((id) => view.image.brokers.get(id)?.fenced === false);
-    const waitedMs = clock.monotonicMs() - sinceMs;
-    if (!mayRespond || waitedMs >= repairMsMax) return;
-    await sleep(timers, pollDelayMs(waitedMs));
-  }
+/** Copies what the other replicas have, and resolves to the brokers that did not respond. */
+async function fillHoles(log: PartitionLog, options: SalvageOptions): Promise<NodeId[]> {
+  const { otherReplicas, view } = options;
+  const unreachable = new Set<NodeId>();
+  const sourceOf = (id: NodeId): RangeSource => ({
+    read: async (range) => {
+      if (unreachable.has(id)) return null;
+      const copy = await otherReplicas.readRange(id, { ...log.id, ...range, cleanedEndMin: 0 });
+      if (copy === null) unreachable.add(id);
+      return copy;
+    },
+    needsCleaning: () => undefined,
+  });
+  const sources = otherReplicas.sourcesOf(partitionOf(view.image, log.id));
+  await log.integrity.fillHoles(sources.map(sourceOf));
+  return [...unreachable];
 }

@@ -47,6 +47,24 @@ export function forgottenMoveError({
   );
 }
 
+/** Returns the client error for a salvaged log whose lost records another broker may have. */
+export function awaitedCopyError({
+  name,
+  nodeId,
+  awaitedId,
+}: {
+  readonly name: string;
+  readonly nodeId: NodeId;
+  readonly awaitedId: NodeId;
+}): Failure {
+  return failure(
+    "KAFKA_STORAGE_ERROR",
+    `${name} is offline on broker ${nodeId}: \`sordini log repair\` has dropped records that ` +
+      `broker ${awaitedId} may have. Start that broker, or accept the loss with ` +
+      `\`sordini cluster unregister ${awaitedId} --yes\`.`,
+  );
+}
+
 /** Returns the error for a write to a leader whose log is offline. */
 export function logOfflineError({
   name,
