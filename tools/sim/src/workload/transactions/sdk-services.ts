@@ -177,12 +177,15 @@ async function commit(tx: Transaction): Promise<TransactionOutcome> {
  * one is fenced by its member epoch alone (KIP-447).
  */
 export class SdkCopier extends SdkService {
-  /** True if the newest process has a timeout that aborts many of its transactions. */
-  #hasShortTimeout = false;
+  /**
+   * The processes whose timeout aborts many of their transactions. Even an older one can take over,
+   * if it was frozen before it initialized its producer.
+   */
+  readonly #withShortTimeout: SimProcess[] = [];
 
   override stopChurn(): void {
     super.stopChurn();
-    if (this.#hasShortTimeout) this.killAll();
+    if (this.#withShortTimeout.some(({ isDead }) => !isDead)) this.killAll();
   }
 
   protected override async serve(sdk: Sdk, process: SimProcess): Promise<void> {
@@ -190,11 +193,12 @@ export class SdkCopier extends SdkService {
     const { chance } = this.supervisor;
     const consumer = sdk.consumer({ group: copierGroup.key, from: "earliest" });
     const commitIntervalMs = chance.pick([10, 100, 300]);
-    this.#hasShortTimeout = !this.isChurnStopped && chance.isHit(0.4);
+    const hasShortTimeout = !this.isChurnStopped && chance.isHit(0.4);
+    if (hasShortTimeout) this.#withShortTimeout.push(process);
     const shortTimeoutMs = commitIntervalMs + chance.between(1, 20);
     const options = {
       transactionalId,
-      transactionTimeoutMs: this.#hasShortTimeout ? shortTimeoutMs : this.longTimeoutMs,
+      transactionTimeoutMs: hasShortTimeout ? shortTimeoutMs : this.longTimeoutMs,
       commitIntervalMs,
       concurrency: chance.pick([1, 3]),
     };
