@@ -117,6 +117,36 @@ test.each([0, 5000])("a bad sector at byte %i loses only the batches in its page
   expect(records).toEqual(all.filter((offset) => offset < from || offset >= to));
 });
 
+test("no crash and no lost file makes a log with holes look complete (I20)", async () => {
+  const { files, bases } = await written();
+  flip(files, segment(bases[1] as number), 70);
+  const { directory: opened } = await openOn(files);
+  const images: MemoryFiles[] = [];
+  files.onOperation = () => void images.push(new MemoryFiles(files.image()));
+  await repaired(opened);
+  files.onOperation = undefined;
+  images.push(new MemoryFiles(files.image()));
+  const repairedBytes = files.bytesOf(segment(bases[1] as number)).length;
+  for (const disk of images) {
+    const paths = disk.paths().filter((path) => path.includes("-0/"));
+    for (const path of paths) if (!path.endsWith(".log")) disk.unlink(path);
+    const path = paths.find((each) => each === segment(bases[1] as number));
+    const hasHole = path !== undefined && disk.bytesOf(path).length === repairedBytes;
+    const log = (await openOn(disk)).directory.get(logId(0));
+    if (hasHole && log !== undefined) expect(log.integrity.isSalvaged).toBe(true);
+  }
+});
+
+test("accepted losses stay accepted after a crash", async () => {
+  const { files, bases } = await written();
+  flip(files, segment(bases[1] as number), 70);
+  const { directory: opened } = await openOn(files);
+  await repaired(opened);
+  await opened.get(logId(0))?.integrity.acceptLosses();
+  const { directory: recovered } = await openOn(new MemoryFiles(files.image()));
+  expect(recovered.get(logId(0))?.integrity.isSalvaged).toBe(false);
+});
+
 test("keeps the leader epochs of the records that are lost", async () => {
   const { files, bases } = await written();
   for (const base of bases) files.plant(segment(base), new Uint8Array());

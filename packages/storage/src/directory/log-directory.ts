@@ -319,7 +319,6 @@ export class DiskLogDirectory implements LogDirectory {
   async repair(id: LogId): Promise<{ report: RepairReport; quarantinePath: string } | Failure> {
     const known = this.#stateOf(id);
     if (isFailure<LogState>(known)) return known;
-    const key = partitionKey(id);
     return repairLog(this.#shared, known, {
       closeLog: async () => {
         const log = this.#openLog(id);
@@ -330,9 +329,9 @@ export class DiskLogDirectory implements LogDirectory {
       },
       adopt: (state) =>
         this.#shared.commits.commit({ kind: "synced", id, state }, () => {
-          this.#corrupt.delete(key);
+          this.#corrupt.delete(partitionKey(id));
           this.#checkpointer.setState(state);
-          this.#logs.set(key, this.#newLog(state, this.#config));
+          this.#adopt({ state, synced: state }, this.#config);
         }),
     });
   }

@@ -10,7 +10,6 @@ import {
   logDirectoryName,
   parseCleanedByAll,
   parseLogDirectoryName,
-  salvagedFileName,
   segmentPath,
 } from "../log/names.ts";
 import { quarantineDirectoryName, removeIncompleteCopies } from "../log/quarantined-records.ts";
@@ -355,5 +354,5 @@ async function checkSizes(context: RecoveryContext, state: LogState): Promise<Lo
     if (actual === undefined) await context.cache.create(file);
     segments.push({ ...segment, isShort });
   }
-  return { ...state, segments, cleanedByAll, isSalvaged: sizes.has(`${path}/${salvagedFileName}`) };
+  return { ...state, segments, cleanedByAll };
 }

@@ -6,7 +6,7 @@ import {
   type Offset,
   utf8Encode,
 } from "@sordini/base";
-import type { LogId } from "../types.ts";
+import type { LogId, OffsetRange } from "../types.ts";
 
 /** The durable part of a segment file. */
 export interface SegmentState {
@@ -54,8 +54,8 @@ export interface LogState {
   readonly corruption: string | null;
   /** The log is compacted below this offset. Losing the value only causes repeated work. */
   readonly cleanedEnd: Offset;
-  /** See `LogIntegrity.isSalvaged`. A file in the log's directory stores it. */
-  readonly isSalvaged?: boolean;
+  /** The offsets that `sordini log repair` has dropped. See `LogIntegrity.isSalvaged`. */
+  readonly lostRanges?: readonly OffsetRange[];
   /** See `CleanedByAll`. A file in the log's directory stores it. */
   readonly cleanedByAll?: Offset;
 }
@@ -102,9 +102,13 @@ export function writeLogState(writer: ByteWriter, state: LogState): void {
   }
   const wasCleaned = state.cleanedEnd > 0 || state.segments.some((each) => each.generation > 0);
   const truncationKind = state.truncation === null ? 0 : state.truncation.isReset ? 2 : 1;
-  writer.int8(truncationKind | (wasCleaned ? cleanedBit : 0)).int64(state.truncation?.offset ?? 0);
+  const { lostRanges = [] } = state;
+  const flags = (wasCleaned ? cleanedBit : 0) | (lostRanges.length > 0 ? salvagedBit : 0);
+  writer.int8(truncationKind | flags).int64(state.truncation?.offset ?? 0);
   const corruption = utf8Encode(state.corruption ?? "");
   writer.uvarint(corruption.length).raw(corruption);
+  if (lostRanges.length > 0) writer.uvarint(lostRanges.length);
+  for (const { from, to } of lostRanges) writer.int64(from).int64(to);
   if (!wasCleaned) return;
   writer.int64(state.cleanedEnd);
   for (const { generation } of state.segments) writer.uvarint(generation);
@@ -112,6 +116,8 @@ export function writeLogState(writer: ByteWriter, state: LogState): void {
 
 /** This flag marks a log state that ends with `cleanedEnd` and the segment generations. */
 const cleanedBit = 4;
+/** This flag marks a log state that has `lostRanges`. */
+const salvagedBit = 8;
 
 /** Encodes a log state for the checkpoint. */
 export function encodeLogState(state: LogState): Uint8Array {
@@ -137,9 +143,11 @@ export function readLogState(reader: ByteReader): LogState {
     identity: reader.int64(),
   }));
   const flags = reader.int8();
-  const truncationKind = flags & ~cleanedBit;
+  const truncationKind = flags & ~(cleanedBit | salvagedBit);
   const truncationOffset = reader.int64();
   const corruption = reader.string(reader.uvarint());
+  const readRange = () => ({ from: reader.int64(), to: reader.int64() });
+  const losses = (flags & salvagedBit) === 0 ? {} : { lostRanges: readMany(reader, readRange) };
   const wasCleaned = (flags & cleanedBit) !== 0;
   const cleanedEnd = wasCleaned ? reader.int64() : 0;
   return {
@@ -155,6 +163,7 @@ export function readLogState(reader: ByteReader): LogState {
       truncationKind === 0 ? null : { offset: truncationOffset, isReset: truncationKind === 2 },
     corruption: corruption === "" ? null : corruption,
     cleanedEnd,
+    ...losses,
   };
 }
 

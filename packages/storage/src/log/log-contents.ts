@@ -3,7 +3,7 @@ import type { GroupCommit } from "../journal/group-commit.ts";
 import { type ControlEntry, prefixCrcOf } from "../journal/journal-format.ts";
 import type { PendingTruncation, LogState } from "../journal/log-state.ts";
 import { QueuedAppend } from "../journal/queued-append.ts";
-import type { RecordSet, LogConfig, LogId, PartitionLog } from "../types.ts";
+import type { RecordSet, LogConfig, LogId, OffsetRange, PartitionLog } from "../types.ts";
 import { continuesLog, epochsAfter } from "./epochs-after.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import { LogSegments } from "./log-segments.ts";
@@ -53,6 +53,7 @@ export class LogContents implements TailedLog {
   cleanedEnd: Offset;
   cleanedByAll: Offset;
   committedEnd: Offset = 0;
+  lostRanges: readonly OffsetRange[];
   epochs: EpochHistory;
   isJournaled = true;
   /** A truncation that the journal has announced and that is not finished yet. */
@@ -71,6 +72,7 @@ export class LogContents implements TailedLog {
     this.durableEnd = state.endOffset;
     this.cleanedEnd = state.cleanedEnd;
     this.cleanedByAll = Math.min(state.cleanedByAll ?? 0, state.endOffset);
+    this.lostRanges = state.lostRanges ?? [];
     this.epochs = state.epochs;
     this.segments = new LogSegments(shared, this, { path, state, synced });
   }
@@ -163,6 +165,7 @@ export class LogContents implements TailedLog {
       truncation: this.pendingTruncation,
       corruption: this.#lifecycle.corruption,
       cleanedEnd: Math.min(this.cleanedEnd, this.writtenEnd),
+      lostRanges: this.lostRanges,
     };
   }
 

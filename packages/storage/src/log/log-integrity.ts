@@ -6,16 +6,12 @@ import type {
   RangeSource,
   VerifyOptions,
 } from "../integrity-types.ts";
-import { readWhole } from "../ports/files.ts";
-import { decodeLostRanges } from "./lost-ranges.ts";
 import type { SharedByWriters } from "./log-contents.ts";
 import { LogVerifier } from "./log-verifier.ts";
-import { salvagedFileName } from "./names.ts";
 import { RangeRepair, type RepairedLog } from "./range-repair.ts";
 
 interface LogParts extends RepairedLog {
   readonly truncator: { readonly isTruncating: boolean };
-  readonly isSalvaged: boolean;
   readonly markCorrupt: (reason: string) => void;
 }
 
@@ -24,12 +20,10 @@ export class SegmentedLogIntegrity implements LogIntegrity {
   readonly #shared: SharedByWriters;
   readonly #log: LogParts;
   readonly #verifier: LogVerifier;
-  isSalvaged: boolean;
 
   constructor(shared: SharedByWriters, log: LogParts) {
     this.#shared = shared;
     this.#log = log;
-    this.isSalvaged = log.isSalvaged;
     this.#verifier = new LogVerifier(shared, log);
   }
 
@@ -39,6 +33,10 @@ export class SegmentedLogIntegrity implements LogIntegrity {
       const ofSegment = { path, blocksReads, isUnreadable: segment.unreadableAt !== null };
       return corruptBytes.map(({ from, to, position }) => ({ from, to, position, ...ofSegment }));
     });
+  }
+
+  get isSalvaged(): boolean {
+    return this.#log.contents.lostRanges.length > 0;
   }
 
   get hasSuspects(): boolean {
@@ -64,11 +62,9 @@ export class SegmentedLogIntegrity implements LogIntegrity {
   }
 
   async fillHoles(sources: readonly RangeSource[]): Promise<void> {
-    const { compactor, contents, lifecycle } = this.#log;
-    const path = `${contents.segments.path}/${salvagedFileName}`;
-    const stored = await lifecycle.run(() => readWhole(this.#shared.files, path));
+    const { compactor, contents } = this.#log;
     await compactor.stop();
-    for (const lost of decodeLostRanges(stored)) {
+    for (const lost of contents.lostRanges) {
       let hole = await this.#verifier.firstFillerIn(lost);
       while (hole !== null) {
         const repair = new RangeRepair(this.#shared, this.#log, { ...hole, sources, isHole: true });
@@ -79,14 +75,14 @@ export class SegmentedLogIntegrity implements LogIntegrity {
   }
 
   acceptLosses(): Promise<void> {
-    const { files } = this.#shared;
-    const { path } = this.#log.contents.segments;
+    const { contents, lifecycle } = this.#log;
     const apply = async () => {
-      await files.remove(`${path}/${salvagedFileName}`);
-      await files.syncDirectory(path);
-      this.isSalvaged = false;
+      await contents.sync();
+      contents.lostRanges = [];
+      this.#shared.noteDirty(contents);
+      await this.#shared.commits.commit(contents.syncedEntry());
     };
-    return this.#log.lifecycle.change({ apply });
+    return lifecycle.change({ apply });
   }
 
   markCorrupt(reason: string): void {

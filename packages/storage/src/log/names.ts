@@ -49,9 +49,6 @@ export function parseSegmentName(name: string): SegmentFileName | undefined {
   };
 }
 
-/** An empty file with this name marks a log from which `sordini log repair` dropped records. */
-export const salvagedFileName = "salvaged";
-
 /** Returns the name of the empty file that stores `CleanedByAll.offset`. */
 export function cleanedByAllFileName(offset: Offset): string {
   return `cleaned-by-all-${offset}`;

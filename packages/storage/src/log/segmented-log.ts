@@ -106,7 +106,6 @@ export class SegmentedLog implements PartitionLog {
     this.#truncator = new LogTruncator(shared, { ...parts, cleanedByAll: this.cleanedByAll });
     this.integrity = new SegmentedLogIntegrity(shared, {
       ...parts,
-      isSalvaged: options.state.isSalvaged === true,
       truncator: this.#truncator,
       markCorrupt: onCorrupt,
     });

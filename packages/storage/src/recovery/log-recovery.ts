@@ -371,10 +371,9 @@ class LogRecovery {
     const epochs = this.#historyUpTo(end.offset).startFrom(logStart);
     // Records that are appended after a truncation have not been cleaned.
     const ends = { endOffset: end.offset, cleanedEnd: Math.min(state.cleanedEnd, end.offset) };
-    const { isSalvaged, cleanedByAll } = this.#segments;
+    const { cleanedByAll } = this.#segments;
     const recovered = {
       ...state,
-      isSalvaged,
       cleanedByAll,
       logStart,
       ...ends,

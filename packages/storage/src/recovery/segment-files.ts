@@ -6,7 +6,6 @@ import { isUnreadable, readUntilError } from "../log/bad-sectors.ts";
 import {
   parseCleanedByAll,
   parseSegmentName,
-  salvagedFileName,
   segmentFileKinds,
   segmentPath,
 } from "../log/names.ts";
@@ -44,8 +43,6 @@ export class SegmentFiles {
   /** The files that the cleaner had replaced or not yet finished. */
   readonly #leftovers: string[] = [];
   #hasRemovedData = false;
-  /** See `LogIntegrity.isSalvaged`. */
-  isSalvaged = false;
   cleanedByAll: Offset = 0;
 
   private constructor(context: { readonly files: Files; readonly cache: FileCache }, path: string) {
@@ -69,7 +66,6 @@ export class SegmentFiles {
     const segments = new SegmentFiles(context, path);
     const entries = await context.files.list(path);
     for (const { name, sizeBytes } of entries) {
-      segments.isSalvaged ||= name === salvagedFileName;
       segments.cleanedByAll = Math.max(segments.cleanedByAll, parseCleanedByAll(name));
       const parsed = parseSegmentName(name);
       if (parsed === undefined) continue;

@@ -36,14 +36,14 @@ export function previewLogRepair(
 export interface RepairSteps {
   /** Closes the log, so that its old files are no longer in use. */
   readonly closeLog: () => Promise<void>;
-  /** Durably records the state of the repaired log, once its new files are in place. */
+  /** Durably records the state of the closed log, and opens the log unless that is corrupt. */
   readonly adopt: (state: LogState) => Promise<void>;
 }
 
 /**
  * Rebuilds a log from its readable batches. It syncs the new files, quarantines the old ones, moves
- * the new ones into place, and only then records the new state. After a crash in between, the old
- * state does not match the files, so the log is found corrupt and can be repaired again.
+ * the new ones into place, and only then records the new state. The log is marked as corrupt
+ * in between, so that after a crash its holes are not trusted, and it can be repaired again.
  */
 export function repairLog(
   context: RepairContext,
@@ -70,6 +70,7 @@ async function repair(
     throw error;
   });
   await closeLog();
+  await adopt({ ...known, corruption: known.corruption ?? "`sordini log repair` was interrupted" });
   const name = quarantineName(id, { reason: "damaged", atMs: clock.wallMs() });
   await renameLogDirectory(context, { id, name });
   await files.rename({ from: repairPath, to: from });

@@ -17,10 +17,9 @@ import { fillerBatch } from "../cleaning/fillers.ts";
 import { type LogState, type SegmentState } from "../journal/log-state.ts";
 import { segmentOffsetsLimit } from "../limits.ts";
 import { readUntilError } from "../log/bad-sectors.ts";
-import { parseSegmentName, salvagedFileName, segmentPath } from "../log/names.ts";
+import { parseSegmentName, segmentPath } from "../log/names.ts";
 import { type File, type Files, withFile } from "../ports/files.ts";
 import type { OffsetRange, RepairReport } from "../types.ts";
-import { encodeLostRanges } from "../log/lost-ranges.ts";
 import { type SalvagedBatch, salvageBatches } from "./salvage-batches.ts";
 
 interface RepairOptions {
@@ -70,13 +69,6 @@ class Salvage {
     this.#beginLastEpoch();
     const logStart = Math.max(state.logStart, first);
     if (first > state.logStart) this.#lostRanges.unshift({ from: state.logStart, to: first });
-    if (to !== null && this.#lostRanges.length > 0) {
-      const marker = { path: `${to}/${salvagedFileName}`, mode: "create" } as const;
-      await withFile(files, marker, async (file) => {
-        await file.write([encodeLostRanges(this.#lostRanges)], 0);
-        await file.sync();
-      });
-    }
     if (to !== null) await files.syncDirectory(to);
     const { id } = state;
     const epochs = this.#epochs;
@@ -99,7 +91,7 @@ class Salvage {
         truncation: null,
         corruption: null,
         cleanedEnd: 0,
-        isSalvaged: this.#lostRanges.length > 0,
+        lostRanges: [...this.#lostRanges],
       },
     };
   }

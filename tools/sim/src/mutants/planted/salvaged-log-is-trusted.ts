@@ -19,8 +19,8 @@ export default {
   edits: [
     {
       file: "packages/storage/src/repair/salvage-log.ts",
-      fragment: "isSalvaged: this.#lostRanges.length > 0",
-      replacement: "isSalvaged: false",
+      fragment: "lostRanges: [...this.#lostRanges]",
+      replacement: "lostRanges: []",
     },
   ],
 } satisfies Mutant;
