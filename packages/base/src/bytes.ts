@@ -63,6 +63,26 @@ export function utf8DecodeExact(bytes: Uint8Array): string | null {
   }
 }
 
+const surrogateBase = 0xdc00;
+
+/**
+ * Decodes UTF-8. If the bytes are invalid, each one from 0x80 up becomes a lone surrogate from
+ * U+DC80 up, much as in Python's PEP 383. UTF-8 never decodes to a lone surrogate, so the string
+ * identifies the bytes.
+ */
+export function utf8DecodeEscaped(bytes: Uint8Array): string {
+  const characterOf = (byte: number) =>
+    String.fromCharCode(byte < 0x80 ? byte : surrogateBase + byte);
+  return utf8DecodeExact(bytes) ?? Array.from(bytes, characterOf).join("");
+}
+
+/** Returns the invalid UTF-8 that `utf8DecodeEscaped` turns into `text`, or else null. */
+export function escapedBytesOf(text: string): Uint8Array | null {
+  if (text.isWellFormed()) return null;
+  const bytes = Uint8Array.from(text, (character) => character.charCodeAt(0));
+  return utf8DecodeEscaped(bytes) === text ? bytes : null;
+}
+
 /** Concatenates `parts`. A single part is returned without being copied. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [first] = parts;

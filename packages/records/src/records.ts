@@ -4,7 +4,7 @@ import {
   MalformedError,
   type Millis,
   type Offset,
-  utf8Decode,
+  utf8DecodeEscaped,
 } from "@sordini/base";
 import type { Compression } from "./compression.ts";
 import { batchOverheadBytes, type BatchHeader, type LocatedBatch } from "./header.ts";
@@ -47,6 +47,7 @@ export function* iterateRecords(
 
 /** A record header. Headers keep their order, and their keys may repeat. */
 export interface HeaderView {
+  /** A key that is not UTF-8 is escaped, so `escapedBytesOf` restores it. */
   readonly key: string;
   readonly value: Uint8Array | null;
 }
@@ -150,7 +151,7 @@ function parseHeaders(reader: ByteReader): readonly HeaderView[] {
   const count = parseHeaderCount(reader);
   const headers: HeaderView[] = [];
   for (let i = 0; i < count; i++) {
-    const key = utf8Decode(reader.view(reader.varint()));
+    const key = utf8DecodeEscaped(reader.view(reader.varint()));
     const valueLength = reader.varint();
     headers.push({ key, value: valueLength < 0 ? null : reader.view(valueLength) });
   }

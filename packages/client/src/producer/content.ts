@@ -1,4 +1,4 @@
-import type { Clock } from "@sordini/base";
+import { type Clock, escapedBytesOf } from "@sordini/base";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
 import { suggestOption } from "../option-hints.ts";
@@ -116,10 +116,12 @@ function toHeaders(headers: unknown, topic: string): readonly RecordHeader[] {
     const [key, value] = pair as unknown[];
     if (typeof key !== "string")
       throw malformed(`The name of header ${index} is ${formatValue(key)}`);
-    if (hasLoneSurrogate(key) || hasLoneSurrogate(value)) {
+    // A consumer escapes a name that is not UTF-8, so a forwarded header keeps its bytes.
+    const name = escapedBytesOf(key) ?? key;
+    if (hasLoneSurrogate(name) || hasLoneSurrogate(value)) {
       throw new SerializationError(`Header ${formatValue(key)} ${loneSurrogateProblem}`, { topic });
     }
-    if (value === null || isBytes(value)) return { key, value };
+    if (value === null || isBytes(value)) return { key: name, value };
     const message = `Header "${key}" must be bytes, a string or null, got ${formatValue(value)}`;
     throw new SerializationError(message, { topic });
   });

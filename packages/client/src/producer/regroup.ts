@@ -1,4 +1,4 @@
-import { assert, recordBatchBytesMax } from "@sordini/base";
+import { assert, recordBatchBytesMax, escapedBytesOf } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import {
   BatchBuilder,
@@ -76,7 +76,10 @@ function regroup(
     const part = parts.get(group) ?? beginPart(batch, target);
     parts.set(group, part);
     const { key, value, timestamp } = record;
-    const fits = part.builder.append({ key, value, headers: record.readHeaders() }, timestamp);
+    const headers = record
+      .readHeaders()
+      .map((header) => ({ ...header, key: escapedBytesOf(header.key) ?? header.key }));
+    const fits = part.builder.append({ key, value, headers }, timestamp);
     assert(fits, "a part of a batch is not larger than the batch");
     if (batch.isPinned(index)) part.batch.pinNext();
     part.batch.add((error, { partition, offset }, leaderEpoch) =>

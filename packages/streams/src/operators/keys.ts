@@ -1,6 +1,6 @@
 // Two keys are the same key if they have the same bytes (docs/adr/0099).
 
-import { utf8DecodeExact } from "@sordini/base";
+import { escapedBytesOf, utf8DecodeEscaped } from "@sordini/base";
 import { type Bytes, type Serde, string } from "@sordini/client";
 import type { Keyed } from "../contracts/operator.ts";
 import { type AnySerde, bufferOf, checkedText, serializeWith } from "./codecs.ts";
@@ -16,26 +16,13 @@ export interface KeyCodec {
   decode(text: string): Keyed;
 }
 
-const surrogateBase = 0xdc00;
-
-/**
- * The serde of keys that have none. It reads UTF-8 as text. In any other key, each byte from 0x80
- * up becomes a lone surrogate from U+DC80 up, much as in Python's PEP 383. UTF-8 never decodes to a
- * lone surrogate, so the string identifies the bytes.
- */
+/** The serde of keys that have none. It reads UTF-8 as text, and escapes any other key. */
 export const losslessText: Serde<string> = {
   serialize(key) {
     if (typeof key !== "string" || key.isWellFormed()) return key;
-    const bytes = Buffer.from(key, "latin1");
-    return losslessText.deserialize(bytes) === key ? bytes : checkedText(key);
+    return escapedBytesOf(key) ?? checkedText(key);
   },
-  deserialize(bytes) {
-    const text = utf8DecodeExact(bytes);
-    if (text !== null) return text;
-    const characterOf = (byte: number) =>
-      String.fromCharCode(byte < 0x80 ? byte : surrogateBase + byte);
-    return Array.from(bytes, characterOf).join("");
-  },
+  deserialize: utf8DecodeEscaped,
 };
 
 /** Precedes a text key that is stored in hex. Unicode reserves this character for internal use. */
