@@ -8,7 +8,7 @@
 // 5. Publish the description for tools.
 
 import { counted } from "@sordini/base";
-import type { ClientApi, ClientLogger, Topic } from "@sordini/client";
+import { type ClientApi, type ClientLogger, SordiniError, type Topic } from "@sordini/client";
 import type { Plan, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
@@ -88,6 +88,7 @@ export async function prepareApp(
     const wanted = manifestOf(plan, partitionCounts);
     const additions = checkCompatible(app, { recorded, wanted });
     await checkInternalTopics(client, app, internalTopicsOf(app, recorded));
+    if (attempt === 0) await prepareSinkSchemas(client, plan);
     if (JSON.stringify(wanted) === JSON.stringify(recorded)) {
       await checkTopicSettings(client, app, internalTopicsOf(app, recorded));
       const { secret, topicIds } = metadata;
@@ -138,6 +139,28 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
     "TOPOLOGY_CHANGED",
     `${sentences.join(" ")} Use the same topology as the app's instances.`,
   );
+}
+
+/**
+ * Registers or looks up the schemas of the sinks. A refusal concerns every record, so it must fail
+ * the start instead of the first result. The client keeps the ids for the instance's producer.
+ */
+async function prepareSinkSchemas(client: ClientApi, plan: Plan): Promise<void> {
+  for (const node of plan.subtopologies.flatMap(({ nodes }) => nodes)) {
+    if (node.kind !== "sink" || typeof node.topic === "string") continue;
+    const { name: topic, key, value } = node.topic;
+    if (key?.preparation === undefined && value?.preparation === undefined) continue;
+    await using producer = client.producer({ idempotent: false });
+    await producer.ready(node.topic).catch((cause: unknown) => {
+      if (!(cause instanceof SordiniError) || cause.retriable) throw cause;
+      throw new SordiniError(
+        cause.code,
+        `App "${plan.name}" cannot write to its sink "${topic}", so it does not start. Check the ` +
+          `sink's schema, its subject in the registry and the app's permissions. ${cause.message}`,
+        { topic, cause },
+      );
+    });
+  }
 }
 
 function recordedCountOf(subtopology: Subtopology, manifest: Manifest): number | undefined {

@@ -104,3 +104,18 @@ test.each<[string, Serde<unknown>, Serde<unknown>]>([
   await producer.send({ name, key: written }, { key: { id: 1, tenant: 2 }, value: "v" });
   expect(await stopped).toContain("schema lacks");
 });
+
+test("does not start if the registry refuses the schema of a sink", async () => {
+  await createTopics(client, 1, ["texts", "refusing", "dead"]);
+  await using producer = client.producer();
+  await producer.send({ name: "refusing", value: avro(Key) }, { value: { id: 1 } });
+  const app = topology("refused", ({ stream }) => {
+    stream({ name: "texts", value: string }).to({ name: "refusing", value: avro("string") });
+  });
+  await expect(
+    app.start(client, { stateDir: stateDirectory(), deadLetter: "dead" }),
+  ).rejects.toMatchObject({
+    code: "INCOMPATIBLE_SCHEMA",
+    message: expect.stringContaining('cannot write to its sink "refusing"'),
+  });
+});
