@@ -1,6 +1,6 @@
 import { counted } from "@sordini/base";
-import type { ClientApi } from "@sordini/client";
-import { StreamsError } from "../errors.ts";
+import { type ClientApi, SordiniError } from "@sordini/client";
+import { listed, StreamsError } from "../errors.ts";
 import {
   countMembers,
   findTopics,
@@ -31,8 +31,9 @@ export interface ResetSummary {
  * sources again with empty state. Sources, sinks and the dead-letter topic are not changed. State
  * directories need no cleaning, because an instance notices that a changelog has been recreated.
  *
- * After a failure, call it again. Rejects with `APP_RUNNING` while the app has instances, and with
- * `INVALID_INTERNAL_TOPIC` if `<name>-metadata` is not the topic of a Streams app.
+ * If a permission is missing, it deletes nothing. After any other failure, call it again: the app
+ * is either intact or refuses to run until then. Rejects with `APP_RUNNING` while the app has
+ * instances, and with `INVALID_INTERNAL_TOPIC` if `<name>-metadata` is not a Streams app's topic.
  */
 export async function resetApp(
   client: ClientApi,
@@ -55,13 +56,35 @@ export async function resetApp(
   const topics = metadata === null ? [] : await findOwnTopics(client, metadata);
   const offsets = await admin.listGroupOffsets(name);
   if (!dryRun) {
-    // The topics are deleted first, so that the app refuses to start after an incomplete reset. If
-    // the offsets were deleted first, it could add all records to its old state a second time.
+    await checkMayDelete(client, name, [...topics, metadataTopic]);
+    const deleteGroup = () => admin.deleteGroups([name]).catch(recoverFrom("GROUP_ID_NOT_FOUND"));
+    // The permission for the group is not checked, so the group is deleted first. From here until
+    // the metadata is deleted, an instance stops with MISSING_OFFSETS or MISSING_TOPIC.
+    await deleteGroup();
     if (topics.length > 0) await admin.deleteTopics(topics).catch(ignoreMissingTopic);
-    await admin.deleteGroups([name]).catch(recoverFrom("GROUP_ID_NOT_FOUND"));
+    // An instance that has started meanwhile may have committed in partitions that were new to it.
+    await deleteGroup();
     await admin.deleteTopics([metadataTopic]).catch(ignoreMissingTopic);
   }
   return { topics: [...topics, metadataTopic], offsetCount: offsets.length };
+}
+
+/** Rejects unless the client may delete the topics. DeleteRecords needs the same permission. */
+async function checkMayDelete(
+  client: ClientApi,
+  app: string,
+  topics: readonly string[],
+): Promise<void> {
+  // No record precedes offset 0, so this deletes nothing.
+  const deletions = topics.map((topic) => ({ topic, partition: 0, beforeOffset: 0 }));
+  const results = await client.admin().deleteRecords(deletions);
+  const denied = results.filter(({ error }) => error?.code === "TOPIC_AUTHORIZATION_FAILED");
+  if (denied.length === 0) return;
+  throw new SordiniError(
+    "TOPIC_AUTHORIZATION_FAILED",
+    `Cannot reset app "${app}" without the Delete permission on ` +
+      `${listed(denied.map(({ topic }) => topic))}. Nothing was deleted.`,
+  );
 }
 
 /** Returns the app's changelog, repartition and status topics that still exist. */

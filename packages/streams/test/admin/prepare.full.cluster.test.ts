@@ -254,7 +254,8 @@ describe.concurrent("resetApp", () => {
     expect((await prepare(counting("shop", ["renamed"]))).secret).not.toBe(secret);
   });
 
-  test.each([2, 3])(
+  // Before change 2, only the offsets are gone, which an instance reports as MISSING_OFFSETS.
+  test.each([3, 4])(
     "after a crash before change %i, blocks the app until it runs again",
     async (step) => {
       const plan = counting(`partial${step}`);

@@ -121,6 +121,18 @@ test("instances with minimal ACLs query each other, and others need the secret",
   await second.close();
   expect(logger.warn).not.toHaveBeenCalled();
 
+  // A reset that lacks any one permission deletes nothing.
+  const state = () =>
+    Promise.all([root.admin().listTopics(), root.admin().listGroupOffsets(shop.name)]);
+  const before = await state();
+  for (const [index, resource] of [group, repartition, readsMetadata].entries()) {
+    const denial = { ...resource, operation: "delete", permission: "deny" } as const;
+    const operator = await connectAs(`partial${index}`, [...resetAcls, denial]);
+    await expect(resetApp(operator, shop.name)).rejects.toMatchObject({
+      code: expect.stringContaining("AUTHORIZATION_FAILED"),
+    });
+    expect(await state()).toEqual(before);
+  }
   await resetApp(await connectAs("operator", resetAcls), shop.name);
   const names = (await root.admin().listTopics()).map(({ name }) => name);
   expect(names.filter((name) => name.startsWith("shop-"))).toEqual([]);

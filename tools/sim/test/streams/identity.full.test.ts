@@ -90,6 +90,23 @@ test.each([
   })(),
 );
 
+test(
+  "an app stops after a reset that has deleted only its offsets, until the reset is repeated",
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    await f.send(10);
+    await run(f, 20);
+    const client = createSdk(f.small.cluster, f.process);
+    const newAdmin = client.admin.bind(client);
+    const deleteTopics = () => Promise.reject(new Error("crashed"));
+    client.admin = () => Object.assign(newAdmin(), { deleteTopics });
+    await expect(resetApp(client, "counter")).rejects.toThrow("crashed");
+    expect(await failureOf(f)).toMatchObject({ code: "MISSING_OFFSETS" });
+    await resetApp(f.sdk, "counter");
+    await run(f, 20);
+  }),
+);
+
 test.each([orders.name, repartition])("an app stops if its offset in %s was moved back", (topic) =>
   withCluster(1, async (f) => {
     const admin = f.sdk.admin();
