@@ -12,6 +12,10 @@ export interface CommitMetadata {
     readonly hasState?: number;
     /** In milliseconds since 1970, or -1 if there is none yet. Absent if nothing depends on it. */
     readonly watermark?: number;
+    /** The leader epoch of the last batch that the app has received from the partition. */
+    readonly epoch?: number;
+    /** The first offset that the app has received in that epoch. */
+    readonly epochStart?: number;
     readonly [name: string]: number | undefined;
   };
 }

@@ -17,6 +17,7 @@ import { createTask } from "../task/task.ts";
 import { stepsPerRunMax } from "./limits.ts";
 
 export interface ActiveTaskOptions extends TaskOptions {
+  readonly app: string;
   readonly stores: ReadonlyMap<string, LocalStore>;
   /** The metadata that the app has last committed for each source topic, if any. */
   readonly lastCommits: ReadonlyMap<string, CommitMetadata>;
@@ -29,6 +30,8 @@ interface Input extends TopicPartition {
   nextOffset: number;
   /** Set while the partition is paused. It resumes once its queue is no larger than this. */
   resumeAtBytes: number | null;
+  /** The fields of the commit metadata by which a truncation can be located. */
+  lastEpoch: { readonly epoch: number; readonly epochStart: number } | null;
 }
 
 /**
@@ -69,7 +72,9 @@ export class ActiveTask {
     this.#task = createTask(options);
     this.#lastInputMs = options.clock.monotonicMs();
     for (const [topic, nextOffset] of offsets) {
-      this.#inputs.set(topic, { topic, partition, nextOffset, resumeAtBytes: null });
+      const { epoch, epochStart = 0 } = options.lastCommits.get(topic)?.fields ?? {};
+      const lastEpoch = epoch === undefined ? null : { epoch, epochStart };
+      this.#inputs.set(topic, { topic, partition, nextOffset, resumeAtBytes: null, lastEpoch });
     }
   }
 
@@ -107,6 +112,9 @@ export class ActiveTask {
   append(batch: ConsumedBatch<InputRecord>): void {
     const input = this.#inputAt(batch.topic, batch.firstOffset);
     input.nextOffset = batch.nextOffset;
+    if (batch.leaderEpoch !== input.lastEpoch?.epoch) {
+      input.lastEpoch = { epoch: batch.leaderEpoch, epochStart: batch.firstOffset };
+    }
     this.#task.append(batch.topic, batch);
     this.#lastResult = "busy";
   }
@@ -183,7 +191,14 @@ export class ActiveTask {
     const totals = addCounts(committedCounts(this.lastCommits.values()), checkpoint.counts);
     return Array.from(checkpoint.offsets, ([topic, offset], index) => {
       const time = fieldsOfTime(checkpoint.times.get(topic));
-      const fields = { ...instance.fields, offset, ...time, ...(index === 0 && totals) };
+      const { lastEpoch } = this.#inputs.get(topic) as Input;
+      const fields = {
+        ...instance.fields,
+        offset,
+        ...lastEpoch,
+        ...time,
+        ...(index === 0 && totals),
+      };
       this.#pendingCommits.set(topic, { ...instance, fields });
       const metadata = encodeCommitMetadata({ ...instance, fields });
       return { topic, partition: this.partition, offset, metadata };
@@ -227,11 +242,14 @@ export class ActiveTask {
     const input = this.#inputs.get(topic) as Input;
     if (offset >= input.nextOffset) return input;
     const { partition } = this;
+    const resumeOffset = Math.min(offset, this.committedOffsets.get(topic) as number);
     throw new SordiniError(
       "OFFSET_OUT_OF_RANGE",
-      `${topic}-${partition} now ends before offset ${input.nextOffset}, which the app has ` +
-        "reached, so the partition has lost records. Set the group's offset with `sordini group " +
-        "reset`, or start again from the beginning with `sordini streams reset`.",
+      `${topic}-${partition} has lost records that the app has read, and continues at offset ` +
+        `${offset} instead of ${input.nextOffset}. To keep their effects and skip nothing, stop ` +
+        `all instances and run \`sordini group reset ${this.#options.app} --topic ` +
+        `${topic}:${partition} --to ${resumeOffset}\`. ` +
+        "To compute the results without them, run `sordini streams reset`.",
       { topic, partition },
     );
   }

@@ -80,9 +80,8 @@ export class CommitCopies {
     const copy = (await this.#read()).get(key) ?? null;
     const reached = copy?.fields.offset ?? 0;
     if (copy === null || offset >= reached) return copy;
-    // A partition that has lost records may continue at its new end.
-    const [end] = await client.admin().listOffsets([{ topic, partition }], "latest");
-    const required = Math.min(reached, end?.offset ?? Infinity);
+    // The state may include lost records, but not those that have replaced them.
+    const required = Math.min(reached, await this.#survivingEnd({ topic, partition }, copy));
     const { app } = this.#context;
     if (offset >= required) {
       const value = encodeCommitMetadata({ ...copy, fields: { ...copy.fields, offset } });
@@ -95,9 +94,18 @@ export class CommitCopies {
         `state includes the records before offset ${required}, so they would count twice. To ` +
         `process them again with empty state, run \`sordini streams reset ${app}\`. To keep the ` +
         `state, run \`sordini group reset ${app} --topic ${topic}:${partition} --to ` +
-        `${required}\`. If the partition was truncated, that skips the records that have ` +
-        "replaced the lost ones.",
+        `${required}\`.`,
     );
+  }
+
+  /** Resolves to an offset from which the partition has no record that the app has read. */
+  async #survivingEnd(source: TopicPartition, { fields }: CommitMetadata): Promise<number> {
+    const { epoch = -1, epochStart = 0 } = fields;
+    const admin = this.#options.client.admin();
+    const [end] = await admin.listOffsets([source], epoch < 0 ? "latest" : { endOfEpoch: epoch });
+    if (end === undefined || end.offset === null) return Infinity;
+    // If the log lacks the whole epoch, an earlier one may extend past its start (KIP-279).
+    return epoch >= 0 && end.leaderEpoch < epoch ? Math.min(end.offset, epochStart) : end.offset;
   }
 
   #keyOf({ topic, partition }: TopicPartition): string {

@@ -235,6 +235,7 @@ export class TaskManager {
     const { subtopology, partition } = assignment;
     const offsets = new Map(assignment.offsets);
     const task: ActiveTask = new ActiveTask({
+      app: this.#context.app,
       subtopology,
       partition,
       partitionCount: Math.max(partitionCounts.get(subtopology) as number, partition + 1),

@@ -1,6 +1,7 @@
-import type { Admin } from "@sordini/client";
+import { type Admin, string } from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
-import { MemoryStoreProvider } from "@sordini/streams/internal";
+import { topology } from "@sordini/streams";
+import { MemoryStoreProvider, planOf } from "@sordini/streams/internal";
 import { expect, test } from "vitest";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { type GroupFixture, withCluster } from "../sdk-groups/fixture.ts";
@@ -137,5 +138,42 @@ test.each([true, false])("a running task's store equals its changelog (unclean: 
     const entries = await entriesOf(await stores.open({ store: "digits", partition: 0 }));
     expect(Object.keys(entries)).toHaveLength(isUnclean ? 7 : 8);
     expect(rebuilds).toEqual(isUnclean ? [truncated] : []);
+  })(),
+);
+
+test.each([1, 5])("an app continues where its source was truncated (%i new records)", (added) =>
+  withCluster(1, async (f) => {
+    const admin = f.sdk.admin();
+    const source = { name: "lossy", key: string, value: string } as const;
+    const assignments = [{ partition: 0, replicas: [1, 2] }];
+    await admin.createTopics([
+      { name: source.name, assignments, config: { ...config, "cleanup.policy": "delete" } },
+    ]);
+    const plan = planOf(topology("lossy", ({ stream }) => void stream(source).count("n")));
+    const producer = f.sdk.producer({ idempotent: false });
+    const write = async (count: number) => {
+      for (let i = 0; i < count; i++) await producer.send(source, { key: "k", value: "" });
+    };
+    const run = async (count: number) => {
+      const { app } = await start(f, "a", { plan });
+      await Promise.race([app.stopped, f.until(() => app.counts.processed >= count)]);
+      await app.close();
+      expect(app.counts.processed).toBe(count);
+    };
+    const failure = () => start(f, "a", { plan }).then(({ app }) => app.stopped);
+    const moveTo = (to: number) => admin.resetGroupOffsets("lossy", { to, topics: [source.name] });
+    await write(2);
+    await electAfter(f, { topic: source.name, isUnclean: true }, () => write(3).then(() => run(5)));
+    await write(added);
+
+    await expect(failure()).rejects.toThrow("--topic lossy:0 --to 2`");
+    await moveTo(1);
+    const message = expect.stringContaining("--to 2`");
+    await expect(failure()).rejects.toMatchObject({ code: "OFFSETS_REWOUND", message });
+    await moveTo(2);
+    await run(added);
+    // The truncation does not excuse a second rewind.
+    await moveTo(2);
+    await expect(failure()).rejects.toMatchObject({ code: "OFFSETS_REWOUND" });
   })(),
 );
