@@ -1,7 +1,7 @@
 import { crc32 } from "node:zlib";
-import { partitionOfKey, string } from "@sordini/client";
+import { json, partitionOfKey, string } from "@sordini/client";
 import { expect, test } from "vitest";
-import { session, testDriver, topology, tumbling } from "../src/index.ts";
+import { type SourceOptions, session, testDriver, topology, tumbling } from "../src/index.ts";
 import { collect } from "./runtime/support.ts";
 
 const text = (name: string) => ({ name, key: string, value: string }) as const;
@@ -10,16 +10,19 @@ const keys = Array.from({ length: 12 }, (_, index) => `key${index}`);
 const byCrc = keys.map((key) => ({ key, value: key, partition: crc32(key) % 3 }));
 const misplaced = byCrc.filter(({ key, partition }) => partition !== partitionOfKey(key, 3));
 
-const counter = topology("app", ({ stream, table }) => ({
-  latest: table(clicks),
-  counts: stream(clicks).count("counts"),
-  windows: stream(clicks)
-    .window(tumbling({ sizeMs: 10, graceMs: 0 }))
-    .count("windows"),
-  sessions: stream(clicks)
-    .window(session({ gapMs: 10, graceMs: 0 }))
-    .count("sessions"),
-}));
+type Options = Pick<SourceOptions<typeof clicks>, "partitioner">;
+
+const counter = (options?: Options) =>
+  topology("app", ({ stream, table }) => ({
+    latest: table(clicks, options),
+    counts: stream(clicks).count("counts"),
+    windows: stream(clicks)
+      .window(tumbling({ sizeMs: 10, graceMs: 0 }))
+      .count("windows"),
+    sessions: stream(clicks)
+      .window(session({ gapMs: 10, graceMs: 0 }))
+      .count("sessions"),
+  }));
 
 const joiner = topology("app", ({ stream, table }) => {
   stream(clicks)
@@ -27,9 +30,16 @@ const joiner = topology("app", ({ stream, table }) => {
     .to(output);
 });
 
-test("the state of one topic works with any partitioner, and can be queried", async () => {
-  const driver = testDriver(counter, { partitions: 3 });
-  const records = keys.map((key, index) => ({ key, value: key, partition: index % 3 }));
+const byLastByte: Options = {
+  partitioner: ({ key, partitionCount }) => (key.at(-1) as number) % partitionCount,
+};
+const custom = keys.map((key) => ({ key, value: key, partition: Number(key.at(-1)) % 3 }));
+
+test.each([
+  ["CRC-32", byCrc, {}],
+  ["a custom partitioner", custom, byLastByte],
+])("a topic that %s has partitioned can be counted and queried", async (_, records, options) => {
+  const driver = testDriver(counter(options), { partitions: 3 });
   await driver.sendMany(clicks, [...records, ...records]);
   const { latest, counts, windows, sessions } = driver.tables;
   for (const key of keys) {
@@ -39,9 +49,101 @@ test("the state of one topic works with any partitioner, and can be queried", as
   }
 });
 
+test.each([0, 1, 2])("a count refuses a key in a second partition (first: %i)", async (first) => {
+  const app = topology("app", ({ stream }) => {
+    stream(clicks).count("counts").changes().map(String).to(output);
+  });
+  for (const key of keys) {
+    const driver = testDriver(app, { partitions: 3, deadLetter: "failed" });
+    for (let index = first; index < first + 3; index++) {
+      await driver.send(clicks, { key, value: "", partition: index % 3 });
+    }
+    expect(driver.read(output)).toHaveLength(1);
+    const message = expect.stringMatching(/keyBy.*partitioner option/);
+    expect(driver.deadLetters).toMatchObject([{ message }, { message }]);
+  }
+});
+
+test("a custom partitioner must be given, and is then verified", async () => {
+  const send = (options: Options, records: typeof custom) =>
+    testDriver(counter(options), { partitions: 3 }).sendMany(clicks, records);
+  await expect(send({}, custom)).rejects.toMatchObject({ code: "WRONG_PARTITION" });
+  await expect(send(byLastByte, byCrc)).rejects.toThrow("the partitioner option chooses");
+});
+
+test("topics that meet cannot have two partitioners", () => {
+  const other = { partitioner: () => 0 };
+  expect(() =>
+    topology("app", ({ stream, table }) => {
+      stream(clicks, other).join(table(users, byLastByte), String);
+    }),
+  ).toThrow("the same function");
+  expect(() =>
+    topology("app", ({ stream, table }) => {
+      stream(clicks).keyBy("k", String).join(table(users, other), String);
+    }),
+  ).toThrow("murmur2");
+});
+
+test("topics that share only a sink may have different partitioners", async () => {
+  const app = topology("app", ({ stream }) => {
+    const counted = (topic: typeof clicks) => stream(topic).count(topic.name).changes();
+    counted(clicks).merge(counted(users)).map(String).to(output);
+  });
+  const driver = testDriver(app, { partitions: 3 });
+  await driver.sendMany(clicks, byCrc);
+  for (const key of keys) await driver.send(users, { key, value: "" });
+  expect(driver.read(output)).toHaveLength(2 * keys.length);
+});
+
+test("a stray first record affects only its own key", async () => {
+  const driver = testDriver(joiner, { partitions: 3, deadLetter: "failed" });
+  const [stray] = misplaced as [(typeof byCrc)[0]];
+  const many = Array.from({ length: 200 }, (_, index) => `user${index}`);
+  const records = many.map((key) => ({ key, value: key, partition: crc32(key) % 3 }));
+  await driver.send(users, { key: stray.key, value: "stray" });
+  await driver.sendMany(users, records);
+  await driver.sendMany(clicks, records);
+  expect(driver.deadLetters).toEqual([]);
+  expect(driver.read(output)).toHaveLength(many.length);
+
+  // The stray key stays where its state is, and a new key must follow the majority.
+  await driver.sendMany(clicks, [stray, { key: stray.key, value: "" }]);
+  await driver.send(clicks, { key: misplaced[1]?.key, value: "" });
+  expect(driver.read(output).at(-1)?.value).toBe("stray");
+  expect(driver.deadLetters).toHaveLength(2);
+});
+
+const objects = (name: string) => ({ name, key: json<object>(), value: string }) as const;
+const objectJoiner = () =>
+  topology("app", ({ stream, table }) => {
+    stream(objects("clicks"))
+      .join(table(objects("users")), (_click, user) => user)
+      .to(objects("out"));
+  });
+
+test.each([
+  ["nested properties", [{ id: { a: 1, b: 2 } }], { id: { b: 2, a: 1 } }],
+  ["properties after a key of another shape", [{ a: 1, b: 2 }, { c: 3 }], { b: 2, a: 1 }],
+])("a join refuses a key whose %s are in another order", async (_name, rows, key) => {
+  const driver = testDriver(objectJoiner());
+  for (const row of rows) await driver.send(objects("users"), { key: row, value: "Ada" });
+  await expect(driver.send(objects("clicks"), { key, value: "" })).rejects.toThrow("another order");
+});
+
+test("a stray first key does not decide the order of properties", async () => {
+  const driver = testDriver(objectJoiner());
+  await driver.send(objects("users"), { key: { a: -1, b: 0 }, value: "stray" });
+  const records = Array.from({ length: 50 }, (_, a) => ({ key: { b: 0, a }, value: "Ada" }));
+  await driver.sendMany(objects("users"), records);
+  await driver.sendMany(objects("clicks"), records);
+  expect(driver.read("out")).toHaveLength(50);
+});
+
 test("a query refuses a key whose state is split", async () => {
-  const driver = testDriver(counter, { partitions: 3 });
-  for (const partition of [0, 2]) await driver.send(clicks, { key: "k", value: "", partition });
+  let partition = 0;
+  const driver = testDriver(counter({ partitioner: () => partition }), { partitions: 3 });
+  for (partition of [0, 2]) await driver.send(clicks, { key: "k", value: "", partition });
   const { counts, windows } = driver.tables;
   const error = { code: "WRONG_PARTITION" };
   await expect(counts.get("k")).rejects.toMatchObject(error);
@@ -63,7 +165,7 @@ test.each(misplaced)("one key in two partitions is a mismatch: $key", async (rec
     await driver.send(clicks, { key: record.key, value: "" });
     return driver.deadLetters;
   };
-  const message = expect.stringMatching(/offset 0 of clicks-\d.*CRC-32.*keyBy/);
+  const message = expect.stringMatching(/offset 0 of clicks-\d.*keyBy/);
   await expect(send({})).rejects.toMatchObject({ code: "WRONG_PARTITION", message });
   expect(await send({ deadLetter: "failed" })).toMatchObject([{ message }]);
 });

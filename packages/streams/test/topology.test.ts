@@ -50,15 +50,21 @@ describe("a plan", () => {
     expect(plan.subtopologies[0]?.stores).toHaveLength(1);
   });
 
-  test("requires key partitioning only of sources that meet in a join or a store", () => {
+  test("groups the sources that reach the same join or store", () => {
     const plan = buildPlan("app", ({ stream, table }) => {
       stream(a).map(same).join(table(b), same);
       stream({ name: "c", value: string }).keyBy("k", same).count("k");
       stream("d").count("d");
     });
     const sources = plan.subtopologies.flatMap((part) => part.sources);
-    const keyed = sources.filter((source) => source.requiresKeyPartitioning);
-    expect(keyed.map((source) => source.topicName)).toEqual(["b", "a"]);
+    const groups = sources.map(({ topicName, keyGroup }) => [topicName, keyGroup?.topics]);
+    expect(Object.fromEntries(groups)).toEqual({
+      a: ["a", "b"],
+      b: ["a", "b"],
+      c: undefined,
+      "app-k-repartition": ["app-k-repartition"],
+      d: ["d"],
+    });
   });
 
   test("describes in each layout what the stored entries depend on", () => {

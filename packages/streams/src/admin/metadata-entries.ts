@@ -3,6 +3,7 @@
 // manifest of each revision.
 
 import { statusTopicOf } from "@sordini/model/internal-topics";
+import type { KeyClaim } from "../contracts/task.ts";
 import { StreamsError } from "../errors.ts";
 import type { Manifest } from "./manifest.ts";
 import type { SourceStart } from "./start-offsets.ts";
@@ -22,12 +23,8 @@ export type MetadataEntry =
       /** The start offsets of the user's topics that no earlier revision has as a source. */
       readonly sourceStarts: readonly SourceStart[];
     }
-  /** Names the partitioners that explain the records of joined topics that an instance has read. */
-  | {
-      readonly kind: "partitioners";
-      readonly topics: readonly string[];
-      readonly candidates: readonly string[];
-    }
+  /** Written before the records with these keys are committed. */
+  | { readonly kind: "keys"; readonly claims: readonly KeyClaim[] }
   /** Written after the first commit of source partitions, which are named like `orders-0`. */
   | { readonly kind: "started"; readonly partitions: readonly string[] };
 
@@ -47,8 +44,8 @@ export interface AppMetadata {
   readonly sourceStarts: readonly SourceStart[];
   /** The source partitions for which the app has committed an offset. */
   readonly started: ReadonlySet<string>;
-  /** See `partitionersOf`. */
-  readonly partitioners: ReadonlyMap<string, readonly string[]>;
+  /** The claims in their order, including those that lost against an earlier one. */
+  readonly keyClaims: readonly KeyClaim[];
 }
 
 const formatName = "sordini-streams";
@@ -83,16 +80,8 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
     topicIds: new Map(),
     sourceStarts: [],
     started: new Set(),
-    partitioners: new Map(),
+    keyClaims: [],
   };
-}
-
-/** Returns the partitioners that no instance has ruled out for these topics, if any is recorded. */
-export function partitionersOf(
-  metadata: AppMetadata,
-  topics: readonly string[],
-): readonly string[] | undefined {
-  return metadata.partitioners.get(topics.toSorted().join());
 }
 
 export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMetadata {
@@ -110,13 +99,8 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
         topicIds: new Map([...metadata.topicIds, ...Object.entries(entry.topicIds)]),
         sourceStarts: [...metadata.sourceStarts, ...entry.sourceStarts],
       };
-    case "partitioners": {
-      const known = partitionersOf(metadata, entry.topics) ?? entry.candidates;
-      const common = known.filter((name) => entry.candidates.includes(name));
-      if (common.length === 0) return metadata;
-      const id = entry.topics.toSorted().join();
-      return { ...metadata, partitioners: new Map(metadata.partitioners).set(id, common) };
-    }
+    case "keys":
+      return { ...metadata, keyClaims: [...metadata.keyClaims, ...entry.claims] };
     case "started":
       return { ...metadata, started: new Set([...metadata.started, ...entry.partitions]) };
   }
@@ -138,8 +122,8 @@ function isEntry(app: string, entry: Fields): entry is MetadataEntry {
         Object.values(entry.topicIds).every(isText) &&
         isListOf(entry.sourceStarts, isSourceStart)
       );
-    case "partitioners":
-      return isListOf(entry.topics, isText) && isListOf(entry.candidates, isText);
+    case "keys":
+      return isListOf(entry.claims, isKeyClaim);
     case "started":
       return isListOf(entry.partitions, isText);
     default:
@@ -163,6 +147,15 @@ function isManifest(app: string, manifest: unknown): boolean {
     isListOf(store.sources, isText);
   return (
     isObject(manifest) && isListOf(manifest.sources, isSource) && isListOf(manifest.stores, isStore)
+  );
+}
+
+function isKeyClaim(claim: unknown): boolean {
+  return (
+    isObject(claim) &&
+    [claim.subject, claim.key, claim.value].every(Number.isSafeInteger) &&
+    isListOf(claim.rules, isText) &&
+    (claim.rules as string[]).length > 0
   );
 }
 

@@ -1,4 +1,5 @@
-import type { Bytes, ConsumedRecord, Topic } from "@sordini/client";
+import type { Bytes, ConsumedRecord, Serde, Topic } from "@sordini/client";
+import type { SourcePartitioner } from "../types/topology.ts";
 import type { Message, Operator, OperatorContext } from "./operator.ts";
 import type { StateAccess } from "./store.ts";
 import type { TimePlan, TimeUse } from "./time.ts";
@@ -56,15 +57,25 @@ export interface SourceNode extends NodeBase {
   /** The topic as it is passed to the consumer, with its serdes. */
   readonly topic: Topic;
   readonly isRepartition: boolean;
-  /**
-   * Whether the records meet those of another source in a join or a store. Equal keys must then be
-   * in equal partitions.
-   */
-  readonly requiresKeyPartitioning: boolean;
+  /** Set if the records reach a store or a join. */
+  readonly keyGroup?: KeyGroup;
+  /** The `partitioner` option of the source. */
+  readonly partitioner?: SourcePartitioner;
+  /** `comparingSerde` is set if a join or a query finds the keys by the bytes of that serde. */
+  readonly keys: { readonly comparingSerde: Serde<unknown> | null };
   /** Whether a repartition must be read in event-time order, whichever operators follow it. */
   readonly needsOrder?: boolean;
   /** Decodes a record and finds its event time. Returns null to skip it, and throws if invalid. */
   read(record: InputRecord): Message | null;
+}
+
+/** The sources that share a store or a join, so that equal keys must be in equal partitions. */
+export interface KeyGroup {
+  /** The names of the topics, sorted. */
+  readonly topics: readonly string[];
+  readonly hasRepartition: boolean;
+  /** The `partitioner` option of any of the sources. */
+  readonly partitioner: SourcePartitioner | undefined;
 }
 
 export interface OperatorNode extends NodeBase {

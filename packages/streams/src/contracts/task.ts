@@ -1,6 +1,14 @@
 import type { Bytes, HeadersInput } from "@sordini/client";
 import type { RecordCounts } from "../types/app.ts";
-import type { InputRecord, OutputRecord, SinkNode, Subtopology } from "./plan.ts";
+import type { Keyed } from "./operator.ts";
+import type {
+  InputRecord,
+  KeyGroup,
+  OutputRecord,
+  SinkNode,
+  SourceNode,
+  Subtopology,
+} from "./plan.ts";
 import type { CommittedStore, StoreChanges } from "./store.ts";
 import type { SourceTime, TimeAdvice, WatermarkRecord } from "./time.ts";
 
@@ -20,8 +28,8 @@ export interface TaskOptions {
   readonly hasDeadLetterTopic: boolean;
   /** A record fails if one of its outputs or store entries violates these. Default: none. */
   readonly limits?: WriteLimits | undefined;
-  /** Checks the sources that have `requiresKeyPartitioning`. Default: no check. */
-  readonly partitioning?: PartitionCheck | undefined;
+  /** Checks the sources that have a `keyGroup`. Default: no check. */
+  readonly keyCheck?: KeyCheck | undefined;
   /** Called when a scan or a `mapAsync` call has settled, so that `run` can continue. */
   readonly onReady: () => void;
   /** How many scheduled keys one scan reads. Results do not depend on it. Default: 1,024. */
@@ -96,9 +104,23 @@ export interface Checkpoint {
   release(): void;
 }
 
-export interface PartitionCheck {
+export interface KeyCheck {
   /** Throws WRONG_PARTITION if other records with this key could be in another partition. */
-  check(record: InputRecord, partitionCount: number): void;
+  checkPartition(group: KeyGroup, record: InputRecord, partitionCount: number): void;
+  /** Throws if an equal key could have other bytes, because its properties have another order. */
+  checkPropertyOrder(source: SourceNode, keyed: Keyed): void;
+}
+
+/** States in which partition, or with which order of properties, a key has appeared. */
+export interface KeyClaim {
+  /** A hash of the topics of a `KeyGroup` and, for an order, of the names of the properties. */
+  readonly subject: number;
+  /** A hash of the key, which does not depend on the order of its properties if that is claimed. */
+  readonly key: number;
+  /** The partition, or a hash of the order. */
+  readonly value: number;
+  /** The rules that yield the value, such as the names of partitioners. There is at least one. */
+  readonly rules: readonly string[];
 }
 
 export interface WriteLimits {

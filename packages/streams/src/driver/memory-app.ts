@@ -3,7 +3,7 @@ import type { LocalStore, StateAccess, StorePartition } from "../contracts/store
 import type { Checkpoint, DeadLetter, WriteLimits } from "../contracts/task.ts";
 import { type RecordFailedError, StreamsError } from "../errors.ts";
 import { deadLetterRecordOf } from "../task/dead-letters.ts";
-import { Partitioning } from "../task/partitioning.ts";
+import { KeyChecker } from "../task/key-checker.ts";
 import { recordFailed } from "../task/record-failed.ts";
 import { addCounts, noCounts } from "../task/results.ts";
 import { copyOf } from "../task/stored-records.ts";
@@ -36,6 +36,7 @@ export class MemoryApp implements StateAccess {
   readonly #options: MemoryAppOptions;
   readonly #name: string;
   readonly #limits: WriteLimits;
+  readonly #keyCheck = new KeyChecker();
   readonly #tasks: MemoryTask[] = [];
   /** The tasks that hold each store, by partition. */
   readonly #tasksByStore = new Map<string, readonly MemoryTask[]>();
@@ -134,7 +135,6 @@ export class MemoryApp implements StateAccess {
 
   #addTasks(subtopology: Subtopology, partitionCount: number): void {
     for (const { topicName } of subtopology.sources) this.#addTopic(topicName, partitionCount);
-    const partitioning = new Partitioning(subtopology);
     const createAt = (partition: number) =>
       new MemoryTask({
         subtopology,
@@ -142,7 +142,7 @@ export class MemoryApp implements StateAccess {
         partitionCount,
         hasDeadLetterTopic: this.#options.deadLetterTopic !== null,
         limits: this.#limits,
-        partitioning,
+        keyCheck: this.#keyCheck,
         scenario: this.#options.scenario,
         partitionCountOf: (topic) => this.#topic(topic).partitionCount,
         recordsOf: (topic) => this.#topic(topic).recordsOf(partition),

@@ -7,7 +7,7 @@ import type { PartitionState } from "../task/time/advisor.ts";
 import { consumedRecord, type StoredRecord } from "../task/stored-records.ts";
 import type { Scenario } from "./scenario.ts";
 
-export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "partitioning"> {
+export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "keyCheck"> {
   readonly subtopology: Subtopology;
   readonly partition: number;
   readonly partitionCount: number;
@@ -98,7 +98,7 @@ export class MemoryTask {
       partitionCount,
       hasDeadLetterTopic,
       limits: this.#options.limits,
-      partitioning: this.#options.partitioning,
+      keyCheck: this.#options.keyCheck,
       stores: this.#stores,
       offsets: this.#committedOffsets,
       times: this.#committedTimes,

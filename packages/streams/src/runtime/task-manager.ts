@@ -3,7 +3,7 @@ import type { CommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { CommittedStore, LocalStore, StorePartition } from "../contracts/store.ts";
-import type { PartitionCheck, WriteLimits } from "../contracts/task.ts";
+import type { KeyCheck, WriteLimits } from "../contracts/task.ts";
 import { timeOfCommit } from "../contracts/time.ts";
 import { StreamsError } from "../errors.ts";
 import type { TaskStatus } from "../types/app.ts";
@@ -29,7 +29,7 @@ export interface TaskManagerOptions {
   readonly committer: Committer;
   readonly hasDeadLetterTopic: boolean;
   readonly limits: WriteLimits;
-  readonly partitionings: ReadonlyMap<Subtopology, PartitionCheck>;
+  readonly keyCheck: KeyCheck;
 }
 
 /** One partition number of a subtopology, of which the member has at least one partition. */
@@ -249,7 +249,7 @@ export class TaskManager {
       partitionCountOf: (topic) =>
         partitionCounts.get(this.#subtopologyByTopic.get(topic) as Subtopology) as number,
       limits: this.#options.limits,
-      partitioning: this.#options.partitionings.get(subtopology),
+      keyCheck: this.#options.keyCheck,
       onReady: () => scheduler.wake(task),
       consumer,
       clock: this.#context.clock,

@@ -16,7 +16,7 @@ import type { CommitCopies } from "./commit-copies.ts";
 import { backOff, type InstanceContext } from "./context.ts";
 import { causeOf, fencedError, isRecordError, refusedError } from "./failures.ts";
 import type { LimitWatcher } from "./limit-watcher.ts";
-import type { PartitionerAgreement } from "./partitioner-agreement.ts";
+import type { KeyAgreement } from "./key-agreement.ts";
 
 export interface TransactionsOptions {
   readonly producer: TransactionalProducer;
@@ -24,7 +24,7 @@ export interface TransactionsOptions {
   readonly copies: CommitCopies;
   readonly deadLetterTopic: string | null;
   readonly limitWatcher: LimitWatcher;
-  readonly agreement: PartitionerAgreement;
+  readonly agreement: KeyAgreement;
   /** Called for a task that must start again, so that the cause of a refused record fails. */
   readonly onRefused: (task: object) => void;
   /** The instance's query address, which is in the metadata of its offsets. */

@@ -15,7 +15,7 @@ import { InputLoop } from "./input-loop.ts";
 import { LateRecordReporter } from "./late-records.ts";
 import { LimitWatcher } from "./limit-watcher.ts";
 import { commitIntervalMsDefault, fetchBytes, idleTickMs } from "./limits.ts";
-import { PartitionerAgreement } from "./partitioner-agreement.ts";
+import { KeyAgreement } from "./key-agreement.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
 import { StartedPartitions } from "./started-partitions.ts";
@@ -57,7 +57,7 @@ export class Worker {
   readonly #scheduler: Scheduler;
   readonly #topics: TopicWatcher;
   readonly #limitWatcher: LimitWatcher;
-  readonly #agreement: PartitionerAgreement;
+  readonly #agreement: KeyAgreement;
   readonly #copies: CommitCopies;
   readonly #started: StartedPartitions;
   readonly #trimmer: RepartitionTrimmer;
@@ -87,8 +87,8 @@ export class Worker {
     this.#started = new StartedPartitions(context, client, consumer);
     this.#trimmer = new RepartitionTrimmer(context, this.#admin, topicIds);
     this.#limitWatcher = this.#newLimitWatcher(subtopologies);
-    this.#agreement = this.#newAgreement(subtopologies);
     const hasState = stores.length > 0;
+    this.#agreement = this.#newAgreement(hasState);
     this.#copies = new CommitCopies(context, { client, topics: this.#topics, hasState });
     this.#transactions = this.#newTransactions();
     const lateRecords = new LateRecordReporter(context, options.onFirstLateRecord);
@@ -116,7 +116,7 @@ export class Worker {
       committer: this.#committer,
       hasDeadLetterTopic: deadLetter !== undefined,
       limits: this.#limitWatcher.limits,
-      partitionings: this.#agreement.partitionings,
+      keyCheck: this.#agreement.checker,
     });
     this.#input = new InputLoop(context, { sources, consumer, tasks: this.tasks, scheduler });
     context.signal.addEventListener("abort", () => {
@@ -184,11 +184,11 @@ export class Worker {
     });
   }
 
-  #newAgreement(subtopologies: readonly Subtopology[]): PartitionerAgreement {
-    return new PartitionerAgreement(this.#context, {
+  #newAgreement(hasState: boolean): KeyAgreement {
+    return new KeyAgreement(this.#context, {
       client: this.#options.client,
-      subtopologies,
-      onConflict: (subtopology) => this.tasks.restart((task) => task.subtopology === subtopology),
+      hasState,
+      onConflict: () => this.tasks.restart((task) => task.subtopology.stores.length > 0),
     });
   }
 

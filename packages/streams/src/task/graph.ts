@@ -1,6 +1,6 @@
 import type { Message, Operator, Schedule, ScheduledEntry } from "../contracts/operator.ts";
 import type { PlanNode, SinkNode, SourceNode } from "../contracts/plan.ts";
-import { originIdOf } from "../contracts/task.ts";
+import { type KeyCheck, originIdOf } from "../contracts/task.ts";
 import type { BufferedStore } from "./buffered-store.ts";
 import { CallQueue } from "./call-queue.ts";
 import type { Executor } from "./executor.ts";
@@ -10,6 +10,7 @@ import { outputStage, type StageNumbers } from "./stages.ts";
 export interface GraphOptions {
   readonly stages: StageNumbers;
   readonly executor: Executor;
+  readonly keyCheck: KeyCheck | undefined;
   readonly storeOf: (name: string) => BufferedStore;
   readonly signal: AbortSignal;
   readonly onReady: () => void;
@@ -43,7 +44,7 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
   for (const node of nodes.toReversed()) {
     const emit = fanOut(downstream.get(node) as Receiver[]);
     if (node.kind === "source") {
-      sources.set(node, emit);
+      sources.set(node, withKeyCheck(node, emit, options));
       continue;
     }
     if (isLateSink(node)) continue;
@@ -65,6 +66,13 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
     }
   }
   return { sources, schedules };
+}
+
+function withKeyCheck(source: SourceNode, emit: Receiver, options: GraphOptions): Receiver {
+  const { keyCheck, executor } = options;
+  if (keyCheck === undefined || source.keys.comparingSerde === null) return emit;
+  const process = (message: Message) => keyCheck.checkPropertyOrder(source, message);
+  return fanOut([guardInput({ process }, { label: source.label, position: 0 }, executor), emit]);
 }
 
 function isLateSink(node: PlanNode): node is SinkNode & { readonly lateInput: number } {

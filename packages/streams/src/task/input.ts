@@ -1,10 +1,10 @@
 import { Fifo } from "@sordini/base";
 import type { Message } from "../contracts/operator.ts";
-import type { InputRecord, SourceNode } from "../contracts/plan.ts";
-import type { InputBatch, PartitionCheck } from "../contracts/task.ts";
+import type { InputRecord, KeyGroup, SourceNode } from "../contracts/plan.ts";
+import type { InputBatch, KeyCheck } from "../contracts/task.ts";
 
 export interface InputOptions {
-  readonly partitioning: PartitionCheck | undefined;
+  readonly keyCheck: KeyCheck | undefined;
   readonly partitionCount: number;
   /** The committed offset. */
   readonly offset: number;
@@ -25,7 +25,8 @@ export class Input {
   readonly source: SourceNode;
   isAtEnd = false;
   readonly #options: InputOptions;
-  readonly #checksKeys: boolean;
+  /** Set if the partition of each record is checked. */
+  readonly #keyGroup: KeyGroup | undefined;
   readonly #batches = new Fifo<InputBatch>();
   /** The rest of the first batch. */
   #records: Iterator<InputRecord> | null = null;
@@ -38,8 +39,7 @@ export class Input {
   constructor(source: SourceNode, options: InputOptions) {
     this.source = source;
     this.#options = options;
-    this.#checksKeys =
-      source.requiresKeyPartitioning && !source.isRepartition && options.partitionCount > 1;
+    if (!source.isRepartition && options.partitionCount > 1) this.#keyGroup = source.keyGroup;
     this.#position = options.offset;
   }
 
@@ -99,9 +99,10 @@ export class Input {
   }
 
   #read(record: InputRecord): Head {
-    if (this.#options.isRaw) return { record, message: null, failure: null };
+    const { isRaw, keyCheck, partitionCount } = this.#options;
+    if (isRaw) return { record, message: null, failure: null };
     try {
-      if (this.#checksKeys) this.#options.partitioning?.check(record, this.#options.partitionCount);
+      if (this.#keyGroup) keyCheck?.checkPartition(this.#keyGroup, record, partitionCount);
       return { record, message: this.source.read(record), failure: null };
     } catch (error) {
       return { record, message: null, failure: { error } };

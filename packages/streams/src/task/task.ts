@@ -45,7 +45,7 @@ class StagedTask implements Task {
   #isReleased = true;
 
   constructor(options: TaskOptions) {
-    const { subtopology, partitioning, partitionCount } = options;
+    const { subtopology, keyCheck, partitionCount } = options;
     this.#executor = new Executor(options);
     this.#options = options;
     for (const source of subtopology.sources) {
@@ -53,7 +53,7 @@ class StagedTask implements Task {
       const isRaw = source.isRepartition && subtopology.time !== undefined;
       this.#inputs.set(
         source.topicName,
-        new Input(source, { partitioning, partitionCount, offset, isRaw }),
+        new Input(source, { keyCheck, partitionCount, offset, isRaw }),
       );
     }
     for (const { name, changelogTopic } of subtopology.stores) {
@@ -178,6 +178,7 @@ class StagedTask implements Task {
     const graph = buildGraph(subtopology.nodes, {
       stages,
       executor,
+      keyCheck: this.#options.keyCheck,
       storeOf: (name) => required(this.#stores, name),
       signal: this.#closing.signal,
       onReady: this.#onReady,

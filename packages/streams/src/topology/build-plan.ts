@@ -34,7 +34,7 @@ export function buildPlan(
     table: (topic: Topic, options?: AnySourceOptions) => builder.table(topic, options),
   };
   const result = define(sources as unknown as Sources);
-  const tableSources = builder.finish();
+  const tableSources = builder.finish(options);
   const subtopologies = planTime(graph, splitIntoSubtopologies(graph, tableSources), options);
   graph.seal();
   const tables = queryableTablesOf(graph, result);

@@ -13,6 +13,8 @@ type KeyCheck = (key: unknown, bytes: Bytes) => void;
 export class KeySource {
   readonly serde: AnySerde;
   readonly checks: KeyCheck[] = [];
+  /** The serde by whose bytes a join or a query finds these keys, if one does. */
+  comparingSerde: AnySerde | null = null;
   reachesState = false;
   reachesSink = false;
 
@@ -50,31 +52,20 @@ export function checkedKeyCodec(sources: readonly KeySource[], label: string): K
  */
 export function requireOneEncoding(sources: readonly KeySource[], user: string): void {
   const { serde } = sources[0] as KeySource;
-  let names: readonly string[] = [];
   const check: KeyCheck = (key, bytes) => {
-    // JSON keeps the order of properties, so each key must also have the order of the previous one.
-    const expected = serializeWith(serde, isPlainObject(key) ? inOrder(key, names) : key);
+    const expected = serializeWith(serde, key);
     if (!haveSameBytes(expected, bytes)) {
       throw new TypeError(
         `The key is encoded as ${formatBytes(bytes)}, but ${user} would look for ` +
-          `${formatBytes(expected)}. Call keyBy on each input with the same keySerde and the ` +
-          "same order of properties, or read the topics without key serdes to compare their bytes.",
+          `${formatBytes(expected)}. Call keyBy on each input with the same keySerde, ` +
+          "or read the topics without key serdes to compare their bytes.",
       );
     }
-    if (isPlainObject(key)) names = Object.keys(key);
   };
-  for (const source of new Set(sources)) source.checks.push(check);
-}
-
-function isPlainObject(key: unknown): key is Record<string, unknown> {
-  return typeof key === "object" && key !== null && Object.getPrototypeOf(key) === Object.prototype;
-}
-
-/** Returns the key with its properties in the order of `names`, if it has exactly those. */
-function inOrder(key: Record<string, unknown>, names: readonly string[]): object {
-  const own = Object.keys(key);
-  if (own.length !== names.length || !own.every((name) => names.includes(name))) return key;
-  return Object.fromEntries(names.map((name) => [name, key[name]]));
+  for (const source of new Set(sources)) {
+    source.checks.push(check);
+    source.comparingSerde = serde;
+  }
 }
 
 function formatBytes(bytes: Bytes): string {

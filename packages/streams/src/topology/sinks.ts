@@ -118,7 +118,7 @@ export function addRepartitionTopic(input: Outlet, spec: RepartitionSpec): Outle
     topicName,
     topic: { name: topicName, key: withoutSchemaId(keySource.serde), value: string },
     isRepartition: true,
-    requiresKeyPartitioning: false,
+    keys: keySource,
     read(record) {
       const { timeMs, value } = decodeTimed(values, String(record.value));
       checkedTime(timeMs, "The event time in a repartition record");

@@ -6,6 +6,7 @@ import { type AnySerde, valueCodecOf } from "../operators/codecs.ts";
 import { receivedHeaders } from "../operators/headers.ts";
 import { losslessText } from "../operators/keys.ts";
 import { filterMessages } from "../operators/stateless.ts";
+import type { SourcePartitioner, TopologyOptions } from "../types/topology.ts";
 import { addOperator, type Graph, type Outlet } from "./graph.ts";
 import { KeySource } from "./key-sources.ts";
 import { addRepartitionTopic } from "./sinks.ts";
@@ -17,6 +18,7 @@ type TimeExtractor = (value: unknown, record: InputRecord) => unknown;
 
 export interface AnySourceOptions {
   readonly time?: TimeExtractor;
+  readonly partitioner?: SourcePartitioner;
   readonly tombstones?: boolean;
   readonly name?: string;
   readonly serde?: unknown;
@@ -55,7 +57,7 @@ class SharedSource {
       topicName: name,
       topic: value === undefined ? { name, key } : { name, key, value },
       isRepartition: false,
-      requiresKeyPartitioning: false,
+      keys: this.#keys,
       read: (record) => this.#read(record),
     });
     this.outlet = { graph, node, keySources: [this.#keys] };
@@ -63,15 +65,34 @@ class SharedSource {
     this.decoding = decoding;
   }
 
+  setPartitioner(partitioner: SourcePartitioner): void {
+    checkFunction(partitioner, `The partitioner option of the topic "${this.topicName}"`);
+    const node = this.outlet.node as SourceNode;
+    if ((node.partitioner ?? partitioner) !== partitioner) {
+      throw invalidTopology(
+        `The topic "${this.topicName}" is read twice with different partitioner options. ` +
+          "Pass the same function in both places.",
+      );
+    }
+    Object.assign(node, { partitioner });
+  }
+
   /**
    * Repartitions keys that have a schema id if they reach state, and returns the source that the
    * operators then read. The id differs between subjects and versions, and producers hash it with
    * the key, so equal keys are in different partitions until it is removed.
    */
-  removeSchemaIds(): PlanNode {
+  removeSchemaIds({ time }: TopologyOptions): PlanNode {
     const { graph, node } = this.outlet;
     const { key, value } = this.decoding;
     if (key.preparation === undefined || !this.#keys.reachesState) return node;
+    if (time === "stream-time") {
+      throw invalidTopology(
+        `The keys of the topic "${this.topicName}" have a schema id, so they are repartitioned ` +
+          'before they reach state. With time: "stream-time", that would reorder the records, ' +
+          "so joins could miss them. Remove that option.",
+      );
+    }
     let values = valueCodecOf(undefined);
     if (value !== undefined && value.preparation === undefined) {
       this.#emitsRawValues = true;
@@ -158,10 +179,10 @@ export class SourceBuilder {
   }
 
   /** Completes the sources, now that all of their uses are known, and returns those of tables. */
-  finish(): Set<PlanNode> {
+  finish(options: TopologyOptions): Set<PlanNode> {
     const tableSources = new Set<PlanNode>();
     for (const source of this.#sources.values()) {
-      const node = source.removeSchemaIds();
+      const node = source.removeSchemaIds(options);
       if (source.tables.size > 0) tableSources.add(node);
       if (source.readsTombstones) continue;
       for (const filter of source.tombstoneFilters) this.#graph.bypass(filter);
@@ -189,6 +210,7 @@ export class SourceBuilder {
           "A record has one event time, so pass the same function in both places.",
       );
     }
+    if (options?.partitioner !== undefined) source.setPartitioner(options.partitioner);
     return source;
   }
 }

@@ -1,5 +1,13 @@
-import type { PlanNode, SourceNode, StoreDefinition, Subtopology } from "../contracts/plan.ts";
+import type {
+  KeyGroup,
+  PlanNode,
+  SourceNode,
+  StoreDefinition,
+  Subtopology,
+} from "../contracts/plan.ts";
+import { listed } from "../errors.ts";
 import type { Graph } from "./graph.ts";
+import { invalidTopology } from "./validation.ts";
 
 /** Groups the nodes that are connected by an input or by a store, in the order of their sources. */
 export function splitIntoSubtopologies(
@@ -28,23 +36,48 @@ export function splitIntoSubtopologies(
   }));
 }
 
-/** Sets `requiresKeyPartitioning` of sources, and `isPartitionedByProducers` of stores. */
+/** Sets `keyGroup` of sources, and `isPartitionedByProducers` of stores. */
 function markPartitioning({ nodes, stores }: Graph): void {
   const upstream = new Map<PlanNode | string, readonly SourceNode[]>();
+  const groups = new Map<SourceNode, ReadonlySet<SourceNode>>();
   for (const node of nodes) {
     const reads = node.kind === "operator" ? node.reads : [];
     const inherited = [...node.inputs, ...reads].flatMap((each) => upstream.get(each) ?? []);
     const sources = node.kind === "source" ? [node] : [...new Set(inherited)];
     const store = storeOf(node);
     upstream.set(node, sources);
-    if (sources.length > 1 && (store !== null || reads.length > 0)) {
-      for (const source of sources) Object.assign(source, { requiresKeyPartitioning: true });
+    if (store !== null || reads.length > 0) {
+      const group = new Set(sources.flatMap((source) => [...(groups.get(source) ?? [source])]));
+      for (const source of group) groups.set(source, group);
     }
     if (store === null) continue;
     upstream.set(store, sources);
     if (sources.some((source) => source.isRepartition)) continue;
     Object.assign(stores.get(store) as StoreDefinition, { isPartitionedByProducers: true });
   }
+  for (const sources of new Set(groups.values())) {
+    const keyGroup = keyGroupOf([...sources]);
+    for (const source of sources) Object.assign(source, { keyGroup });
+  }
+}
+
+function keyGroupOf(sources: readonly SourceNode[]): KeyGroup {
+  const topics = sources.map(({ topicName }) => topicName).sort();
+  const hasRepartition = sources.some(({ isRepartition }) => isRepartition);
+  const [partitioner, other] = new Set(sources.flatMap((source) => source.partitioner ?? []));
+  if (other !== undefined) {
+    throw invalidTopology(
+      `The topics ${listed(topics)} meet in a join or a store, but have different partitioner ` +
+        "options. Pass the same function for all of them, or call keyBy on each.",
+    );
+  }
+  if (partitioner !== undefined && hasRepartition) {
+    throw invalidTopology(
+      `The topics ${listed(topics)} meet in a join or a store, but one has a partitioner option, ` +
+        "whereas keyBy uses murmur2. Call keyBy on each of them.",
+    );
+  }
+  return { topics, hasRepartition, partitioner };
 }
 
 function storeOf(node: PlanNode): string | null {

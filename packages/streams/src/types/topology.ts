@@ -20,7 +20,20 @@ export interface SourceOptions<T extends Topic, V = ReceivedValue<T>> {
     value: V,
     record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>,
   ) => number | bigint | Date;
+  /**
+   * The producers' partitioner, if it is not the default of Java, librdkafka or Sarama. It also
+   * applies to the topics that this one is joined with. If the topic reaches state without a
+   * `keyBy`, a record in another partition fails with `WRONG_PARTITION`.
+   */
+  readonly partitioner?: SourcePartitioner;
 }
+
+/** Returns the partition of a serialized key. A `Partitioner` of the SDK is such a function. */
+export type SourcePartitioner = (choice: {
+  readonly topic: string;
+  readonly key: Uint8Array;
+  readonly partitionCount: number;
+}) => number;
 
 /** The options of a source that is read as a table. */
 export interface TableOptions<T extends Topic> extends SourceOptions<T, ReceivedValue<T> | null> {

@@ -3,6 +3,7 @@ import { avro } from "@sordini/client/avro";
 import { protobuf } from "@sordini/client/protobuf";
 import { describe, expect, test } from "vitest";
 import {
+  type Sources,
   type Stream,
   session,
   type Table,
@@ -116,7 +117,7 @@ test.each([
   ["spaces", json<object>(), '{"a": 1,"b":2}'],
   ["another order", json<object>(), '{"b":2,"a":1}'],
   ["another format", avroKey, avroKey.serialize({ id: 1 })],
-])("a join refuses a key with %s instead of missing it", async (_name, serde, key) => {
+])("a join refuses a key with %s instead of missing it", async (name, serde, key) => {
   const app = topology("app", ({ stream, table }) => {
     const plain = json<object>();
     const numbers = (_: string, value: unknown) =>
@@ -127,7 +128,8 @@ test.each([
   });
   const driver = testDriver(app);
   await driver.send("in", { key: '{"a":1,"b":2}', value: "v" });
-  await expect(driver.send("rows", { key, value: "v" })).rejects.toThrow("would look for");
+  const text = name === "another order" ? name : "would look for";
+  await expect(driver.send("rows", { key, value: "v" })).rejects.toThrow(text);
 });
 
 test("records without a key and values of a class pass the repartition of Avro keys", async () => {
@@ -157,6 +159,13 @@ test("a table keeps the newer value of a key that a new schema id has moved", as
   await driver.send(rows, { key: { id: 1 }, value: "new", partition: 0, timestampMs: 2 });
   await driver.resume();
   expect(await driver.tables.rows.get({ id: 1n })).toBe("new");
+});
+
+test("stream time refuses to join keys whose repartition it cannot sort", () => {
+  const define = ({ stream, table }: Sources) => {
+    stream({ name: "in", key: avroKey }).join(table({ name: "rows", key: avroKey }), String);
+  };
+  expect(() => topology("app", define, { time: "stream-time" })).toThrow("Remove that option");
 });
 
 test("the layout of a store names the encoding of its Avro keys", () => {

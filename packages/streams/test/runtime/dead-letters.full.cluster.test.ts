@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { Client, partitionOfKey, redrive, type Serde, string } from "@sordini/client";
+import { Client, json, partitionOfKey, redrive, type Serde, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { topology } from "../../src/index.ts";
-import { createTopics, readAtLeast, runningTasks, stateDirectory, until } from "./support.ts";
+import { createTopics, read, readAtLeast, runningTasks, stateDirectory, until } from "./support.ts";
 
 let cluster: TestCluster;
 let client: Client;
@@ -109,8 +109,50 @@ test("instances agree on a partitioner, and find each other's keys", async () =>
   await using view = await app.view(client, "users");
   await until(async () => (await view.get(key)) === "Ada");
 
-  // The owner of the other partition has seen no record that rules out murmur2.
+  // The owner of the other partition has not seen this key.
   await producer.sendMany(clicks, [{ key, value: "by murmur2" }, byCrc]);
   expect(await readAtLeast(client, failed, 1)).toMatchObject([{ value: "by murmur2" }]);
   expect(await readAtLeast(client, output, 1)).toMatchObject([{ value: "Ada" }]);
+});
+
+test("the order of a key's properties is still known after a restart", async () => {
+  const objects = (name: string) => ({ name, key: json<object>(), value: string }) as const;
+  const [left, right, failed] = [objects("left"), objects("right"), objects("reordered")];
+  await createTopics(client, 1, [left, right, failed]);
+  const define = () =>
+    topology("orders", ({ stream, table }) => void stream(left).join(table(right), String));
+  await using producer = client.producer();
+  for (const [topic, key] of [
+    [right, { a: 1, b: 2 }],
+    [left, { b: 2, a: 1 }],
+  ] as const) {
+    await producer.send(topic, { key, value: topic.name });
+    await using app = await define().start(client, {
+      stateDir: stateDirectory(),
+      deadLetter: failed,
+    });
+    await until(() => app.counts.processed === 1);
+  }
+  expect(await read(client, failed)).toMatchObject([{ value: "left" }]);
+});
+
+test("a header name that is not UTF-8 keeps its bytes in results and dead letters", async () => {
+  const [input, output, failed] = [text("named-in"), text("named-out"), text("named-dead")];
+  await createTopics(client, 1, [input, output, failed]);
+  const app = topology("names", ({ stream }) => {
+    stream(input)
+      .keyBy("k", String)
+      .map((value) => new URL(value).host)
+      .to(output);
+  });
+  // These strings stand for the bytes 0x61 0xfe and 0x61 0xff.
+  const names = ["a\udcfe", "a\udcff"];
+  const headers = names.map((name) => [name, "v"] as const);
+  await using producer = client.producer();
+  for (const value of ["https://a.test", "invalid"]) await producer.send(input, { value, headers });
+  await using _ = await app.start(client, { stateDir: stateDirectory(), deadLetter: failed });
+  for (const topic of [output, failed]) {
+    const [record] = await readAtLeast(client, topic, 1);
+    expect(Array.from(record?.headers ?? [], ([name]) => name).slice(0, 2)).toEqual(names);
+  }
 });

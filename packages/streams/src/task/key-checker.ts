@@ -1,0 +1,132 @@
+import { crc32 } from "node:zlib";
+import { quoted } from "@sordini/base";
+import { type Bytes, partitionOfKey } from "@sordini/client";
+import type { Keyed } from "../contracts/operator.ts";
+import type { InputRecord, KeyGroup, SourceNode } from "../contracts/plan.ts";
+import type { KeyCheck } from "../contracts/task.ts";
+import { listed, StreamsError } from "../errors.ts";
+import { bufferOf, copied, haveSameBytes, serializeWith } from "../operators/codecs.ts";
+import { KeyConventions } from "./key-conventions.ts";
+
+/** The default partitioners of Java's client and the SDK, of librdkafka, and of Sarama. */
+const partitioners: Readonly<Record<string, (key: Uint8Array, count: number) => number>> = {
+  murmur2: partitionOfKey,
+  "CRC-32": (key, count) => crc32(key) % count,
+  "FNV-1a": (key, count) => Math.abs(fnv1a(key)) % count,
+};
+const partitionerNames = Object.keys(partitioners);
+/** Bounds the metadata of an app whose keys have data in the names of their properties. */
+const conventionsMax = 256;
+
+/** Verifies that equal keys meet in the state. All tasks of an instance share this object. */
+export class KeyChecker implements KeyCheck {
+  readonly conventions = new KeyConventions();
+  readonly #subjects = new Map<KeyGroup, number>();
+
+  checkPartition(group: KeyGroup, record: InputRecord, partitionCount: number): void {
+    const { rawKey: key, partition } = record;
+    if (key === null) return;
+    if (group.partitioner !== undefined) {
+      const expected = group.partitioner({ topic: group.topics[0] as string, key, partitionCount });
+      if (expected === partition) return;
+      throw wrongPartition(group, record, `the partitioner option chooses partition ${expected}`);
+    }
+    const subject = this.#subjectOf(group);
+    const explains = (name: string) => partitioners[name]?.(key, partitionCount) === partition;
+    const rule = group.hasRepartition ? "murmur2" : this.conventions.ruleOf(subject);
+    if (rule !== null) {
+      if (explains(rule)) return;
+      throw wrongPartition(group, record, `the other keys are partitioned by ${rule}`);
+    }
+    const rules = partitionerNames.filter(explains);
+    if (rules.length === partitionerNames.length) return;
+    if (rules.length === 0) {
+      throw wrongPartition(group, record, "no default partitioner chooses that partition");
+    }
+    if (this.conventions.claim({ subject, key: hashOf(key), value: partition, rules })) return;
+    throw wrongPartition(group, record, "earlier records place its key in another partition");
+  }
+
+  checkPropertyOrder({ keyGroup, keys }: SourceNode, { key, keyBytes }: Keyed): void {
+    const serde = keys.comparingSerde;
+    if (serde === null || keyGroup === undefined || keyBytes === null) return;
+    if (typeof key !== "object") return;
+    const sorted = reordered(key, (names) => names.sort());
+    const subject = hashOf(`${this.#subjectOf(keyGroup)} ${shapeOf(sorted)}`);
+    const value = hashOf(shapeOf(key));
+    if (this.conventions.ruleOf(subject) === String(value)) return;
+    const sortedBytes = copied(serializeWith(serde, sorted));
+    const hasCapacity = this.conventions.has(subject) || this.conventions.size < conventionsMax;
+    const claim = { subject, key: hashOf(sortedBytes), value, rules: [String(value)] };
+    if (hasCapacity && this.conventions.claim(claim)) return;
+    // The order has no effect in a format such as Protobuf.
+    const reversed = reordered(sorted, (names) => names.reverse());
+    if (haveSameBytes(sortedBytes, serializeWith(serde, reversed))) return;
+    const problem = hasCapacity
+      ? "has its properties in another order than earlier keys"
+      : `cannot be verified, because keys have more than ${conventionsMax} sets of properties`;
+    throw new TypeError(
+      `The key ${quoted(bufferOf(keyBytes).toString())} ${problem}, so it could miss an equal ` +
+        `key in ${listed(keyGroup.topics)}. Call keyBy on each input, and build the new keys ` +
+        "as strings or with the same order of properties.",
+    );
+  }
+
+  #subjectOf(group: KeyGroup): number {
+    const known = this.#subjects.get(group);
+    if (known !== undefined) return known;
+    const subject = hashOf(group.topics.join());
+    this.#subjects.set(group, subject);
+    return subject;
+  }
+}
+
+function wrongPartition({ topics }: KeyGroup, record: InputRecord, reason: string): StreamsError {
+  const { topic, partition, offset } = record;
+  return new StreamsError(
+    "WRONG_PARTITION",
+    `The record at offset ${offset} of ${topic}-${partition} could miss the other records with ` +
+      `its key in ${listed(topics)}, because ${reason}. If producers partition differently ` +
+      "(librdkafka uses CRC-32, whereas Java, the SDK and keyBy use murmur2), or a partition " +
+      "count has changed, call keyBy before the first stateful operator. If the app has already " +
+      "run, that usually needs `sordini streams reset`. If all producers use one custom " +
+      "partitioner, pass it as the partitioner option of the source.",
+  );
+}
+
+/** Returns a copy in which the properties of each plain object have another order. */
+function reordered(value: unknown, order: (names: string[]) => string[]): unknown {
+  if (Array.isArray(value)) return value.map((item) => reordered(item, order));
+  if (!isPlainObject(value)) return value;
+  const names = order(Object.keys(value));
+  return Object.fromEntries(names.map((name) => [name, reordered(value[name], order)]));
+}
+
+/** Returns the names of the properties at every depth, in their order. */
+function shapeOf(value: unknown): string {
+  if (Array.isArray(value)) {
+    const shapes = value.map(shapeOf);
+    return shapes.some(Boolean) ? `[${shapes.join()}]` : "";
+  }
+  if (!isPlainObject(value)) return "";
+  const properties = Object.keys(value).map((name) => JSON.stringify(name) + shapeOf(value[name]));
+  return `{${properties.join()}}`;
+}
+
+function isPlainObject(value: unknown): value is Record<string, unknown> {
+  if (typeof value !== "object" || value === null) return false;
+  return Object.getPrototypeOf(value) === Object.prototype;
+}
+
+/** Returns a hash of 53 bits, which keeps claims small and keys out of the metadata topic. */
+function hashOf(content: Bytes): number {
+  const bytes = typeof content === "string" ? bufferOf(content) : content;
+  return crc32(bytes) * 2 ** 21 + (fnv1a(bytes) >>> 11);
+}
+
+/** Returns the 32-bit FNV-1a hash as a signed integer. */
+function fnv1a(bytes: Uint8Array): number {
+  let hash = 0x811c_9dc5 | 0;
+  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x0100_0193);
+  return hash;
+}

@@ -1,0 +1,96 @@
+// Equal keys meet only if producers treat them alike, but a task sees only its own partition. So
+// the app pins each of its first keys to the way in which it has first appeared, until one rule
+// clearly explains most of them. That rule then applies to all other keys (docs/adr/0100).
+
+import type { KeyClaim } from "../contracts/task.ts";
+
+/** A rule is chosen once it explains this many more keys than any other rule. */
+const leadMin = 16;
+/** With this many keys, the best rule is chosen whatever its lead is. */
+const pinsMax = 128;
+
+/** The conventions of an app, which follow from the claims of its instances in their order. */
+export class KeyConventions {
+  /** The accepted claims that the metadata topic does not have yet. */
+  pending: KeyClaim[] = [];
+  #bySubject = new Map<number, Convention>();
+
+  get size(): number {
+    return this.#bySubject.size;
+  }
+
+  has(subject: number): boolean {
+    return this.#bySubject.has(subject);
+  }
+
+  /** Returns the rule that applies to all keys of a subject, or null if a key needs a claim. */
+  ruleOf(subject: number): string | null {
+    const convention = this.#bySubject.get(subject);
+    return convention?.exceptions.length === 0 ? convention.rule : null;
+  }
+
+  /** Returns false if the claim contradicts earlier ones. Otherwise it binds the later ones. */
+  claim(claim: KeyClaim): boolean {
+    const convention = this.#bySubject.get(claim.subject) ?? new Convention();
+    this.#bySubject.set(claim.subject, convention);
+    const verdict = convention.allows(claim);
+    if (verdict !== null) return verdict;
+    convention.pin(claim);
+    this.pending.push(claim);
+    return true;
+  }
+
+  /**
+   * Continues from the recorded claims of all instances. Returns false if these contradict a key
+   * that this instance may have accepted. Its uncommitted work must then be discarded.
+   */
+  adopt(recorded: readonly KeyClaim[]): boolean {
+    const before = this.#bySubject;
+    const { pending } = this;
+    this.#replay(recorded);
+    const isCompatible =
+      pending.every((claim) => this.claim(claim)) &&
+      [...before].every(([subject, old]) => this.#bySubject.get(subject)?.keepsRuleOf(old));
+    if (!isCompatible) this.#replay(recorded);
+    return isCompatible;
+  }
+
+  #replay(recorded: readonly KeyClaim[]): void {
+    this.#bySubject = new Map();
+    this.pending = [];
+    for (const claim of recorded) this.claim(claim);
+    this.pending = [];
+  }
+}
+
+/** Allows exactly one value for each key, which never changes. */
+class Convention {
+  rule: string | null = null;
+  /** The pinned keys that the rule does not explain. */
+  exceptions: readonly KeyClaim[] = [];
+  readonly #pins = new Map<number, KeyClaim>();
+  readonly #votes = new Map<string, number>();
+
+  /** Returns null if nothing has been decided for the key. */
+  allows({ key, value, rules }: KeyClaim): boolean | null {
+    const pinned = this.#pins.get(key);
+    if (pinned !== undefined) return pinned.value === value;
+    return this.rule === null ? null : rules.includes(this.rule);
+  }
+
+  pin(claim: KeyClaim): void {
+    this.#pins.set(claim.key, claim);
+    for (const rule of claim.rules) this.#votes.set(rule, (this.#votes.get(rule) ?? 0) + 1);
+    const [best, second] = [...this.#votes].sort((a, b) => b[1] - a[1]);
+    const [rule, votes] = best as [string, number];
+    if (votes - (second?.[1] ?? 0) < leadMin && this.#pins.size < pinsMax) return;
+    this.rule = rule;
+    this.exceptions = [...this.#pins.values()].filter(({ rules }) => !rules.includes(rule));
+  }
+
+  /** Whether this allows every key that `old` has allowed because of its rule. */
+  keepsRuleOf(old: Convention): boolean {
+    if (old.rule === null) return true;
+    return this.rule === old.rule && this.exceptions.every((claim) => old.allows(claim));
+  }
+}

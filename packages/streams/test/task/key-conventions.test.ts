@@ -1,0 +1,48 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import type { KeyClaim } from "../../src/contracts/task.ts";
+import { KeyConventions } from "../../src/task/key-conventions.ts";
+
+/** One rule puts every key into partition 0, and the other one into partition 1. */
+const claimOf = (key: number, value: number): KeyClaim => {
+  return { subject: 1, key, value, rules: [`rule ${value}`] };
+};
+
+const batch = fc.record({
+  instance: fc.nat(2),
+  first: fc.nat(40),
+  length: fc.nat(30),
+  value: fc.nat(1),
+  commits: fc.boolean(),
+});
+
+test("instances never commit one key in two partitions", () => {
+  const property = fc.property(fc.array(batch, { maxLength: 30, size: "max" }), (batches) => {
+    const log: KeyClaim[] = [];
+    const committed = new Map<number, number>();
+    const instances = Array.from({ length: 3 }, () => {
+      return { conventions: new KeyConventions(), accepted: [] as KeyClaim[] };
+    });
+    for (const { instance, first, length, value, commits } of batches) {
+      const { conventions, accepted } = instances[instance]!;
+      const claims = Array.from({ length }, (_, index) => claimOf(first + index, value));
+      accepted.push(...claims.filter((claim) => conventions.claim(claim)));
+      if (!commits) continue;
+      log.push(...conventions.pending);
+      if (conventions.pending.length > 0 && !conventions.adopt(log)) accepted.length = 0;
+      expect(conventions.pending).toEqual([]);
+      for (const claim of accepted.splice(0)) {
+        if ((committed.get(claim.key) ?? claim.value) !== claim.value) return false;
+        committed.set(claim.key, claim.value);
+      }
+    }
+    return true;
+  });
+  fc.assert(property, { numRuns: 300 });
+});
+
+test("the number of claims is bounded even if no rule takes the lead", () => {
+  const conventions = new KeyConventions();
+  for (let key = 0; key < 1_000; key++) conventions.claim(claimOf(key, key % 2));
+  expect(conventions.pending).toHaveLength(128);
+});
