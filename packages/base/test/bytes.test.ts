@@ -4,8 +4,10 @@ import { AssertionError } from "../src/assert.ts";
 import {
   ByteReader,
   ByteWriter,
+  escapedBytesOf,
   MalformedError,
   utf8Decode,
+  utf8DecodeEscaped,
   utf8Encode,
   utf8EncodeInto,
   viewOf,
@@ -230,4 +232,11 @@ describe("utf8", () => {
 test("viewOf covers exactly the bytes of a subarray", () => {
   const view = viewOf(Uint8Array.of(0, 1, 2, 3).subarray(1, 3));
   expect([view.byteLength, view.getInt16(0)]).toEqual([2, 0x0102]);
+});
+
+test("escaped text identifies bytes that are not UTF-8", () => {
+  const bytes = Uint8Array.of(0x61, 0xc3, 0xa9, 0xff);
+  expect(utf8DecodeEscaped(bytes)).toBe("a\udcc3\udca9\udcff");
+  expect(escapedBytesOf(utf8DecodeEscaped(bytes))).toEqual(bytes);
+  for (const text of ["é", "\ud83d", "\udcc3\udca9"]) expect(escapedBytesOf(text)).toBeNull();
 });
