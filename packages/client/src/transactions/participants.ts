@@ -27,6 +27,8 @@ export class Participants {
   /** When the coordinator began to report that a topic does not exist. */
   #unknownSinceMs: Millis | null = null;
   #firstRequestMs: Millis | null = null;
+  /** Whether a request that was not refused may have opened the transaction. */
+  #hasRequestInDoubt = false;
   /** The error with which the coordinator refused a participant, if it did. */
   refusal: SordiniError | null = null;
   /** Whether a request without a response may still arrive, and affect the next transaction. */
@@ -40,9 +42,10 @@ export class Participants {
     return this.#wanted.size > 0 && this.refusal === null;
   }
 
-  /** For how long the coordinator may have known the transaction, or 0 if it has added nothing. */
+  /** For how long the coordinator may have known the transaction, or 0 if it cannot know it. */
   get ageMs(): Millis {
-    if (this.#firstRequestMs === null || this.#added.size === 0) return 0;
+    const mayBeOpen = this.#added.size > 0 || this.#hasRequestInDoubt;
+    if (this.#firstRequestMs === null || !mayBeOpen) return 0;
     return this.#options.clock.monotonicMs() - this.#firstRequestMs;
   }
 
@@ -68,6 +71,7 @@ export class Participants {
       const error = faultOf(caught);
       const now = clock.monotonicMs();
       this.hasLostRequest ||= mayHaveTakenEffect(error);
+      this.#hasRequestInDoubt ||= !isRefusal(error) && mayHaveTakenEffect(error);
       this.#unknownSinceMs = isUnknownTopic(error) ? (this.#unknownSinceMs ?? now) : null;
       const isDeleted = now - (this.#unknownSinceMs ?? Infinity) >= topicTimeoutMs;
       if (!isRefusal(error) && !isDeleted) throw error;

@@ -21,6 +21,8 @@ export class FakeCoordinator {
   /** The requests that it has received, such as "init" and "commit 7/0", except for sessions. */
   readonly requests: string[] = [];
   onEnd: () => EndVerdict = () => "serve";
+  /** Returns the error of an AddPartitionsToTxn request, which takes effect in any case. */
+  onAdd: () => ErrorName = () => "NONE";
   /** Returns the error with which a new session is refused, or null. */
   onSession: () => ErrorName | null = () => null;
   /** The epoch after which the producer id changes. */
@@ -70,10 +72,12 @@ export class FakeCoordinator {
       socket.on("close", () => this.sessions.delete(socket));
       return { errorCode: 0 };
     });
-    listener.serve(apis.addPartitionsToTxn, () => {
+    listener.serve(apis.addPartitionsToTxn, ({ v3AndBelowProducerEpoch: producerEpoch }) => {
       this.requests.push("add");
-      this.#state = "Ongoing";
-      return { resultsByTopicV3AndBelow: [] };
+      if (producerEpoch === this.#current.producerEpoch) this.#state = "Ongoing";
+      const { errorCode: partitionErrorCode } = refusal(this.onAdd());
+      const resultsByPartition = [{ partitionIndex: 0, partitionErrorCode }];
+      return { resultsByTopicV3AndBelow: [{ name: "t", resultsByPartition }] };
     });
     listener.serve(apis.endTxn, ({ committed, ...producer }, { version }) => {
       this.requests.push(`${committed ? "commit" : "abort"} ${nameOf(producer)}`);

@@ -318,6 +318,23 @@ describe("version 1", () => {
     expect(stamps()).toEqual(["7/0#0", "7/1#0"]);
   });
 
+  test("continues after a timeout of a transaction that only a lost request opened", async () => {
+    producer = client.producer({ transactionalId: "id", transactionTimeoutMs: 1 });
+    coordinator.onAdd = () => {
+      coordinator.timeOut();
+      coordinator.onAdd = () => {
+        coordinator.onAdd = () => "NONE";
+        return "PRODUCER_FENCED";
+      };
+      return "COORDINATOR_NOT_AVAILABLE";
+    };
+    const tx = await producer.transaction();
+    await expect(tx.send("t", { value: "a" })).rejects.toThrow();
+    await tx.abort();
+    await commit("b");
+    expect(stamps()).toEqual(["7/1#0"]);
+  });
+
   const states = ["Empty", "Ongoing", "PrepareAbort", "CompleteAbort", "CompleteCommit"];
   test.each(states)("requests no epoch once it is fenced (%s)", async (state) => {
     const tx = await transactionWith("a");
