@@ -90,9 +90,31 @@ export class FinalChecks {
           return [];
         const problems = [...inspectSegments(files, log).problems, ...inspectSidecars(files, log)];
         if (problems.length === 0) intact.add(log);
-        return problems.map((problem) => `on broker ${nodeId}, ${problem}`);
+        const beyondRepair = this.#segmentsBeyondRepair(log);
+        return problems
+          .filter((problem) => !beyondRepair.some((prefix) => problem.startsWith(prefix)))
+          .map((problem) => `on broker ${nodeId}, ${problem}`);
       }),
     );
+  }
+
+  /**
+   * Returns the paths, without their extensions, of the segments in which the broker has found a
+   * corrupt batch that no other replica has. It may never have been replicated.
+   */
+  #segmentsBeyondRepair(log: PartitionLog): string[] {
+    const others = this.#simulation.cluster
+      .nodes()
+      .flatMap(({ logDirectory }) => logDirectory?.get(log.id) ?? [])
+      .filter((other) => other !== log);
+    const hasCopy = (offset: number) =>
+      others.some(
+        ({ logEnd, epochs }) =>
+          offset < logEnd && epochs.epochOf(offset) === log.epochs.epochOf(offset),
+      );
+    return log.integrity.corruptRanges
+      .filter(({ from }) => !hasCopy(from))
+      .map(({ path }) => path.replace(/log$/, ""));
   }
 
   /** Checks that all nodes agree on logs, epoch histories and metadata (L2, L3, L8, L9, I20). */

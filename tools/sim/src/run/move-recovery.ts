@@ -5,6 +5,7 @@ import {
   type Image,
   isBalancing,
   partitionsOf,
+  type PartitionState,
   reassignmentsOf,
   replicasOn,
   serverConfigValue,
@@ -164,7 +165,8 @@ export class MoveRecovery {
     const { cluster, exemptions } = this.#simulation;
     for (const nodeId of cluster.brokerIds.filter((id) => !exemptions.isGone(id))) {
       const paths = cluster.node(nodeId).disk.files.paths();
-      const problem = findRemovedReplica(cluster.image, { nodeId, paths });
+      const isLost = (state: PartitionState) => exemptions.isLost(state);
+      const problem = findRemovedReplica(cluster.image, { nodeId, paths }, isLost);
       if (problem !== null) return problem;
     }
     return null;

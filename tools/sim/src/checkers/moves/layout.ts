@@ -19,14 +19,15 @@ const logFilePattern = /^\/logs\/([\w-]{22})-(\d+)(?:\.\d+-stray|-delete)?\//;
 export function findRemovedReplica(
   image: Image,
   { nodeId, paths }: { readonly nodeId: NodeId; readonly paths: readonly string[] },
+  isLost: (state: PartitionState) => boolean,
 ): string | null {
   for (const path of paths) {
     const [, topicId, partition] = logFilePattern.exec(path) ?? [];
     if (topicId === undefined) continue;
     const state = partitionOf(image, { topicId, partition: Number(partition) });
     if (state === undefined || state.replicas.includes(nodeId)) continue;
-    // Without a leader, the removed replica may be the only copy and must be kept (I78).
-    if (state.leader === -1) continue;
+    // Without an intact leader, the removed replica may be the only copy and must be kept (I78).
+    if (state.leader === -1 || isLost(state)) continue;
     const name = `${image.topics.get(topicId)?.name}-${partition}`;
     return `broker ${nodeId} is no longer a replica of ${name}, but still has ${path}`;
   }

@@ -11,13 +11,14 @@ export class LastStableOffsetChecker implements StateChecker {
     for (const { name, log, replica, producers } of broker?.replicas ?? []) {
       const lastStable = producers?.lastStable;
       if (log === null || lastStable === undefined) continue;
-      const previous = this.#previous.get(log) ?? 0;
+      // The checker of I15 decides whether the high watermark may have decreased.
+      const previous = Math.min(this.#previous.get(log) ?? 0, replica.highWatermark);
       if (lastStable < previous || lastStable > replica.highWatermark) {
         const moved = `the last stable offset went from ${previous} to ${lastStable}`;
         const text = `${moved}, with the high watermark at ${replica.highWatermark}`;
         throw new InvariantViolation("I33", `${name} on ${nodeId}: ${text}`);
       }
-      if (lastStable > previous) this.#previous.set(log, lastStable);
+      this.#previous.set(log, lastStable);
     }
   }
 }
