@@ -19,7 +19,7 @@ import type { LimitWatcher } from "./limit-watcher.ts";
 import type { KeyAgreement } from "./key-agreement.ts";
 
 export interface TransactionsOptions {
-  readonly producer: TransactionalProducer;
+  readonly newProducer: () => TransactionalProducer;
   readonly consumer: Consumer;
   readonly copies: CommitCopies;
   readonly deadLetterTopic: string | null;
@@ -43,14 +43,24 @@ export interface CommittedCheckpoint extends PendingCheckpoint {
   readonly changelogEnds: ReadonlyMap<string, ChangelogEnd>;
 }
 
+/** An instance that is fenced twice within this time shares its id with another one. */
+const fencedAgainMsMin = 10 * 60_000;
+
 /** Commits checkpoints in one transaction, and repeats it until it succeeds (docs/adr/0063). */
 export class Transactions {
   readonly #context: InstanceContext;
   readonly #options: TransactionsOptions;
+  #producer: TransactionalProducer;
+  #fencedAtMs = -Infinity;
 
   constructor(context: InstanceContext, options: TransactionsOptions) {
     this.#context = context;
     this.#options = options;
+    this.#producer = options.newProducer();
+  }
+
+  close(options: { readonly timeoutMs: number }): Promise<void> {
+    return this.#producer.close(options);
   }
 
   /**
@@ -58,7 +68,7 @@ export class Transactions {
    * delay the restore.
    */
   async fencePredecessor(): Promise<void> {
-    const tx = await this.#options.producer.transaction();
+    const tx = await this.#producer.transaction();
     await tx.abort();
   }
 
@@ -68,7 +78,7 @@ export class Transactions {
    */
   async commit(checkpoints: readonly PendingCheckpoint[]): Promise<CommittedCheckpoint[]> {
     const { app, logger, signal } = this.#context;
-    const { producer, deadLetterTopic, onOutcomeLost, agreement } = this.#options;
+    const { deadLetterTopic, onOutcomeLost, agreement } = this.#options;
     const { limits } = this.#options.limitWatcher;
     // Finding the refused record costs a callback for each record, so only a retry does it.
     let tracesRecords = false;
@@ -87,7 +97,10 @@ export class Transactions {
       } catch (error) {
         if (signal.aborted) return [];
         const cause = causeOf(error);
-        if (cause instanceof ProducerFencedError) throw fencedError(producer, cause);
+        if (cause instanceof ProducerFencedError) {
+          await this.#replaceProducer(cause);
+          continue;
+        }
         if (error instanceof TransactionOutcomeUnknownError) {
           logger?.warn(
             { app, err: error },
@@ -106,6 +119,21 @@ export class Transactions {
       }
       await backOff(this.#context, attempt);
     }
+  }
+
+  /**
+   * On Kafka 3, a producer cannot always tell the timeout of its transaction from a successor. A new
+   * producer is safe in either case, because the group's member epoch fences a zombie (KIP-447).
+   */
+  async #replaceProducer(cause: ProducerFencedError): Promise<void> {
+    const { app, clock, logger } = this.#context;
+    const fenced = this.#producer;
+    const nowMs = clock.monotonicMs();
+    if (nowMs - this.#fencedAtMs < fencedAgainMsMin) throw fencedError(fenced, cause);
+    logger?.warn({ app, err: cause }, "Replacing the fenced producer of a streams app");
+    this.#fencedAtMs = nowMs;
+    this.#producer = this.#options.newProducer();
+    await fenced.close({ timeoutMs: 0 });
   }
 
   /**
@@ -129,9 +157,9 @@ export class Transactions {
     pending: readonly PendingCheckpoint[],
     writer: CheckpointWriter,
   ): Promise<CommittedCheckpoint[] | null> {
-    const { producer, consumer, copies, address } = this.#options;
+    const { consumer, copies, address } = this.#options;
     const isOwned = (): boolean => pending.every(({ task }) => task.isOwned);
-    await using tx = await producer.transaction();
+    await using tx = await this.#producer.transaction();
     // If a closed task's partitions were assigned again, the consumer would accept its old offsets.
     if (!isOwned()) return null;
     const instance = { address, fields: { hasState: Number(copies.hasState) } };

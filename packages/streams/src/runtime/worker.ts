@@ -1,4 +1,4 @@
-import type { Admin, ClientApi, Consumer, TransactionalProducer } from "@sordini/client";
+import type { Admin, ClientApi, Consumer } from "@sordini/client";
 import { within } from "@sordini/base";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import { metadataTopicOf } from "../admin/metadata-topic.ts";
@@ -49,7 +49,6 @@ export class Worker {
   readonly tasks: TaskManager;
   readonly #context: InstanceContext;
   readonly #options: WorkerOptions;
-  readonly #producer: TransactionalProducer;
   readonly #consumer: Consumer;
   readonly #admin: Admin;
   readonly #transactions: Transactions;
@@ -68,10 +67,8 @@ export class Worker {
     const subtopologies = [...partitionCounts.keys()];
     const sources = subtopologies.flatMap((each) => each.sources);
     const stores = subtopologies.flatMap((each) => each.stores);
-    const transactionalId = `${context.app}-${options.instanceId}`;
     this.#context = context;
     this.#options = options;
-    this.#producer = client.producer({ ...options.producer, transactionalId });
     this.#consumer = this.#newConsumer();
     this.#admin = client.admin();
     const consumer = this.#consumer;
@@ -163,7 +160,7 @@ export class Worker {
   async close(timeoutMs: number): Promise<void> {
     await Promise.all([
       this.#consumer.close({ timeoutMs }),
-      this.#producer.close({ timeoutMs }),
+      this.#transactions.close({ timeoutMs }),
       this.#started.close(),
       this.#admin[Symbol.asyncDispose](),
     ]);
@@ -193,8 +190,10 @@ export class Worker {
   }
 
   #newTransactions(): Transactions {
+    const { client, producer, instanceId } = this.#options;
+    const transactionalId = `${this.#context.app}-${instanceId}`;
     return new Transactions(this.#context, {
-      producer: this.#producer,
+      newProducer: () => client.producer({ ...producer, transactionalId }),
       copies: this.#copies,
       consumer: this.#consumer,
       deadLetterTopic: this.#deadLetterTopic,

@@ -1,4 +1,4 @@
-import { cpSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import type { Timers } from "@sordini/base";
 import {
   Client,
@@ -11,7 +11,7 @@ import {
   type TransactionalProducerOptions,
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
-import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { systemClock, systemRng, systemTimers } from "@sordini/platform/system";
 import { type StartOptions, topology, tumbling } from "../../src/index.ts";
@@ -52,9 +52,9 @@ async function send(topic: string, values: readonly string[]) {
   );
 }
 
-async function startWordCount(name: string) {
+async function startWordCount(name: string, partitions = 1) {
   const { app, words, counts } = wordCount(name);
-  await createTopics(client, 1, [words, counts]);
+  await createTopics(client, partitions, [words, counts]);
   const stateDir = stateDirectory();
   const instance = await app.start(client, { stateDir });
   await send(words.name, ["a"]);
@@ -131,18 +131,31 @@ describe("an instance stops", () => {
   });
 
   test("if another instance starts with a copy of its directory", async () => {
-    const { app, instance, stateDir } = await startWordCount("copied");
-    const stopped = instance.stopped.catch((error: unknown) => error);
+    const { app, instance, stateDir } = await startWordCount("copied", 2);
     const copy = stateDirectory();
     cpSync(`${stateDir}/copied/.instance-id`, `${copy}/copied/.instance-id`);
     await using second = await app.start(client, { stateDir: copy });
     await using producer = client.producer();
-    await producer.sendMany("copied-in", tenWords(10));
-    await until(() => runningTasks(second) === 2);
-    // On Kafka, an instance learns that it is fenced only when it has a task to commit.
-    if (isKafka) await second.close();
-    expect(await stopped).toMatchObject(failure("PRODUCER_FENCED", "probably copied"));
+    let stoppedWith: unknown;
+    for (const { stopped } of [instance, second]) stopped.catch((error) => (stoppedWith = error));
+    // An instance learns that it is fenced when it commits, and stops when that happens again.
+    await until(async () => {
+      await producer.sendMany("copied-in", tenWords(10));
+      return stoppedWith !== undefined;
+    });
+    expect(stoppedWith).toMatchObject(failure("PRODUCER_FENCED", "probably copied"));
   });
+});
+
+test("an instance continues if its producer is fenced once (I70)", async () => {
+  const { instance, stateDir } = await startWordCount("fenced");
+  await using running = instance;
+  const instanceId = readFileSync(`${stateDir}/fenced/.instance-id`, "utf8").trim();
+  await using other = client.producer({ transactionalId: `fenced-${instanceId}` });
+  await (await other.transaction()).abort();
+  await send("fenced-in", ["a"]);
+  await until(() => running.counts.processed === 4);
+  expect(await running.tables.counts.get("a")).toBe(2);
 });
 
 test("a start that fails leaves the directory unlocked", async () => {
