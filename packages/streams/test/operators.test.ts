@@ -191,7 +191,7 @@ describe("tables", () => {
     expect(await app.a("k=x@5 k=no@6 k=y@1 k=-@2 -=z@3")).toBe("k=xk@5 k=-@6 k=yk@1 k=-@2");
   });
 
-  test("give a stream's join their current value, and emit nothing when they change", async () => {
+  test("give a stream's join their value at its time, and emit nothing when they change", async () => {
     const app = run(({ stream, table }) =>
       stream(a).join(
         table(b).map((v) => `${v}!`),
@@ -200,7 +200,8 @@ describe("tables", () => {
     );
     expect(await app.a("k=x@1 -=x@1")).toBe("");
     expect(await app.b("k=old@2 k=new@50")).toBe("");
-    expect(await app.a("k=y@3")).toBe("k=y&new!@3");
+    expect(await app.a("k=y@3")).toBe("k=y&old!@3");
+    expect(await app.a("k=z@50")).toBe("k=z&new!@50");
     expect(app.driver.counts.nullKey).toBe(1);
   });
 

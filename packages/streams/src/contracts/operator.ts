@@ -27,7 +27,7 @@ export interface Message extends Keyed {
 export interface Operator {
   /** Handles a message from the node at position `input` of the node's `inputs`. */
   process(message: Message, input: number): void;
-  readonly schedule?: Schedule;
+  readonly schedule?: Schedule | undefined;
 }
 
 /**

@@ -38,6 +38,8 @@ export interface StoreDefinition {
   readonly layout: string;
   /** Set if no `keyBy` precedes the store, so that a query cannot compute a key's partition. */
   readonly isPartitionedByProducers?: true;
+  /** Set if the store is a table that a stream is joined with as of each record's time. */
+  readonly keepsHistory?: true;
 }
 
 export type PlanNode = SourceNode | OperatorNode | AsyncNode | SinkNode;

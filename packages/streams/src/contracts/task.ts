@@ -24,12 +24,14 @@ export interface TaskOptions {
   readonly partitioning?: PartitionCheck | undefined;
   /** Called when a scan or a `mapAsync` call has settled, so that `run` can continue. */
   readonly onReady: () => void;
+  /** Returns the wall-clock time. A record that is ahead of it does not advance a watermark. */
+  readonly wallMs: () => number;
   /** How many scheduled keys one scan reads. Results do not depend on it. Default: 1,024. */
   readonly scanLimit?: number | undefined;
 }
 
 /**
- * Processes one partition number of a subtopology. It has no clock, and its only I/O is reading its
+ * Processes one partition number of a subtopology. It has no timers, and its only I/O is reading its
  * stores. The runtime and the test driver feed it records, and commit its checkpoints.
  */
 export interface Task {

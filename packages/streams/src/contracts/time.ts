@@ -2,29 +2,49 @@
 
 import type { CommitMetadata } from "./commit-metadata.ts";
 
-/** The event time of one source partition. It is committed in the metadata of its offset. */
-export interface SourceTime {
-  readonly watermarkMs: number;
+/** How far a record may be ahead of the app's wall clock and still advance a watermark. */
+export const clockSkewMsMax = 1_000;
+
+/** What the records of one source partition have said about event time so far. */
+export interface RecordsTime {
   /** The largest event time among the partition's own records, apart from unconfirmed jumps. */
   readonly timeMs: number;
-  /** The time of the last record, if that is far ahead and no later record has confirmed it. */
+  /** The time of the last record, if that is far ahead and nothing has confirmed it. */
   readonly jumpMs: number;
+  /** If the last records have not counted for event time, the offset of the first of them. */
+  readonly untimedFrom: number;
+}
+
+/** The event time of one source partition. It is committed in the metadata of its offset. */
+export interface SourceTime extends RecordsTime {
+  readonly watermarkMs: number;
   /** For a repartition topic: whether the task has read anything that has yet to take effect. */
   readonly isPending: boolean;
 }
 
-export const noTime: SourceTime = { watermarkMs: -1, timeMs: -1, jumpMs: -1, isPending: false };
+export const noTime: SourceTime = timeOfCommit({ address: "", fields: {} });
 
 /** Returns the fields of a commit's metadata that hold a time. */
 export function fieldsOfTime(time: SourceTime | undefined): CommitMetadata["fields"] {
   if (time === undefined) return {};
-  const { watermarkMs, timeMs, jumpMs, isPending } = time;
-  return { watermark: watermarkMs, time: timeMs, jump: jumpMs, pending: Number(isPending) };
+  return {
+    watermark: time.watermarkMs,
+    time: time.timeMs,
+    jump: time.jumpMs,
+    untimed: time.untimedFrom,
+    pending: Number(time.isPending),
+  };
 }
 
 export function timeOfCommit({ fields }: CommitMetadata): SourceTime {
-  const { watermark = -1, time = -1, jump = -1, pending } = fields;
-  return { watermarkMs: watermark, timeMs: time, jumpMs: jump, isPending: pending === 1 };
+  const { watermark = -1, time = -1, jump = -1, untimed = -1, pending } = fields;
+  return {
+    watermarkMs: watermark,
+    timeMs: time,
+    jumpMs: jump,
+    untimedFrom: untimed,
+    isPending: pending === 1,
+  };
 }
 
 /** What a task must know about the other partitions, for one of its sources. */
@@ -35,8 +55,12 @@ export interface TimeAdvice {
   idleWatermarkMs?: number;
   /** Set if all upstream tasks are idle, so that no record needs to wait for an older one. */
   isUpstreamIdle?: boolean;
-  /** Whether the partition has stayed at `endOffset` for `idlePartitionMs`. */
+  /** Whether the partition has been read, and has had no new event time for `idlePartitionMs`. */
   isIdle?: boolean;
+  /** The `untimedFrom` that was committed. While it holds, later records do not end idleness. */
+  untimedFrom?: number;
+  /** The partition's high watermark in the previous snapshot, or -1. */
+  previousEndOffset?: number;
   /** The partition's high watermark of `idlePartitionMs` ago, or -1. */
   earlierEndOffset?: number;
   /** The time of the slowest partition that this one must not run far ahead of. */
@@ -48,6 +72,17 @@ export interface TimeGroup {
   readonly topics: readonly string[];
   /** Whether they pass a `keyBy`. Otherwise only partitions with the same number meet. */
   readonly spansPartitions: boolean;
+  /** Whether a processor with timers holds their records until the watermark has reached them. */
+  readonly hasTimers: boolean;
+}
+
+/** The topics of a join of a stream with a table. */
+export interface JoinedTopics {
+  /** The sources of the join's subtopology that feed the stream, and those that feed the table. */
+  readonly stream: readonly string[];
+  readonly table: readonly string[];
+  /** The user's topics that reach the stream through a repartition topic. */
+  readonly upstream: readonly string[];
 }
 
 /** A repartition topic that carries watermarks. */
@@ -57,7 +92,7 @@ export interface TimedRepartition {
   readonly isSorted: boolean;
 }
 
-/** How a subtopology uses watermarks. The maps are by topic, and cover the whole plan. */
+/** How a subtopology uses watermarks. The maps are by topic. They and `joins` cover the whole plan. */
 export interface TimePlan {
   readonly maxJumpMs: number;
   /**
@@ -67,6 +102,7 @@ export interface TimePlan {
   readonly recordsAheadMax: number;
   readonly groups: ReadonlyMap<string, TimeGroup>;
   readonly repartitions: ReadonlyMap<string, TimedRepartition>;
+  readonly joins: readonly JoinedTopics[];
   /** All topics upstream of the subtopology's sorted sources. It is empty if it has none. */
   readonly awaitedTopics: readonly string[];
 }
@@ -86,6 +122,8 @@ export interface TimeUse {
   readonly spanMs?: number;
   /** Whether the results depend on the order of records from different partitions. */
   readonly needsOrder?: boolean;
+  /** Whether the node reads the tables in its `reads` as of the time of each record. */
+  readonly joinsTable?: boolean;
   /** Returns the smallest time that the node may still emit from its state at a watermark. */
   readonly holdBack?: ((watermarkMs: number) => number) | undefined;
 }

@@ -12,7 +12,7 @@ import { resolvePartitionCounts } from "../topology/partition-counts.ts";
 import type { RecordCounts } from "../types/app.ts";
 import type { TestDriverOptions } from "../types/driver.ts";
 import { limitsOf } from "./limits.ts";
-import { MemoryTask } from "./memory-task.ts";
+import { driverWallMs, MemoryTask } from "./memory-task.ts";
 import { MemoryTopic } from "./memory-topic.ts";
 import type { Scenario } from "./scenario.ts";
 
@@ -118,7 +118,8 @@ export class MemoryApp implements StateAccess {
       this.#tasks.flatMap(({ progress }) => progress),
       {
         monotonicMs: 0,
-        wallMs: Date.now(),
+        wallMs: driverWallMs(),
+        trustsFirstRecord: true,
         idlePartitionMs: idlePartitions ? 0 : Infinity,
         runOnMs: () => runOnMs,
       },

@@ -20,6 +20,13 @@ export interface MemoryTaskOptions extends Pick<TaskOptions, "limits" | "partiti
   readonly publish: (checkpoint: Checkpoint) => void;
 }
 
+const yearMs = 365 * 86_400_000;
+
+/** The driver's wall clock is a year ahead, so that a test can count up from `Date.now()`. */
+export function driverWallMs(): number {
+  return Date.now() + yearMs;
+}
+
 /** Does for one task what the runtime and the brokers do: feeds it, commits it and restores it. */
 export class MemoryTask {
   readonly #options: MemoryTaskOptions;
@@ -103,6 +110,7 @@ export class MemoryTask {
       offsets: this.#committedOffsets,
       times: this.#committedTimes,
       partitionCountOf: this.#options.partitionCountOf,
+      wallMs: driverWallMs,
       scanLimit: scenario.scanLimit,
       onReady: () => this.#ready.resolve(),
     });

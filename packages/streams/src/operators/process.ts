@@ -1,6 +1,7 @@
 import type { RecordHeaders } from "@sordini/client";
 import {
   type Keyed,
+  type Message,
   type OperatorContext,
   type ScheduledEntry,
   type Store,
@@ -13,20 +14,34 @@ import { type Codec, stateKey } from "./codecs.ts";
 import { noHeaders } from "./headers.ts";
 import type { OperatorFactory } from "./stateless.ts";
 import type { KeyedStore } from "./tables.ts";
+import { WaitingRecords } from "./waiting-records.ts";
 
 export type AnyProcessor = Processor<unknown, unknown, unknown, unknown>;
 
-/** Runs a user's processor. A key's state is one entry, and each timer is a scheduled key. */
+/**
+ * Runs a user's processor. A key's state is one entry, and each timer is a scheduled key. If it has
+ * timers, a record waits for the watermark, because it must not precede an earlier timer or record.
+ */
 export function runProcessor(
   { definition, keys, values }: KeyedStore,
   processor: AnyProcessor,
+  inputValues: Codec,
 ): OperatorFactory {
   return (context) => {
     const store = context.store(definition.name);
     const scope = { context, store, values, hasOnTimer: processor.onTimer !== undefined };
-    const onDue = ({ atMs, id }: ScheduledEntry): void => {
-      const meta = { timeMs: atMs, headers: noHeaders };
-      const call = { keyed: keys.decode(id), encodedKey: id, meta, isTimer: true };
+    const waiting = new WaitingRecords(store, keys, inputValues);
+    const onRecord = (message: Message): void => {
+      const { value, meta } = message;
+      const call = { keyed: message, encodedKey: keys.encode(message), meta, isTimer: false };
+      using keyContext = new KeyContext(scope, call);
+      checkSynchronous(processor.onRecord(value, keyContext), "onRecord");
+    };
+    const onDue = (entry: ScheduledEntry): void => {
+      const message = waiting.read(entry);
+      if (message !== null) return onRecord(message);
+      const meta = { timeMs: entry.atMs, headers: noHeaders };
+      const call = { keyed: keys.decode(entry.id), encodedKey: entry.id, meta, isTimer: true };
       using keyContext = new KeyContext(scope, call);
       checkSynchronous(processor.onTimer?.(keyContext), "onTimer");
     };
@@ -34,11 +49,10 @@ export function runProcessor(
       schedule: { delayMs: 0, onDue },
       process(message) {
         if (dropsNullKey(context, message)) return;
-        const { value, meta } = message;
-        store.advanceTime(meta.timeMs);
-        const call = { keyed: message, encodedKey: keys.encode(message), meta, isTimer: false };
-        using keyContext = new KeyContext(scope, call);
-        checkSynchronous(processor.onRecord(value, keyContext), "onRecord");
+        const { timeMs } = message.meta;
+        store.advanceTime(timeMs);
+        if (scope.hasOnTimer && timeMs > store.timeMs) waiting.add(message);
+        else onRecord(message);
       },
     };
   };

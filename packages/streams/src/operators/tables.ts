@@ -7,6 +7,7 @@ import { checkedResult, dropsNull, dropsNullKey, dropsNullValue } from "./checks
 import { type Codec, decodeTimed, encodeTimed, stateKey, type Timed } from "./codecs.ts";
 import type { KeyCodec } from "./keys.ts";
 import type { OperatorFactory } from "./stateless.ts";
+import { TableHistory } from "./table-history.ts";
 
 /** A store, and the encoding of its keys and values. */
 export interface KeyedStore {
@@ -54,12 +55,15 @@ export interface TableJoin {
 export function storeLatest({ definition, keys, values }: KeyedStore): OperatorFactory {
   return (context) => {
     const store = context.store(definition.name);
+    const history = definition.keepsHistory && new TableHistory(store);
     return {
+      schedule: history?.schedule,
       process(message) {
         if (dropsNullKey(context, message)) return;
         const { key, keyBytes, value, meta } = message;
         const entryKey = stateKey(keys.encode(message));
         const entry = store.get(entryKey);
+        history?.add(entryKey, { untilMs: meta.timeMs, entry });
         if (value === null) store.delete(entryKey);
         else store.put(entryKey, encodeTimed(values, meta.timeMs, value));
         emitChange(context, { key, keyBytes, value, meta, oldValue: () => valueIn(values, entry) });
@@ -74,7 +78,9 @@ export function aggregateByKey(
 ): OperatorFactory {
   return (context) => {
     const store = context.store(definition.name);
+    const history = definition.keepsHistory && new TableHistory(store);
     return {
+      schedule: history?.schedule,
       process(message) {
         if (dropsNull(context, message)) return;
         const { key, keyBytes } = message;
@@ -84,6 +90,7 @@ export function aggregateByKey(
         const aggregate = old === undefined ? initial() : old.value;
         const value = checkedResult(add(aggregate, message.value, key), "add");
         const timeMs = Math.max(message.meta.timeMs, old?.timeMs ?? 0);
+        history?.add(entryKey, { untilMs: message.meta.timeMs, entry });
         if (value === null) store.delete(entryKey);
         else store.put(entryKey, encodeTimed(values, timeMs, value));
         const oldValue = () => valueIn(values, entry);
@@ -181,19 +188,32 @@ export function joinedLookup({ left, right, joiner, isLeftJoin }: TableJoin): Ta
   };
 }
 
-/** Joins each message of a stream with the table's current value for its key. */
+/**
+ * Joins each message of a stream with the value that its key had at the message's time. With stream
+ * time, tables keep no history, so that is the current value.
+ */
 export function joinWithTable({
   right,
   joiner,
   isLeftJoin,
 }: Omit<TableJoin, "left">): OperatorFactory {
   return (context) => {
-    const read = entryReaderOf(context);
+    const histories = new Map(
+      right.stores
+        .filter(({ definition }) => definition.keepsHistory)
+        .map((each) => [each, new TableHistory(context.store(each.definition.name))]),
+    );
+    const readCurrent = entryReaderOf(context);
     return {
       process(message) {
         if (!isLeftJoin && dropsNullKey(context, message)) return;
         if (dropsNullValue(context, message)) return;
         const { key, keyBytes, value, meta } = message;
+        const read: EntryReader = (store, keyed) => {
+          const history = histories.get(store);
+          if (history === undefined) return readCurrent(store, keyed);
+          return history.get(stateKey(store.keys.encode(keyed)), meta.timeMs);
+        };
         const other = key === null ? undefined : right.get(message, read);
         if (other === undefined && !isLeftJoin) return;
         context.emit({ key, keyBytes, value: joiner(value, other?.value ?? null, key), meta });

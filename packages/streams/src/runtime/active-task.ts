@@ -16,7 +16,7 @@ import { addCounts, committedCounts } from "../task/results.ts";
 import { createTask } from "../task/task.ts";
 import { stepsPerRunMax } from "./limits.ts";
 
-export interface ActiveTaskOptions extends TaskOptions {
+export interface ActiveTaskOptions extends Omit<TaskOptions, "wallMs"> {
   readonly stores: ReadonlyMap<string, LocalStore>;
   /** The metadata that the app has last committed for each source topic, if any. */
   readonly lastCommits: ReadonlyMap<string, CommitMetadata>;
@@ -66,7 +66,7 @@ export class ActiveTask {
     this.committedOffsets = offsets;
     this.#options = options;
     this.lastCommits = options.lastCommits;
-    this.#task = createTask(options);
+    this.#task = createTask({ ...options, wallMs: () => options.clock.wallMs() });
     this.#lastInputMs = options.clock.monotonicMs();
     for (const [topic, nextOffset] of offsets) {
       this.#inputs.set(topic, { topic, partition, nextOffset, resumeAtBytes: null });

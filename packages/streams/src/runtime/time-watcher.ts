@@ -24,7 +24,7 @@ export async function watchTime(
 ): Promise<void> {
   const { app, clock, timers, logger, signal } = context;
   const { advisor, tasks, scheduler, idleMs = Infinity } = options;
-  if (!advisor.hasPeers && idleMs === Infinity) return;
+  if (!advisor.isNeeded && idleMs === Infinity) return;
   const idlePartitionMs = Math.min(options.idlePartitionMs ?? idlePartitionMsDefault, idleMs);
   const intervalMs = Math.max(timePollMs.min, Math.min(idlePartitionMs, timePollMs.max));
   const runOnMs = (quietMs: number) => quietMs - idleMs;

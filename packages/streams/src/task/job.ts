@@ -1,6 +1,6 @@
 import type { Message } from "../contracts/operator.ts";
 import type { Origin, Output } from "../contracts/task.ts";
-import type { SourceTime, Watermarks } from "../contracts/time.ts";
+import type { RecordsTime, Watermarks } from "../contracts/time.ts";
 import type { DropReason } from "../types/app.ts";
 import type { Write } from "./buffered-store.ts";
 
@@ -27,7 +27,7 @@ export class Job {
   /** Set if the job only carries new watermarks through the stages. */
   watermarks: Watermarks | null = null;
   /** The time of the record's partition, including this record. */
-  sourceTime: Pick<SourceTime, "timeMs" | "jumpMs"> | null = null;
+  sourceTime: RecordsTime | null = null;
   /** The time by which the task has ordered the record among its inputs. */
   sortMs = -1;
 

@@ -183,8 +183,12 @@ class StagedTask implements Task {
       onReady: this.#onReady,
     });
     this.#time = this.#createTime(graph);
+    // A table forgets a version only after the windows and timers before its joins have emitted.
+    const isTable = ({ store }: NodeSchedule) =>
+      Number(subtopology.stores.some(({ name, keepsHistory }) => keepsHistory && name === store));
+    const schedules = graph.schedules.toSorted((a, b) => isTable(a) - isTable(b));
     const schedulesOf = (stage: number) =>
-      graph.schedules.filter((each) => each.stage === stage).map((each) => this.#schedule(each));
+      schedules.filter((each) => each.stage === stage).map((each) => this.#schedule(each));
     const lastStage = Math.max(...subtopology.nodes.map((node) => outputStage(node, stages)));
     let destination: Destination = { isFull: false, push: (job) => this.#finish(job) };
     for (let stage = lastStage; stage > 0; stage--) {

@@ -25,7 +25,7 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
   return addOperator([stream], {
     label,
     reads: table.lookup.stores,
-    time: { needsOrder: true },
+    time: { joinsTable: true },
     create,
   });
 }

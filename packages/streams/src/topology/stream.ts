@@ -28,7 +28,7 @@ import { type AnyJoinOptions, addStreamJoin, addTableJoin, type JoinSpec } from 
 import { checkedLateOptions } from "./late-sinks.ts";
 import { addRepartition, addSink, type RepartitionOptions } from "./sinks.ts";
 import { TableBuilder } from "./table.ts";
-import { checkedInteger, checkFunction, invalidTopology } from "./validation.ts";
+import { checkedInteger, checkedValueCodec, checkFunction, invalidTopology } from "./validation.ts";
 import {
   type AggregateArguments,
   type AggregationSpec,
@@ -39,6 +39,7 @@ import {
 import { checkedWindows } from "./windows.ts";
 
 type StateOptions = Pick<StoreSpec, "serde">;
+type ProcessOptions = StateOptions & { readonly inputSerde?: unknown };
 
 const concurrencyDefault = 16;
 
@@ -123,7 +124,7 @@ export class StreamBuilder {
     return this.#join(other, { operator: "leftJoin", joiner, options });
   }
 
-  process(name: string, processor: AnyProcessor, options?: StateOptions): StreamBuilder {
+  process(name: string, processor: AnyProcessor, options?: ProcessOptions): StreamBuilder {
     const contents = "the state and timers of a processor";
     const spec = { operator: "process", name, contents, serde: options?.serde };
     const store = addKeyedStore(this.#outlet, spec);
@@ -132,7 +133,8 @@ export class StreamBuilder {
     checkFunction(onRecord, `The onRecord of ${label}`);
     if (onTimer !== undefined) checkFunction(onTimer, `The onTimer of ${label}`);
     const time = onTimer === undefined ? undefined : { spanMs: 0, needsOrder: true };
-    return this.#pipe({ label, store: definition, time, create: runProcessor(store, processor) });
+    const create = runProcessor(store, processor, checkedValueCodec(options?.inputSerde, label));
+    return this.#pipe({ label, store: definition, time, create });
   }
 
   to(topic: Topic): void {

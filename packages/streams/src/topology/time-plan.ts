@@ -1,5 +1,5 @@
 import type { PlanNode, SourceNode, StoreDefinition, Subtopology } from "../contracts/plan.ts";
-import type { TimedRepartition, TimeGroup, TimeUse } from "../contracts/time.ts";
+import type { JoinedTopics, TimedRepartition, TimeGroup, TimeUse } from "../contracts/time.ts";
 import { formatValue } from "../operators/checks.ts";
 import type { TopologyOptions } from "../types/topology.ts";
 import type { Graph } from "./graph.ts";
@@ -22,13 +22,18 @@ export function planTime(
   const clocked = graph.nodes.filter((node) => timeUseOf(node).spanMs !== undefined);
   const spanMs = Math.max(0, ...clocked.map((node) => timeUseOf(node).spanMs as number));
   const { maxJumpMs = Math.max(maxJumpMsDefault, 2 * spanMs) } = options;
+  const joins = graph.nodes.filter((node) => timeUseOf(node).joinsTable);
+  for (const name of joins.flatMap(readsOf)) {
+    Object.assign(graph.stores.get(name) as StoreDefinition, { keepsHistory: true });
+  }
   const sorted = findSortedSources(parts);
   const sortedOf = (part: Subtopology) => part.sources.filter((source) => sorted.has(source));
-  const meetings = [...clocked.map((node) => [node]), ...parts.map(sortedOf)].map((nodes) =>
-    sourcesOf(graph, nodes),
+  const meetings = [...[...clocked, ...joins].map((node) => [node]), ...parts.map(sortedOf)].map(
+    (nodes) => sourcesOf(graph, nodes),
   );
   const timed = new Set(meetings.flat());
-  const groups = groupTopics(meetings);
+  const groups = groupTopics(meetings, sourcesOf(graph, clocked.filter(needsOrder)));
+  const joined = joins.map((join) => joinedTopicsOf(graph, join));
   const repartitions = new Map<string, TimedRepartition>();
   const addStore = (source: SourceNode): StoreDefinition => {
     const isSorted = sorted.has(source);
@@ -39,7 +44,7 @@ export function planTime(
   };
   return parts.map((part) => {
     const sources = part.sources.filter((source) => timed.has(source));
-    if (sources.length === 0 && !part.nodes.some(needsOrder)) return part;
+    if (sources.length === 0) return part;
     const stores = [...part.stores, ...sources.filter((each) => each.isRepartition).map(addStore)];
     const awaitedTopics = sourcesOf(graph, sortedOf(part))
       .filter((source) => !part.sources.includes(source))
@@ -47,7 +52,7 @@ export function planTime(
     return {
       ...part,
       stores,
-      time: { maxJumpMs, recordsAheadMax, groups, repartitions, awaitedTopics },
+      time: { maxJumpMs, recordsAheadMax, groups, repartitions, joins: joined, awaitedTopics },
     };
   });
 }
@@ -70,21 +75,48 @@ function checkOptions(options: TopologyOptions): void {
 }
 
 /**
- * Returns the repartition sources whose records are sorted: those of a subtopology that needs
- * order, and those further upstream. A source that its own subtopology feeds is left out, because
- * the task would wait for itself.
+ * Returns the repartition sources whose records are sorted: those of a subtopology that has timers
+ * or builds a joined table from a repartition topic, and those further upstream. A source that its
+ * own subtopology feeds is left out, because the task would wait for itself.
  */
 function findSortedSources(parts: readonly Subtopology[]): Set<SourceNode> {
   const writersOf = (source: SourceNode) =>
     parts.filter(({ nodes }) => nodes.some((node) => writesTo(node, source)));
   const upstreamOf = (start: readonly Subtopology[]) =>
     reachable(start, (part) => part.sources.flatMap(writersOf));
-  const ordered = upstreamOf(parts.filter(({ nodes }) => nodes.some(needsOrder)));
+  const isOrdered = ({ nodes }: Subtopology) =>
+    nodes.some(needsOrder) ||
+    nodes
+      .filter((node) => timeUseOf(node).joinsTable)
+      .some((join) => tableSourcesOf(nodes, join).some(({ isRepartition }) => isRepartition));
+  const ordered = upstreamOf(parts.filter(isOrdered));
   const sortable = (part: Subtopology) =>
     part.sources.filter(
       (each) => each.isRepartition && !upstreamOf(writersOf(each)).includes(part),
     );
   return new Set(ordered.flatMap(sortable));
+}
+
+function joinedTopicsOf(graph: Graph, join: PlanNode): JoinedTopics {
+  const namesOf = (sources: readonly SourceNode[]) => sources.map(({ topicName }) => topicName);
+  const stream = localSourcesOf([join]);
+  const repartitions = stream.filter(({ isRepartition }) => isRepartition);
+  return {
+    stream: namesOf(stream),
+    table: namesOf(tableSourcesOf(graph.nodes, join)),
+    upstream: namesOf(sourcesOf(graph, repartitions).filter((each) => !each.isRepartition)),
+  };
+}
+
+/** Returns the sources of a join's subtopology that feed the tables that it reads. */
+function tableSourcesOf(nodes: readonly PlanNode[], join: PlanNode): SourceNode[] {
+  return localSourcesOf(
+    nodes.filter((node) => node.kind === "operator" && readsOf(join).includes(node.store ?? "")),
+  );
+}
+
+function localSourcesOf(nodes: readonly PlanNode[]): SourceNode[] {
+  return reachable(nodes, ({ inputs }) => inputs).filter((node) => node.kind === "source");
 }
 
 /** Returns the sources whose records reach the nodes, also through repartition topics. */
@@ -95,13 +127,18 @@ function sourcesOf(graph: Graph, nodes: readonly PlanNode[]): SourceNode[] {
 }
 
 /** Puts the user's topics of each meeting into one group, and merges groups that overlap. */
-function groupTopics(meetings: readonly (readonly SourceNode[])[]): Map<string, TimeGroup> {
+function groupTopics(
+  meetings: readonly (readonly SourceNode[])[],
+  withTimers: readonly SourceNode[],
+): Map<string, TimeGroup> {
   const groups = new Map<string, TimeGroup>();
   for (const sources of meetings) {
     const own = sources.filter((each) => !each.isRepartition).map(({ topicName }) => topicName);
     const merged = own.flatMap((topic) => groups.get(topic) ?? []);
+    const topics = [...new Set([...own, ...merged.flatMap((each) => each.topics)])];
     const group = {
-      topics: [...new Set([...own, ...merged.flatMap(({ topics }) => topics)])],
+      topics,
+      hasTimers: withTimers.some(({ topicName }) => topics.includes(topicName)),
       spansPartitions: own.length < sources.length || merged.some((each) => each.spansPartitions),
     };
     for (const topic of group.topics) groups.set(topic, group);
@@ -122,6 +159,10 @@ function writesTo(node: PlanNode, source: SourceNode): boolean {
 
 function needsOrder(node: PlanNode): boolean {
   return (node.kind === "source" ? node : timeUseOf(node)).needsOrder === true;
+}
+
+function readsOf(node: PlanNode): readonly string[] {
+  return node.kind === "operator" ? node.reads : [];
 }
 
 function timeUseOf(node: PlanNode): TimeUse {

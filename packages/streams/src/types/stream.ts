@@ -155,11 +155,14 @@ export interface Stream<K, V, M extends Meta = Meta> {
   /**
    * Runs custom logic with state and timers for each key. It also receives null values. The types
    * cannot be inferred from the callbacks' bodies, so write `process<State, Out>(...)`.
+   *
+   * With `onTimer`, a record that is ahead of the watermark is stored until its time has come.
+   * `inputSerde` encodes its value, and is needed if that is an instance of a class.
    */
   process<State, Out>(
     name: string,
     processor: Processor<NonNullable<K>, V, State, Out>,
-    ...options: StoredAs<State>
+    ...options: StoredAs<State, { readonly inputSerde?: Serde<NonNullable<V>> }>
   ): Stream<NonNullable<K>, Out>;
   /** Writes each record to an existing topic. Its event time becomes the record's timestamp. */
   to<const T extends Topic>(topic: T & NoInfer<SinkFor<T, K, V>>): void;

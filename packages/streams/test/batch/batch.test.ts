@@ -1,7 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { anyChain } from "./chains.ts";
-import { type KnownGap, knownGapOf } from "./known-gaps.ts";
 import { type Case, casesOf, expectBatchResults } from "./property.ts";
 
 test("I82: the results of any chain of operators equal a batch computation", async () => {
@@ -15,7 +14,7 @@ const plain = {
   firstMs: 100,
   pauseMs: 25,
   lags: null,
-  futureIndex: null,
+  futureIndexes: [],
 };
 const draw = (source: number, advanceMs: number | "pause", key = "a") =>
   ({ source, key, advanceMs, delayMs: 0, next: "catch up" }) as const;
@@ -23,7 +22,7 @@ const draw = (source: number, advanceMs: number | "pause", key = "a") =>
 test("a record does not cancel an earlier timer while a merged topic is behind", () =>
   expectBatchResults({ ...plain, chain: ["merge", "silence"], draws: [draw(0, 0), draw(1, 25)] }));
 
-const examples: Record<KnownGap, Case> = {
+const examples: Record<string, Case> = {
   "a result is emitted after its own time": {
     ...plain,
     chain: ["tumbling", "changingTable"],
@@ -48,7 +47,6 @@ const examples: Record<KnownGap, Case> = {
   },
 };
 
-test.each(Object.entries(examples))("known gap: the results differ if %s", async (gap, subject) => {
-  expect(knownGapOf(subject)).toBe(gap);
-  await expect(expectBatchResults(subject)).rejects.toThrow("to deeply equal");
-});
+test.each(Object.entries(examples))("the results are the same if %s", (_, subject) =>
+  expectBatchResults(subject),
+);

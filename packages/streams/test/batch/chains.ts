@@ -12,6 +12,7 @@ const timedSteps: readonly StepName[] = [
   "leftJoinRekeyed",
   "fixedTable",
   "changingTable",
+  "rekeyedTable",
 ];
 
 /** Every operator that depends on time after zero, one and two repartitions, and some mixtures. */
@@ -31,6 +32,12 @@ export const namedChains: readonly (readonly StepName[])[] = [
   ["sessions", "keyBy", "sessions"],
   ["leftJoin", "keyBy", "tumbling"],
   ["timers", "keyBy", "tumbling"],
+  ["tumbling", "changingTable"],
+  ["sessions", "keyBy", "changingTable"],
+  ["leftJoin", "rekeyedTable"],
+  ["timers", "mapAsync", "changingTable", "silence"],
+  ["hopping", "silence"],
+  ["keyBy", "merge", "silence"],
 ];
 
 const anyStep = fc.oneof(

@@ -5,7 +5,6 @@ import { partitionOfKey } from "@sordini/client";
 import * as fc from "fast-check";
 import { expect } from "vitest";
 import { testDriver, topology } from "../../src/index.ts";
-import { knownGapOf } from "./known-gaps.ts";
 import {
   type Event,
   type Events,
@@ -32,8 +31,8 @@ export interface Case {
    */
   readonly lags: readonly number[] | null;
   readonly draws: readonly Draw[];
-  /** Selects the stream record whose time is far in the future, if there is one. */
-  readonly futureIndex: number | null;
+  /** Selects the stream records whose time is far in the future. */
+  readonly futureIndexes: readonly number[];
 }
 
 /** The choices for one record. They stay valid when fast-check shrinks the rest of the case. */
@@ -63,24 +62,19 @@ const anyDraw: fc.Arbitrary<Draw> = fc.record({
   ),
 });
 
-/**
- * Generates inputs and schedules for the given chains, outside the known gaps. Six keys often leave
- * a partition empty.
- */
+/** Generates inputs and schedules for the given chains. Six keys often leave a partition empty. */
 export function casesOf(chain: fc.Arbitrary<readonly StepName[]>): fc.Arbitrary<Case> {
-  return fc
-    .record({
-      chain,
-      partitions: fc.integer({ min: 1, max: 4 }),
-      graceMs: fc.constantFrom(0, 3, 12),
-      seed: fc.noShrink(fc.nat()),
-      firstMs: fc.constantFrom(100, 1_700_000_000_000),
-      pauseMs: fc.constantFrom(25, 25, 3_600_000),
-      lags: fc.option(fc.array(fc.nat(40), { minLength: 5, maxLength: 5 }), { freq: 2 }),
-      draws: fc.array(anyDraw, { maxLength: 40, size: "max" }),
-      futureIndex: fc.oneof(fc.constant(null), fc.constant(null), fc.nat(30)),
-    })
-    .filter((subject) => knownGapOf(subject) === null);
+  return fc.record({
+    chain,
+    partitions: fc.integer({ min: 1, max: 4 }),
+    graceMs: fc.constantFrom(0, 3, 12),
+    seed: fc.noShrink(fc.nat()),
+    firstMs: fc.constantFrom(100, 1_700_000_000_000),
+    pauseMs: fc.constantFrom(25, 25, 3_600_000),
+    lags: fc.option(fc.array(fc.nat(40), { minLength: 5, maxLength: 5 }), { freq: 2 }),
+    draws: fc.array(anyDraw, { maxLength: 40, size: "max" }),
+    futureIndexes: fc.oneof(fc.constant([]), fc.array(fc.nat(30), { maxLength: 8 })),
+  });
 }
 
 /** Runs a case with `testDriver`, and compares its results with the batch computation. */
@@ -139,7 +133,7 @@ function batchOf({ chain, graceMs }: Case, inputs: readonly Input[]): readonly E
 }
 
 function inputsOf(subject: Case): Input[] {
-  const { chain, graceMs, firstMs, pauseMs, draws, futureIndex } = subject;
+  const { chain, graceMs, firstMs, pauseMs, draws, futureIndexes } = subject;
   const sources = [
     { topic: "in", reads: "stream" },
     ...chain.map((step, index) => ({ topic: nameAt(index), reads: steps[step].reads })),
@@ -154,7 +148,7 @@ function inputsOf(subject: Case): Input[] {
     nowMs += advanceMs === "pause" ? pauseMs : advanceMs;
     // A join cannot wait for an update of its own millisecond that has not been sent yet.
     if (reads === "changing table") nowMs += 1;
-    const isFuture = reads === "stream" && index === futureIndex;
+    const isFuture = reads === "stream" && futureIndexes.includes(index);
     const timeMs = isFuture ? futureMs : nowMs - Math.min(delayMs, disorderMs);
     if (reads === "fixed table") rows.push({ ...record, timeMs: 0 });
     else events.push({ ...record, timeMs });
@@ -173,7 +167,7 @@ function inOrderOfArrival(inputs: readonly Input[], { lags, partitions }: Case):
   return inputs.toSorted((a, b) => arrivalOf(a) - arrivalOf(b));
 }
 
-/** The results of the future record are not final yet, so only the others are compared. */
+/** The results of the future records are not final yet, so only the others are compared. */
 function linesOf(events: readonly Event[]): string[] {
   return events
     .filter(({ timeMs }) => timeMs < futureMs)

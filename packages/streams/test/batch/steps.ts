@@ -128,6 +128,20 @@ const silence: Step = {
     }),
 };
 
+/** Joins with a table whose updates for one key come from several partitions. */
+const rekeyedTable: Step = {
+  reads: "changing table",
+  needsOrder: true,
+  build(input, context) {
+    const updates = keyBy.build(context.stream(topicNamed(context.name)), context);
+    return input.leftJoin(updates.toTable(context.name), pairOf);
+  },
+  batch(input, context) {
+    const others = keyBy.batch(context.others, context).sort((a, b) => a.timeMs - b.timeMs);
+    return tableJoin("changing table").batch(input, { ...context, others });
+  },
+};
+
 export const steps = {
   filter,
   mapAsync,
@@ -143,6 +157,7 @@ export const steps = {
   leftJoinRekeyed: streamJoin({ isLeft: true, rekeysRight: true }),
   fixedTable: tableJoin("fixed table"),
   changingTable: tableJoin("changing table"),
+  rekeyedTable,
 } satisfies Record<string, Step>;
 
 export type StepName = keyof typeof steps;

@@ -13,15 +13,21 @@ export const text = (name: string) => ({ name, key: string, value: string }) as 
 /** A record's key, value and timestamp. */
 export type Row = readonly [key: string, value: string | null, timestampMs?: number];
 
-/** One task of a topology without repartitions. All of its inputs start at their ends. */
+/** One task of a subtopology, by default the first. All of its inputs start at their ends. */
 export class TaskHarness {
   readonly task: Task;
   readonly stores: ReadonlyMap<string, MemoryStore>;
   readyCount = 0;
   readonly #nextOffsets = new Map<string, number>();
 
-  constructor(define: (sources: Sources) => void, options: Partial<TaskOptions> = {}) {
-    const subtopology = buildPlan("test", define).subtopologies[0] as Subtopology;
+  constructor(
+    subject: ((sources: Sources) => void) | Subtopology,
+    options: Partial<TaskOptions> = {},
+  ) {
+    const subtopology =
+      typeof subject === "function"
+        ? (buildPlan("test", subject).subtopologies[0] as Subtopology)
+        : subject;
     this.stores = new Map(subtopology.stores.map(({ name }) => [name, new MemoryStore()]));
     this.task = createTask({
       subtopology,
@@ -32,6 +38,7 @@ export class TaskHarness {
       times: new Map(),
       partitionCountOf: () => 1,
       hasDeadLetterTopic: false,
+      wallMs: Date.now,
       onReady: () => this.readyCount++,
       ...options,
     });

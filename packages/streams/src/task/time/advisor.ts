@@ -1,5 +1,11 @@
 import type { Subtopology } from "../../contracts/plan.ts";
-import type { SourceTime, TimeAdvice, TimeGroup, TimePlan } from "../../contracts/time.ts";
+import {
+  clockSkewMsMax,
+  type SourceTime,
+  type TimeAdvice,
+  type TimeGroup,
+  type TimePlan,
+} from "../../contracts/time.ts";
 
 /** What the app has committed for a partition, and where that partition ended afterwards. */
 export interface PartitionState {
@@ -15,6 +21,8 @@ export interface PartitionState {
 export interface AdviceOptions {
   readonly monotonicMs: number;
   readonly wallMs: number;
+  /** Set by the test driver, whose first record counts as recent whatever its time is. */
+  readonly trustsFirstRecord?: boolean;
   readonly idlePartitionMs: number;
   /** Returns how far time runs on once all partitions of a group have been quiet for `quietMs`. */
   readonly runOnMs: (quietMs: number) => number;
@@ -32,6 +40,7 @@ interface Observed extends AdvisedPartition {
 }
 
 const historyLengthMax = 10_000;
+const plausibleGapMsMax = 30 * 86_400_000;
 
 /** A value whenever it has changed, oldest first. */
 type History = { readonly seenAtMs: number; readonly value: number }[];
@@ -52,12 +61,12 @@ interface GroupHistory {
 export class TimeAdvisor {
   /** The topics that a snapshot must cover. */
   readonly topics: readonly string[];
-  /** Whether any partition can hold back another one. */
-  readonly hasPeers: boolean;
+  /** Whether any record or watermark can have to wait for advice. */
+  readonly isNeeded: boolean;
   readonly #plan: TimePlan;
   /** The source topics of each subtopology that sorts records, and the topics that it waits for. */
   readonly #sorting: { readonly own: string[]; readonly awaited: readonly string[] }[];
-  readonly #quiet = new Map<string, { readonly offset: number; readonly sinceMs: number }>();
+  readonly #quiet = new Map<string, PartitionState & { readonly sinceMs: number }>();
   readonly #histories = new Map<string, GroupHistory>();
   readonly #endOffsets = new Map<string, History>();
 
@@ -76,10 +85,13 @@ export class TimeAdvisor {
       }))
       .filter(({ awaited }) => awaited.length > 0);
     const sortingTopics = this.#sorting.flatMap(({ own, awaited }) => [...own, ...awaited]);
-    this.topics = [...new Set([...plan.groups.keys(), ...sortingTopics])];
-    this.hasPeers = [...plan.groups.values()].some(
-      (one) => one.spansPartitions || one.topics.length > 1,
-    );
+    const joinedTopics = plan.joins.flatMap(({ stream, table }) => [...stream, ...table]);
+    this.topics = [...new Set([...plan.groups.keys(), ...sortingTopics, ...joinedTopics])];
+    this.isNeeded =
+      plan.joins.length > 0 ||
+      [...plan.groups.values()].some(
+        (one) => one.spansPartitions || one.hasTimers || one.topics.length > 1,
+      );
   }
 
   advise(snapshot: readonly PartitionState[], options: AdviceOptions): AdvisedPartition[] {
@@ -87,8 +99,11 @@ export class TimeAdvisor {
     const of = (topics: readonly string[]) => all.filter(({ topic }) => topics.includes(topic));
     for (const group of new Set(this.#plan.groups.values())) {
       const meetings = Map.groupBy(of(group.topics), (each) => meetingOf(group, each.partition));
-      for (const [id, members] of meetings) this.#adviseIdle(id, members, options);
+      for (const [id, members] of meetings) this.#adviseIdle({ ...group, id }, members, options);
       if (group.spansPartitions) this.#align(of(group.topics), options);
+    }
+    for (const { table, upstream } of this.#plan.joins) {
+      if (upstream.length > 0) this.#alignTable(of(table), of(upstream), options);
     }
     for (const { own, awaited } of this.#sorting) {
       if (!of(awaited).every(({ isFinished }) => isFinished)) continue;
@@ -107,32 +122,57 @@ export class TimeAdvisor {
     const { topic, partition, offset, endOffset, time } = state;
     const id = `${topic}/${partition}`;
     const last = this.#quiet.get(id);
-    // Reference data with the time 0 never advances its own watermark, however often it changes.
-    const isUnchanged = last !== undefined && (last.offset === endOffset || time.timeMs === 0);
+    const { untimedFrom } = time;
+    // Records such as tombstones never advance the watermark, however many there are. Nor does
+    // reference data with the time 0.
+    const isUntimed = untimedFrom >= 0 && untimedFrom === last?.time.untimedFrom;
+    const isUnchanged =
+      last !== undefined && (last.endOffset === endOffset || isUntimed || time.timeMs === 0);
     const sinceMs = isUnchanged ? last.sinceMs : nowMs;
-    this.#quiet.set(id, { offset: endOffset, sinceMs });
-    const isAtEnd = offset >= endOffset;
-    const quietMs = isAtEnd ? nowMs - sinceMs : -1;
+    this.#quiet.set(id, { ...state, sinceMs });
     const ends = this.#endOffsets.get(id) ?? [];
     this.#endOffsets.set(id, ends);
-    const isIdle = quietMs >= options.idlePartitionMs;
-    const advice = { endOffset, isIdle, earlierEndOffset: delayed(ends, endOffset, options) };
+    const earlierEndOffset = delayed(ends, endOffset, options);
+    const isAtEnd = offset >= endOffset;
+    // The committed offset of a busy partition is always a little behind its end.
+    const keepsUp = isUntimed && offset > last.offset && offset >= earlierEndOffset;
+    const quietMs = isAtEnd || keepsUp ? nowMs - sinceMs : -1;
+    const advice = {
+      endOffset,
+      earlierEndOffset,
+      previousEndOffset: last?.endOffset ?? -1,
+      untimedFrom,
+      isIdle: quietMs >= options.idlePartitionMs,
+    };
     return { ...state, quietMs, isFinished: isAtEnd && !time.isPending, advice };
   }
 
-  #adviseIdle(id: string, members: readonly Observed[], options: AdviceOptions): void {
+  #adviseIdle(
+    { id, hasTimers }: TimeGroup & { readonly id: string },
+    members: readonly Observed[],
+    options: AdviceOptions,
+  ): void {
     const history = this.#histories.get(id) ?? { times: [], runsFromMs: null };
     this.#histories.set(id, history);
     const times = members.map(({ time }) => time);
-    const recordsMs = this.#withJumps(times, Math.max(...times.map(({ timeMs }) => timeMs)));
-    const currentMs = this.#withJumps(times, Math.max(...times.map(reachedMs)));
-    let targetMs = delayed(history.times, currentMs, options);
+    const jumps = times
+      .map(({ jumpMs }) => jumpMs)
+      .filter((jumpMs) => jumpMs <= options.wallMs + clockSkewMsMax);
     const quietMs = Math.min(...members.map((member) => member.quietMs));
+    const acceptedMs = Math.max(...times.map(({ timeMs }) => timeMs));
+    // A processor holds a jump's record, and must not wait forever for a second one.
+    const isTrusting = hasTimers && quietMs >= options.idlePartitionMs;
+    const trusted = isTrusting
+      ? jumps.filter((each) => isPlausible(each, acceptedMs, options))
+      : [];
+    const trustedMs = Math.max(-1, ...trusted);
+    const ownMs = Math.max(trustedMs, acceptedMs);
+    const recordsMs = this.#withJumps(jumps, ownMs);
+    const currentMs = this.#withJumps(jumps, Math.max(ownMs, ...times.map(reachedMs)));
+    let targetMs = Math.max(trustedMs, delayed(history.times, currentMs, options));
     const runOnMs = quietMs < 0 ? 0 : Math.floor(options.runOnMs(quietMs));
     if (runOnMs > 0) {
       // An app that lets time run on trusts the wall clock, which can therefore confirm a jump.
-      const limitMs = options.wallMs + this.#plan.maxJumpMs;
-      const jumps = times.map(({ jumpMs }) => jumpMs).filter((jumpMs) => jumpMs <= limitMs);
       history.runsFromMs ??= Math.max(currentMs, ...jumps);
       if (history.runsFromMs >= 0) targetMs = Math.max(targetMs, history.runsFromMs + runOnMs);
     } else {
@@ -146,8 +186,8 @@ export class TimeAdvisor {
   }
 
   /** Raises a time by the jumps that another partition confirms. */
-  #withJumps(times: readonly SourceTime[], timeMs: number): number {
-    const [largest = -1, second = -1] = times.map(({ jumpMs }) => jumpMs).sort((a, b) => b - a);
+  #withJumps(jumps: readonly number[], timeMs: number): number {
+    const [largest = -1, second = -1] = jumps.toSorted((a, b) => b - a);
     const confirmedMs = Math.max(timeMs, second);
     const isNear = largest <= confirmedMs + this.#plan.maxJumpMs;
     return isNear ? Math.max(confirmedMs, largest) : confirmedMs;
@@ -167,6 +207,21 @@ export class TimeAdvisor {
       for (const { advice } of partitions) advice.slowestMs = slowestMs;
     }
   }
+
+  /** Keeps a table from running far ahead of a repartitioned stream, which bounds its history. */
+  #alignTable(
+    table: readonly Observed[],
+    stream: readonly Observed[],
+    { idlePartitionMs }: AdviceOptions,
+  ): void {
+    const active = stream.filter(({ quietMs }) => quietMs < idlePartitionMs);
+    const streamMs = Math.min(
+      Number.MAX_SAFE_INTEGER,
+      ...active.map(({ time }) => reachedMs(time)),
+    );
+    for (const { advice } of table)
+      advice.slowestMs = Math.min(advice.slowestMs ?? streamMs, streamMs);
+  }
 }
 
 /**
@@ -182,6 +237,12 @@ function delayed(history: History, value: number, options: AdviceOptions): numbe
   // Dropping the newest entry can only delay a watermark.
   if (history.length > historyLengthMax) history.pop();
   return earlier;
+}
+
+/** Whether a jump can be the end of a real pause, or a record that was written recently. */
+function isPlausible(jumpMs: number, acceptedMs: number, options: AdviceOptions): boolean {
+  if (acceptedMs < 0 && options.trustsFirstRecord) return true;
+  return Math.min(jumpMs - acceptedMs, options.wallMs - jumpMs) <= plausibleGapMsMax;
 }
 
 function meetingOf({ topics, spansPartitions }: TimeGroup, partition: number): string {

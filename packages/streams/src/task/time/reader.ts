@@ -10,7 +10,7 @@ export interface TimedReader {
   advice: TimeAdvice | null;
   /** The input's watermark, as of the last `peek`. */
   readonly watermarkMs: number;
-  /** The offset of the record that `peek` has found. */
+  /** The offset of the record that `peek` has found, or else the input's position. */
   readonly nextOffset: number;
   /** Whether the next record must wait for slower partitions. */
   readonly isPaused?: boolean;

@@ -2,7 +2,7 @@ import type { Store } from "../../contracts/operator.ts";
 import type { InputRecord } from "../../contracts/plan.ts";
 import type { TimeAdvice } from "../../contracts/time.ts";
 import type { Executor } from "../executor.ts";
-import { decodeHead, type Input } from "../input.ts";
+import { decodeHead, type Head, type Input } from "../input.ts";
 import { Job } from "../job.ts";
 import { runHead } from "../stage.ts";
 import { parseWatermark, type UpstreamWatermark } from "./format.ts";
@@ -57,6 +57,8 @@ export class RepartitionReader implements TimedReader {
   readonly input: Input;
   advice: TimeAdvice | null = null;
   readonly #options: RepartitionReaderOptions;
+  /** The input's next record, once `peek` has decoded it. */
+  #decoded: Head | null = null;
 
   constructor(options: RepartitionReaderOptions) {
     this.input = options.input;
@@ -76,16 +78,20 @@ export class RepartitionReader implements TimedReader {
     const head = input.peek();
     if (head === null) return mergesByTime && !input.isAtEnd ? null : Infinity;
     // Reading the input with the smallest watermark first keeps the state small.
-    if (!mergesByTime || parseWatermark(head.record) !== null) return this.watermarkMs;
-    return decodeHead(input.source, head.record).message?.meta.timeMs ?? -1;
+    if (!mergesByTime) return this.watermarkMs;
+    if (this.#decoded === null && parseWatermark(head.record) !== null) return this.watermarkMs;
+    this.#decoded ??= decodeHead(input.source, head.record);
+    return this.#decoded.message?.meta.timeMs ?? -1;
   }
 
   runNext(): Job {
     const { input, upstream, executor } = this.#options;
     const { record } = input.take();
-    return (
-      upstream?.receive(record, executor) ??
-      runHead(new Job({ kind: "record", record }), decodeHead(input.source, record), this.#options)
-    );
+    const decoded = this.#decoded;
+    this.#decoded = null;
+    const watermarkJob = upstream?.receive(record, executor) ?? null;
+    if (watermarkJob !== null) return watermarkJob;
+    const job = new Job({ kind: "record", record });
+    return runHead(job, decoded ?? decodeHead(input.source, record), this.#options);
   }
 }

@@ -1,7 +1,8 @@
 // Besides the upstream watermarks, the store of a sorted repartition topic has these entries:
 //
 //   @<sort time><upstream partition><offset>  a record that waits for the watermark
-//   j<upstream partition>                     the keys of the records of an unconfirmed jump
+//   j<upstream partition>                     the number of records of an unconfirmed jump, and its time
+//   j<upstream partition> <number>            the key of one of those records
 
 import { utf8Encode } from "@sordini/base";
 import { parseScheduledKey, type Store, scheduledKey } from "../../contracts/operator.ts";
@@ -48,7 +49,8 @@ export class SortingReader implements TimedReader {
   }
 
   get nextOffset(): number {
-    return Number(this.#first?.id.slice(partitionDigits));
+    if (this.#first === null) return this.input.position;
+    return Number(this.#first.id.slice(partitionDigits));
   }
 
   peek(): number | null {
@@ -104,20 +106,24 @@ export class SortingReader implements TimedReader {
    */
   #trackJump({ cause, partition, sortMs }: SortKey, newKey: string): void {
     const { store } = this.#options;
-    const listKey = `j${partition}`;
-    const list = store.get(listKey);
-    if (cause === "j" && list?.startsWith(scheduledKey(sortMs, ""))) {
-      return store.put(listKey, `${list} ${newKey}`);
-    }
-    for (const key of list?.split(" ") ?? []) {
+    const jumpKey = `j${partition}`;
+    const [count = 0, jumpMs] = store.get(jumpKey)?.split(" ").map(Number) ?? [];
+    const keptCount = cause === "j" && jumpMs === sortMs ? count : 0;
+    for (let number = keptCount; number < count; number++) {
+      const key = store.get(`${jumpKey} ${number}`) as string;
+      store.delete(`${jumpKey} ${number}`);
       const { atMs, id } = parseScheduledKey(key);
       const entry = store.get(key);
       if (entry === undefined || atMs <= sortMs) continue;
       store.delete(key);
       store.put(scheduledKey(sortMs, id), entry);
     }
-    if (cause === "j") store.put(listKey, newKey);
-    else if (list !== undefined) store.delete(listKey);
+    if (cause === "j") {
+      store.put(`${jumpKey} ${keptCount}`, newKey);
+      store.put(jumpKey, `${keptCount + 1} ${sortMs}`);
+    } else if (count > 0) {
+      store.delete(jumpKey);
+    }
   }
 
   #parse(entry: string): InputRecord {

@@ -1,12 +1,12 @@
 import { Fifo } from "@sordini/base";
-import type { SourceTime, TimeAdvice } from "../../contracts/time.ts";
+import { clockSkewMsMax, type SourceTime, type TimeAdvice } from "../../contracts/time.ts";
 import type { Input } from "../input.ts";
 import { Job } from "../job.ts";
 import { runHead } from "../stage.ts";
 import type { ReaderOptions, TimedReader } from "./reader.ts";
 
 const samplesMax = 50;
-/** How many records without an event time the search for the successor of a jump skips. */
+/** How many of the records after a jump can show that its timestamp is wrong. */
 const lookAheadMax = 100;
 
 export interface SourceReaderOptions extends ReaderOptions {
@@ -14,6 +14,7 @@ export interface SourceReaderOptions extends ReaderOptions {
   readonly maxJumpMs: number;
   /** The partition pauses when it is this far ahead of the slowest one. It may be infinite. */
   readonly recordsAheadMax: number;
+  readonly wallMs: () => number;
 }
 
 /**
@@ -29,6 +30,12 @@ export class SourceReader implements TimedReader {
   /** The unconfirmed jumps of the last record that was processed, and of the next one. */
   #jumpMs: number;
   #nextJumpMs = -1;
+  #untimedFrom: number;
+  /** The latest time that is not ahead of the wall clock, as of its last reading. */
+  #presentMs = -1;
+  /** The smallest time of the last records, if they were all ahead of the wall clock. */
+  #aheadMs = Infinity;
+  #isNextAhead = false;
   /** The partition's time after every `recordsPerSample` records, if ahead of the slowest one. */
   readonly #samples = new Fifo<number>();
   readonly #recordsPerSample: number;
@@ -41,6 +48,7 @@ export class SourceReader implements TimedReader {
     this.watermarkMs = options.committed.watermarkMs;
     this.#timeMs = options.committed.timeMs;
     this.#jumpMs = options.committed.jumpMs;
+    this.#untimedFrom = options.committed.untimedFrom;
   }
 
   get nextOffset(): number {
@@ -58,7 +66,7 @@ export class SourceReader implements TimedReader {
     const { input, advice } = this;
     const head = input.peek();
     if (head === null) {
-      if (advice?.endOffset === input.position) {
+      if (advice !== null && this.#hasNoTimeSince(advice)) {
         this.watermarkMs = Math.max(this.watermarkMs, advice.idleWatermarkMs ?? -1);
       }
       // The next record of an input with lag may be the oldest of the task (KIP-695).
@@ -67,7 +75,11 @@ export class SourceReader implements TimedReader {
     if (head.message === null) return -1;
     const { timeMs } = head.message.meta;
     this.#nextJumpMs = -1;
-    if (this.#confirms(timeMs, this.#jumpMs)) this.#accept(this.#jumpMs);
+    this.#isNextAhead = this.#isAhead(timeMs);
+    if (this.#isNextAhead) return this.#peekFuture(timeMs);
+    if (this.#confirms(timeMs, this.#jumpMs) && !this.#isAhead(this.#jumpMs)) {
+      this.#accept(this.#jumpMs);
+    }
     if (timeMs > this.watermarkMs + this.#options.maxJumpMs) return this.#peekJump(timeMs);
     this.#accept(timeMs);
     return this.#timeMs;
@@ -76,8 +88,13 @@ export class SourceReader implements TimedReader {
   runNext(): Job {
     const head = this.input.take();
     const job = new Job({ kind: "record", record: head.record });
-    if (head.message !== null) this.#jumpMs = this.#nextJumpMs;
-    job.sourceTime = { timeMs: this.#timeMs, jumpMs: this.#jumpMs };
+    if (head.message !== null) {
+      this.#jumpMs = this.#nextJumpMs;
+      this.#aheadMs = this.#isNextAhead ? Math.min(this.#aheadMs, this.#jumpMs) : Infinity;
+    }
+    if (head.message !== null && !this.#isNextAhead) this.#untimedFrom = -1;
+    else if (this.#untimedFrom < 0) this.#untimedFrom = head.record.offset;
+    job.sourceTime = { timeMs: this.#timeMs, jumpMs: this.#jumpMs, untimedFrom: this.#untimedFrom };
     if (++this.#recordCount === this.#recordsPerSample) {
       this.#recordCount = 0;
       this.#samples.push(this.#timeMs);
@@ -85,46 +102,46 @@ export class SourceReader implements TimedReader {
     return runHead(job, head, this.#options);
   }
 
+  /** Whether the partition has been read as far as the advice saw it, and has no newer time. */
+  #hasNoTimeSince({ endOffset, untimedFrom }: TimeAdvice): boolean {
+    const { position } = this.input;
+    if (position === endOffset) return true;
+    return position > endOffset && this.#untimedFrom >= 0 && this.#untimedFrom === untimedFrom;
+  }
+
+  #isAhead(timeMs: number): boolean {
+    if (timeMs > this.#presentMs) this.#presentMs = this.#options.wallMs() + clockSkewMsMax;
+    return timeMs > this.#presentMs;
+  }
+
   /**
-   * Returns false if this partition may still receive a record that precedes the next record of
-   * `other`. If it was written before this partition became idle, the watermark follows it.
+   * A record that is ahead of the wall clock neither advances time nor waits. If all records are
+   * ahead, the app's own clock may be the wrong one, so their times count once it has reached them.
    */
-  yieldTo(other: TimedReader, sortMs: number): boolean {
-    const timeMs = Math.min(sortMs, other.watermarkMs);
-    if (this.watermarkMs >= timeMs) return true;
-    const isOlder = other.nextOffset < (other.advice?.earlierEndOffset ?? -1);
-    if (!isOlder || !this.#isSilent()) return false;
-    this.watermarkMs = timeMs;
-    return true;
+  #peekFuture(timeMs: number): number {
+    if (this.#aheadMs <= this.#presentMs) {
+      this.#accept(this.#aheadMs);
+      this.#aheadMs = Infinity;
+      this.#untimedFrom = -1;
+    }
+    if (this.#jumpMs <= this.#presentMs) this.#accept(this.#jumpMs);
+    this.#nextJumpMs = timeMs;
+    return Math.max(0, this.#timeMs);
   }
 
-  /** Accepts the time of the next record, even if it is a jump, if `other` has come close to it. */
-  confirmBy(other: TimedReader, sortMs: number): void {
-    if (other === this) return;
-    const jumpMs = other instanceof SourceReader ? other.#jumpMs : -1;
-    const reachedMs = Math.max(other.watermarkMs, jumpMs);
-    if (sortMs <= reachedMs + this.#options.maxJumpMs) this.#accept(sortMs);
-  }
-
-  #isSilent(): boolean {
-    const { input, advice } = this;
-    if (advice === null) return false;
-    if (input.peek() === null) return advice.isIdle === true && advice.endOffset === input.position;
-    // The partition ends with an unconfirmed jump, which waits for all other records.
-    return advice.earlierEndOffset === advice.endOffset && input.position < advice.endOffset;
-  }
-
-  /** Lets the following record decide whether time has jumped, or one timestamp is wrong. */
+  /** Lets the following records decide whether time has jumped, or some timestamps are wrong. */
   #peekJump(jumpMs: number): number | null {
+    let isConfirmed = false;
     for (let index = 0; index < lookAheadMax; index++) {
       const next = this.input.peekAhead(index);
       if (next === null && !this.input.isAtEnd) return null;
       if (next === null) break;
       if (next.message === null) continue;
-      if (this.#confirms(next.message.meta.timeMs, jumpMs)) this.#accept(jumpMs);
-      return Math.max(0, this.#timeMs);
+      if (!this.#confirms(next.message.meta.timeMs, jumpMs)) return Math.max(0, this.#timeMs);
+      isConfirmed = true;
     }
-    this.#nextJumpMs = jumpMs;
+    if (isConfirmed) this.#accept(jumpMs);
+    else this.#nextJumpMs = jumpMs;
     return jumpMs;
   }
 

@@ -2,6 +2,7 @@ import type { PlanNode } from "../../contracts/plan.ts";
 import type { Checkpoint, Output, TaskOptions } from "../../contracts/task.ts";
 import {
   noTime,
+  type RecordsTime,
   type SourceTime,
   type TimePlan,
   type WatermarkRecord,
@@ -38,7 +39,7 @@ export class TaskTime {
   readonly #topics: readonly string[];
   readonly #sinks: { readonly topic: string; readonly watermarkOf: WatermarkOf; sentMs: number }[];
   readonly #hasSortedSink: boolean;
-  readonly #sourceTimes: Pick<SourceTime, "timeMs" | "jumpMs">[];
+  readonly #sourceTimes: RecordsTime[];
   #watermarks: Watermarks;
   #isPending: boolean;
 
@@ -57,19 +58,20 @@ export class TaskTime {
       .map((sink) => ({ topic: sink.topicName, watermarkOf: this.#inputOf(sink), sentMs: -1 }));
     this.#hasSortedSink = this.#sinks.some(({ topic }) => plan.repartitions.get(topic)?.isSorted);
     const readers = parts.inputs.map((input) => this.#createReader(input, parts));
-    const merges = nodes
-      .filter(hasTimers)
-      .map((node) => readers.filter(({ input }) => isFedBy(node, input.source)))
-      .filter(({ length }) => length > 1);
-    this.feed = new WatermarkFeed(readers, this.#watermarks, merges);
+    this.feed = new WatermarkFeed(readers, this.#watermarks, plan.joins);
   }
 
-  /** Returns the watermark of a store's operator, or null if that operator has no clock. */
+  /**
+   * Returns the watermark of a store's operator, or null if that operator has no clock. A table
+   * follows the streams that are joined with it.
+   */
   clockOf(store: string): WatermarkOf | null {
-    const owner = this.#options.subtopology.nodes.find(
-      (node) => node.kind === "operator" && node.store === store && node.time?.spanMs !== undefined,
-    );
-    return owner === undefined ? null : this.#inputOf(owner);
+    const clocked = this.#options.subtopology.nodes.filter((node) => {
+      if (node.kind !== "operator") return false;
+      if (node.time?.joinsTable) return node.reads.includes(store);
+      return node.store === store && node.time?.spanMs !== undefined;
+    });
+    return clocked.length === 0 ? null : smallestOf(clocked.map((node) => this.#inputOf(node)));
   }
 
   /** Notes whether the stages still have work, and returns true if that needs a commit. */
@@ -106,10 +108,10 @@ export class TaskTime {
     const times = new Map<string, SourceTime>();
     for (const [index, topic] of this.#topics.entries()) {
       if (!this.#plan.groups.has(topic) && !this.#plan.repartitions.has(topic)) continue;
-      const { timeMs, jumpMs } = this.#sourceTimes[index] as SourceTime;
+      const records = this.#sourceTimes[index] as RecordsTime;
       const watermarkMs = this.#watermarks[index] as number;
       const isPending = this.#isPending && this.#plan.repartitions.has(topic);
-      times.set(topic, { watermarkMs, timeMs, jumpMs, isPending });
+      times.set(topic, { ...records, watermarkMs, isPending });
     }
     return { times, watermarks };
   }
@@ -133,9 +135,7 @@ export class TaskTime {
   }
 
   #inputOf(node: PlanNode): WatermarkOf {
-    return node.inputs
-      .map((input) => this.#outputOf(input))
-      .reduce((a, b) => (watermarks) => Math.min(a(watermarks), b(watermarks)));
+    return smallestOf(node.inputs.map((input) => this.#outputOf(input)));
   }
 
   #outputOf(node: PlanNode): WatermarkOf {
@@ -149,14 +149,16 @@ export class TaskTime {
   }
 
   #createReader(options: ReaderOptions, { storeOf, entriesOf }: TaskParts): TimedReader {
-    const { subtopology, partition, times } = this.#options;
-    const { groups, repartitions, maxJumpMs } = this.#plan;
+    const { subtopology, partition, times, wallMs } = this.#options;
+    const { groups, repartitions, joins, maxJumpMs } = this.#plan;
     const { topicName, isRepartition } = options.input.source;
     if (!isRepartition) {
-      const isAligned = groups.get(topicName)?.spansPartitions ?? false;
+      const isAligned =
+        groups.get(topicName)?.spansPartitions ||
+        joins.some(({ table, upstream }) => upstream.length > 0 && table.includes(topicName));
       const recordsAheadMax = isAligned ? this.#plan.recordsAheadMax : Infinity;
       const committed = times.get(topicName) ?? noTime;
-      return new SourceReader({ ...options, committed, maxJumpMs, recordsAheadMax });
+      return new SourceReader({ ...options, committed, maxJumpMs, recordsAheadMax, wallMs });
     }
     const timed = repartitions.get(topicName);
     if (timed?.isSorted) {
@@ -165,18 +167,12 @@ export class TaskTime {
     }
     const upstream = timed === undefined ? null : new UpstreamWatermarks(storeOf(timed.store));
     const mergesByTime = subtopology.nodes.some(
-      (node) => node.kind === "operator" && node.time?.needsOrder,
+      (node) => node.kind === "operator" && (node.time?.needsOrder || node.time?.joinsTable),
     );
     return new RepartitionReader({ ...options, upstream, mergesByTime });
   }
 }
 
-function hasTimers(node: PlanNode): boolean {
-  return (
-    node.kind === "operator" && node.time?.needsOrder === true && node.time.spanMs !== undefined
-  );
-}
-
-function isFedBy(node: PlanNode, source: PlanNode): boolean {
-  return node === source || node.inputs.some((input) => isFedBy(input, source));
+function smallestOf(clocks: readonly WatermarkOf[]): WatermarkOf {
+  return clocks.reduce((a, b) => (watermarks) => Math.min(a(watermarks), b(watermarks)));
 }

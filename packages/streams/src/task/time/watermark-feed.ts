@@ -1,10 +1,9 @@
-import type { TimeAdvice, Watermarks } from "../../contracts/time.ts";
+import type { JoinedTopics, TimeAdvice, Watermarks } from "../../contracts/time.ts";
 import { type Job, timeJob } from "../job.ts";
 import type { Feed } from "../stage.ts";
 import type { TimedReader } from "./reader.ts";
 import { RepartitionReader } from "./repartition-reader.ts";
 import { SortingReader } from "./sorting-reader.ts";
-import { SourceReader } from "./source-reader.ts";
 
 /**
  * Feeds the first stage with the records of all inputs, by their sort times. Whenever a watermark
@@ -13,17 +12,26 @@ import { SourceReader } from "./source-reader.ts";
 export class WatermarkFeed implements Feed {
   readonly #readers: readonly TimedReader[];
   readonly #sorters: readonly SortingReader[];
-  /** For each processor with timers that has several inputs, the readers of those inputs. */
-  readonly #merges: readonly (readonly TimedReader[])[];
+  /** For each reader, the positions of the readers of the tables that its records are joined with. */
+  readonly #tables: readonly (readonly number[])[];
+  /** For each reader, the result of its last `peek`. */
+  readonly #nextMs: number[];
   #watermarks: Watermarks;
   #isEmpty = false;
 
   constructor(
     readers: readonly TimedReader[],
     committed: Watermarks,
-    merges: readonly (readonly TimedReader[])[],
+    joins: readonly JoinedTopics[],
   ) {
-    this.#merges = merges;
+    const topics = readers.map(({ input }) => input.source.topicName);
+    this.#tables = topics.map((own) =>
+      joins
+        .filter(({ stream }) => stream.includes(own))
+        .flatMap(({ table }) => table.filter((topic) => topic !== own))
+        .map((topic) => topics.indexOf(topic)),
+    );
+    this.#nextMs = readers.map(() => Infinity);
     this.#readers = readers;
     this.#sorters = readers.filter((reader) => reader instanceof SortingReader);
     this.#watermarks = committed;
@@ -35,7 +43,10 @@ export class WatermarkFeed implements Feed {
 
   /** Whether the last `runNext` found neither a record nor a watermark that has to wait. */
   get isDrained(): boolean {
-    return this.#isEmpty && !this.#canAdvance(Infinity);
+    return (
+      this.#isEmpty &&
+      this.#readers.every(({ watermarkMs }, i) => watermarkMs <= (this.#watermarks[i] as number))
+    );
   }
 
   advise(topic: string, advice: TimeAdvice): void {
@@ -45,47 +56,58 @@ export class WatermarkFeed implements Feed {
   }
 
   runNext(): Job | null {
-    let next: TimedReader | null = null;
+    let index = -1;
     let sortMs = Infinity;
     let isBlocked = false;
-    for (const reader of this.#readers) {
-      const ownMs = reader.peek();
+    for (let i = 0; i < this.#readers.length; i++) {
+      const ownMs = (this.#readers[i] as TimedReader).peek();
       isBlocked ||= ownMs === null;
-      if (ownMs === null || ownMs >= sortMs) continue;
-      next = reader;
+      this.#nextMs[i] = ownMs ?? Infinity;
+      if (ownMs === null || ownMs > sortMs) continue;
+      // On a tie, a table precedes the streams that are joined with it.
+      if (ownMs === sortMs && !this.#tables[index]?.includes(i)) continue;
+      index = i;
       sortMs = ownMs;
     }
-    this.#isEmpty = next === null && !isBlocked;
+    this.#isEmpty = index < 0 && !isBlocked;
     if (isBlocked) return null;
+    const next = index < 0 ? null : (this.#readers[index] as TimedReader);
     const completeBeforeMs = this.#completeBeforeMs(next);
-    // No watermark passes a record of another input, so a timer sees a table as of its own time.
-    const limitMs = Math.min(sortMs, completeBeforeMs);
-    if (this.#canAdvance(limitMs)) return this.#advance(limitMs);
+    // No watermark passes a record of another input, which could otherwise be late.
+    const advance = this.#advance(Math.min(sortMs, completeBeforeMs));
+    if (advance !== null) return advance;
     if (next === null || sortMs >= Math.max(0, completeBeforeMs)) return this.#receive();
-    if (next.isPaused) return null;
-    if (this.#merges.length > 0) {
-      if (!this.#isFirstOfMerges(next, sortMs)) return null;
-      if (this.#canAdvance(limitMs)) return this.#advance(limitMs);
-    }
+    if (sortMs > this.#tablesReadUntilMs(index)) return this.#receive();
+    if (next.isPaused && !this.#isAwaited(index)) return null;
     const job = next.runNext();
     job.sortMs = sortMs;
     return job;
   }
 
   /**
-   * Timers follow the slowest input of their processor. A record waits for that input too, because
-   * it could otherwise cancel a timer that should have fired before it.
+   * Returns the time up to which the tables that a reader is joined with have received their updates.
+   * Neither its records nor its watermark, which closes windows and fires timers, may pass it.
    */
-  #isFirstOfMerges(next: TimedReader, sortMs: number): boolean {
-    if (next instanceof RepartitionReader) return true;
-    for (const readers of this.#merges) {
-      if (!readers.includes(next)) continue;
-      if (next instanceof SourceReader) for (const peer of readers) next.confirmBy(peer, sortMs);
-      for (const peer of readers) {
-        if (peer instanceof SourceReader && !peer.yieldTo(next, sortMs)) return false;
+  #tablesReadUntilMs(index: number): number {
+    const reader = this.#readers[index] as TimedReader;
+    let untilMs = Infinity;
+    for (const position of this.#tables[index] as readonly number[]) {
+      const table = this.#readers[position] as TimedReader;
+      if (table instanceof SortingReader) {
+        const next = this.#nextMs[index] === Infinity ? null : reader;
+        untilMs = Math.min(untilMs, this.#completeBeforeMs(next) - 1);
+      } else if (this.#nextMs[position] === Infinity && !hasWaitedFor(reader, table)) {
+        untilMs = Math.min(untilMs, table.watermarkMs);
       }
     }
-    return true;
+    return untilMs;
+  }
+
+  /** Whether a record of a stream waits for this table, which therefore must not pause. */
+  #isAwaited(index: number): boolean {
+    return this.#tables.some(
+      (tables, i) => tables.includes(index) && (this.#nextMs[i] as number) < Infinity,
+    );
   }
 
   /** Returns the time before which no sorted input can receive a record that precedes `next`. */
@@ -102,18 +124,25 @@ export class WatermarkFeed implements Feed {
     return isUpstreamIdle ? Infinity : smallestMs;
   }
 
-  #canAdvance(limitMs: number): boolean {
-    return this.#readers.some(
-      ({ watermarkMs }, i) => Math.min(watermarkMs, limitMs) > (this.#watermarks[i] as number),
-    );
-  }
-
-  #advance(limitMs: number): Job {
-    this.#watermarks = this.#readers.map(({ watermarkMs }, i) =>
-      Math.max(Math.min(watermarkMs, limitMs), this.#watermarks[i] as number),
-    );
+  /** Returns a job with the new watermarks, or null if none can rise. */
+  #advance(limitMs: number): Job | null {
+    let watermarks: number[] | null = null;
+    for (let i = 0; i < this.#readers.length; i++) {
+      const oldMs = this.#watermarks[i] as number;
+      const ownMs = Math.min((this.#readers[i] as TimedReader).watermarkMs, limitMs);
+      if (ownMs <= oldMs) continue;
+      let newMs = Math.min(ownMs, this.#tablesReadUntilMs(i));
+      for (const table of this.#tables[i] as readonly number[]) {
+        newMs = Math.min(newMs, (this.#nextMs[table] as number) - 1);
+      }
+      if (newMs <= oldMs) continue;
+      watermarks ??= [...this.#watermarks];
+      watermarks[i] = newMs;
+    }
+    if (watermarks === null) return null;
+    this.#watermarks = watermarks;
     const job = timeJob();
-    job.watermarks = this.#watermarks;
+    job.watermarks = watermarks;
     return job;
   }
 
@@ -126,4 +155,22 @@ export class WatermarkFeed implements Feed {
     }
     return slowest?.receive() ?? null;
   }
+}
+
+/**
+ * Whether a stream need not wait any longer for a table that has been read to its end. The table
+ * must have been read as far as it went `idlePartitionMs` after the stream's record was written. If
+ * it is idle, any snapshot after the one that first had the record is enough.
+ */
+function hasWaitedFor(stream: TimedReader, table: TimedReader): boolean {
+  if (stream.advice === null || table.advice === null) return false;
+  if (table.input.position < table.advice.endOffset) return false;
+  const { earlierEndOffset = -1, previousEndOffset = -1 } = stream.advice;
+  const offset = offsetInTurn(stream);
+  return offset < earlierEndOffset || (table.advice.isIdle === true && offset < previousEndOffset);
+}
+
+/** Returns the offset of a reader's next record, or of its last one if it has no other. */
+function offsetInTurn({ nextOffset, input }: TimedReader): number {
+  return input.peek() === null ? Math.min(nextOffset, input.position - 1) : nextOffset;
 }

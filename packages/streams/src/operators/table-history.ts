@@ -1,0 +1,85 @@
+// The store of a joined table also has the entries that updates have replaced:
+//
+//   h<key>                    the numbers of the key's first version and of its next one
+//   v<number> <key>           a version: the time of the update, and the entry that it replaced
+//   @<time of update><key>    makes the task delete the versions that no join needs any more
+
+import { type Schedule, type Store, scheduledKey } from "../contracts/operator.ts";
+
+interface Version {
+  /** The entry was valid before this time. It never decreases from one version to the next. */
+  readonly untilMs: number;
+  /** Undefined if the table did not have the key. */
+  readonly entry: string | undefined;
+}
+
+/**
+ * Lets a join read a table as of an earlier time. The store's time is the smallest watermark of the
+ * streams that are joined with it, and only the updates after that time have a version.
+ */
+export class TableHistory {
+  readonly schedule: Schedule = { delayMs: 0, onDue: ({ atMs, id }) => this.#expire(id, atMs) };
+  readonly #store: Store;
+
+  constructor(store: Store) {
+    this.#store = store;
+  }
+
+  /** Records that an update at `untilMs` replaces `entry`. */
+  add(entryKey: string, { untilMs, entry }: Version): void {
+    const [first, end] = this.#rangeOf(entryKey);
+    const isNeeded = untilMs > Math.max(0, this.#store.timeMs);
+    if (first === end && !isNeeded) return;
+    // An update that is out of order also hides the earlier updates that have later times.
+    const kept = this.#search(entryKey, { first, end, timeMs: untilMs - 1 });
+    const oldest = kept < end ? this.#versionAt(entryKey, kept).entry : entry;
+    for (let number = kept; number < end; number++) this.#store.delete(keyOf(entryKey, number));
+    const text = oldest === undefined ? String(untilMs) : `${untilMs} ${oldest}`;
+    this.#store.put(keyOf(entryKey, kept), text);
+    this.#store.put(`h${entryKey}`, `${first} ${kept + 1}`);
+    this.#store.put(scheduledKey(untilMs, entryKey), "version");
+  }
+
+  /** Returns the entry of the last update whose time is at most `timeMs`. */
+  get(entryKey: string, timeMs: number): string | undefined {
+    const [first, end] = this.#rangeOf(entryKey);
+    const found = this.#search(entryKey, { first, end, timeMs });
+    return found < end ? this.#versionAt(entryKey, found).entry : this.#store.get(entryKey);
+  }
+
+  #expire(entryKey: string, timeMs: number): void {
+    const [first, end] = this.#rangeOf(entryKey);
+    const kept = this.#search(entryKey, { first, end, timeMs });
+    if (kept === first) return;
+    for (let number = first; number < kept; number++) this.#store.delete(keyOf(entryKey, number));
+    if (kept === end) this.#store.delete(`h${entryKey}`);
+    else this.#store.put(`h${entryKey}`, `${kept} ${end}`);
+  }
+
+  /** Returns the number of the first version that is valid after `timeMs`, or `end`. */
+  #search(entryKey: string, range: { first: number; end: number; timeMs: number }): number {
+    let { first: low, end: high } = range;
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      if (this.#versionAt(entryKey, middle).untilMs > range.timeMs) high = middle;
+      else low = middle + 1;
+    }
+    return low;
+  }
+
+  #rangeOf(entryKey: string): readonly [first: number, end: number] {
+    const text = this.#store.get(`h${entryKey}`);
+    return text === undefined ? [0, 0] : (text.split(" ").map(Number) as [number, number]);
+  }
+
+  #versionAt(entryKey: string, number: number): Version {
+    const text = this.#store.get(keyOf(entryKey, number)) as string;
+    const space = text.indexOf(" ");
+    if (space === -1) return { untilMs: Number(text), entry: undefined };
+    return { untilMs: Number(text.slice(0, space)), entry: text.slice(space + 1) };
+  }
+}
+
+function keyOf(entryKey: string, number: number): string {
+  return `v${number} ${entryKey}`;
+}

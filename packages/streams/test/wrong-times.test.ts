@@ -1,0 +1,129 @@
+// Records whose event time is wrong or missing must neither make others late nor hold them up.
+
+import { describe, expect, test } from "vitest";
+import type { Subtopology } from "../src/contracts/plan.ts";
+import { noTime } from "../src/contracts/time.ts";
+import { type Sources, testDriver, topology, tumbling } from "../src/index.ts";
+import { TimeAdvisor } from "../src/task/time/advisor.ts";
+import { buildPlan } from "../src/topology/build-plan.ts";
+import { type Row, TaskHarness, text } from "./task/harness.ts";
+
+const views = text("views");
+const out = text("out");
+const minuteMs = 60_000;
+const dayMs = 86_400_000;
+const futureMs = 10_000_000_000_000;
+
+function countViews({ stream }: Sources): void {
+  stream(views)
+    .keyBy("by-page", (page) => page)
+    .window(tumbling({ sizeMs: 10, graceMs: 0 }))
+    .count("counts");
+}
+
+const view = (timestampMs: number, partition = 0) => ({ value: "home", timestampMs, partition });
+const rowsAt = (...times: number[]) => times.map((timeMs): Row => ["k", "home", timeMs]);
+
+async function watermarkAfter(harness: TaskHarness, rows: readonly Row[]) {
+  harness.append("views", rows);
+  await harness.run();
+  return (await harness.commit()).times.get("views")?.watermarkMs;
+}
+
+describe("records that are ahead of the wall clock", () => {
+  test("make no others late, however many partitions have them", async () => {
+    const driver = testDriver(topology("pages", countViews), { partitions: 2 });
+    await driver.sendMany(views, [view(1), view(futureMs), view(futureMs + 1), view(futureMs, 1)]);
+    await driver.crash();
+    await driver.sendMany(views, [view(futureMs + 2), view(2), view(3, 1)]);
+    expect(driver.counts.late).toBe(0);
+  });
+
+  test("do not move the watermark even if they are within maxJumpMs", async () => {
+    const harness = new TaskHarness(countViews, { wallMs: () => 100 });
+    expect(await watermarkAfter(harness, rowsAt(90, 5 * minuteMs, 5 * minuteMs))).toBe(90);
+    expect(await watermarkAfter(harness, rowsAt(95))).toBe(95);
+  });
+
+  test("only delay the watermark if the app's own clock is behind", async () => {
+    let wallMs = 0;
+    const harness = new TaskHarness(countViews, { wallMs: () => wallMs });
+    expect(await watermarkAfter(harness, rowsAt(minuteMs, minuteMs + 1))).toBe(-1);
+    wallMs = minuteMs;
+    expect(await watermarkAfter(harness, rowsAt(2 * minuteMs))).toBeGreaterThanOrEqual(minuteMs);
+  });
+
+  test("do not stall a join with a sorted table if they end a partition", async () => {
+    const app = topology("join", ({ stream }) => {
+      const pages = stream(text("pages"))
+        .keyBy("by-page", () => "k")
+        .toTable("latest");
+      stream(views)
+        .leftJoin(pages, (value) => value)
+        .to(out);
+    });
+    const driver = testDriver(app, { idlePartitions: false });
+    await driver.send(text("pages"), { value: "title", timestampMs: 9 });
+    await driver.sendMany(views, [view(1), view(futureMs)]);
+    expect(driver.read(out)).toHaveLength(2);
+  });
+});
+
+test("a burst of wrong timestamps in a backlog does not move the watermark", async () => {
+  const burst = Array.from({ length: 100 }, (_, index) => dayMs + index);
+  expect(await watermarkAfter(new TaskHarness(countViews), rowsAt(1, ...burst, 2))).toBe(2);
+});
+
+test("a processor gets the only record after a pause, unless the pause is implausible", async () => {
+  const app = topology("timers", ({ stream }) => {
+    stream(views)
+      .process<never, string>("timers", {
+        onRecord: (_, context) => context.emit("record"),
+        onTimer() {},
+      })
+      .to(out);
+  });
+  const driver = testDriver(app);
+  const days = [1_000, 1_003, 1_100, 1_004];
+  for (const day of days) await driver.send(views, { ...view(day * dayMs), key: "k" });
+  expect(driver.read(out).map(({ timestampMs }) => timestampMs / dayMs)).toEqual([
+    1_000, 1_003, 1_004,
+  ]);
+});
+
+test("a partition that keeps receiving only tombstones is idle", async () => {
+  const advisor = TimeAdvisor.of(buildPlan("pages", countViews).subtopologies) as TimeAdvisor;
+  const harness = new TaskHarness(countViews);
+  const busy = { ...noTime, timeMs: 70, watermarkMs: 70 };
+  let slowestMs: number | undefined;
+  for (let round = 0; round < 5; round++) {
+    harness.append("views", [["k", null]]);
+    await harness.run();
+    const time = (await harness.commit()).times.get("views") ?? noTime;
+    const snapshot = [
+      { topic: "views", partition: 0, offset: round + 1, endOffset: round + 2, time },
+      { topic: "views", partition: 1, offset: round, endOffset: 100_000, time: busy },
+    ];
+    const options = { monotonicMs: 100 * round, wallMs: 0, idlePartitionMs: 100, runOnMs: () => 0 };
+    const [own, other] = advisor.advise(snapshot, options);
+    if (own !== undefined) harness.task.advise("views", own.advice);
+    slowestMs = other?.advice.slowestMs;
+  }
+  expect(slowestMs).toBe(70);
+  expect(await watermarkAfter(harness, [["k", null]])).toBe(70);
+});
+
+test("each sorted record of an unconfirmed jump adds the same amount of state", async () => {
+  const { subtopologies } = buildPlan("test", ({ stream }) => {
+    stream(views)
+      .keyBy("by-page", (page) => page)
+      .process("timers", { onRecord() {}, onTimer() {} });
+  });
+  const harness = new TaskHarness(subtopologies[1] as Subtopology);
+  const row: Row = ["k", `j 0 ${dayMs} ${dayMs} "home"`];
+  harness.append("test-by-page-repartition", Array(500).fill(row));
+  await harness.run();
+  const entries = [...((await harness.commit()).changes.get("by-page-time")?.values() ?? [])];
+  expect(entries.length).toBeGreaterThan(500);
+  expect(Math.max(...entries.map((entry) => entry?.length ?? 0))).toBeLessThan(100);
+});
