@@ -74,7 +74,7 @@ test("a burst of wrong timestamps in a backlog does not move the watermark", asy
   expect(await watermarkAfter(new TaskHarness(countViews), rowsAt(1, ...burst, 2))).toBe(2);
 });
 
-test("a processor gets the only record after a pause, unless the pause is implausible", async () => {
+test("a processor gets the only record after a pause, unless it is implausible", async () => {
   const app = topology("timers", ({ stream }) => {
     stream(views)
       .process<never, string>("timers", {
@@ -121,7 +121,10 @@ test("each sorted record of an unconfirmed jump adds the same amount of state", 
   });
   const harness = new TaskHarness(subtopologies[1] as Subtopology);
   const row: Row = ["k", `j 0 ${dayMs} ${dayMs} "home"`];
-  harness.append("test-by-page-repartition", Array(500).fill(row));
+  harness.append(
+    "test-by-page-repartition",
+    Array.from({ length: 500 }, () => row),
+  );
   await harness.run();
   const entries = [...((await harness.commit()).changes.get("by-page-time")?.values() ?? [])];
   expect(entries.length).toBeGreaterThan(500);

@@ -31,8 +31,8 @@ export interface TaskOptions {
 }
 
 /**
- * Processes one partition number of a subtopology. It has no timers, and its only I/O is reading its
- * stores. The runtime and the test driver feed it records, and commit its checkpoints.
+ * Processes one partition number of a subtopology. It has no timers, and its only I/O is reading
+ * its stores. The runtime and the test driver feed it records, and commit its checkpoints.
  */
 export interface Task {
   /** Queues the next records of a source topic. Only the first queued record is decoded. */

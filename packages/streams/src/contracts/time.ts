@@ -92,7 +92,7 @@ export interface TimedRepartition {
   readonly isSorted: boolean;
 }
 
-/** How a subtopology uses watermarks. The maps are by topic. They and `joins` cover the whole plan. */
+/** How a subtopology uses watermarks. The maps, by topic, and `joins` cover the whole plan. */
 export interface TimePlan {
   readonly maxJumpMs: number;
   /**

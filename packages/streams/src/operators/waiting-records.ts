@@ -16,7 +16,7 @@ const idPrefix = "\u{10ffff}~";
 const countKey = "waiting";
 const numberDigits = 16;
 
-/** Holds the records that are ahead of an operator's watermark. Ties keep their order of arrival. */
+/** Holds the records that are ahead of an operator's watermark. Ties keep their order. */
 export class WaitingRecords {
   readonly #store: Store;
   readonly #keys: KeyCodec;

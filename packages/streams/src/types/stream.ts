@@ -119,8 +119,8 @@ export interface Stream<K, V, M extends Meta = Meta> {
   ): SessionStream<NonNullable<K>, NonNullable<V>>;
 
   /**
-   * Joins each record with the value that the table has for its key at that moment. A record whose
-   * key is not in the table has no result. A change of the table emits nothing.
+   * Joins each record with the value that the table had for its key at the record's time. A
+   * record whose key is not in the table has no result. A change of the table emits nothing.
    */
   join<T, R>(
     table: Table<NonNullable<K>, T>,

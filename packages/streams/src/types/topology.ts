@@ -37,9 +37,9 @@ export interface TopologyOptions {
    */
   readonly time?: "watermarks" | "stream-time";
   /**
-   * A record that is more than this far ahead of its partition advances the watermark only once a
-   * second record confirms it. Default: 15 minutes or, if that is more, twice the longest window
-   * including its grace period.
+   * A record that is more than this far ahead of its partition advances the watermark only once the
+   * following records confirm it. Default: 15 minutes or, if that is more, twice the longest window
+   * including its grace period. A record that is ahead of the wall clock never advances it.
    */
   readonly maxJumpMs?: number;
 }

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { test } from "vitest";
 import { anyChain } from "./chains.ts";
 import { type Case, casesOf, expectBatchResults } from "./property.ts";
 

@@ -71,5 +71,26 @@ test("a backlog after keyBy joins the table as of each record's time", async () 
   await Promise.all(range(0, 60).map((i) => producer.send(prices, { key: "lamp", value: i * 10 })));
   await using _app = await shop.start(client, start());
   const results = await readAtLeast(client, ages, 500);
+  // The results of different source partitions are in no particular order.
+  results.sort((a, b) => a.timestampMs - b.timestampMs);
   expect(results.map(({ value }) => value)).toEqual(range(0, 500).map((second) => second % 10));
+});
+
+test("a join after keyBy sees a table as of each record's time, also if it is behind", async () => {
+  const [sales, rates, taxes] = [numbers("sales"), numbers("rates"), numbers("taxes")];
+  const taxed = topology("taxed", ({ stream, table }) => {
+    stream(sales, { time })
+      .keyBy("by-rate", () => "rate")
+      .join(table(rates, { time }), (second, rate) => second - rate)
+      .to(taxes);
+  });
+  await createTopics(client, 4, [sales, rates]);
+  await createSink(taxes.name);
+  await using producer = client.producer();
+  for (const value of [0, 100, 200]) await producer.send(rates, { key: "rate", value });
+  await using app = await taxed.start(client, start());
+  await expect.poll(() => app.counts.processed, { timeout: 20_000 }).toBe(3);
+  await Promise.all(range(0, 300).map((value) => producer.send(sales, { value, partition: 0 })));
+  const results = await readAtLeast(client, taxes, 300);
+  expect(results.map(({ value }) => value)).toEqual(range(0, 300).map((second) => second % 100));
 });

@@ -1,7 +1,7 @@
 // Besides the upstream watermarks, the store of a sorted repartition topic has these entries:
 //
 //   @<sort time><upstream partition><offset>  a record that waits for the watermark
-//   j<upstream partition>                     the number of records of an unconfirmed jump, and its time
+//   j<upstream partition>                     the record count and the time of an unconfirmed jump
 //   j<upstream partition> <number>            the key of one of those records
 
 import { utf8Encode } from "@sordini/base";

@@ -89,8 +89,9 @@ export class SourceReader implements TimedReader {
     const head = this.input.take();
     const job = new Job({ kind: "record", record: head.record });
     if (head.message !== null) {
+      const { timeMs } = head.message.meta;
       this.#jumpMs = this.#nextJumpMs;
-      this.#aheadMs = this.#isNextAhead ? Math.min(this.#aheadMs, this.#jumpMs) : Infinity;
+      this.#aheadMs = this.#isNextAhead ? Math.min(this.#aheadMs, timeMs) : Infinity;
     }
     if (head.message !== null && !this.#isNextAhead) this.#untimedFrom = -1;
     else if (this.#untimedFrom < 0) this.#untimedFrom = head.record.offset;
@@ -124,8 +125,9 @@ export class SourceReader implements TimedReader {
       this.#aheadMs = Infinity;
       this.#untimedFrom = -1;
     }
-    if (this.#jumpMs <= this.#presentMs) this.#accept(this.#jumpMs);
-    this.#nextJumpMs = timeMs;
+    // An earlier jump stays unconfirmed, because this record says nothing about it.
+    const hasJump = this.#jumpMs > this.#timeMs && this.#jumpMs <= this.#presentMs;
+    this.#nextJumpMs = hasJump ? this.#jumpMs : timeMs;
     return Math.max(0, this.#timeMs);
   }
 
@@ -136,7 +138,7 @@ export class SourceReader implements TimedReader {
       const next = this.input.peekAhead(index);
       if (next === null && !this.input.isAtEnd) return null;
       if (next === null) break;
-      if (next.message === null) continue;
+      if (next.message === null || this.#isAhead(next.message.meta.timeMs)) continue;
       if (!this.#confirms(next.message.meta.timeMs, jumpMs)) return Math.max(0, this.#timeMs);
       isConfirmed = true;
     }

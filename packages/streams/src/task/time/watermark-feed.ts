@@ -12,7 +12,7 @@ import { SortingReader } from "./sorting-reader.ts";
 export class WatermarkFeed implements Feed {
   readonly #readers: readonly TimedReader[];
   readonly #sorters: readonly SortingReader[];
-  /** For each reader, the positions of the readers of the tables that its records are joined with. */
+  /** For each reader, the indexes of the readers of the tables that it is joined with. */
   readonly #tables: readonly (readonly number[])[];
   /** For each reader, the result of its last `peek`. */
   readonly #nextMs: number[];
@@ -85,7 +85,7 @@ export class WatermarkFeed implements Feed {
   }
 
   /**
-   * Returns the time up to which the tables that a reader is joined with have received their updates.
+   * Returns the time up to which the tables that a reader is joined with have all their updates.
    * Neither its records nor its watermark, which closes windows and fires timers, may pass it.
    */
   #tablesReadUntilMs(index: number): number {
