@@ -12,6 +12,8 @@ export const appTopics = {
   deadLetters: "meters-dead-letters",
   repartition: "meters-accounts-repartition",
   visits: "meters-visits",
+  /** A table of the pages, which changes while they are visited. */
+  titles: "meters-titles",
   reports: "meters-reports",
   pages: "meters-pages-repartition",
   sites: "meters-sites-repartition",
@@ -27,7 +29,15 @@ export const repartitionTopics: readonly string[] = [
 export const modeledStores = ["chains", "counts", "totals"] as const;
 export type StoreName = (typeof modeledStores)[number];
 
-const visitStores = ["pages-time", "views", "purchases", "sites-time", "periods"];
+const visitStores = [
+  "pages-time",
+  "views",
+  "titles",
+  "purchases",
+  "sequence",
+  "sites-time",
+  "periods",
+];
 export const storeNames = [...modeledStores, ...visitStores];
 
 export const statusTopic = `${appName}-streams-status`;
@@ -88,11 +98,19 @@ export interface Visit {
   readonly isPurchase: boolean;
 }
 
+/** The value of an update of a page's title. The updates of a partition are in time order. */
+export interface Title {
+  readonly timeMs: number;
+  readonly text: string;
+}
+
 /** A period consists of whole windows. */
 export const visitSettings = { sizeMs: 100, graceMs: 20, withinMs: 60, periodMs: 200 };
 
 /** The time of a visit whose producer had a wrong clock. */
 export const futureMs = 10_000_000_000;
+/** A wrong time that is also ahead of the wall clock, so that any number of visits may have it. */
+export const beyondWallClockMs = 10_000_000_000_000;
 
 export function isAppTopic(name: string): boolean {
   return name.startsWith(`${appName}-`);

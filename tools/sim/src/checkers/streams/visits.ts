@@ -2,7 +2,14 @@
 // grace period, so its results must equal a batch computation over the committed input (I82).
 
 import { InvariantViolation } from "../cluster-view.ts";
-import { appPartitions, appTopics, futureMs, type Visit, visitSettings } from "./app.ts";
+import {
+  appPartitions,
+  appTopics,
+  futureMs,
+  type Title,
+  type Visit,
+  visitSettings,
+} from "./app.ts";
 import type { ReadCommitted } from "./results.ts";
 
 interface Report {
@@ -22,7 +29,11 @@ const { sizeMs, graceMs, withinMs, periodMs } = visitSettings;
 export function checkReports(read: ReadCommitted): string | undefined {
   const readAll = (topic: string) => appPartitions.flatMap((partition) => read(topic, partition));
   const visits = readAll(appTopics.visits).map(({ value }) => JSON.parse(value ?? "") as Visit);
-  const missing = [...viewsOf(visits), ...purchasesOf(visits), ...periodsOf(visits)];
+  const titles = readAll(appTopics.titles).map(({ key, value }) => ({
+    page: key,
+    ...(JSON.parse(value ?? "") as Title),
+  }));
+  const missing = [...viewsOf(visits, titles), ...purchasesOf(visits), ...periodsOf(visits)];
   for (const { key, value } of readAll(appTopics.reports)) {
     const index = missing.findIndex((report) => report.key === key && report.value === value);
     if (index < 0) {
@@ -37,13 +48,16 @@ export function checkReports(read: ReadCommitted): string | undefined {
   return due && `the report "${due.value}" for ${due.key} is missing at event time ${reachedMs}`;
 }
 
-/** Counts the visits of each page in each window. */
-function viewsOf(visits: readonly Visit[]): Report[] {
-  return countBy(visits, ({ page }) => page, sizeMs).map(({ key, endMs, count }) => ({
-    key,
-    value: `${count} views until ${endMs}`,
-    dueMs: endMs + graceMs,
-  }));
+/** Counts the visits of each page in each window, and adds its title as of the last of them. */
+function viewsOf(
+  visits: readonly Visit[],
+  titles: readonly (Title & { page: string })[],
+): Report[] {
+  return countBy(visits, ({ page }) => page, sizeMs).map(({ key, endMs, count, lastMs }) => {
+    const title = titles.findLast(({ page, timeMs }) => page === key && timeMs <= lastMs);
+    const value = `${count} views until ${endMs}${title === undefined ? "" : ` of ${title.text}`}`;
+    return { key, value, dueMs: endMs + graceMs };
+  });
 }
 
 /** Pairs each purchase with the other visits of its page at about the same time. */
@@ -51,13 +65,14 @@ function purchasesOf(visits: readonly Visit[]): Report[] {
   const others = visits.filter(({ isPurchase }) => !isPurchase);
   const purchases = visits.filter(({ isPurchase }) => isPurchase);
   return purchases.flatMap(({ id, page, timeMs }) => {
-    const partners = others
-      .filter((other) => other.page === page && Math.abs(other.timeMs - timeMs) <= withinMs)
-      .map((other) => other.id);
-    return (partners.length > 0 ? partners : ["none"]).map((partner) => ({
+    const partners = others.filter(
+      (other) => other.page === page && Math.abs(other.timeMs - timeMs) <= withinMs,
+    );
+    return (partners.length > 0 ? partners : [{ id: "none", timeMs }]).map((partner) => ({
       key: page,
-      value: `purchase ${id} near ${partner}`,
-      dueMs: timeMs + withinMs + graceMs + 1,
+      value: `purchase ${id} near ${partner.id}`,
+      // A pair waits until no purchase without a partner can precede it.
+      dueMs: Math.max(timeMs, partner.timeMs) + withinMs + graceMs + 1,
     }));
   });
 }
@@ -74,6 +89,11 @@ function periodsOf(visits: readonly Visit[]): Report[] {
 function countBy(visits: readonly Visit[], keyOf: (visit: Visit) => string, lengthMs: number) {
   return [...Map.groupBy(visits, keyOf)].flatMap(([key, own]) => {
     const byEnd = Map.groupBy(own, ({ timeMs }) => (Math.floor(timeMs / lengthMs) + 1) * lengthMs);
-    return Array.from(byEnd, ([endMs, { length }]) => ({ key, endMs, count: length }));
+    return Array.from(byEnd, ([endMs, members]) => ({
+      key,
+      endMs,
+      count: members.length,
+      lastMs: Math.max(...members.map(({ timeMs }) => timeMs)),
+    }));
   });
 }

@@ -70,7 +70,12 @@ export class AppLogs {
 
   /** Describes a record that the app has not processed or committed yet, if there is one. */
   get backlog(): string | undefined {
-    for (const topic of [appTopics.readings, appTopics.visits, ...repartitionTopics]) {
+    for (const topic of [
+      appTopics.readings,
+      appTopics.visits,
+      appTopics.titles,
+      ...repartitionTopics,
+    ]) {
       for (const partition of appPartitions) {
         const commit = this.commitsOf(topic).findLast((each) => each.partition === partition);
         const committed = commit?.offset ?? 0;

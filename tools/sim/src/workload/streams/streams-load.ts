@@ -140,7 +140,7 @@ export class StreamsLoad {
   /** Ends the input and the faults of the instances. They keep running until `finish`. */
   stop(): void {
     this.#feeder.stop();
-    this.#visitFeeder.stop();
+    this.#visitFeeder.stopWhenSufficient();
     for (const host of this.#hosts) host.stopChurn();
     if (this.#phase === "churning") this.#phase = "catching up";
   }
@@ -159,6 +159,7 @@ export class StreamsLoad {
       await process.sleep(pollMs);
     }
     this.#phase = "closing";
+    this.#visitFeeder.stop();
     if (!isAvailable()) {
       for (const { instance } of this.#hosts) instance?.kill();
       return;

@@ -1,5 +1,5 @@
 import { json, string } from "@sordini/client";
-import { type Stream, topology, tumbling } from "@sordini/streams";
+import { type Stream, type Table, topology, tumbling } from "@sordini/streams";
 import { type Plan, planOf } from "@sordini/streams/internal";
 import {
   alarmBytesMax,
@@ -8,6 +8,7 @@ import {
   type Chain,
   type ChainedReading,
   type Reading,
+  type Title,
   type Total,
   type Visit,
   visitSettings,
@@ -20,7 +21,7 @@ import {
  */
 export function planApp(wait: () => Promise<void>): Plan {
   const jsonTopic = <T>(name: string) => ({ name, value: json<T>() });
-  const app = topology(appName, ({ stream }) => {
+  const app = topology(appName, ({ stream, table }) => {
     const chained = stream(jsonTopic<Reading>(appTopics.readings), {
       time: ({ timeMs }) => timeMs,
     }).process<Chain, ChainedReading>("chains", {
@@ -63,7 +64,13 @@ export function planApp(wait: () => Promise<void>): Plan {
       )
       .changes()
       .to(jsonTopic<Total>(appTopics.totals));
-    addReports(stream(jsonTopic<Visit>(appTopics.visits), { time: ({ timeMs }) => timeMs }));
+    addReports(
+      stream(jsonTopic<Visit>(appTopics.visits), { time: ({ timeMs }) => timeMs }),
+      table(jsonTopic<Title>(appTopics.titles), {
+        name: "titles",
+        time: (title) => title?.timeMs ?? 0,
+      }),
+    );
   });
   return planOf(app);
 }
@@ -94,9 +101,10 @@ function amountOf({ items, amount }: ItemizedReading): number {
 
 /**
  * Adds what `checkers/streams/visits.ts` describes: a window and a join after one repartition, and
- * timers after a second one.
+ * timers after a second one. The closed windows and the results of the left join are emitted after
+ * their own times, and go to operators that depend on order.
  */
-function addReports(visits: Stream<string | null, Visit>): void {
+function addReports(visits: Stream<string | null, Visit>, titles: Table<string, Title>): void {
   const { sizeMs, graceMs, withinMs, periodMs } = visitSettings;
   const reports = { name: appTopics.reports, key: string, value: string };
   const byPage = visits.keyBy("pages", ({ page }) => page);
@@ -107,9 +115,20 @@ function addReports(visits: Stream<string | null, Visit>): void {
       (purchase, other) => `purchase ${purchase.id} near ${other?.id ?? "none"}`,
       { name: "purchases", withinMs, graceMs },
     )
+    .process<number, string>("sequence", {
+      onRecord(report, context) {
+        context.emit(context.timeMs < (context.get() ?? 0) ? `${report}, out of order` : report);
+        context.set(context.timeMs);
+      },
+      // Only a processor that can have timers receives its records in time order.
+      onTimer() {},
+    })
     .to(reports);
   const views = byPage.window(tumbling({ sizeMs, graceMs })).count("views").closed();
-  views.map((count, _page, { endMs }) => `${count} views until ${endMs}`).to(reports);
+  views
+    .map((count, _page, { endMs }) => `${count} views until ${endMs}`)
+    .leftJoin(titles, (report, title) => (title === null ? report : `${report} of ${title.text}`))
+    .to(reports);
   views
     .keyBy("sites", (_count, page) => page.charAt(0))
     .process<Record<string, number>, string>("periods", {

@@ -2,7 +2,9 @@ import { type Producer, SordiniError } from "@sordini/client";
 import {
   appPartitions,
   appTopics,
+  beyondWallClockMs,
   futureMs,
+  type Title,
   type Visit,
   visitSettings,
 } from "../../checkers/streams/app.ts";
@@ -14,6 +16,9 @@ import { createSdk } from "../sdk-client.ts";
 const pages = ["a1", "a2", "d1", "d2"];
 /** Bounds the cost of a run whose cluster recovers slowly. */
 const visitsMax = 120;
+const firstTimeMs = 1_000;
+/** With a shorter span of event time, no window would close, and no result could be compared. */
+const spanMsMin = 2 * visitSettings.periodMs;
 
 /**
  * Produces input that is ordered within the grace period. Event time advances only once all earlier
@@ -22,13 +27,14 @@ const visitsMax = 120;
 export class VisitFeeder extends LoadLoop {
   readonly #client: ClusterClient;
   readonly #producer: Producer;
-  /** The id of the only visit whose time is far in the future. Many runs end before it. */
+  /** The id of the only visit whose time is wrong but in the past. Many runs end before it. */
   readonly #futureId: number;
   /** The partitions that receive records at the moment. */
   #partitions: readonly number[] = appPartitions;
   #nextId = 0;
-  #eventTimeMs = 1_000;
+  #eventTimeMs = firstTimeMs;
   #isSending = false;
+  #isStopping = false;
 
   constructor(cluster: SimCluster) {
     super();
@@ -42,6 +48,11 @@ export class VisitFeeder extends LoadLoop {
     return this.isStopped && !this.#isSending;
   }
 
+  /** Stops as soon as the input is long enough to have results. */
+  stopWhenSufficient(): void {
+    this.#isStopping = true;
+  }
+
   /** Writes the history that the app finds when it first starts. */
   async sendBacklog(): Promise<void> {
     const count = this.#client.chance.pick([0, 15, 40]);
@@ -51,6 +62,7 @@ export class VisitFeeder extends LoadLoop {
   protected override async next(): Promise<void> {
     const { chance, process } = this.#client;
     await process.sleep(chance.within(0, 400));
+    if (this.#isStopping && this.#eventTimeMs - firstTimeMs >= spanMsMin) this.stop();
     if (!this.isStopped) await this.#sendSome();
     if (this.#nextId >= visitsMax) this.stop();
   }
@@ -62,23 +74,41 @@ export class VisitFeeder extends LoadLoop {
     }
     this.#eventTimeMs += chance.between(0, visitSettings.sizeMs);
     this.#isSending = true;
-    await Promise.all(Array.from({ length: chance.between(1, 5) }, () => this.#send()));
+    const isClockWrong = chance.isHit(0.08);
+    const sends = Array.from({ length: chance.between(1, 5) }, () => this.#sendVisit(isClockWrong));
+    if (chance.isHit(0.4)) sends.push(this.#sendTitle());
+    await Promise.all(sends);
     this.#isSending = false;
   }
 
-  async #send(): Promise<void> {
+  #sendVisit(isClockWrong: boolean): Promise<void> {
     const { chance } = this.#client;
     const id = this.#nextId++;
     const delayMs = chance.pick([0, 0, 7, visitSettings.graceMs]);
+    const ownMs = id === this.#futureId ? futureMs : this.#eventTimeMs - delayMs;
     const visit: Visit = {
       id,
-      timeMs: id === this.#futureId ? futureMs : this.#eventTimeMs - delayMs,
+      // A record that is ahead of the wall clock confirms no jump, so both kinds may be adjacent.
+      timeMs: isClockWrong ? beyondWallClockMs + id : ownMs,
       page: chance.pick(pages),
       isPurchase: chance.isHit(0.3),
     };
     const record = { value: JSON.stringify(visit), partition: chance.pick(this.#partitions) };
+    return this.#send(appTopics.visits, record);
+  }
+
+  #sendTitle(): Promise<void> {
+    const title: Title = { timeMs: this.#eventTimeMs, text: `title ${this.#nextId}` };
+    const key = this.#client.chance.pick(pages);
+    return this.#send(appTopics.titles, { key, value: JSON.stringify(title) });
+  }
+
+  async #send(
+    topic: string,
+    record: { key?: string; value: string; partition?: number },
+  ): Promise<void> {
     try {
-      await this.#producer.send(appTopics.visits, record);
+      await this.#producer.send(topic, record);
     } catch (error) {
       if (!(error instanceof SordiniError) || error.code === "CLIENT_FAULT") throw error;
       // The record may still be written, and would be out of order if the time advanced.

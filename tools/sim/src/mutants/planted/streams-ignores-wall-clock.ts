@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-ignores-wall-clock",
+  what: "Records that are ahead of the wall clock confirm each other.",
+  focus: streamsFocus,
+  breaks: ["I82"],
+  edits: [
+    {
+      file: "packages/streams/src/task/time/source-reader.ts",
+      fragment: "return timeMs > this.#presentMs;",
+      replacement: "return false;",
+    },
+  ],
+} satisfies Mutant;

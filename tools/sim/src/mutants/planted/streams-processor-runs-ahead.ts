@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-processor-runs-ahead",
+  what: "A processor with timers receives a record that is ahead of its watermark.",
+  focus: streamsFocus,
+  breaks: ["I82"],
+  edits: [
+    {
+      file: "packages/streams/src/operators/process.ts",
+      fragment: "waiting.add(message);",
+      replacement: "onRecord(message);",
+    },
+  ],
+} satisfies Mutant;
