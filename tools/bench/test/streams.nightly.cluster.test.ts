@@ -16,6 +16,7 @@ test("a small run prints the figures of each part, and says that Java is skipped
   expect(lines.map((line): unknown => JSON.parse(line))).toMatchObject([
     partWith("uniform", "whole process"),
     partWith("zipf", "whole process"),
+    partWith("windows", "whole process"),
     partWith("failover", "slowest takeover"),
     partWith("state", "restore rate"),
   ]);

@@ -36,7 +36,8 @@ export interface AppOptions {
   readonly input: string;
   /** The directory that holds the state directories of the instances. */
   readonly directory: string;
-  readonly standby?: boolean;
+  /** Default: "plain", which aggregates by the input's key without standby copies. */
+  readonly role?: "plain" | "standby" | "windows";
 }
 
 const pollMs = 20;
@@ -73,9 +74,8 @@ export class BenchApp implements AsyncDisposable {
 
   /** Starts an instance with the state that it had before, and returns its process id. */
   start(instance: string): number {
-    const { library, input, standby } = this.#options;
+    const { library, input, role = "plain" } = this.#options;
     const [program, ...flags] = library.command;
-    const role = standby ? "standby" : "plain";
     const args = [...flags, this.#bootstrap, this.name, input, this.stateDirOf(instance), role];
     const child = spawn(program, args, { stdio: ["pipe", "ignore", "inherit"] });
     this.#instances.set(instance, child);
@@ -108,9 +108,20 @@ export class BenchApp implements AsyncDisposable {
     const ends = await this.#admin.listOffsets([this.#options.input], "latest");
     await this.until((committed) =>
       ends.every((end) => {
-        const offset = committed.find(({ partition }) => partition === end.partition)?.offset ?? 0;
+        const offset = offsetIn(committed, end);
         return offset >= (end.offset as number) + extra;
       }),
+    );
+  }
+
+  /** Resolves once every task has committed all that the repartition topics have now. */
+  async drained(): Promise<void> {
+    const isOwn = (name: string) => name.startsWith(this.name) && name.endsWith("-repartition");
+    const topics = (await this.#admin.listTopics()).map(({ name }) => name).filter(isOwn);
+    const ends = await this.#admin.listOffsets(topics, "latest", { isolation: "read_uncommitted" });
+    // A partition ends with a transaction marker, which a committed offset need not have passed.
+    await this.until((committed) =>
+      ends.every((end) => offsetIn(committed, end) >= (end.offset as number) - 1),
     );
   }
 
@@ -121,6 +132,15 @@ export class BenchApp implements AsyncDisposable {
     action(child);
     await once(child, "exit");
   }
+}
+
+function offsetIn(
+  committed: readonly GroupOffset[],
+  target: Pick<GroupOffset, "topic" | "partition">,
+): number {
+  const isTarget = ({ topic, partition }: GroupOffset) =>
+    topic === target.topic && partition === target.partition;
+  return committed.find(isTarget)?.offset ?? 0;
 }
 
 function hasExited({ exitCode, signalCode }: ChildProcess): boolean {

@@ -14,17 +14,18 @@ import {
   measureAggregate,
   measureFailover,
   measureState,
+  measureWindows,
   type Result,
   type Setup,
 } from "./parts.ts";
 
-const help = `Measures @sordini/streams beside Kafka Streams, in about 15 minutes.
+const help = `Measures @sordini/streams beside Kafka Streams, in about 20 minutes.
 Needs Linux, 10 GB in TMPDIR, a JDK 17 or newer, and Maven to download Kafka ${kafkaVersion} once.
 
 Usage: npm run bench:streams [-- options]
 
 Options:
-  --only PART     Run only uniform, zipf, failover or state; can be repeated
+  --only PART     Run only uniform, zipf, windows, failover or state; can be repeated
   --sdk-only      Leave out Kafka Streams
   --quick         Do a third of the work, which is too little to warm up Java
   --scale FACTOR  Multiply the amount of work by FACTOR, at most 10 (default: 1)
@@ -55,6 +56,7 @@ const parts: readonly Part[] = [
     comparesWithJava: true,
     run: (setup) => measureAggregate(setup, zipf(1_000_000)),
   },
+  { name: "windows", brokers: 1, comparesWithJava: true, run: measureWindows },
   { name: "failover", brokers: 3, run: measureFailover },
   { name: "state", brokers: 1, run: measureState },
 ];

@@ -8,6 +8,7 @@ export type Order = { id: number; item: string; quantity: number; cents: number 
 export type Totals = { count: number; sumCents: number; maxCents: number; lastItem: string };
 
 export const partitions = 4;
+export const windowMs = 60_000;
 const tickMs = 10;
 
 export interface OrderShape {
@@ -16,6 +17,8 @@ export interface OrderShape {
   readonly keyOf: (rng: Prng, id: number) => number;
   /** Default: one of 1,000 short names. */
   readonly item?: () => string;
+  /** Returns the timestamp of an order. Default: the time at which it is sent. */
+  readonly timeOf?: (id: number) => number;
 }
 
 export function uniform(keyCount: number): OrderShape {
@@ -113,7 +116,31 @@ export class Orders {
     }
   }
 
-  #next(): { key: string; value: string } {
+  /**
+   * Resolves once the last results of the windows before `endMs` add up to `count` orders.
+   * Throws if they are too many, or if that takes more than a minute.
+   */
+  async verifyWindows(
+    topic: string,
+    { endMs, count }: { endMs: number; count: number },
+  ): Promise<void> {
+    const counts = new Map<string, number>();
+    const source = { name: topic, key: string, value: json<Totals>() };
+    const deadlineMs = performance.now() + 60_000;
+    let found = 0;
+    while (found < count && performance.now() < deadlineMs) {
+      await using consumer = this.#client.consumer({ from: "earliest", stopAtEnd: true });
+      for await (const { key, value, timestampMs } of consumer.subscribe(source)) {
+        const window = `${key} ${Math.floor(timestampMs / windowMs)}`;
+        if (timestampMs < endMs) counts.set(window, (value as Totals).count);
+      }
+      found = [...counts.values()].reduce((sum, each) => sum + each, 0);
+    }
+    if (found === count) return;
+    throw new Error(`The windows in topic "${topic}" have ${found} orders instead of ${count}`);
+  }
+
+  #next(): { key: string; value: string; timestampMs: number | undefined } {
     const rng = this.#rng;
     const id = this.#count++;
     const key = this.#shape.keyOf(rng, id);
@@ -124,7 +151,11 @@ export class Orders {
     sumCents[key] = (sumCents[key] as number) + cents;
     maxCents[key] = Math.max(maxCents[key] as number, cents);
     const order: Order = { id, item, quantity: 1 + (id % 5), cents };
-    return { key: nameOf(key), value: JSON.stringify(order) };
+    return {
+      key: nameOf(key),
+      value: JSON.stringify(order),
+      timestampMs: this.#shape.timeOf?.(id),
+    };
   }
 }
 

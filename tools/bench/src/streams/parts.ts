@@ -7,7 +7,7 @@ import { median } from "../latency.ts";
 import { cpuSecondsOf, memoryMbOf } from "../processes.ts";
 import type { Detail } from "../row.ts";
 import { BenchApp, type Library, sordiniStreams } from "./apps.ts";
-import { type OrderShape, Orders, uniform } from "./orders.ts";
+import { type OrderShape, Orders, uniform, windowMs } from "./orders.ts";
 
 export interface Setup {
   readonly client: Client;
@@ -52,6 +52,40 @@ export async function measureAggregate(setup: Setup, shape: OrderShape): Promise
   return results;
 }
 
+/**
+ * Lets each library repartition the same preloaded input, and aggregate it in windows. The work of
+ * the two subtopologies overlaps in any way, so only the whole process is measured.
+ */
+export async function measureWindows(setup: Setup): Promise<Result[]> {
+  const { client, libraries, directory, scale } = setup;
+  const recordCount = Math.ceil(4_000_000 * scale);
+  // The orders are a millisecond apart, and recent enough that retention deletes none of them.
+  const endMs = Math.floor(Date.now() / windowMs - 2) * windowMs;
+  const closingCount = 1_000;
+  const timeOf = (id: number) => endMs - recordCount + id;
+  const orders = await Orders.create(client, "orders", { ...uniform(10_000), timeOf });
+  await orders.send(recordCount + closingCount);
+  const results: Result[] = [];
+  for (const library of libraries) {
+    const options = { library, input: orders.topic, directory, role: "windows" } as const;
+    await using app = await BenchApp.create(client, options);
+    const startMs = performance.now();
+    const pid = app.start("a");
+    await app.caughtUp();
+    await app.drained();
+    const seconds = (performance.now() - startMs) / 1000;
+    const cpuSeconds = cpuSecondsOf(pid) ?? Number.NaN;
+    const details = [
+      { what: "whole process", measured: recordCount / cpuSeconds, unit: "records/CPU s" },
+      { what: "by the clock", measured: recordCount / seconds, unit: "records/s" },
+      { what: "peak RSS", measured: memoryMbOf(pid, "VmHWM"), unit: "MB" },
+    ];
+    results.push({ name: library.name, details });
+    await orders.verifyWindows(app.output, { endMs, count: recordCount });
+  }
+  return results;
+}
+
 /** Waits until the application has committed at least `records`. */
 async function sampleAt(app: BenchApp, goal: { readonly pid: number; readonly records: number }) {
   let records = 0;
@@ -69,7 +103,12 @@ const steadyRecordsPerS = 5_000;
 export async function measureFailover({ client, directory, scale }: Setup): Promise<Result[]> {
   const orders = await Orders.create(client, "orders", uniform(100_000));
   await orders.send(Math.ceil(200_000 * scale));
-  const options = { library: sordiniStreams, input: orders.topic, directory, standby: true };
+  const options = {
+    library: sordiniStreams,
+    input: orders.topic,
+    directory,
+    role: "standby",
+  } as const;
   await using app = await BenchApp.create(client, options);
   const timesMs: number[] = [];
   app.start("0");
