@@ -1,6 +1,7 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
-import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
+import { drawShape, type ShapeOverrides, withValidReplication } from "../cluster/shape.ts";
+import { diskFaults } from "../faults/disk-faults.ts";
 import { drawActionsOf } from "../faults/index.ts";
 import { World } from "../world/world.ts";
 import {
@@ -61,14 +62,22 @@ const defaults: ShapeOverrides = {
 
 /**
  * Returns the scenario of a seed with a Streams app as its only optional workload. The cluster, its
- * compaction, its moves and its faults are those of the ordinary scenario.
+ * compaction, its moves and its faults are those of the ordinary scenario. With faulty disks,
+ * `min.insync.replicas` is at least 2, because a run that loses a partition checks no results.
  */
 export function drawStreamsScenario(seed: number): Scenario {
   const streams = new World({ seed });
   const load = { producers: 1, readers: 1, thinkMs: 300, streamsHosts: 2 + (seed % 2) };
   const shape = drawShape(new Chance(streams.stream("shape")), { ...noClients, ...load });
   const { faultsMs: durationMs, actions } = drawFaultScenario(seed);
-  return { seed, shape, faultsMs: durationMs, actions };
+  const hasDiskFault = actions.some(({ fault }) => diskFaults.some(({ name }) => name === fault));
+  const minInsync = Math.max(shape.minInsync, hasDiskFault ? 2 : 1);
+  return {
+    seed,
+    shape: withValidReplication({ ...shape, minInsync }),
+    faultsMs: durationMs,
+    actions,
+  };
 }
 
 /** Returns a scenario with the ingredients of `focus`. The seed decides everything else. */

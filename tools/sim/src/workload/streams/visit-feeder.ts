@@ -40,7 +40,8 @@ export class VisitFeeder extends LoadLoop {
     super();
     this.#client = new ClusterClient(cluster);
     const sdk = createSdk(cluster, this.#client.process, { requestTimeoutMs: 2_000 });
-    this.#producer = sdk.producer({ deliveryTimeoutMs: 10_000 });
+    // A send that fails ends the input, so the timeout outlasts the faults.
+    this.#producer = sdk.producer({ deliveryTimeoutMs: 60_000 });
     this.#futureId = this.#client.chance.between(0, visitsMax);
   }
 
@@ -55,6 +56,8 @@ export class VisitFeeder extends LoadLoop {
 
   /** Writes the history that the app finds when it first starts. */
   async sendBacklog(): Promise<void> {
+    // A limit on producer state may refuse these sends, and is raised only later in the run.
+    if (this.#client.cluster.shape.producerEntriesMax > 0) return;
     const count = this.#client.chance.pick([0, 15, 40]);
     while (this.#nextId < count && !this.isStopped) await this.#sendSome();
   }
