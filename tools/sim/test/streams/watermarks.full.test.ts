@@ -91,8 +91,8 @@ test(
           onTimer: () => void calls.push("timer"),
         });
     });
-    const { app } = await start(f, "a", { plan: planOf(merged) });
-    await f.until(() => app.counts.processed === 50);
+    await start(f, "a", { plan: planOf(merged) });
+    await f.until(() => calls.filter((call) => call === "record").length === 50);
     expect(calls.join(" ")).toBe(`record${" timer record".repeat(49)}`);
   }),
 );
