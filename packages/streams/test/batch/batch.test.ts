@@ -47,6 +47,21 @@ const examples: Record<string, Case> = {
   },
 };
 
+test("a record from the future does not show that the jump before it was wrong", () =>
+  expectBatchResults({
+    ...plain,
+    chain: ["keyBy", "rekeyedTable"],
+    partitions: 2,
+    seed: 1251867306,
+    firstMs: 1_700_000_000_000,
+    lags: [0],
+    draws: "aaaaTaaadaaad".split("").map((key, index) => ({
+      ...(key === "T" ? draw(1, 0) : draw(0, 0, key)),
+      next: index === 9 || index === 12 ? "catch up" : "send",
+    })),
+    futureIndexes: [12],
+  }));
+
 test.each(Object.entries(examples))("the results are the same if %s", (_, subject) =>
   expectBatchResults(subject),
 );

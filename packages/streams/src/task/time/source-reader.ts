@@ -128,7 +128,7 @@ export class SourceReader implements TimedReader {
     // An earlier jump stays unconfirmed, because this record says nothing about it.
     const hasJump = this.#jumpMs > this.#timeMs && this.#jumpMs <= this.#presentMs;
     this.#nextJumpMs = hasJump ? this.#jumpMs : timeMs;
-    return Math.max(0, this.#timeMs);
+    return hasJump ? this.#jumpMs : Math.max(0, this.#timeMs);
   }
 
   /** Lets the following records decide whether time has jumped, or some timestamps are wrong. */
