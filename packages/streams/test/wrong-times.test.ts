@@ -120,7 +120,7 @@ test("each sorted record of an unconfirmed jump adds the same amount of state", 
       .process("timers", { onRecord() {}, onTimer() {} });
   });
   const harness = new TaskHarness(subtopologies[1] as Subtopology);
-  const row: Row = ["k", `j 0 ${dayMs} ${dayMs} "home"`];
+  const row: Row = ["k", `j 0 0 ${dayMs} ${dayMs} "home"`];
   harness.append(
     "test-by-page-repartition",
     Array.from({ length: 500 }, () => row),

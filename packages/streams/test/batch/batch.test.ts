@@ -62,6 +62,21 @@ test("a record from the future does not show that the jump before it was wrong",
     futureIndexes: [12],
   }));
 
+test("a record of a merged topic does not show that a jump in the other one was wrong", () =>
+  expectBatchResults({
+    ...plain,
+    chain: ["merge", "keyBy", "rekeyedTable"],
+    partitions: 2,
+    seed: 1251867306,
+    firstMs: 1_700_000_000_000,
+    lags: [0],
+    draws: [0, 0, 1, 0, 0, 2, 2, 0, 0, 0, 0, 0, 1].map((source, index) => ({
+      ...draw(source, 0, "aaaddaaddaaaa".charAt(index)),
+      next: index === 9 ? "catch up" : "send",
+    })),
+    futureIndexes: [0, 1, 12],
+  }));
+
 test.each(Object.entries(examples))("the results are the same if %s", (_, subject) =>
   expectBatchResults(subject),
 );

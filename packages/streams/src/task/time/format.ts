@@ -1,7 +1,7 @@
 // The value of a repartition record normally begins with its event time. Watermarks add two forms:
 //
 //   watermark <upstream partition> <upstream partition count> <time>
-//   <cause> <upstream partition> <sort time> <the normal value>        (in a sorted topic)
+//   <cause> <upstream partition> <source> <sort time> <the normal value>    (in a sorted topic)
 
 import type { InputRecord } from "../../contracts/plan.ts";
 
@@ -16,11 +16,13 @@ export interface SortKey {
   /** The record was caused by a due entry (e), an input record (r) or an unconfirmed jump (j). */
   readonly cause: "e" | "r" | "j";
   readonly partition: number;
+  /** The index of the upstream task's source that the input record came from. */
+  readonly source: number;
   readonly sortMs: number;
 }
 
 const watermarkPattern = /^watermark (\d+) (\d+) (\d+)$/;
-const sortKeyPattern = /^([erj]) (\d+) (\d+) /;
+const sortKeyPattern = /^([erj]) (\d+) (\d+) (\d+) /;
 
 export function formatWatermark(watermark: UpstreamWatermark): string {
   return `watermark ${watermark.partition} ${watermark.partitionCount} ${watermark.watermarkMs}`;
@@ -34,15 +36,21 @@ export function parseWatermark(record: InputRecord): UpstreamWatermark | null {
   return { partition: Number(partition), partitionCount: Number(count), watermarkMs: Number(time) };
 }
 
-export function withSortKey({ cause, partition, sortMs }: SortKey, value: string): string {
-  return `${cause} ${partition} ${sortMs} ${value}`;
+export function withSortKey({ cause, partition, source, sortMs }: SortKey, value: string): string {
+  return `${cause} ${partition} ${source} ${sortMs} ${value}`;
 }
 
 /** A record without a sort key comes first. An earlier version of the topology has written it. */
 export function splitSortKey(record: InputRecord): readonly [SortKey, value: string] {
   const text = textOf(record);
-  const [prefix = "", cause = "e", partition = 0, sortMs = 0] = sortKeyPattern.exec(text) ?? [];
-  const key = { cause, partition: Number(partition), sortMs: Number(sortMs) };
+  const [prefix = "", cause = "e", partition = 0, source = 0, sortMs = 0] =
+    sortKeyPattern.exec(text) ?? [];
+  const key = {
+    cause,
+    partition: Number(partition),
+    source: Number(source),
+    sortMs: Number(sortMs),
+  };
   return [key as SortKey, text.slice(prefix.length)];
 }
 

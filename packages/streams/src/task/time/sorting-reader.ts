@@ -1,8 +1,8 @@
 // Besides the upstream watermarks, the store of a sorted repartition topic has these entries:
 //
 //   @<sort time><upstream partition><offset>  a record that waits for the watermark
-//   j<upstream partition>                     the record count and the time of an unconfirmed jump
-//   j<upstream partition> <number>            the key of one of those records
+//   j<upstream partition>/<source>            the record count and the time of an unconfirmed jump
+//   j<upstream partition>/<source> <number>   the key of one of those records
 
 import { utf8Encode } from "@sordini/base";
 import { parseScheduledKey, type Store, scheduledKey } from "../../contracts/operator.ts";
@@ -101,12 +101,12 @@ export class SortingReader implements TimedReader {
   };
 
   /**
-   * If an older record follows an unconfirmed jump, the jump was a wrong timestamp. Its records
-   * then move in front of that record, so that the upstream partition keeps its order.
+   * If an older record of the same source follows an unconfirmed jump, the jump was wrong. Its
+   * records move in front of that record, so that the upstream partition keeps its order.
    */
-  #trackJump({ cause, partition, sortMs }: SortKey, newKey: string): void {
+  #trackJump({ cause, partition, source, sortMs }: SortKey, newKey: string): void {
     const { store } = this.#options;
-    const jumpKey = `j${partition}`;
+    const jumpKey = `j${partition}/${source}`;
     const [count = 0, jumpMs] = store.get(jumpKey)?.split(" ").map(Number) ?? [];
     const keptCount = cause === "j" && jumpMs === sortMs ? count : 0;
     for (let number = keptCount; number < count; number++) {

@@ -125,13 +125,14 @@ export class TaskTime {
 
   #sortKeyOf({ origin, sortMs }: Job, timeMs: number): SortKey {
     const { partition } = this.#options;
-    if (origin.kind === "entry") return { cause: "e", partition, sortMs: timeMs };
-    const ownMs = this.#watermarks[this.#topics.indexOf(origin.record.topic)] as number;
+    if (origin.kind === "entry") return { cause: "e", partition, source: 0, sortMs: timeMs };
+    const source = this.#topics.indexOf(origin.record.topic);
+    const ownMs = this.#watermarks[source] as number;
     // An update of a table can have the later time of another source. It must not be sorted
     // before the previous update, which that source has caused.
     const resultMs = timeMs <= Math.max(...this.#watermarks) ? timeMs : 0;
     const cause = sortMs > ownMs + this.#plan.maxJumpMs ? "j" : "r";
-    return { cause, partition, sortMs: Math.max(sortMs, ownMs, resultMs) };
+    return { cause, partition, source, sortMs: Math.max(sortMs, ownMs, resultMs) };
   }
 
   #inputOf(node: PlanNode): WatermarkOf {
