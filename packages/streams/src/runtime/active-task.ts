@@ -16,7 +16,7 @@ import { addCounts, committedCounts } from "../task/results.ts";
 import { createTask } from "../task/task.ts";
 import { stepsPerRunMax } from "./limits.ts";
 
-export interface ActiveTaskOptions extends TaskOptions {
+export interface ActiveTaskOptions extends Omit<TaskOptions, "wallMs"> {
   readonly app: string;
   readonly stores: ReadonlyMap<string, LocalStore>;
   /** The metadata that the app has last committed for each source topic, if any. */
@@ -69,7 +69,7 @@ export class ActiveTask {
     this.committedOffsets = offsets;
     this.#options = options;
     this.lastCommits = options.lastCommits;
-    this.#task = createTask(options);
+    this.#task = createTask({ ...options, wallMs: () => options.clock.wallMs() });
     this.#lastInputMs = options.clock.monotonicMs();
     for (const [topic, nextOffset] of offsets) {
       const { epoch, epochStart = 0 } = options.lastCommits.get(topic)?.fields ?? {};

@@ -1,7 +1,6 @@
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { test } from "vitest";
 import { anyChain } from "./chains.ts";
-import { type KnownGap, knownGapOf } from "./known-gaps.ts";
 import { type Case, casesOf, expectBatchResults } from "./property.ts";
 
 test("I82: the results of any chain of operators equal a batch computation", async () => {
@@ -15,7 +14,7 @@ const plain = {
   firstMs: 100,
   pauseMs: 25,
   lags: null,
-  futureIndex: null,
+  futureIndexes: [],
 };
 const draw = (source: number, advanceMs: number | "pause", key = "a") =>
   ({ source, key, advanceMs, delayMs: 0, next: "catch up" }) as const;
@@ -23,7 +22,7 @@ const draw = (source: number, advanceMs: number | "pause", key = "a") =>
 test("a record does not cancel an earlier timer while a merged topic is behind", () =>
   expectBatchResults({ ...plain, chain: ["merge", "silence"], draws: [draw(0, 0), draw(1, 25)] }));
 
-const examples: Record<KnownGap, Case> = {
+const examples: Record<string, Case> = {
   "a result is emitted after its own time": {
     ...plain,
     chain: ["tumbling", "changingTable"],
@@ -48,7 +47,36 @@ const examples: Record<KnownGap, Case> = {
   },
 };
 
-test.each(Object.entries(examples))("known gap: the results differ if %s", async (gap, subject) => {
-  expect(knownGapOf(subject)).toBe(gap);
-  await expect(expectBatchResults(subject)).rejects.toThrow("to deeply equal");
-});
+test("a record from the future does not show that the jump before it was wrong", () =>
+  expectBatchResults({
+    ...plain,
+    chain: ["keyBy", "rekeyedTable"],
+    partitions: 2,
+    seed: 1251867306,
+    firstMs: 1_700_000_000_000,
+    lags: [0],
+    draws: "aaaaTaaadaaad".split("").map((key, index) => ({
+      ...(key === "T" ? draw(1, 0) : draw(0, 0, key)),
+      next: index === 9 || index === 12 ? "catch up" : "send",
+    })),
+    futureIndexes: [12],
+  }));
+
+test("a record of a merged topic does not show that a jump in the other one was wrong", () =>
+  expectBatchResults({
+    ...plain,
+    chain: ["merge", "keyBy", "rekeyedTable"],
+    partitions: 2,
+    seed: 1251867306,
+    firstMs: 1_700_000_000_000,
+    lags: [0],
+    draws: [0, 0, 1, 0, 0, 2, 2, 0, 0, 0, 0, 0, 1].map((source, index) => ({
+      ...draw(source, 0, "aaaddaaddaaaa".charAt(index)),
+      next: index === 9 ? "catch up" : "send",
+    })),
+    futureIndexes: [0, 1, 12],
+  }));
+
+test.each(Object.entries(examples))("the results are the same if %s", (_, subject) =>
+  expectBatchResults(subject),
+);
