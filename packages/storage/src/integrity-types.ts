@@ -29,7 +29,7 @@ export interface LogIntegrity {
    * log must not be in use yet. Rejects on a storage error.
    */
   fillHoles(sources: readonly RangeSource[]): Promise<void>;
-  /** Durably makes a salvaged log that is not in use an ordinary one. Rejects on a storage error. */
+  /** Durably makes an unused salvaged log an ordinary one. Rejects on a storage error. */
   acceptLosses(): Promise<void>;
   /** Durably marks the whole log as corrupt, and takes it offline. */
   markCorrupt(reason: string): void;

@@ -133,7 +133,7 @@ test("no crash and no lost file makes a log with holes look complete (I20)", asy
     const path = paths.find((each) => each === segment(bases[1] as number));
     const hasHole = path !== undefined && disk.bytesOf(path).length === repairedBytes;
     const log = (await openOn(disk)).directory.get(logId(0));
-    if (hasHole && log !== undefined) expect(log.integrity.isSalvaged).toBe(true);
+    expect(hasHole && log?.integrity.isSalvaged === false).toBe(false);
   }
 });
 

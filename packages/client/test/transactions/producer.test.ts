@@ -5,6 +5,7 @@ import {
   type Producer,
   ProducerFencedError,
   SerializationError,
+  SordiniError,
   TimeoutError,
   TransactionAbortedError,
   type TransactionalProducer,
@@ -329,7 +330,7 @@ describe("version 1", () => {
       return "COORDINATOR_NOT_AVAILABLE";
     };
     const tx = await producer.transaction();
-    await expect(tx.send("t", { value: "a" })).rejects.toThrow();
+    await expect(tx.send("t", { value: "a" })).rejects.toThrow(SordiniError);
     await tx.abort();
     await commit("b");
     expect(stamps()).toEqual(["7/1#0"]);

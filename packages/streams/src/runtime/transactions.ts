@@ -122,8 +122,8 @@ export class Transactions {
   }
 
   /**
-   * On Kafka 3, a producer cannot always tell the timeout of its transaction from a successor. A new
-   * producer is safe in either case, because the group's member epoch fences a zombie (KIP-447).
+   * On Kafka 3, a producer cannot always tell the timeout of its transaction from a successor. A
+   * new producer is safe in either case, because the member epoch fences a zombie (KIP-447).
    */
   async #replaceProducer(cause: ProducerFencedError): Promise<void> {
     const { app, clock, logger } = this.#context;
