@@ -278,7 +278,7 @@ async function startCorrupt() {
     await cluster.time.advance(10);
     await cluster.startBroker(1);
   };
-  /** Lets broker 1 lead without "c", which requires the operator to give up broker 2. */
+  /** Lets broker 1 lead without "c", which requires the operator to unregister broker 2. */
   const salvage = async () => {
     await startSalvaged();
     const brokerEpoch = cluster.controller.image.brokers.get(2)?.brokerEpoch ?? -1;

@@ -29,7 +29,10 @@ export interface LogIntegrity {
    * log must not be in use yet. Rejects on a storage error.
    */
   fillHoles(sources: readonly RangeSource[]): Promise<void>;
-  /** Durably makes an unused salvaged log an ordinary one. Rejects on a storage error. */
+  /**
+   * Durably makes a salvaged log an ordinary one. The log must not be in use yet. Rejects on a
+   * storage error.
+   */
   acceptLosses(): Promise<void>;
   /** Durably marks the whole log as corrupt, and takes it offline. */
   markCorrupt(reason: string): void;

@@ -191,7 +191,7 @@ describe("tables", () => {
     expect(await app.a("k=x@5 k=no@6 k=y@1 k=-@2 -=z@3")).toBe("k=xk@5 k=-@6 k=yk@1 k=-@2");
   });
 
-  test("give a stream's join their value at its time, and emit nothing themselves", async () => {
+  test("are joined as of a record's time, and emit nothing when they change", async () => {
     const app = run(({ stream, table }) =>
       stream(a).join(
         table(b).map((v) => `${v}!`),

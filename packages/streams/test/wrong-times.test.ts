@@ -31,7 +31,7 @@ async function watermarkAfter(harness: TaskHarness, rows: readonly Row[]) {
 }
 
 describe("records that are ahead of the wall clock", () => {
-  test("make no others late, however many partitions have them", async () => {
+  test("do not make other records late, however many partitions have them", async () => {
     const driver = testDriver(topology("pages", countViews), { partitions: 2 });
     await driver.sendMany(views, [view(1), view(futureMs), view(futureMs + 1), view(futureMs, 1)]);
     await driver.crash();

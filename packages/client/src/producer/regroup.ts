@@ -1,4 +1,4 @@
-import { assert, recordBatchBytesMax, escapedBytesOf } from "@sordini/base";
+import { assert, escapedBytesOf, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import {
   BatchBuilder,

@@ -42,7 +42,7 @@ export class Participants {
     return this.#wanted.size > 0 && this.refusal === null;
   }
 
-  /** For how long the coordinator may have known the transaction, or 0 if it cannot know it. */
+  /** For how long the transaction may have been open on the coordinator, or 0 if it cannot be. */
   get ageMs(): Millis {
     const mayBeOpen = this.#added.size > 0 || this.#hasRequestInDoubt;
     if (this.#firstRequestMs === null || !mayBeOpen) return 0;

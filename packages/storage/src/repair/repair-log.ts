@@ -36,7 +36,7 @@ export function previewLogRepair(
 export interface RepairSteps {
   /** Closes the log, so that its old files are no longer in use. */
   readonly closeLog: () => Promise<void>;
-  /** Durably records the state of the closed log, and opens the log unless that is corrupt. */
+  /** Durably records the state of the closed log, and opens the log unless it is corrupt. */
   readonly adopt: (state: LogState) => Promise<void>;
 }
 

@@ -44,7 +44,7 @@ export interface AppMetadata {
   readonly sourceStarts: readonly SourceStart[];
   /** The source partitions for which the app has committed an offset. */
   readonly started: ReadonlySet<string>;
-  /** The claims in their order, including those that lost against an earlier one. */
+  /** The claims in log order, including those that contradict an earlier one and are ignored. */
   readonly keyClaims: readonly KeyClaim[];
 }
 

@@ -58,8 +58,8 @@ export async function resetApp(
   if (!dryRun) {
     await checkMayDelete(client, name, [...topics, metadataTopic]);
     const deleteGroup = () => admin.deleteGroups([name]).catch(recoverFrom("GROUP_ID_NOT_FOUND"));
-    // The permission for the group is not checked, so the group is deleted first. From here until
-    // the metadata is deleted, an instance stops with MISSING_OFFSETS or MISSING_TOPIC.
+    // The group is deleted first, because its permission has not been checked. Until the metadata
+    // topic is deleted, an instance then stops with MISSING_OFFSETS or MISSING_TOPIC.
     await deleteGroup();
     if (topics.length > 0) await admin.deleteTopics(topics).catch(ignoreMissingTopic);
     // An instance that has started meanwhile may have committed in partitions that were new to it.

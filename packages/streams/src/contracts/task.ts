@@ -109,7 +109,7 @@ export interface Checkpoint {
 export interface KeyCheck {
   /** Throws WRONG_PARTITION if other records with this key could be in another partition. */
   checkPartition(group: KeyGroup, record: InputRecord, partitionCount: number): void;
-  /** Throws if an equal key could have other bytes, because its properties have another order. */
+  /** Throws if an equal key could have other bytes, because of the order of its properties. */
   checkPropertyOrder(source: SourceNode, keyed: Keyed): void;
 }
 
@@ -117,7 +117,7 @@ export interface KeyCheck {
 export interface KeyClaim {
   /** A hash of the topics of a `KeyGroup` and, for an order, of the names of the properties. */
   readonly subject: number;
-  /** A hash of the key, which does not depend on the order of its properties if that is claimed. */
+  /** A hash of the key. In a claim about the order of properties, they are sorted first. */
   readonly key: number;
   /** The partition, or a hash of the order. */
   readonly value: number;

@@ -5,7 +5,7 @@ import type { CommitMetadata } from "./commit-metadata.ts";
 /** How far a record may be ahead of the app's wall clock and still advance a watermark. */
 export const clockSkewMsMax = 1_000;
 
-/** What the records of one source partition have said about event time so far. */
+/** The event time that follows from the records of one source partition so far. */
 export interface RecordsTime {
   /** The largest event time among the partition's own records, apart from unconfirmed jumps. */
   readonly timeMs: number;
@@ -57,7 +57,7 @@ export interface TimeAdvice {
   isUpstreamIdle?: boolean;
   /** Whether the partition has been read, and has had no new event time for `idlePartitionMs`. */
   isIdle?: boolean;
-  /** The `untimedFrom` that was committed. While it holds, later records do not end idleness. */
+  /** The `untimedFrom` that was committed. While it is unchanged, the partition stays idle. */
   untimedFrom?: number;
   /** The partition's high watermark in the previous snapshot, or -1. */
   previousEndOffset?: number;
@@ -92,7 +92,7 @@ export interface TimedRepartition {
   readonly isSorted: boolean;
 }
 
-/** How a subtopology uses watermarks. The maps, by topic, and `joins` cover the whole plan. */
+/** How a subtopology uses watermarks. The maps are by topic. They and `joins` cover the plan. */
 export interface TimePlan {
   readonly maxJumpMs: number;
   /**

@@ -30,7 +30,7 @@ export class TableHistory {
     const [first, end] = this.#rangeOf(entryKey);
     const isNeeded = untilMs > Math.max(0, this.#store.timeMs);
     if (first === end && !isNeeded) return;
-    // An update that is out of order also hides the earlier updates that have later times.
+    // An update that is out of order replaces the versions that have the same or a later time.
     const kept = this.#search(entryKey, { first, end, timeMs: untilMs - 1 });
     const oldest = kept < end ? this.#versionAt(entryKey, kept).entry : entry;
     for (let number = kept; number < end; number++) this.#store.delete(keyOf(entryKey, number));

@@ -98,7 +98,7 @@ export class CommitCopies {
     );
   }
 
-  /** Resolves to an offset from which the partition has no record that the app has read. */
+  /** Resolves to the end of the records that the app may have read and the log still has. */
   async #survivingEnd(source: TopicPartition, { fields }: CommitMetadata): Promise<number> {
     const { epoch = -1, epochStart = 0 } = fields;
     const admin = this.#options.client.admin();

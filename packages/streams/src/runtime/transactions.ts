@@ -15,8 +15,8 @@ import { CheckpointWriter } from "./checkpoint-writer.ts";
 import type { CommitCopies } from "./commit-copies.ts";
 import { backOff, type InstanceContext } from "./context.ts";
 import { causeOf, fencedError, isRecordError, refusedError } from "./failures.ts";
-import type { LimitWatcher } from "./limit-watcher.ts";
 import type { KeyAgreement } from "./key-agreement.ts";
+import type { LimitWatcher } from "./limit-watcher.ts";
 
 export interface TransactionsOptions {
   readonly newProducer: () => TransactionalProducer;
@@ -122,8 +122,8 @@ export class Transactions {
   }
 
   /**
-   * On Kafka 3, a producer cannot always tell the timeout of its transaction from a successor. A
-   * new producer is safe in either case, because the member epoch fences a zombie (KIP-447).
+   * On Kafka 3, a producer cannot always tell whether a transaction timeout or another producer has
+   * fenced it. Replacing it is safe either way, because the member epoch fences a zombie (KIP-447).
    */
   async #replaceProducer(cause: ProducerFencedError): Promise<void> {
     const { app, clock, logger } = this.#context;

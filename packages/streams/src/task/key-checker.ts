@@ -15,7 +15,7 @@ const partitioners: Readonly<Record<string, (key: Uint8Array, count: number) => 
   "FNV-1a": (key, count) => Math.abs(fnv1a(key)) % count,
 };
 const partitionerNames = Object.keys(partitioners);
-/** Bounds the metadata of an app whose keys have data in the names of their properties. */
+/** Bounds the metadata of an app whose keys are maps, with ever new property names. */
 const conventionsMax = 256;
 
 /** Verifies that equal keys meet in the state. All tasks of an instance share this object. */

@@ -1,6 +1,7 @@
 // Equal keys meet only if producers treat them alike, but a task sees only its own partition. So
-// the app pins each of its first keys to the way in which it has first appeared, until one rule
-// clearly explains most of them. That rule then applies to all other keys (docs/adr/0100).
+// the app pins each of its first keys to the partition, or the order of properties, with which it
+// first appears. Once one rule, such as a partitioner, clearly matches most of those keys, that
+// rule applies to all other keys (docs/adr/0100).
 
 import type { KeyClaim } from "../contracts/task.ts";
 
@@ -29,7 +30,7 @@ export class KeyConventions {
     return convention?.exceptions.length === 0 ? convention.rule : null;
   }
 
-  /** Returns false if the claim contradicts earlier ones. Otherwise it binds the later ones. */
+  /** Returns false if the claim contradicts earlier ones. Otherwise later ones must match it. */
   claim(claim: KeyClaim): boolean {
     const convention = this.#bySubject.get(claim.subject) ?? new Convention();
     this.#bySubject.set(claim.subject, convention);

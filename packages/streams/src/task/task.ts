@@ -184,7 +184,7 @@ class StagedTask implements Task {
       onReady: this.#onReady,
     });
     this.#time = this.#createTime(graph);
-    // A table forgets a version only after the windows and timers before its joins have emitted.
+    // Tables come last, because due windows and timers may still be joined with an old version.
     const isTable = ({ store }: NodeSchedule) =>
       Number(subtopology.stores.some(({ name, keepsHistory }) => keepsHistory && name === store));
     const schedules = graph.schedules.toSorted((a, b) => isTable(a) - isTable(b));

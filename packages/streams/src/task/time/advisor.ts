@@ -40,6 +40,7 @@ interface Observed extends AdvisedPartition {
 }
 
 const historyLengthMax = 10_000;
+/** A lone jump is plausible within this distance of the previous time or of the wall clock. */
 const plausibleGapMsMax = 30 * 86_400_000;
 
 /** A value whenever it has changed, oldest first. */
@@ -160,7 +161,7 @@ export class TimeAdvisor {
       .filter((jumpMs) => jumpMs <= options.wallMs + clockSkewMsMax);
     const quietMs = Math.min(...members.map((member) => member.quietMs));
     const acceptedMs = Math.max(...times.map(({ timeMs }) => timeMs));
-    // A processor holds a jump's record, and must not wait forever for a second one.
+    // A processor stores the record of a jump, and must not wait forever for its confirmation.
     const isTrusting = hasTimers && quietMs >= options.idlePartitionMs;
     const trusted = isTrusting
       ? jumps.filter((each) => isPlausible(each, acceptedMs, options))
@@ -219,8 +220,9 @@ export class TimeAdvisor {
       Number.MAX_SAFE_INTEGER,
       ...active.map(({ time }) => reachedMs(time)),
     );
-    for (const { advice } of table)
+    for (const { advice } of table) {
       advice.slowestMs = Math.min(advice.slowestMs ?? streamMs, streamMs);
+    }
   }
 }
 

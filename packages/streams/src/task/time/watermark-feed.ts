@@ -159,18 +159,18 @@ export class WatermarkFeed implements Feed {
 
 /**
  * Whether a stream need not wait any longer for a table that has been read to its end. The table
- * must have been read as far as it went `idlePartitionMs` after the stream's record was written. If
- * it is idle, any snapshot after the one that first had the record is enough.
+ * must have been read up to the end offset that it had `idlePartitionMs` after the stream's record
+ * was written. If the table is idle, its end offset in any later snapshot is enough.
  */
 function hasWaitedFor(stream: TimedReader, table: TimedReader): boolean {
   if (stream.advice === null || table.advice === null) return false;
   if (table.input.position < table.advice.endOffset) return false;
   const { earlierEndOffset = -1, previousEndOffset = -1 } = stream.advice;
-  const offset = offsetInTurn(stream);
+  const offset = nextOrLastOffset(stream);
   return offset < earlierEndOffset || (table.advice.isIdle === true && offset < previousEndOffset);
 }
 
 /** Returns the offset of a reader's next record, or of its last one if it has no other. */
-function offsetInTurn({ nextOffset, input }: TimedReader): number {
+function nextOrLastOffset({ nextOffset, input }: TimedReader): number {
   return input.peek() === null ? Math.min(nextOffset, input.position - 1) : nextOffset;
 }
