@@ -1,8 +1,10 @@
-import { isFailure, Prng } from "@sordini/base";
+import { crc32c, isFailure, Prng } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, iterateBatches } from "@sordini/records";
 import { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import type { LogDirectory, PartitionLog, RepairReport } from "../src/index.ts";
+import { emptyLogState, type LogState } from "../src/journal/log-state.ts";
+import { previewLogRepair, repairLog } from "../src/repair/repair-log.ts";
 import {
   appendMany,
   createLog,
@@ -135,6 +137,23 @@ test("no crash and no lost file makes a log with holes look complete (I20)", asy
     const log = (await openOn(disk)).directory.get(logId(0));
     expect(hasHole && log?.integrity.isSalvaged === false).toBe(false);
   }
+});
+
+test("a second repair of a compacted log lists the holes of an interrupted one", async () => {
+  const { files, bases } = await written();
+  flip(files, segment(bases[1] as number), 70);
+  const state = { ...emptyLogState(logId(0), 0), endOffset: 40, cleanedEnd: 40 };
+  const context = { files, crc32c, clock: { wallMs: () => 0, monotonicMs: () => 0 }, directory };
+  const recorded: LogState[] = [];
+  const steps = {
+    closeLog: async () => undefined,
+    adopt: async (each: LogState) => void recorded.push(each),
+  };
+  await repairLog(context, state, steps);
+  const [interrupted, complete] = recorded as [LogState, LogState];
+  const again = await previewLogRepair(context, interrupted);
+  expect(again).toMatchObject({ lostRanges: [{ from: bases[1] }] });
+  expect(again).toMatchObject({ lostRanges: complete.lostRanges });
 });
 
 test("accepted losses stay accepted after a crash", async () => {

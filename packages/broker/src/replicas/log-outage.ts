@@ -60,8 +60,8 @@ export function awaitedCopyError({
   return failure(
     "KAFKA_STORAGE_ERROR",
     `${name} is offline on broker ${nodeId}: \`sordini log repair\` has dropped records that ` +
-      `broker ${awaitedId} may have. Start that broker, or accept the loss with ` +
-      `\`sordini cluster unregister ${awaitedId} --yes\`.`,
+      `broker ${awaitedId} may have. Start that broker, or check its disk if it is running. To ` +
+      `accept the loss, stop it and run \`sordini cluster unregister ${awaitedId} --yes\`.`,
   );
 }
 

@@ -70,7 +70,9 @@ async function repair(
     throw error;
   });
   await closeLog();
-  await adopt({ ...known, corruption: known.corruption ?? "`sordini log repair` was interrupted" });
+  const corruption = known.corruption ?? "`sordini log repair` was interrupted";
+  // Without a cleaned end, another repair does not mistake the holes for the result of compaction.
+  await adopt({ ...known, corruption, cleanedEnd: 0 });
   const name = quarantineName(id, { reason: "damaged", atMs: clock.wallMs() });
   await renameLogDirectory(context, { id, name });
   await files.rename({ from: repairPath, to: from });

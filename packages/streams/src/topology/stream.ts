@@ -125,7 +125,8 @@ export class StreamBuilder {
   }
 
   process(name: string, processor: AnyProcessor, options?: ProcessOptions): StreamBuilder {
-    const contents = "the state and timers of a processor";
+    const input = options?.inputSerde === undefined ? "" : " whose input has a serde";
+    const contents = `the state and timers of a processor${input}`;
     const spec = { operator: "process", name, contents, serde: options?.serde };
     const store = addKeyedStore(this.#outlet, spec);
     const { label, definition } = store;

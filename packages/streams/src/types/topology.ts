@@ -22,8 +22,9 @@ export interface SourceOptions<T extends Topic, V = ReceivedValue<T>> {
   ) => number | bigint | Date;
   /**
    * The producers' partitioner, if it is not the default of Java, librdkafka or Sarama. It also
-   * applies to the topics that this one is joined with. If the topic reaches state without a
-   * `keyBy`, a record in another partition fails with `WRONG_PARTITION`.
+   * applies to the topics that this one is joined with, and gets the same `topic` for all of them.
+   * If the topic reaches state without a `keyBy`, a record in another partition fails with
+   * `WRONG_PARTITION`.
    */
   readonly partitioner?: SourcePartitioner;
 }
