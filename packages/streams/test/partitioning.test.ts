@@ -179,3 +179,18 @@ test("a topic that meets a keyBy needs murmur2", async () => {
   const sent = testDriver(app, { partitions: 3 }).sendMany(users, misplaced);
   await expect(sent).rejects.toMatchObject({ code: "WRONG_PARTITION" });
 });
+
+test("a record that does not reach the state may be in any partition", async () => {
+  const app = topology("app", ({ stream }) => ({
+    counts: stream(clicks)
+      .filter((value) => value !== "heartbeat")
+      .count("counts"),
+  }));
+  const driver = testDriver(app, { partitions: 3 });
+  for (const partition of [0, 1, 2]) {
+    await driver.send(clicks, { key: "monitor", value: "heartbeat", partition });
+    await driver.send(clicks, { key: "deleted", value: null, partition });
+  }
+  await driver.sendMany(clicks, byCrc);
+  expect(await collect(driver.tables.counts.entries())).toHaveLength(keys.length);
+});

@@ -1,5 +1,5 @@
 import type { Message, Operator, Schedule, ScheduledEntry } from "../contracts/operator.ts";
-import type { PlanNode, SinkNode, SourceNode } from "../contracts/plan.ts";
+import type { InputRecord, PlanNode, SinkNode, SourceNode } from "../contracts/plan.ts";
 import { type KeyCheck, originIdOf } from "../contracts/task.ts";
 import type { BufferedStore } from "./buffered-store.ts";
 import { CallQueue } from "./call-queue.ts";
@@ -11,6 +11,7 @@ export interface GraphOptions {
   readonly stages: StageNumbers;
   readonly executor: Executor;
   readonly keyCheck: KeyCheck | undefined;
+  readonly partitionCount: number;
   readonly storeOf: (name: string) => BufferedStore;
   readonly signal: AbortSignal;
   readonly onReady: () => void;
@@ -40,6 +41,7 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
   const sources = new Map<SourceNode, Receiver>();
   const schedules: NodeSchedule[] = [];
   const downstream = new Map(nodes.map((node) => [node, [] as Receiver[]]));
+  const checkPartition = partitionCheckOf(nodes, options);
   // A node's downstream nodes must exist before it does.
   for (const node of nodes.toReversed()) {
     const emit = fanOut(downstream.get(node) as Receiver[]);
@@ -62,10 +64,41 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
     for (const [position, input] of [...node.inputs.entries()].reverse()) {
       const receiver = guardInput(operator, { label: node.label, position }, executor);
       const stageCount = stage - outputStage(input, stages);
-      downstream.get(input)?.unshift(delayed(receiver, stageCount, executor));
+      const checked = checkPartition && usesState(node) ? [checkPartition, receiver] : [receiver];
+      downstream.get(input)?.unshift(delayed(fanOut(checked), stageCount, executor));
     }
   }
   return { sources, schedules };
+}
+
+function usesState(node: PlanNode): boolean {
+  return node.kind === "operator" && (node.store !== null || node.reads.length > 0);
+}
+
+/**
+ * Returns a function that verifies the partition of the running job's record, or null if no record
+ * needs that. Only operators with state call it, so a record that a filter drops may be anywhere.
+ */
+function partitionCheckOf(
+  nodes: readonly PlanNode[],
+  { keyCheck, partitionCount, executor }: GraphOptions,
+): (() => void) | null {
+  const sources = nodes.filter((node) => node.kind === "source").filter((s) => !s.isRepartition);
+  if (keyCheck === undefined || partitionCount === 1 || sources.length === 0) return null;
+  const byTopic = new Map(sources.map((source) => [source.topicName, source]));
+  let verified: InputRecord | null = null;
+  return () => {
+    const { origin } = executor.job;
+    if (origin.kind !== "record" || origin.record === verified) return;
+    const source = byTopic.get(origin.record.topic);
+    if (source?.keyGroup === undefined) return;
+    try {
+      keyCheck.checkPartition(source.keyGroup, origin.record, partitionCount);
+    } catch (error) {
+      executor.fail(source.label, error);
+    }
+    verified = origin.record;
+  };
 }
 
 function withKeyCheck(source: SourceNode, emit: Receiver, options: GraphOptions): Receiver {

@@ -1,11 +1,9 @@
 import { Fifo } from "@sordini/base";
 import type { Message } from "../contracts/operator.ts";
-import type { InputRecord, KeyGroup, SourceNode } from "../contracts/plan.ts";
-import type { InputBatch, KeyCheck } from "../contracts/task.ts";
+import type { InputRecord, SourceNode } from "../contracts/plan.ts";
+import type { InputBatch } from "../contracts/task.ts";
 
 export interface InputOptions {
-  readonly keyCheck: KeyCheck | undefined;
-  readonly partitionCount: number;
   /** The committed offset. */
   readonly offset: number;
   /** Whether heads have no message, because the reader of the input decodes them. */
@@ -25,8 +23,6 @@ export class Input {
   readonly source: SourceNode;
   isAtEnd = false;
   readonly #options: InputOptions;
-  /** Set if the partition of each record is checked. */
-  readonly #keyGroup: KeyGroup | undefined;
   readonly #batches = new Fifo<InputBatch>();
   /** The rest of the first batch. */
   #records: Iterator<InputRecord> | null = null;
@@ -39,7 +35,6 @@ export class Input {
   constructor(source: SourceNode, options: InputOptions) {
     this.source = source;
     this.#options = options;
-    if (!source.isRepartition && options.partitionCount > 1) this.#keyGroup = source.keyGroup;
     this.#position = options.offset;
   }
 
@@ -99,14 +94,8 @@ export class Input {
   }
 
   #read(record: InputRecord): Head {
-    const { isRaw, keyCheck, partitionCount } = this.#options;
-    if (isRaw) return { record, message: null, failure: null };
-    try {
-      if (this.#keyGroup) keyCheck?.checkPartition(this.#keyGroup, record, partitionCount);
-      return { record, message: this.source.read(record), failure: null };
-    } catch (error) {
-      return { record, message: null, failure: { error } };
-    }
+    if (this.#options.isRaw) return { record, message: null, failure: null };
+    return decodeHead(this.source, record);
   }
 }
 

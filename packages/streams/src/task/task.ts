@@ -45,16 +45,13 @@ class StagedTask implements Task {
   #isReleased = true;
 
   constructor(options: TaskOptions) {
-    const { subtopology, keyCheck, partitionCount } = options;
+    const { subtopology } = options;
     this.#executor = new Executor(options);
     this.#options = options;
     for (const source of subtopology.sources) {
       const offset = required(options.offsets, source.topicName);
       const isRaw = source.isRepartition && subtopology.time !== undefined;
-      this.#inputs.set(
-        source.topicName,
-        new Input(source, { keyCheck, partitionCount, offset, isRaw }),
-      );
+      this.#inputs.set(source.topicName, new Input(source, { offset, isRaw }));
     }
     for (const { name, changelogTopic } of subtopology.stores) {
       const store = new BufferedStore(required(options.stores, name), this.#executor);
@@ -179,6 +176,7 @@ class StagedTask implements Task {
       stages,
       executor,
       keyCheck: this.#options.keyCheck,
+      partitionCount: this.#options.partitionCount,
       storeOf: (name) => required(this.#stores, name),
       signal: this.#closing.signal,
       onReady: this.#onReady,
