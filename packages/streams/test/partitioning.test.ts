@@ -194,3 +194,29 @@ test("a record that does not reach the state may be in any partition", async () 
   await driver.sendMany(clicks, byCrc);
   expect(await collect(driver.tables.counts.entries())).toHaveLength(keys.length);
 });
+
+test.each([false, true])("a query finds a key in another order (keyBy: %s)", async (hasKeyBy) => {
+  const topic = objects("clicks");
+  const app = topology("app", ({ stream }) => {
+    const source = stream(topic);
+    const keyed = hasKeyBy ? source.keyBy("k", (_, key) => key, { keySerde: topic.key }) : source;
+    return {
+      counts: keyed.count("counts"),
+      windows: keyed.window(tumbling({ sizeMs: 10, graceMs: 0 })).count("windows"),
+      sessions: keyed.window(session({ gapMs: 10, graceMs: 0 })).count("sessions"),
+    };
+  });
+  const driver = testDriver(app, { partitions: 3 });
+  const { counts, windows, sessions } = driver.tables;
+  expect(await counts.get({ a: 1, b: 2 })).toBeUndefined();
+  for (const id of keys) {
+    await driver.send(topic, { key: { shop: { z: 1, y: 2 }, id }, value: "", timestampMs: 1 });
+  }
+  for (const id of keys) {
+    const key = { id, shop: { y: 2, z: 1 } };
+    expect(await counts.get(key)).toBe(1);
+    expect(await collect(windows.windows(key))).toMatchObject([{ value: 1 }]);
+    expect(await collect(sessions.windows(key))).toMatchObject([{ value: 1 }]);
+  }
+  expect(await counts.get({ id: "other", shop: { y: 2, z: 1 } })).toBeUndefined();
+});

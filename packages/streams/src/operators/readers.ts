@@ -19,6 +19,7 @@ import { StreamsError } from "../errors.ts";
 import type { TableReader, WindowEntry, WindowReader } from "../types/queries.ts";
 import { decodeTimed, parseStateKey, stateKey, stateKeys } from "./codecs.ts";
 import { keyedBy } from "./keys.ts";
+import { hasPropertyOrder, orderedLike } from "./property-order.ts";
 import { parseSessions } from "./sessions.ts";
 import type { KeyedStore, TableLookup } from "./tables.ts";
 import type { TimeWindowAggregation } from "./time-windows.ts";
@@ -40,8 +41,12 @@ export function tableReader(
     for (const store of others) entries.set(store, await readState(access, store, key));
     return table.get(key, (store) => entries.get(store))?.value;
   };
+  const finder = new KeyFinder(access, first, "state");
   return {
-    get: async (key) => valueFrom(keyedBy(key), await readState(access, first, keyedBy(key))),
+    async get(key) {
+      const found = await finder.find(key, (keyed) => readState(access, first, keyed));
+      return found && valueFrom(found.keyed, found.result);
+    },
     async *entries() {
       for await (const [entryKey, entry] of scanAll(access, first, stateKeys)) {
         const keyed = first.keys.decode(parseStateKey(entryKey));
@@ -62,14 +67,18 @@ export function timeWindowReader(
     const { key } = store.keys.decode(id);
     return { key, value, startMs: atMs - store.windows.sizeMs, endMs: atMs };
   };
+  const readWindows = (keyed: Keyed) => {
+    const encodedKey = store.keys.encode(keyed);
+    return findInOne(partitionsOf(access, store, keyed), async (target) => {
+      const found = await scanWindows(access, target, encodedKey);
+      return found.length === 0 ? undefined : found;
+    });
+  };
+  const finder = new KeyFinder(access, store, "scheduled");
   return {
     async *windows(key) {
-      const encodedKey = store.keys.encode(keyedBy(key));
-      const entries = await findInOne(partitionsOf(access, store, keyedBy(key)), async (target) => {
-        const found = await scanWindows(access, target, encodedKey);
-        return found.length === 0 ? undefined : found;
-      });
-      yield* entries?.map(windowOf) ?? [];
+      const found = await finder.find(key, readWindows);
+      yield* found?.result.map(windowOf) ?? [];
     },
     async *entries() {
       for await (const entry of scanAll(access, store, scheduledKeys)) yield windowOf(entry);
@@ -85,9 +94,11 @@ export function sessionReader(
     parseSessions(entry).map(({ startMs, endMs, text }) => {
       return { key, value: store.values.decode(text), startMs, endMs };
     });
+  const finder = new KeyFinder(access, store, "state");
   return {
     async *windows(key) {
-      yield* windowsOf(key, await readState(access, store, keyedBy(key)));
+      const found = await finder.find(key, (keyed) => readState(access, store, keyed));
+      yield* windowsOf(key, found?.result);
     },
     async *entries() {
       for await (const [entryKey, entry] of scanAll(access, store, stateKeys)) {
@@ -95,6 +106,47 @@ export function sessionReader(
       }
     },
   };
+}
+
+/** Finds a key that a query has written with its properties in another order than the producers. */
+class KeyFinder {
+  readonly #access: StateAccess;
+  readonly #store: KeyedStore;
+  readonly #kind: "state" | "scheduled";
+  /** A key of the store. Tasks verify that keys with the same properties have the same order. */
+  #model: Keyed | undefined;
+
+  constructor(access: StateAccess, store: KeyedStore, kind: "state" | "scheduled") {
+    this.#access = access;
+    this.#store = store;
+    this.#kind = kind;
+  }
+
+  /** Calls `read` with the key and, if that finds nothing, with the key in the stored order. */
+  async find<T>(
+    key: unknown,
+    read: (keyed: Keyed) => Promise<T | undefined>,
+  ): Promise<{ readonly keyed: Keyed; readonly result: T } | undefined> {
+    const given = keyedBy(key);
+    const result = await read(given);
+    if (result !== undefined) return { keyed: given, result };
+    if (!hasPropertyOrder(key)) return undefined;
+    this.#model ??= await this.#readModel();
+    const keyed = keyedBy(orderedLike(key, this.#model?.key));
+    if (this.#store.keys.encode(keyed) === this.#store.keys.encode(given)) return undefined;
+    const retried = await read(keyed);
+    return retried === undefined ? undefined : { keyed, result: retried };
+  }
+
+  async #readModel(): Promise<Keyed | undefined> {
+    const isState = this.#kind === "state";
+    const range = isState ? stateKeys : scheduledKeys;
+    for await (const [entryKey] of scanAll(this.#access, this.#store, range)) {
+      const id = isState ? parseStateKey(entryKey) : parseScheduledKey(entryKey).id;
+      return this.#store.keys.decode(id);
+    }
+    return undefined;
+  }
 }
 
 function readState(

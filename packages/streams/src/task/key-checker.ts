@@ -6,6 +6,7 @@ import type { InputRecord, KeyGroup, SourceNode } from "../contracts/plan.ts";
 import type { KeyCheck } from "../contracts/task.ts";
 import { listed, StreamsError } from "../errors.ts";
 import { bufferOf, copied, haveSameBytes, serializeWith } from "../operators/codecs.ts";
+import { isPlainObject } from "../operators/property-order.ts";
 import { KeyConventions } from "./key-conventions.ts";
 
 /** The default partitioners of Java's client and the SDK, of librdkafka, and of Sarama. */
@@ -111,11 +112,6 @@ function shapeOf(value: unknown): string {
   if (!isPlainObject(value)) return "";
   const properties = Object.keys(value).map((name) => JSON.stringify(name) + shapeOf(value[name]));
   return `{${properties.join()}}`;
-}
-
-function isPlainObject(value: unknown): value is Record<string, unknown> {
-  if (typeof value !== "object" || value === null) return false;
-  return Object.getPrototypeOf(value) === Object.prototype;
 }
 
 /** Returns a hash of 53 bits, which keeps claims small and keys out of the metadata topic. */
