@@ -70,6 +70,18 @@ export function originalHeaders({ headers }: Pick<ConsumedRecord, "headers">) {
   return [...headers].filter(([name]) => !failurePrefixes.some((each) => name.startsWith(each)));
 }
 
+/**
+ * Returns the original timestamp of a record that has failed in a Streams app, and undefined for
+ * other dead letters. That timestamp can be the event time, so the current time would put the
+ * record in another window, and could move the watermark past records that are yet to be written.
+ */
+export function streamsTimestampOf({ headers }: Pick<ConsumedRecord, "headers">) {
+  const [bytes] = headers.getAll(`${deadLetterPrefix}timestamp`);
+  if (!bytes || !headers.has(`${deadLetterPrefix}node`)) return undefined;
+  const text = utf8Decode(bytes);
+  return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+}
+
 function readDecimal(bytes: Uint8Array): number | undefined {
   const text = utf8Decode(bytes);
   return /^\d{1,9}$/.test(text) ? Number(text) : undefined;

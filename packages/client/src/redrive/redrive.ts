@@ -6,7 +6,7 @@ import type { ClientApi } from "../types/client.ts";
 import type { ConsumedRecord, ConsumerOptions } from "../types/consumer.ts";
 import type { TransactionalHandler } from "../types/group.ts";
 import type { RedriveOptions, RedriveSource, RedriveSummary } from "../types/redrive.ts";
-import { type Origin, originalHeaders, originOf } from "./origin.ts";
+import { type Origin, originalHeaders, originOf, streamsTimestampOf } from "./origin.ts";
 
 /** Bounds a summary, because the headers of dead letters can name any number of topics. */
 const destinationsMax = 1_000;
@@ -43,9 +43,9 @@ export async function planRedrive(
 
 /**
  * Copies dead letters back to their original topics and partitions, without the headers that
- * describe their failure, and with the current time. It understands the headers of
- * `consumer.run`, Kafka Connect and Spring. It stops at the end that the topic had at its start,
- * and deletes nothing.
+ * describe their failure, and with the current time, except that those of a Streams app keep their
+ * original timestamp. It understands the headers of `consumer.run`, Kafka Connect and Spring. It
+ * stops at the end that the topic had at its start, and deletes nothing.
  *
  * The copies are committed in transactions together with the offsets of the group
  * `sordini-redrive-TOPIC`. A later call therefore sends only what no earlier call has sent, even if
@@ -88,7 +88,9 @@ export async function redrive(client: ClientApi, options: RedriveOptions): Promi
     // A Streams app adds a key if its dead-letter topic is compacted.
     const key = letter.headers.has(`${deadLetterPrefix}keyless`) ? null : letter.key;
     const partition = await partitionOf(destination);
-    tx.send(destination.topic, { key, value, headers: originalHeaders(letter), partition });
+    const headers = originalHeaders(letter);
+    const timestampMs = streamsTimestampOf(letter);
+    tx.send(destination.topic, { key, value, headers, partition, timestampMs });
   };
   // A dead letter may fit its topic's size limit only when it is compressed.
   await consumer.run(topic, send, {

@@ -81,6 +81,28 @@ test.each(["none", "gzip"] as const)("refused results become dead letters (%s)",
   ]);
 });
 
+test("a redrive keeps the event time of a record", async () => {
+  const [input, output, failed] = [text("old-in"), text("old-out"), text("old-dead")];
+  await createTopics(client, 1, [input, output, failed]);
+  let isFixed = false;
+  const app = topology("history", ({ stream }) => {
+    stream(input)
+      .map((_value, _key, { timeMs }) => {
+        if (!isFixed) throw new Error("The callback has a bug");
+        return `${timeMs}`;
+      })
+      .to(output);
+  });
+  const timestampMs = Date.now() - 3_600_000;
+  await client.producer().send(input, { key: "k", value: "old", timestampMs });
+  await using _ = await app.start(client, { stateDir: stateDirectory(), deadLetter: failed });
+  await readAtLeast(client, failed, 1);
+
+  isFixed = true;
+  await redrive(client, { topic: failed.name });
+  expect(await readAtLeast(client, output, 1)).toMatchObject([{ value: `${timestampMs}` }]);
+});
+
 test("instances agree on a partitioner, and find each other's keys", async () => {
   const [clicks, users, output, failed] = [
     text("clicks"),
