@@ -469,6 +469,7 @@ describe("the store of an operator", () => {
 
 /** A store that measures the length of the values that are read and written. */
 class MeasuredStore implements Store {
+  readonly checkWrite = null;
   readonly entries = new Map<string, string>();
   accessedLength = 0;
   timeMs = -1;
@@ -486,6 +487,8 @@ class MeasuredStore implements Store {
   delete(key: string): void {
     this.entries.delete(key);
   }
+
+  raiseTime(): void {}
 
   advanceTime(timeMs: number): void {
     this.timeMs = Math.max(this.timeMs, timeMs);

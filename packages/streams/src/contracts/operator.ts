@@ -70,6 +70,10 @@ export interface Store {
   readonly timeMs: number;
   /** Reports a record's time. With stream time, that raises the store's time. */
   advanceTime(timeMs: number): void;
+  /** Raises the store's time, even beyond the operator's watermark. */
+  raiseTime(timeMs: number): void;
+  /** Throws if the changelog would refuse an entry. It is null if there are no limits. */
+  readonly checkWrite: ((key: string, value: string | null) => void) | null;
 }
 
 /** The range that contains every result of `scheduledKey`. */

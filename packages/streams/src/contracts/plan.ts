@@ -41,6 +41,8 @@ export interface StoreDefinition {
   readonly isPartitionedByProducers?: true;
   /** Set if the store is a table that a stream is joined with as of each record's time. */
   readonly keepsHistory?: true;
+  /** How much event time the history still covers when it is truncated behind a slow stream. */
+  readonly historyMsMin?: number;
 }
 
 export type PlanNode = SourceNode | OperatorNode | AsyncNode | SinkNode;

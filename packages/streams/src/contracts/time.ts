@@ -120,10 +120,14 @@ export interface WatermarkRecord {
 export interface TimeUse {
   /** Set if the operator's store has a clock: about how long it keeps a record's state. */
   readonly spanMs?: number;
+  /** How far behind the watermark the node accepts records, and may emit their results. */
+  readonly graceMs?: number;
   /** Whether the results depend on the order of records from different partitions. */
   readonly needsOrder?: boolean;
   /** Whether the node reads the tables in its `reads` as of the time of each record. */
   readonly joinsTable?: boolean;
+  /** Whether the stream of such a join waits in a store for the table's watermark. */
+  readonly hasOrderedInput?: boolean;
   /** Returns the smallest time that the node may still emit from its state at a watermark. */
   readonly holdBack?: ((watermarkMs: number) => number) | undefined;
 }

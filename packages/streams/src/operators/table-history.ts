@@ -3,8 +3,14 @@
 //   h<key>                    the numbers of the key's first version and of its next one
 //   v<number> <key>           a version: the time of the update, and the entry that it replaced
 //   @<time of update><key>    makes the task delete the versions that no join needs any more
+//   #period                   the number of versions in the current period, and their smallest time
+//   #truncated                the time before which versions were deleted ahead of the watermark
 
 import { type Schedule, type Store, scheduledKey } from "../contracts/operator.ts";
+import type { StoreDefinition } from "../contracts/plan.ts";
+
+/** It exceeds the number of records by which alignment lets a table run ahead of its stream. */
+const periodVersionsMin = 100_000;
 
 interface Version {
   /** The entry was valid before this time. It never decreases from one version to the next. */
@@ -20,9 +26,22 @@ interface Version {
 export class TableHistory {
   readonly schedule: Schedule = { delayMs: 0, onDue: ({ atMs, id }) => this.#expire(id, atMs) };
   readonly #store: Store;
+  readonly #periodMsMin: number;
 
-  constructor(store: Store) {
+  constructor(store: Store, { historyMsMin = 0 }: StoreDefinition) {
     this.#store = store;
+    this.#periodMsMin = historyMsMin;
+  }
+
+  /** Whether versions that a record of this time may need were deleted to bound the history. */
+  isTruncatedAt(timeMs: number): boolean {
+    return timeMs < this.#store.timeMs && timeMs < Number(this.#store.get("#truncated") ?? -1);
+  }
+
+  /** Throws if an entry is too large to become a version, which would block its key's updates. */
+  checkFits(entryKey: string, entry: string): void {
+    const largest = Number.MAX_SAFE_INTEGER;
+    this.#store.checkWrite?.(keyOf(entryKey, largest), `${largest} ${entry}`);
   }
 
   /** Records that an update at `untilMs` replaces `entry`. */
@@ -38,6 +57,7 @@ export class TableHistory {
     this.#store.put(keyOf(entryKey, kept), text);
     this.#store.put(`h${entryKey}`, `${first} ${kept + 1}`);
     this.#store.put(scheduledKey(untilMs, entryKey), "version");
+    if (isNeeded) this.#bound(untilMs);
   }
 
   /** Returns the entry of the last update whose time is at most `timeMs`. */
@@ -45,6 +65,25 @@ export class TableHistory {
     const [first, end] = this.#rangeOf(entryKey);
     const found = this.#search(entryKey, { first, end, timeMs });
     return found < end ? this.#versionAt(entryKey, found).entry : this.#store.get(entryKey);
+  }
+
+  /**
+   * Counts a version. Once a period has enough versions and spans enough time, all versions from
+   * before it expire, so the history has at most two periods however slow the stream is.
+   */
+  #bound(untilMs: number): void {
+    const period = this.#store.get("#period")?.split(" ").map(Number) ?? [];
+    const [count = 0, smallestMs = untilMs] = period;
+    // Using the smallest time keeps an update from the far future from making the stream late.
+    const startMs = Math.min(smallestMs, untilMs);
+    if (count < periodVersionsMin || untilMs - startMs < this.#periodMsMin) {
+      this.#store.put("#period", `${count + 1} ${startMs}`);
+      return;
+    }
+    this.#store.delete("#period");
+    if (startMs <= this.#store.timeMs) return;
+    this.#store.put("#truncated", String(startMs));
+    this.#store.raiseTime(startMs);
   }
 
   #expire(entryKey: string, timeMs: number): void {

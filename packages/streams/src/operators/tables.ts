@@ -1,7 +1,7 @@
 // Only `toTable` and aggregations store a table. The tables that `map`, `filter` and joins return
 // are computed from those stores whenever a key is looked up.
 
-import type { Keyed, Message, OperatorContext } from "../contracts/operator.ts";
+import type { Keyed, Message, OperatorContext, Store } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import { checkedResult, dropsNull, dropsNullKey, dropsNullValue } from "./checks.ts";
 import { type Codec, decodeTimed, encodeTimed, stateKey, type Timed } from "./codecs.ts";
@@ -55,7 +55,8 @@ export interface TableJoin {
 export function storeLatest({ definition, keys, values }: KeyedStore): OperatorFactory {
   return (context) => {
     const store = context.store(definition.name);
-    const history = definition.keepsHistory && new TableHistory(store);
+    const history = definition.keepsHistory && new TableHistory(store, definition);
+    const put = entryWriterOf(store, history);
     return {
       schedule: history?.schedule,
       process(message) {
@@ -65,7 +66,7 @@ export function storeLatest({ definition, keys, values }: KeyedStore): OperatorF
         const entry = store.get(entryKey);
         history?.add(entryKey, { untilMs: meta.timeMs, entry });
         if (value === null) store.delete(entryKey);
-        else store.put(entryKey, encodeTimed(values, meta.timeMs, value));
+        else put(entryKey, encodeTimed(values, meta.timeMs, value));
         emitChange(context, { key, keyBytes, value, meta, oldValue: () => valueIn(values, entry) });
       },
     };
@@ -78,7 +79,8 @@ export function aggregateByKey(
 ): OperatorFactory {
   return (context) => {
     const store = context.store(definition.name);
-    const history = definition.keepsHistory && new TableHistory(store);
+    const history = definition.keepsHistory && new TableHistory(store, definition);
+    const put = entryWriterOf(store, history);
     return {
       schedule: history?.schedule,
       process(message) {
@@ -92,7 +94,7 @@ export function aggregateByKey(
         const timeMs = Math.max(message.meta.timeMs, old?.timeMs ?? 0);
         history?.add(entryKey, { untilMs: message.meta.timeMs, entry });
         if (value === null) store.delete(entryKey);
-        else store.put(entryKey, encodeTimed(values, timeMs, value));
+        else put(entryKey, encodeTimed(values, timeMs, value));
         const oldValue = () => valueIn(values, entry);
         const meta = { timeMs, headers: message.meta.headers };
         emitChange(context, { key, keyBytes, value, meta, oldValue });
@@ -196,12 +198,16 @@ export function joinWithTable({
   right,
   joiner,
   isLeftJoin,
-}: Omit<TableJoin, "left">): OperatorFactory {
+  hasOrderedInput,
+}: Omit<TableJoin, "left"> & { readonly hasOrderedInput: boolean }): OperatorFactory {
   return (context) => {
     const histories = new Map(
       right.stores
         .filter(({ definition }) => definition.keepsHistory)
-        .map((each) => [each, new TableHistory(context.store(each.definition.name))]),
+        .map((each) => [
+          each,
+          new TableHistory(context.store(each.definition.name), each.definition),
+        ]),
     );
     const readCurrent = entryReaderOf(context);
     return {
@@ -209,12 +215,20 @@ export function joinWithTable({
         if (!isLeftJoin && dropsNullKey(context, message)) return;
         if (dropsNullValue(context, message)) return;
         const { key, keyBytes, value, meta } = message;
+        let isLate = false;
         const read: EntryReader = (store, keyed) => {
           const history = histories.get(store);
           if (history === undefined) return readCurrent(store, keyed);
-          return history.get(stateKey(store.keys.encode(keyed)), meta.timeMs);
+          const entry = history.get(stateKey(store.keys.encode(keyed)), meta.timeMs);
+          isLate ||= history.isTruncatedAt(meta.timeMs);
+          // The watermark of an ordered stream follows the table while the stream is idle.
+          if (hasOrderedInput && entry !== undefined) {
+            isLate ||= decodeTimed(store.values, entry).timeMs > meta.timeMs;
+          }
+          return isLate ? undefined : entry;
         };
         const other = key === null ? undefined : right.get(message, read);
+        if (isLate) return context.drop("late");
         if (other === undefined && !isLeftJoin) return;
         context.emit({ key, keyBytes, value: joiner(value, other?.value ?? null, key), meta });
       },
@@ -224,6 +238,13 @@ export function joinWithTable({
 
 function emitChange(context: OperatorContext, change: Change): void {
   context.emit(change);
+}
+
+function entryWriterOf(store: Store, history: TableHistory | undefined) {
+  return (entryKey: string, entry: string): void => {
+    history?.checkFits(entryKey, entry);
+    store.put(entryKey, entry);
+  };
 }
 
 function valueIn(values: Codec, entry: string | undefined): unknown {

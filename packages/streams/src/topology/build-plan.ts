@@ -6,6 +6,7 @@ import { checkStages } from "../task/stages.ts";
 import type { Sources, TopologyOptions } from "../types/topology.ts";
 import { Graph } from "./graph.ts";
 import { requireOneEncoding } from "./key-sources.ts";
+import { orderTableJoins } from "./ordered-joins.ts";
 import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
 import { splitIntoSubtopologies } from "./subtopologies.ts";
 import { TableBuilder } from "./table.ts";
@@ -35,6 +36,7 @@ export function buildPlan(
   };
   const result = define(sources as unknown as Sources);
   const tableSources = builder.finish(options);
+  if (options.time !== "stream-time") orderTableJoins(graph);
   const subtopologies = planTime(graph, splitIntoSubtopologies(graph, tableSources), options);
   graph.seal();
   const tables = queryableTablesOf(graph, result);

@@ -1,5 +1,6 @@
 import type { OperatorNode, PlanNode, StoreDefinition } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
+import type { KeyCodec } from "../operators/keys.ts";
 import type { OperatorFactory } from "../operators/stateless.ts";
 import type { KeyedStore } from "../operators/tables.ts";
 import { checkedKeyCodec, type KeySource } from "./key-sources.ts";
@@ -35,12 +36,20 @@ export interface StoreSpec {
   readonly serde: unknown;
 }
 
+/** A join of a stream with the table that is computed from `stores`. */
+interface TableJoinNode {
+  readonly node: PlanNode;
+  readonly keys: KeyCodec;
+  readonly stores: readonly [KeyedStore, ...KeyedStore[]];
+}
+
 /** Collects the nodes and the internal topics of a topology while its function runs. */
 export class Graph {
   readonly name: string;
   /** The nodes in the order of their creation, so each comes after its inputs. */
   readonly nodes: PlanNode[] = [];
   readonly stores = new Map<string, StoreDefinition>();
+  readonly tableJoins: TableJoinNode[] = [];
   /** Maps the normalized name of each internal topic to the name of its store or `keyBy`. */
   readonly #internalTopics = new Map<string, string>();
   #isSealed = false;

@@ -1,3 +1,4 @@
+import type { OperatorNode } from "../contracts/plan.ts";
 import { StreamJoinOperator } from "../operators/stream-join.ts";
 import { type Joiner, joinWithTable } from "../operators/tables.ts";
 import type { JoinOptions } from "../types/stream.ts";
@@ -19,15 +20,20 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
   const { operator, joiner } = spec;
   checkSameGraph(stream, table.outlet, operator);
   const label = `${operator} with "${table.lookup.stores[0].definition.name}"`;
-  checkedKeyCodec([...stream.keySources, ...table.outlet.keySources], label);
+  const keys = checkedKeyCodec([...stream.keySources, ...table.outlet.keySources], label);
   const isLeftJoin = operator === "leftJoin";
-  const create = joinWithTable({ right: table.lookup, joiner, isLeftJoin });
-  return addOperator([stream], {
+  const { stores } = table.lookup;
+  const outlet: Outlet = addOperator([stream], {
     label,
-    reads: table.lookup.stores,
+    reads: stores,
     time: { joinsTable: true },
-    create,
+    create(context) {
+      const hasOrderedInput = (outlet.node as OperatorNode).time?.hasOrderedInput === true;
+      return joinWithTable({ right: table.lookup, joiner, isLeftJoin, hasOrderedInput })(context);
+    },
   });
+  stream.graph.tableJoins.push({ node: outlet.node, keys, stores });
+  return outlet;
 }
 
 export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outlet {
@@ -59,6 +65,7 @@ export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outl
     store: left.graph.addStore(options.name, layout),
     time: {
       spanMs: join.beforeMs + join.afterMs + join.graceMs,
+      graceMs: join.graceMs,
       holdBack: join.isLeftJoin ? (timeMs) => timeMs - join.afterMs - join.graceMs : undefined,
     },
     create: (context) => new StreamJoinOperator(context, join),

@@ -6,6 +6,7 @@ import type { Graph } from "./graph.ts";
 import { checkedInteger, invalidTopology } from "./validation.ts";
 
 const maxJumpMsDefault = 15 * 60_000;
+const historyMsBase = 3_600_000;
 const recordsAheadMax = 50_000;
 
 /**
@@ -23,8 +24,11 @@ export function planTime(
   const spanMs = Math.max(0, ...clocked.map((node) => timeUseOf(node).spanMs as number));
   const { maxJumpMs = Math.max(maxJumpMsDefault, 2 * spanMs) } = options;
   const joins = graph.nodes.filter((node) => timeUseOf(node).joinsTable);
+  // The history must outlast the windows that hold a stream's records back one after the other.
+  const spansMs = clocked.reduce((sum, node) => sum + (timeUseOf(node).spanMs as number), 0);
+  const historyMsMin = historyMsBase + 2 * spansMs;
   for (const name of joins.flatMap(readsOf)) {
-    Object.assign(graph.stores.get(name) as StoreDefinition, { keepsHistory: true });
+    Object.assign(graph.stores.get(name) as StoreDefinition, { keepsHistory: true, historyMsMin });
   }
   const sorted = findSortedSources(parts);
   const sortedOf = (part: Subtopology) => part.sources.filter((source) => sorted.has(source));
@@ -33,7 +37,9 @@ export function planTime(
   );
   const timed = new Set(meetings.flat());
   const groups = groupTopics(meetings, sourcesOf(graph, clocked.filter(needsOrder)));
-  const joined = joins.map((join) => joinedTopicsOf(graph, join));
+  const joined = joins
+    .filter((join) => !timeUseOf(join).hasOrderedInput)
+    .map((join) => joinedTopicsOf(graph, join));
   const repartitions = new Map<string, TimedRepartition>();
   const addStore = (source: SourceNode): StoreDefinition => {
     const isSorted = sorted.has(source);
@@ -121,9 +127,17 @@ function localSourcesOf(nodes: readonly PlanNode[]): SourceNode[] {
 
 /** Returns the sources whose records reach the nodes, also through repartition topics. */
 function sourcesOf(graph: Graph, nodes: readonly PlanNode[]): SourceNode[] {
-  const inputsOf = (node: PlanNode) =>
-    node.kind === "source" ? graph.nodes.filter((sink) => writesTo(sink, node)) : node.inputs;
-  return reachable(nodes, inputsOf).filter((node) => node.kind === "source");
+  return upstreamNodesOf(graph, nodes).filter((node) => node.kind === "source");
+}
+
+/** Returns the nodes and all that feed them, also through repartition topics. */
+export function upstreamNodesOf(graph: Graph, nodes: readonly PlanNode[]): PlanNode[] {
+  return reachable(nodes, (node) => inputsOf(graph, node));
+}
+
+/** Returns the inputs of a node. Those of a repartition source are the sinks that write to it. */
+export function inputsOf(graph: Graph, node: PlanNode): readonly PlanNode[] {
+  return node.kind === "source" ? graph.nodes.filter((sink) => writesTo(sink, node)) : node.inputs;
 }
 
 /** Puts the user's topics of each meeting into one group, and merges groups that overlap. */
@@ -146,7 +160,8 @@ function groupTopics(
   return groups;
 }
 
-function reachable<T>(start: readonly T[], neighborsOf: (item: T) => readonly T[]): T[] {
+/** Returns the start items and all items that can be reached from them. */
+export function reachable<T>(start: readonly T[], neighborsOf: (item: T) => readonly T[]): T[] {
   const found = new Set(start);
   // The iteration also visits the items that it adds.
   for (const item of found) for (const neighbor of neighborsOf(item)) found.add(neighbor);
@@ -165,6 +180,6 @@ function readsOf(node: PlanNode): readonly string[] {
   return node.kind === "operator" ? node.reads : [];
 }
 
-function timeUseOf(node: PlanNode): TimeUse {
+export function timeUseOf(node: PlanNode): TimeUse {
   return (node.kind === "operator" ? node.time : undefined) ?? {};
 }

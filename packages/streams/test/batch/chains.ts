@@ -13,6 +13,10 @@ const timedSteps: readonly StepName[] = [
   "fixedTable",
   "changingTable",
   "rekeyedTable",
+  "windowTable",
+  "sessionTable",
+  "timerTable",
+  "mergedTable",
 ];
 
 /** Every operator that depends on time after zero, one and two repartitions, and some mixtures. */

@@ -43,6 +43,8 @@ const sizeMs = 10;
 const gapMs = 4;
 const withinMs = { before: 3, after: 6 };
 
+const unchanged: Step = { build: (input) => input, batch: (input) => [...input] };
+
 const filter: Step = {
   build: (input) => input.filter(isKept),
   batch: (input) => input.filter(({ value, key }) => isKept(value, key)),
@@ -142,6 +144,36 @@ const rekeyedTable: Step = {
   },
 };
 
+/** Joins with the number of records that a step has emitted from a second input. */
+function countedTable(source: Step): Step {
+  return {
+    reads: "changing table",
+    needsOrder: true,
+    build(input, context) {
+      const updates = source.build(context.stream(topicNamed(context.name)), context);
+      const counts = updates.count(`${context.name}-counts`).map(String);
+      return input.leftJoin(counts, pairOf);
+    },
+    batch(input, context) {
+      const updates = source.batch(context.others, context);
+      return input.map(({ key, value, timeMs }) => {
+        const { length } = updates.filter((each) => each.key === key && each.timeMs <= timeMs);
+        return { key, value: pairOf(value, length === 0 ? null : String(length)), timeMs };
+      });
+    },
+  };
+}
+
+/** Joins each record with the number of records so far in its own stream and in a second one. */
+const mergedTable: Step = {
+  reads: "changing table",
+  needsOrder: true,
+  build: (input, context) =>
+    input.leftJoin(merge.build(input, context).count(context.name).map(String), pairOf),
+  batch: (input, context) =>
+    countedTable(unchanged).batch(input, { ...context, others: merge.batch(input, context) }),
+};
+
 export const steps = {
   filter,
   mapAsync,
@@ -158,6 +190,10 @@ export const steps = {
   fixedTable: tableJoin("fixed table"),
   changingTable: tableJoin("changing table"),
   rekeyedTable,
+  windowTable: countedTable(timeWindows(4)),
+  sessionTable: countedTable(sessions),
+  timerTable: countedTable(timers),
+  mergedTable,
 } satisfies Record<string, Step>;
 
 export type StepName = keyof typeof steps;

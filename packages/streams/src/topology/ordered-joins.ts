@@ -1,0 +1,84 @@
+// A stream normally waits unread for the source of its table. That is not enough if operators on
+// the way to the table hold results back or combine inputs. Then the table's updates and the
+// stream's records both wait in stores for the watermark of those operators (docs/adr/0098).
+
+import type { OperatorNode, PlanNode } from "../contracts/plan.ts";
+import type { TimeUse } from "../contracts/time.ts";
+import type { KeyCodec } from "../operators/keys.ts";
+import { orderInput } from "../operators/ordered-input.ts";
+import type { Graph } from "./graph.ts";
+import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./time-plan.ts";
+import { checkedValueCodec } from "./validation.ts";
+
+interface Ordering {
+  readonly name: string;
+  readonly keys: KeyCodec;
+  readonly delayMs: number;
+  readonly holdBack?: TimeUse["holdBack"];
+  readonly awaited: readonly PlanNode[];
+}
+
+/** Orders the inputs of each join whose table can be updated out of order, and of that table. */
+export function orderTableJoins(graph: Graph): void {
+  const ordered = new Set<PlanNode>();
+  const joinCounts = new Map<string, number>();
+  for (const { node, keys, stores } of graph.tableJoins) {
+    const tables = stores.map((store) => ({
+      store,
+      owner: graph.nodes.find(
+        (each) => each.kind === "operator" && each.store === store.definition.name,
+      ) as PlanNode,
+    }));
+    const unordered = tables.filter(({ owner }) => isFedOutOfOrder(graph, owner));
+    if (unordered.length === 0) continue;
+    for (const { store, owner } of unordered) {
+      if (ordered.has(owner)) continue;
+      ordered.add(owner);
+      const name = `${store.definition.name}-updates`;
+      const delayMs = disorderMsOf(graph, owner);
+      const holdBack = (watermarkMs: number) => watermarkMs - delayMs;
+      orderBefore(graph, owner, { name, keys: store.keys, delayMs, holdBack, awaited: [] });
+    }
+    const table = stores[0].definition.name;
+    const number = (joinCounts.get(table) ?? 0) + 1;
+    joinCounts.set(table, number);
+    // A record must also see the updates of its own millisecond, so it waits for the next one.
+    const awaited = tables.map(({ owner }) => owner);
+    orderBefore(graph, node, { name: `${table}-join-${number}`, keys, delayMs: 1, awaited });
+    Object.assign(node, { time: { joinsTable: true, hasOrderedInput: true } });
+  }
+}
+
+function isFedOutOfOrder(graph: Graph, table: PlanNode): boolean {
+  const hasClock = (node: PlanNode) => timeUseOf(node).spanMs !== undefined;
+  // Inputs that are combined before a repartition topic are sorted when that topic is read.
+  const local = reachable([table], ({ inputs }) => inputs);
+  return (
+    local.some(({ inputs }) => inputs.length > 1) || upstreamNodesOf(graph, [table]).some(hasClock)
+  );
+}
+
+/** Returns how far behind its own watermark a node may emit a result. */
+function disorderMsOf(graph: Graph, node: PlanNode): number {
+  const { holdBack, graceMs } = timeUseOf(node);
+  if (holdBack !== undefined) return 0;
+  return graceMs ?? Math.max(0, ...inputsOf(graph, node).map((each) => disorderMsOf(graph, each)));
+}
+
+function orderBefore(graph: Graph, node: PlanNode, ordering: Ordering): void {
+  const { name, keys, delayMs, holdBack, awaited } = ordering;
+  const label = `order "${name}"`;
+  const values = checkedValueCodec(undefined, label);
+  graph.addStore(name, `records that wait for a watermark, with ${keys.description}`);
+  const order: OperatorNode = {
+    kind: "operator",
+    label,
+    inputs: [...node.inputs, ...awaited],
+    store: name,
+    reads: [],
+    time: { spanMs: 0, needsOrder: true, holdBack },
+    create: orderInput({ store: name, keys, values, delayMs }),
+  };
+  graph.nodes.splice(graph.nodes.indexOf(node), 0, order);
+  Object.assign(node, { inputs: [order] });
+}

@@ -1,0 +1,109 @@
+import { describe, expect, test } from "vitest";
+import { type Sources, testDriver, topology, tumbling } from "../src/index.ts";
+import { text } from "./task/harness.ts";
+
+const [a, c, events, out] = [text("a"), text("c"), text("events"), text("out")];
+const pair = (value: unknown, other: unknown) => `${String(value)} ${String(other)}`;
+const windows = tumbling({ sizeMs: 10, graceMs: 20 });
+
+type Send = readonly [topic: typeof a, timeMs: number];
+
+async function run(define: (sources: Sources) => void, sends: Send[], mode: string) {
+  const driver = testDriver(topology("app", define), { idlePartitions: mode === "idle" });
+  if (mode === "backlog") driver.pause();
+  for (const [topic, timestampMs] of sends) {
+    await driver.send(topic, { key: "k", value: "v", timestampMs });
+    if (mode === "crashing") await driver.crash();
+  }
+  if (mode === "backlog") await driver.resume();
+  await driver.advanceTime(1_000);
+  return { values: driver.read(out).map(({ value }) => value), late: driver.counts.late };
+}
+
+function joinClosed({ stream }: Sources): void {
+  const table = stream(a).window(windows).count("counts").closed().toTable("last");
+  stream(events).leftJoin(table, pair).to(out);
+}
+
+function joinMerged({ stream }: Sources): void {
+  stream(events)
+    .leftJoin(stream(a).merge(stream(c)).count("counts"), pair)
+    .to(out);
+}
+
+function joinPlain({ stream, table }: Sources): void {
+  stream(events).leftJoin(table(a), pair).to(out);
+}
+
+const mergedSends: Send[] = [
+  [a, 100],
+  [c, 50],
+  [c, 200],
+  [events, 60],
+];
+
+describe.each(["live", "backlog", "crashing"])("a join with a table (%s)", (mode) => {
+  test("waits for the windows that the table is built from", async () => {
+    const outcome = await run(
+      joinClosed,
+      [
+        [a, 5],
+        [events, 15],
+        [a, 40],
+      ],
+      mode,
+    );
+    expect(outcome).toEqual({ values: ["v 1"], late: 0 });
+  });
+
+  test("sees the merged inputs of an aggregate in the order of their times", async () => {
+    expect(await run(joinMerged, mergedSends, mode)).toEqual({ values: ["v 1"], late: 0 });
+  });
+
+  test("waits for updates that are out of order within a window's grace period", async () => {
+    const define = ({ stream }: Sources) => {
+      const table = stream(a).window(windows).count("counts").changes().count("updated");
+      stream(events).leftJoin(table, pair).to(out);
+    };
+    const outcome = await run(
+      define,
+      [
+        [a, 100],
+        [events, 97],
+        [a, 95],
+      ],
+      mode,
+    );
+    expect(outcome).toEqual({ values: ["v 1"], late: 0 });
+  });
+
+  test("keeps the window of a record that waits", async () => {
+    const define = ({ stream }: Sources) => {
+      const closed = stream(events).window(windows).count("own").closed();
+      closed
+        .leftJoin(stream(a).merge(stream(c)).count("counts"), pair)
+        .map((value, _key, meta) => pair(value, "startMs" in meta && meta.startMs))
+        .to(out);
+    };
+    expect((await run(define, mergedSends, mode)).values).toEqual(["1 1 60"]);
+  });
+});
+
+test("a record is late if the table has moved on while its partition was idle", async () => {
+  expect(await run(joinMerged, mergedSends, "idle")).toEqual({ values: [], late: 1 });
+});
+
+test("no value that a joined table accepts blocks the next update of its key", async () => {
+  const driver = testDriver(topology("app", joinPlain), {
+    configs: { "app-a-changelog": { "max.message.bytes": "300" } },
+    deadLetter: "dead",
+  });
+  for (let length = 150; length < 250; length++) {
+    const key = String(length);
+    await driver.send(a, { key, value: "x".repeat(length), timestampMs: 1 });
+    const refused = driver.deadLetters.length;
+    await driver.send(a, { key, value: "small", timestampMs: 1_700_000_000_000 });
+    expect(driver.deadLetters).toHaveLength(refused);
+  }
+  expect(driver.deadLetters.length).toBeGreaterThan(0);
+});
