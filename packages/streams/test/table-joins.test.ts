@@ -93,6 +93,39 @@ test("a record is late if the table has moved on while its partition was idle", 
   expect(await run(joinMerged, mergedSends, "idle")).toEqual({ values: [], late: 1 });
 });
 
+test("a record just behind an idle stream's watermark sees the table as of its time", async () => {
+  const define = ({ stream }: Sources) => {
+    stream(events)
+      .join(stream(a).merge(stream(c)).toTable("last"), pair)
+      .to(out);
+  };
+  const driver = testDriver(topology("app", define));
+  const nowMs = Date.now();
+  await driver.send(a, { key: "k", value: "old", timestampMs: nowMs - 60_000 });
+  await driver.send(a, { key: "k", value: "new", timestampMs: nowMs - 2_000 });
+  await driver.crash();
+  await driver.send(events, { key: "k", value: "v", timestampMs: nowMs - 5_000 });
+  expect(driver.read(out).map((record) => record.value)).toEqual(["v old"]);
+  expect(driver.counts.late).toBe(0);
+});
+
+test("an update from the far future does not make the records of its key late", async () => {
+  const b = text("b");
+  const define = ({ stream }: Sources) => {
+    const merged = stream(a).merge(stream(c)).count("counts");
+    stream(events)
+      .join(merged.join(stream(b).count("others"), pair), pair)
+      .to(out);
+  };
+  const sends: Send[] = [
+    [b, 2 * Date.now()],
+    [a, 10],
+    [b, 20],
+    [events, 60],
+  ];
+  expect(await run(define, sends, "idle")).toEqual({ values: ["v 1 2"], late: 0 });
+});
+
 test("no value that a joined table accepts blocks the next update of its key", async () => {
   const driver = testDriver(topology("app", joinPlain), {
     configs: { "app-a-changelog": { "max.message.bytes": "300" } },

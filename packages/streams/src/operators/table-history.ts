@@ -9,7 +9,7 @@
 import { type Schedule, type Store, scheduledKey } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
 
-/** It exceeds the number of records by which alignment lets a table run ahead of its stream. */
+/** The fewest versions in a period. Alignment keeps a table fewer records ahead of its stream. */
 const periodVersionsMin = 100_000;
 
 interface Version {
@@ -21,21 +21,28 @@ interface Version {
 
 /**
  * Lets a join read a table as of an earlier time. The store's time is the smallest watermark of the
- * streams that are joined with it, and only the updates after that time have a version.
+ * streams that are joined with it, and only the updates after that time, minus `historyGraceMs`,
+ * have a version.
  */
 export class TableHistory {
-  readonly schedule: Schedule = { delayMs: 0, onDue: ({ atMs, id }) => this.#expire(id, atMs) };
+  readonly schedule: Schedule;
   readonly #store: Store;
   readonly #periodMsMin: number;
 
-  constructor(store: Store, { historyMsMin = 0 }: StoreDefinition) {
+  constructor(store: Store, { historyMsMin = 0, historyGraceMs = 0 }: StoreDefinition) {
+    this.schedule = { delayMs: historyGraceMs, onDue: ({ atMs, id }) => this.#expire(id, atMs) };
     this.#store = store;
     this.#periodMsMin = historyMsMin;
   }
 
+  /** Whether the watermark of the joined streams has passed this time. */
+  hasPassed(timeMs: number): boolean {
+    return timeMs < this.#store.timeMs;
+  }
+
   /** Whether versions that a record of this time may need were deleted to bound the history. */
   isTruncatedAt(timeMs: number): boolean {
-    return timeMs < this.#store.timeMs && timeMs < Number(this.#store.get("#truncated") ?? -1);
+    return this.hasPassed(timeMs) && timeMs < Number(this.#store.get("#truncated") ?? -1);
   }
 
   /** Throws if an entry is too large to become a version, which would block its key's updates. */
@@ -47,7 +54,7 @@ export class TableHistory {
   /** Records that an update at `untilMs` replaces `entry`. */
   add(entryKey: string, { untilMs, entry }: Version): void {
     const [first, end] = this.#rangeOf(entryKey);
-    const isNeeded = untilMs > Math.max(0, this.#store.timeMs);
+    const isNeeded = untilMs > Math.max(0, this.#store.timeMs - this.schedule.delayMs);
     if (first === end && !isNeeded) return;
     // An update that is out of order replaces the versions that have the same or a later time.
     const kept = this.#search(entryKey, { first, end, timeMs: untilMs - 1 });

@@ -10,6 +10,12 @@ import type { Graph } from "./graph.ts";
 import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./time-plan.ts";
 import { checkedValueCodec } from "./validation.ts";
 
+/**
+ * The watermark of an idle stream follows its table, so the stream's next record can be behind it.
+ * The table keeps its history for this much longer, so that the record can still be joined.
+ */
+const historyGraceMs = 10 * 60_000;
+
 interface Ordering {
   readonly name: string;
   readonly keys: KeyCodec;
@@ -31,6 +37,7 @@ export function orderTableJoins(graph: Graph): void {
     }));
     const unordered = tables.filter(({ owner }) => isFedOutOfOrder(graph, owner));
     if (unordered.length === 0) continue;
+    for (const { definition } of stores) Object.assign(definition, { historyGraceMs });
     for (const { store, owner } of unordered) {
       if (ordered.has(owner)) continue;
       ordered.add(owner);
