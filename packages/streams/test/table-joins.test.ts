@@ -89,11 +89,58 @@ describe.each(["live", "backlog", "crashing"])("a join with a table (%s)", (mode
   });
 });
 
-test("a record is late if the table has moved on while its partition was idle", async () => {
-  expect(await run(joinMerged, mergedSends, "idle")).toEqual({ values: [], late: 1 });
+test("a record is not late if the table has moved on while its partition was idle", async () => {
+  const sends: Send[] = [
+    [c, 50],
+    [a, 100],
+    [c, 800_000],
+    [events, 60],
+  ];
+  expect(await run(joinMerged, sends, "idle")).toEqual({ values: ["v 1"], late: 0 });
 });
 
-test("a record just behind an idle stream's watermark sees the table as of its time", async () => {
+test("a record between two updates that arrived out of order sees both", async () => {
+  expect(await run(joinMerged, mergedSends, "idle")).toEqual({ values: ["v 2"], late: 0 });
+});
+
+describe.each(["plain", "merged"])("a quiet stream that is joined with a %s table", (kind) => {
+  const seconds = tumbling({ sizeMs: 1_000, graceMs: 0 });
+  const tableOf = ({ stream, table }: Sources) =>
+    kind === "plain" ? table(a) : stream(a).merge(stream(c)).toTable("last");
+
+  test.each(["before", "after"])("loses no record in a window %s the join", async (position) => {
+    const define = (sources: Sources) => {
+      const [input, table] = [sources.stream(events), tableOf(sources)];
+      if (position === "after") {
+        input.join(table, pair).window(seconds).count("own").closed().map(String).to(out);
+      } else {
+        input.window(seconds).count("own").closed().join(table, String).to(out);
+      }
+    };
+    const sends: Send[] = [
+      [a, 1_000],
+      [events, 2_000],
+      [a, 10_000],
+      [events, 7_000],
+      [events, 20_000],
+    ];
+    const { values, late } = await run(define, sends, "idle");
+    expect({ values: values.slice(0, 2), late }).toEqual({ values: ["1", "1"], late: 0 });
+  });
+
+  test("has its last record joined without later input", async () => {
+    const define = (sources: Sources) => {
+      sources.stream(events).join(tableOf(sources), pair).to(out);
+    };
+    const driver = testDriver(topology("app", define));
+    const nowMs = Date.now();
+    await driver.send(a, { key: "k", value: "old", timestampMs: nowMs - 9_000 });
+    await driver.send(events, { key: "k", value: "v", timestampMs: nowMs - 5_000 });
+    expect(driver.read(out).map(({ value }) => value)).toEqual(["v old"]);
+  });
+});
+
+test("an idle stream's record just behind an update sees the table as of its time", async () => {
   const define = ({ stream }: Sources) => {
     stream(events)
       .join(stream(a).merge(stream(c)).toTable("last"), pair)

@@ -43,8 +43,6 @@ export interface StoreDefinition {
   readonly keepsHistory?: true;
   /** How much event time the history still covers when it is truncated behind a slow stream. */
   readonly historyMsMin?: number;
-  /** How far behind the watermark of the joined streams the history reaches. Default: 0. */
-  readonly historyGraceMs?: number;
 }
 
 export type PlanNode = SourceNode | OperatorNode | AsyncNode | SinkNode;

@@ -76,6 +76,12 @@ export interface TimeGroup {
   readonly hasTimers: boolean;
 }
 
+/** Source topics whose idle partitions follow each other. No stream follows its table. */
+export interface IdleGroup extends TimeGroup {
+  /** The topics of the streams that wait for a table of this group. Idle partitions follow them. */
+  readonly streams: readonly string[];
+}
+
 /** The topics of a join of a stream with a table. */
 export interface JoinedTopics {
   /** The sources of the join's subtopology that feed the stream, and those that feed the table. */
@@ -101,6 +107,7 @@ export interface TimePlan {
    */
   readonly recordsAheadMax: number;
   readonly groups: ReadonlyMap<string, TimeGroup>;
+  readonly idleGroups: readonly IdleGroup[];
   readonly repartitions: ReadonlyMap<string, TimedRepartition>;
   readonly joins: readonly JoinedTopics[];
   /** All topics upstream of the subtopology's sorted sources. It is empty if it has none. */
@@ -128,6 +135,8 @@ export interface TimeUse {
   readonly joinsTable?: boolean;
   /** Whether the stream of such a join waits in a store for the table's watermark. */
   readonly hasOrderedInput?: boolean;
+  /** Whether the inputs after the first are tables, for whose watermark the first one waits. */
+  readonly awaitsTables?: boolean;
   /** Returns the smallest time that the node may still emit from its state at a watermark. */
   readonly holdBack?: ((watermarkMs: number) => number) | undefined;
 }

@@ -14,7 +14,7 @@ export interface OrderedInput {
 
 /**
  * Holds the records of input 0 until the watermark has reached them, and emits them in the order of
- * their times. Any further inputs only hold the watermark back.
+ * their times. If there are further inputs, the records wait for the watermark of those alone.
  */
 export function orderInput({ store: name, keys, values, delayMs }: OrderedInput): OperatorFactory {
   return (context) => {

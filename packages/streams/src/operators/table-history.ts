@@ -21,28 +21,21 @@ interface Version {
 
 /**
  * Lets a join read a table as of an earlier time. The store's time is the smallest watermark of the
- * streams that are joined with it, and only the updates after that time, minus `historyGraceMs`,
- * have a version.
+ * streams that are joined with it, and only the updates after that time have a version.
  */
 export class TableHistory {
-  readonly schedule: Schedule;
+  readonly schedule: Schedule = { delayMs: 0, onDue: ({ atMs, id }) => this.#expire(id, atMs) };
   readonly #store: Store;
   readonly #periodMsMin: number;
 
-  constructor(store: Store, { historyMsMin = 0, historyGraceMs = 0 }: StoreDefinition) {
-    this.schedule = { delayMs: historyGraceMs, onDue: ({ atMs, id }) => this.#expire(id, atMs) };
+  constructor(store: Store, { historyMsMin = 0 }: StoreDefinition) {
     this.#store = store;
     this.#periodMsMin = historyMsMin;
   }
 
-  /** Whether the watermark of the joined streams has passed this time. */
-  hasPassed(timeMs: number): boolean {
-    return timeMs < this.#store.timeMs;
-  }
-
   /** Whether versions that a record of this time may need were deleted to bound the history. */
   isTruncatedAt(timeMs: number): boolean {
-    return this.hasPassed(timeMs) && timeMs < Number(this.#store.get("#truncated") ?? -1);
+    return timeMs < this.#store.timeMs && timeMs < Number(this.#store.get("#truncated") ?? -1);
   }
 
   /** Throws if an entry is too large to become a version, which would block its key's updates. */
@@ -54,7 +47,7 @@ export class TableHistory {
   /** Records that an update at `untilMs` replaces `entry`. */
   add(entryKey: string, { untilMs, entry }: Version): void {
     const [first, end] = this.#rangeOf(entryKey);
-    const isNeeded = untilMs > Math.max(0, this.#store.timeMs - this.schedule.delayMs);
+    const isNeeded = untilMs > Math.max(0, this.#store.timeMs);
     if (first === end && !isNeeded) return;
     // An update that is out of order replaces the versions that have the same or a later time.
     const kept = this.#search(entryKey, { first, end, timeMs: untilMs - 1 });

@@ -198,8 +198,7 @@ export function joinWithTable({
   right,
   joiner,
   isLeftJoin,
-  hasOrderedInput,
-}: Omit<TableJoin, "left"> & { readonly hasOrderedInput: boolean }): OperatorFactory {
+}: Omit<TableJoin, "left">): OperatorFactory {
   return (context) => {
     const histories = new Map(
       right.stores
@@ -221,11 +220,6 @@ export function joinWithTable({
           if (history === undefined) return readCurrent(store, keyed);
           const entry = history.get(stateKey(store.keys.encode(keyed)), meta.timeMs);
           isLate ||= history.isTruncatedAt(meta.timeMs);
-          // The watermark of an ordered stream follows the table while the stream is idle, so the
-          // entry that was valid at the record's time may have expired.
-          if (hasOrderedInput && entry !== undefined && history.hasPassed(meta.timeMs)) {
-            isLate ||= decodeTimed(store.values, entry).timeMs > meta.timeMs;
-          }
           return isLate ? undefined : entry;
         };
         const other = key === null ? undefined : right.get(message, read);

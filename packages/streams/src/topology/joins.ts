@@ -1,4 +1,3 @@
-import type { OperatorNode } from "../contracts/plan.ts";
 import { StreamJoinOperator } from "../operators/stream-join.ts";
 import { type Joiner, joinWithTable } from "../operators/tables.ts";
 import type { JoinOptions } from "../types/stream.ts";
@@ -23,14 +22,11 @@ export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec
   const keys = checkedKeyCodec([...stream.keySources, ...table.outlet.keySources], label);
   const isLeftJoin = operator === "leftJoin";
   const { stores } = table.lookup;
-  const outlet: Outlet = addOperator([stream], {
+  const outlet = addOperator([stream], {
     label,
     reads: stores,
     time: { joinsTable: true },
-    create(context) {
-      const hasOrderedInput = (outlet.node as OperatorNode).time?.hasOrderedInput === true;
-      return joinWithTable({ right: table.lookup, joiner, isLeftJoin, hasOrderedInput })(context);
-    },
+    create: joinWithTable({ right: table.lookup, joiner, isLeftJoin }),
   });
   stream.graph.tableJoins.push({ node: outlet.node, keys, stores });
   return outlet;

@@ -10,12 +10,6 @@ import type { Graph } from "./graph.ts";
 import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./time-plan.ts";
 import { checkedValueCodec } from "./validation.ts";
 
-/**
- * The watermark of an idle stream follows its table, so the stream's next record can be behind it.
- * The table keeps its history for this much longer, so that the record can still be joined.
- */
-const historyGraceMs = 10 * 60_000;
-
 interface Ordering {
   readonly name: string;
   readonly keys: KeyCodec;
@@ -37,7 +31,6 @@ export function orderTableJoins(graph: Graph): void {
     }));
     const unordered = tables.filter(({ owner }) => isFedOutOfOrder(graph, owner));
     if (unordered.length === 0) continue;
-    for (const { definition } of stores) Object.assign(definition, { historyGraceMs });
     for (const { store, owner } of unordered) {
       if (ordered.has(owner)) continue;
       ordered.add(owner);
@@ -83,7 +76,7 @@ function orderBefore(graph: Graph, node: PlanNode, ordering: Ordering): void {
     inputs: [...node.inputs, ...awaited],
     store: name,
     reads: [],
-    time: { spanMs: 0, needsOrder: true, holdBack },
+    time: { spanMs: 0, needsOrder: true, holdBack, awaitsTables: awaited.length > 0 },
     create: orderInput({ store: name, keys, values, delayMs }),
   };
   graph.nodes.splice(graph.nodes.indexOf(node), 0, order);

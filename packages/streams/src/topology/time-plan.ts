@@ -1,5 +1,11 @@
 import type { PlanNode, SourceNode, StoreDefinition, Subtopology } from "../contracts/plan.ts";
-import type { JoinedTopics, TimedRepartition, TimeGroup, TimeUse } from "../contracts/time.ts";
+import type {
+  IdleGroup,
+  JoinedTopics,
+  TimedRepartition,
+  TimeGroup,
+  TimeUse,
+} from "../contracts/time.ts";
 import { formatValue } from "../operators/checks.ts";
 import type { TopologyOptions } from "../types/topology.ts";
 import type { Graph } from "./graph.ts";
@@ -32,11 +38,11 @@ export function planTime(
   }
   const sorted = findSortedSources(parts);
   const sortedOf = (part: Subtopology) => part.sources.filter((source) => sorted.has(source));
-  const meetings = [...[...clocked, ...joins].map((node) => [node]), ...parts.map(sortedOf)].map(
-    (nodes) => sourcesOf(graph, nodes),
-  );
+  const meetingNodes = [...[...clocked, ...joins].map((node) => [node]), ...parts.map(sortedOf)];
+  const meetings = meetingNodes.map((nodes) => sourcesOf(graph, nodes));
   const timed = new Set(meetings.flat());
   const groups = groupTopics(meetings, sourcesOf(graph, clocked.filter(needsOrder)));
+  const idleGroups = findIdleGroups(graph, meetingNodes);
   const joined = joins
     .filter((join) => !timeUseOf(join).hasOrderedInput)
     .map((join) => joinedTopicsOf(graph, join));
@@ -58,7 +64,15 @@ export function planTime(
     return {
       ...part,
       stores,
-      time: { maxJumpMs, recordsAheadMax, groups, repartitions, joins: joined, awaitedTopics },
+      time: {
+        maxJumpMs,
+        recordsAheadMax,
+        groups,
+        idleGroups,
+        repartitions,
+        joins: joined,
+        awaitedTopics,
+      },
     };
   });
 }
@@ -138,6 +152,32 @@ export function upstreamNodesOf(graph: Graph, nodes: readonly PlanNode[]): PlanN
 /** Returns the inputs of a node. Those of a repartition source are the sinks that write to it. */
 export function inputsOf(graph: Graph, node: PlanNode): readonly PlanNode[] {
   return node.kind === "source" ? graph.nodes.filter((sink) => writesTo(sink, node)) : node.inputs;
+}
+
+/** Groups the topics whose records meet. A table that a stream only waits for is not among them. */
+function findIdleGroups(graph: Graph, meetings: readonly (readonly PlanNode[])[]): IdleGroup[] {
+  const recordInputsOf = (node: PlanNode) =>
+    timeUseOf(node).awaitsTables ? node.inputs.slice(0, 1) : inputsOf(graph, node);
+  const recordSourcesOf = (nodes: readonly PlanNode[]) =>
+    reachable(nodes, recordInputsOf).filter((node) => node.kind === "source");
+  const topicsOf = (nodes: readonly PlanNode[]) =>
+    recordSourcesOf(nodes)
+      .filter(({ isRepartition }) => !isRepartition)
+      .map(({ topicName }) => topicName);
+  const waiting = graph.nodes.filter((node) => timeUseOf(node).awaitsTables);
+  const tables = waiting.flatMap(({ inputs }) => inputs.slice(1)).map((table) => [table]);
+  const withTimers = graph.nodes
+    .filter((node) => timeUseOf(node).spanMs !== undefined)
+    .filter(needsOrder);
+  const groups = groupTopics(
+    [...meetings, ...tables].map(recordSourcesOf),
+    recordSourcesOf(withTimers),
+  );
+  return [...new Set(groups.values())].map((group) => {
+    const isMember = (topic: string) => group.topics.includes(topic);
+    const joined = waiting.filter(({ inputs }) => topicsOf(inputs.slice(1)).some(isMember));
+    return { ...group, streams: topicsOf(joined).filter((topic) => !isMember(topic)) };
+  });
 }
 
 /** Puts the user's topics of each meeting into one group, and merges groups that overlap. */

@@ -39,6 +39,15 @@ interface Observed extends AdvisedPartition {
   isFinished: boolean;
 }
 
+/** The partitions of an idle group whose records meet. */
+interface Meeting {
+  readonly id: string;
+  readonly hasTimers: boolean;
+  readonly members: readonly Observed[];
+  /** The partitions of the streams that wait for a table which the members feed. */
+  readonly streams: readonly Observed[];
+}
+
 const historyLengthMax = 10_000;
 /** A lone jump is plausible within this distance of the previous time or of the wall clock. */
 const plausibleGapMsMax = 30 * 86_400_000;
@@ -98,9 +107,17 @@ export class TimeAdvisor {
   advise(snapshot: readonly PartitionState[], options: AdviceOptions): AdvisedPartition[] {
     const all = snapshot.map((state) => this.#observe(state, options));
     const of = (topics: readonly string[]) => all.filter(({ topic }) => topics.includes(topic));
-    for (const group of new Set(this.#plan.groups.values())) {
+    for (const group of this.#plan.idleGroups) {
       const meetings = Map.groupBy(of(group.topics), (each) => meetingOf(group, each.partition));
-      for (const [id, members] of meetings) this.#adviseIdle({ ...group, id }, members, options);
+      for (const [id, members] of meetings) {
+        const streams = of(group.streams).filter(
+          ({ topic, partition }) =>
+            this.#plan.groups.get(topic)?.spansPartitions || partition === members[0]?.partition,
+        );
+        this.#adviseIdle({ id, hasTimers: group.hasTimers, members, streams }, options);
+      }
+    }
+    for (const group of new Set(this.#plan.groups.values())) {
       if (group.spansPartitions) this.#align(of(group.topics), options);
     }
     for (const { table, upstream } of this.#plan.joins) {
@@ -148,11 +165,7 @@ export class TimeAdvisor {
     return { ...state, quietMs, isFinished: isAtEnd && !time.isPending, advice };
   }
 
-  #adviseIdle(
-    { id, hasTimers }: TimeGroup & { readonly id: string },
-    members: readonly Observed[],
-    options: AdviceOptions,
-  ): void {
+  #adviseIdle({ id, hasTimers, members, streams }: Meeting, options: AdviceOptions): void {
     const history = this.#histories.get(id) ?? { times: [], runsFromMs: null };
     this.#histories.set(id, history);
     const times = members.map(({ time }) => time);
@@ -168,8 +181,10 @@ export class TimeAdvisor {
       : [];
     const trustedMs = Math.max(-1, ...trusted);
     const ownMs = Math.max(trustedMs, acceptedMs);
-    const recordsMs = this.#withJumps(jumps, ownMs);
-    const currentMs = this.#withJumps(jumps, Math.max(ownMs, ...times.map(reachedMs)));
+    const awaitedMs = Math.max(-1, ...streams.map(({ time }) => awaitedMsOf(time)));
+    const recordsMs = Math.max(awaitedMs, this.#withJumps(jumps, ownMs));
+    const reached = [...members, ...streams].map(({ time }) => reachedMs(time));
+    const currentMs = this.#withJumps(jumps, Math.max(ownMs, awaitedMs, ...reached));
     let targetMs = Math.max(trustedMs, delayed(history.times, currentMs, options));
     const runOnMs = quietMs < 0 ? 0 : Math.floor(options.runOnMs(quietMs));
     if (runOnMs > 0) {
@@ -249,6 +264,12 @@ function isPlausible(jumpMs: number, acceptedMs: number, options: AdviceOptions)
 
 function meetingOf({ topics, spansPartitions }: TimeGroup, partition: number): string {
   return `${topics[0]}/${spansPartitions ? "all" : partition}`;
+}
+
+/** Returns the watermark that a table needs to release a stream's records, apart from jumps. */
+function awaitedMsOf(time: SourceTime): number {
+  const lastMs = Math.min(reachedMs(time), Math.max(time.timeMs, time.jumpMs));
+  return lastMs < 0 ? -1 : lastMs + 1;
 }
 
 function reachedMs({ timeMs, watermarkMs }: SourceTime): number {

@@ -63,7 +63,7 @@ export class TaskTime {
 
   /**
    * Returns the watermark of a store's operator, or null if that operator has no clock. A table
-   * follows the streams that are joined with it.
+   * follows the streams that are joined with it, and a waiting stream follows its tables.
    */
   clockOf(store: string): WatermarkOf | null {
     const clocked = this.#options.subtopology.nodes.filter((node) => {
@@ -71,7 +71,10 @@ export class TaskTime {
       if (node.time?.joinsTable) return node.reads.includes(store);
       return node.store === store && node.time?.spanMs !== undefined;
     });
-    return clocked.length === 0 ? null : smallestOf(clocked.map((node) => this.#inputOf(node)));
+    const inputs = clocked.flatMap((node) =>
+      node.kind === "operator" && node.time?.awaitsTables ? node.inputs.slice(1) : node.inputs,
+    );
+    return inputs.length === 0 ? null : smallestOf(inputs.map((input) => this.#outputOf(input)));
   }
 
   /** Notes whether the stages still have work, and returns true if that needs a commit. */
