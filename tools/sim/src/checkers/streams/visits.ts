@@ -33,7 +33,12 @@ export function checkReports(read: ReadCommitted): string | undefined {
     page: key,
     ...(JSON.parse(value ?? "") as Title),
   }));
-  const missing = [...viewsOf(visits, titles), ...purchasesOf(visits), ...periodsOf(visits)];
+  const missing = [
+    ...viewsOf(visits, titles),
+    ...editsOf(visits, titles),
+    ...purchasesOf(visits),
+    ...periodsOf(visits),
+  ];
   for (const { key, value } of readAll(appTopics.reports)) {
     const index = missing.findIndex((report) => report.key === key && report.value === value);
     if (index < 0) {
@@ -57,6 +62,20 @@ function viewsOf(
     const title = titles.findLast(({ page, timeMs }) => page === key && timeMs <= lastMs);
     const value = `${count} views until ${endMs}${title === undefined ? "" : ` of ${title.text}`}`;
     return { key, value, dueMs: endMs + graceMs };
+  });
+}
+
+/** Joins each window of visits with the latest window of title updates as of its last visit. */
+function editsOf(
+  visits: readonly Visit[],
+  titles: readonly (Title & { page: string })[],
+): Report[] {
+  const edits = countBy(titles, ({ page }) => page, sizeMs).toSorted((a, b) => a.endMs - b.endMs);
+  return countBy(visits, ({ page }) => page, sizeMs).map(({ key, endMs, lastMs }) => {
+    const latest = edits.findLast((each) => each.key === key && each.lastMs <= lastMs);
+    const value = `views until ${endMs} after ${latest?.count ?? 0} edits`;
+    // The table's watermark is behind its input by the size and the grace period of its windows.
+    return { key, value, dueMs: endMs + sizeMs + graceMs };
   });
 }
 
@@ -86,8 +105,12 @@ function periodsOf(visits: readonly Visit[]): Report[] {
   }));
 }
 
-function countBy(visits: readonly Visit[], keyOf: (visit: Visit) => string, lengthMs: number) {
-  return [...Map.groupBy(visits, keyOf)].flatMap(([key, own]) => {
+function countBy<T extends { readonly timeMs: number }>(
+  records: readonly T[],
+  keyOf: (record: T) => string,
+  lengthMs: number,
+) {
+  return [...Map.groupBy(records, keyOf)].flatMap(([key, own]) => {
     const byEnd = Map.groupBy(own, ({ timeMs }) => (Math.floor(timeMs / lengthMs) + 1) * lengthMs);
     return Array.from(byEnd, ([endMs, members]) => ({
       key,

@@ -129,6 +129,12 @@ function addReports(visits: Stream<string | null, Visit>, titles: Table<string, 
     .map((count, _page, { endMs }) => `${count} views until ${endMs}`)
     .leftJoin(titles, (report, title) => (title === null ? report : `${report} of ${title.text}`))
     .to(reports);
+  // The table is built from closed windows, so the join orders its inputs.
+  const edits = titles.changes().window(tumbling({ sizeMs, graceMs })).count("edits").closed();
+  views
+    .map((_count, _page, { endMs }) => `views until ${endMs}`)
+    .leftJoin(edits.toTable("edited"), (report, count) => `${report} after ${count ?? 0} edits`)
+    .to(reports);
   views
     .keyBy("sites", (_count, page) => page.charAt(0))
     .process<Record<string, number>, string>("periods", {
