@@ -57,7 +57,7 @@ export class TestCluster {
   /** Further options for the brokers that start from now on. */
   brokerOptions: Partial<BrokerOptions> = {};
   readonly #rng = new Prng(1);
-  readonly #clusterId = randomUuid(this.#rng);
+  readonly clusterId = randomUuid(this.#rng);
 
   constructor(racks: Readonly<Record<NodeId, string>> = {}) {
     this.#racks = racks;
@@ -90,7 +90,7 @@ export class TestCluster {
     const ports = this.#ports;
     const broker = new Broker({
       config: {
-        clusterId: this.#clusterId,
+        clusterId: this.clusterId,
         nodeId: id,
         incarnationId: randomUuid(this.#rng),
         rack: this.#racks[id] ?? null,
@@ -140,7 +140,7 @@ export class TestCluster {
       ports: { ...this.#ports, files },
       rng: this.#rng,
       directory: "/data",
-      clusterId: this.#clusterId,
+      clusterId: this.clusterId,
       nodeId: id,
       events,
       config: logConfigOf(topicConfig(emptyImage, "none", { staticConfigs: new Map() })),

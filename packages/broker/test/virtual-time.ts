@@ -2,7 +2,6 @@ import type { Clock, LogSink, Millis, Timer, Timers } from "@sordini/base";
 
 interface Entry extends Timer {
   readonly dueMs: Millis;
-  readonly seq: number;
   readonly callback: () => void;
   cancelled: boolean;
 }
@@ -13,8 +12,8 @@ interface Entry extends Timer {
  */
 export class VirtualTime implements Clock, Timers {
   #now: Millis = 1000;
-  #seq = 0;
-  #timers: Entry[] = [];
+  /** The timer that is due first is at the end. */
+  readonly #timers: Entry[] = [];
   #soon: (() => void)[] = [];
   /** The number of callbacks run so far, a machine-independent measure of work. */
   events = 0;
@@ -30,14 +29,14 @@ export class VirtualTime implements Clock, Timers {
   after(delayMs: Millis, callback: () => void): Timer {
     const entry: Entry = {
       dueMs: this.#now + delayMs,
-      seq: this.#seq++,
       callback,
       cancelled: false,
       cancel: () => {
         entry.cancelled = true;
       },
     };
-    this.#timers.push(entry);
+    const index = this.#timers.findLastIndex(({ dueMs }) => dueMs > entry.dueMs);
+    this.#timers.splice(index + 1, 0, entry);
     return entry;
   }
 
@@ -101,15 +100,14 @@ export class VirtualTime implements Clock, Timers {
   }
 
   #next(): Entry | undefined {
-    this.#timers = this.#timers.filter((entry) => !entry.cancelled);
-    this.#timers.sort((a, b) => a.dueMs - b.dueMs || a.seq - b.seq);
-    return this.#timers[0];
+    while (this.#timers.at(-1)?.cancelled === true) this.#timers.pop();
+    return this.#timers.at(-1);
   }
 
   #takeNext(now: Millis): Entry | undefined {
     const next = this.#next();
     if (next === undefined || next.dueMs > now) return undefined;
-    this.#timers.shift();
+    this.#timers.pop();
     return next;
   }
 }

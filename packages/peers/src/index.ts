@@ -8,6 +8,7 @@ export { createGrpcPeers, type GrpcPeers } from "./outgoing/grpc-peers.ts";
 export { MetricsPeers } from "./outgoing/metrics-peers.ts";
 export { probeTrust, type TrustProbe } from "./outgoing/probe-trust.ts";
 export { GrpcRaftTransport } from "./outgoing/raft-transport.ts";
+export { openReplication } from "./outgoing/replication-stream.ts";
 export { describeCallFailure } from "./outgoing/security-advice.ts";
 export { GrpcServer } from "./server.ts";
 export { controllerHandlers, quorumHandlers } from "./services/controller.ts";
