@@ -83,6 +83,41 @@ export function escapedBytesOf(text: string): Uint8Array | null {
   return utf8DecodeEscaped(bytes) === text ? bytes : null;
 }
 
+/** Recently decoded strings, by a hash of their bytes. Requests repeat the same few names. */
+const recentTexts = Array.from({ length: 256 }, () => "");
+
+/** Reusing a string saves decoding it, and hashing it again for each lookup in a Map. */
+function shortTextAt(bytes: Uint8Array, start: number, length: number): string {
+  const end = start + length;
+  let hash = 0;
+  for (let i = start; i < end; i++) hash = (hash * 31 + (bytes[i] as number)) & 0xff;
+  const recent = recentTexts[hash] as string;
+  let isSame = recent.length === length;
+  for (let i = 0; isSame && i < length; i++) {
+    const code = recent.charCodeAt(i);
+    isSame = code < 0x80 && code === bytes[start + i];
+  }
+  return isSame ? recent : (recentTexts[hash] = utf8Decode(bytes.subarray(start, end)));
+}
+
+const slabBytes = 8 << 10;
+let slab = new ArrayBuffer(0);
+let slabUsed = 0;
+
+/**
+ * Returns zeroed bytes. Small arrays share a buffer, as those of `Buffer.allocUnsafe` do, because
+ * a buffer of their own costs ten times as much. No byte is ever handed out twice.
+ */
+export function allocateBytes(length: number): Uint8Array {
+  if (length > slabBytes / 2) return new Uint8Array(length);
+  if (slabUsed + length > slab.byteLength) {
+    slab = new ArrayBuffer(slabBytes);
+    slabUsed = 0;
+  }
+  slabUsed += length;
+  return new Uint8Array(slab, slabUsed - length, length);
+}
+
 /** Concatenates `parts`. A single part is returned without being copied. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [first] = parts;
@@ -229,7 +264,9 @@ export class ByteReader {
   }
 
   string(length: number): string {
-    return utf8Decode(this.view(length));
+    const start = this.#take(length);
+    if (length > 0 && length <= shortTextMax) return shortTextAt(this.bytes, start, length);
+    return utf8Decode(this.bytes.subarray(start, start + length));
   }
 
   #take(length: number): number {
@@ -363,6 +400,18 @@ export class ByteWriter {
     return this;
   }
 
+  /** Writes text whose characters are all ASCII, one byte for each. */
+  ascii(text: string): this {
+    const start = this.#grow(text.length);
+    for (let i = 0; i < text.length; i++) this.#bytes[start + i] = text.charCodeAt(i);
+    return this;
+  }
+
+  /** Overwrites four bytes that were written earlier, for a field that is known only later. */
+  setUint32(position: number, value: number): void {
+    this.#view.setUint32(position, value);
+  }
+
   /**
    * Appends `length` bytes and returns a view of them, which must be filled before the next write.
    */
@@ -374,6 +423,21 @@ export class ByteWriter {
   /** A view of the written bytes. The next write may invalidate it by reallocating the buffer. */
   get written(): Uint8Array {
     return this.#bytes.subarray(0, this.length);
+  }
+
+  /** Returns the written bytes in memory of their own, and resets the writer for further use. */
+  take(): Uint8Array {
+    const { written } = this;
+    this.length = 0;
+    if (this.#bytes.length > slabBytes) {
+      // A large buffer is handed over, so that it is neither copied nor kept.
+      this.#bytes = new Uint8Array(slabBytes);
+      this.#view = viewOf(this.#bytes);
+      return written;
+    }
+    const copy = allocateBytes(written.length);
+    copy.set(written);
+    return copy;
   }
 
   /** A DataView over the written bytes, for patching a field that is known only later. */

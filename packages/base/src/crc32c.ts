@@ -1,38 +1,41 @@
+import { wordAt } from "./bytes.ts";
 import type { Crc32c } from "./ports.ts";
 
 // CRC-32C uses the reflected polynomial 0x1EDC6F41. This implementation is "slicing-by-8": each
 // step processes eight bytes with eight independent table lookups. Servers use a native CRC for
 // batches (docs/adr/0004), but below about 200 bytes this one is faster than the native call.
 const polynomial = 0x82f63b78 | 0;
+/** Eight tables of 256 entries, one after the other. */
 const tables = buildTables();
-/** Entry i is the factor by which appending 2^i zero bytes multiplies a CRC. */
+/** Entry 256 i + n is the factor by which appending n * 256^i zero bytes multiplies a CRC. */
 const zeroBytes = buildZeroBytes();
 
 /** The portable CRC-32C. `crc32c(b, crc32c(a))` equals the CRC of a followed by b. */
-export const crc32c: Crc32c = (bytes, seed = 0) => {
-  const [t0, t1, t2, t3, t4, t5, t6, t7] = tables;
+export const crc32c: Crc32c = (bytes, seed = 0) =>
+  crc32cOfRange(bytes, { start: 0, end: bytes.length, seed });
+
+/** Like `crc32c` for a few bytes within a larger array, without the cost of creating a view. */
+export function crc32cOfRange(
+  bytes: Uint8Array,
+  { start, end, seed }: { readonly start: number; readonly end: number; readonly seed: number },
+): number {
   let crc = ~seed;
-  let i = 0;
-  for (const wholeEnd = bytes.length - 7; i < wholeEnd; i += 8) {
-    const low =
-      crc ^
-      (at(bytes, i) |
-        (at(bytes, i + 1) << 8) |
-        (at(bytes, i + 2) << 16) |
-        (at(bytes, i + 3) << 24));
+  let i = start;
+  for (const wholeEnd = end - 7; i < wholeEnd; i += 8) {
+    const low = crc ^ wordAt(bytes, i);
     crc =
-      at(t7, low & 0xff) ^
-      at(t6, (low >>> 8) & 0xff) ^
-      at(t5, (low >>> 16) & 0xff) ^
-      at(t4, low >>> 24) ^
-      at(t3, at(bytes, i + 4)) ^
-      at(t2, at(bytes, i + 5)) ^
-      at(t1, at(bytes, i + 6)) ^
-      at(t0, at(bytes, i + 7));
+      at(tables, 0x700 | (low & 0xff)) ^
+      at(tables, 0x600 | ((low >>> 8) & 0xff)) ^
+      at(tables, 0x500 | ((low >>> 16) & 0xff)) ^
+      at(tables, 0x400 | (low >>> 24)) ^
+      at(tables, 0x300 | (bytes[i + 4] as number)) ^
+      at(tables, 0x200 | (bytes[i + 5] as number)) ^
+      at(tables, 0x100 | (bytes[i + 6] as number)) ^
+      at(tables, bytes[i + 7] as number);
   }
-  for (; i < bytes.length; i++) crc = at(t0, (crc ^ at(bytes, i)) & 0xff) ^ (crc >>> 8);
+  for (; i < end; i++) crc = at(tables, (crc ^ (bytes[i] as number)) & 0xff) ^ (crc >>> 8);
   return ~crc >>> 0;
-};
+}
 
 /**
  * Returns the CRC of a suffix, given the CRC of the whole, the CRC of the prefix and the suffix's
@@ -43,8 +46,8 @@ export function crc32cOfSuffix(
   prefix: { readonly crc: number; readonly followedByBytes: number },
 ): number {
   let shifted = prefix.crc;
-  for (let i = 0, left = prefix.followedByBytes; left > 0; i++, left = Math.floor(left / 2)) {
-    if (left % 2 === 1) shifted = product(shifted, at(zeroBytes, i));
+  for (let i = 0, left = prefix.followedByBytes; left > 0; i += 256, left >>>= 8) {
+    if ((left & 0xff) > 0) shifted = product(shifted, at(zeroBytes, i + (left & 0xff)));
   }
   return (whole ^ shifted) >>> 0;
 }
@@ -62,46 +65,31 @@ function product(a: number, b: number): number {
   return sum;
 }
 
-function at(array: Uint8Array | Int32Array, index: number): number {
+function at(array: Int32Array, index: number): number {
   return array[index] as number;
 }
 
-type Tables = readonly [
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-  Int32Array,
-];
-
-function buildTables(): Tables {
-  const built = Array.from({ length: 8 }, () => new Int32Array(256));
-  const first = built[0] as Int32Array;
+function buildTables(): Int32Array {
+  const built = new Int32Array(8 * 256);
   for (let byte = 0; byte < 256; byte++) {
     let crc = byte;
     for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ polynomial : crc >>> 1;
-    first[byte] = crc;
+    built[byte] = crc;
   }
-  for (let slice = 1; slice < 8; slice++) {
-    const before = built[slice - 1] as Int32Array;
-    const table = built[slice] as Int32Array;
-    for (let byte = 0; byte < 256; byte++) {
-      const crc = at(before, byte);
-      table[byte] = at(first, crc & 0xff) ^ (crc >>> 8);
-    }
+  for (let i = 256; i < built.length; i++) {
+    const crc = at(built, i - 256);
+    built[i] = at(built, crc & 0xff) ^ (crc >>> 8);
   }
-  return built as unknown as Tables;
+  return built;
 }
 
 function buildZeroBytes(): Int32Array {
-  const factors = new Int32Array(32);
-  let factor = 1 << 23; // x^8: one byte
-  for (let i = 0; i < factors.length; i++) {
-    factors[i] = factor;
-    factor = product(factor, factor);
+  const factors = new Int32Array(4 * 256);
+  let step = 1 << 23; // x^8: one byte
+  for (let first = 0; first < factors.length; first += 256) {
+    let factor = 1 << 31; // x^0
+    for (let n = 0; n < 256; n++, factor = product(factor, step)) factors[first + n] = factor;
+    step = factor;
   }
   return factors;
 }

@@ -210,5 +210,6 @@ export function failure(error: ErrorName, message: string): Failure {
 
 /** Narrows a union to Failure. Its other members must not have both `error` and `message`. */
 export function isFailure<T extends object>(value: T | Failure): value is Failure {
-  return "error" in value && typeof value.error === "string" && "message" in value;
+  // This function sees every type of result, and V8 caches a load for many types, unlike `in`.
+  return typeof (value as Partial<Failure>).error === "string" && "message" in value;
 }

@@ -2,10 +2,10 @@ import {
   type Crc32c,
   type Failure,
   failure,
+  int32At,
   isFailure,
   MalformedError,
   recordBatchBytesMax,
-  viewOf,
 } from "@sordini/base";
 import { isBatchIntact } from "./batches.ts";
 import { codecFromNumber } from "./compression.ts";
@@ -42,12 +42,13 @@ export function validateProduced(
   if (bytes.length === 0) return failure("INVALID_RECORD", "The request contains no record batch");
   const batches: LocatedBatch[] = [];
   for (let position = 0; position < bytes.length; ) {
+    const rest = position === 0 ? bytes : bytes.subarray(position);
     if (batches.length === limits.batchCountMax) {
-      const rest = bytes.length - position;
-      const message = `Too many batches: ${rest} bytes follow the ${limits.batchCountMax} allowed`;
+      const { length } = rest;
+      const message = `Too many batches: ${length} bytes follow the ${limits.batchCountMax} allowed`;
       return failure("INVALID_RECORD", message);
     }
-    const header = validateBatch(bytes.subarray(position), crc32c, limits.batchBytesMax);
+    const header = validateBatch(rest, crc32c, limits.batchBytesMax);
     if (isFailure(header)) return header;
     batches.push({ position, header });
     position += header.sizeBytes;
@@ -69,7 +70,7 @@ function validateBatch(
   if (magic !== 2) {
     return failure("INVALID_RECORD", `Unsupported record format v${magic}: only v2 is accepted`);
   }
-  const sizeBytes = batchLengthEndsAtByte + viewOf(bytes).getInt32(batchLengthAtByte);
+  const sizeBytes = batchLengthEndsAtByte + int32At(bytes, batchLengthAtByte);
   if (sizeBytes < batchOverheadBytes || sizeBytes > bytes.length) {
     const message = `The batch declares ${sizeBytes} bytes, but ${bytes.length} were sent`;
     return failure("CORRUPT_MESSAGE", message);

@@ -2,7 +2,8 @@ import { MalformedError, stringBytesMax, utf8Encode, viewOf } from "@sordini/bas
 import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
 import type { MessageReader } from "./message-reader.ts";
 import type { Fields, FieldType } from "./schema.ts";
-import { uuidOfBytes } from "./uuid.ts";
+import { specialized } from "./specialize.ts";
+import { readUuid } from "./uuid.ts";
 
 /** Reads one value at the reader's position. */
 export type Decode = (reader: MessageReader) => unknown;
@@ -13,12 +14,21 @@ export type Decode = (reader: MessageReader) => unknown;
  */
 export function structDecoder(fields: Fields, format: Format): Decode {
   const { plain, tagged } = layoutOf(fields, format);
-  // Setting the fields one by one is several times faster than copying an object of defaults.
   const decoders = Object.entries(defaultsOf(fields)).map(([name, defaultValue]) => {
     const field = plain.find((each) => each.name === name);
     return { name, decode: field === undefined ? () => defaultValue : fieldDecoder(field, format) };
   });
   const decodeTagged = format.isFlexible ? taggedDecoder(tagged, format) : () => {};
+  const properties = decoders.map(({ name }, i) => `${JSON.stringify(name)}: field${i}(reader)`);
+  const compiled = specialized(
+    `(reader) => {
+      const value = { ${properties.join()} };
+      decodeTagged(reader, value);
+      return value;
+    }`,
+    { decodeTagged, ...Object.fromEntries(decoders.map(({ decode }, i) => [`field${i}`, decode])) },
+  );
+  if (compiled !== null) return compiled as Decode;
   return (reader) => {
     const value: Record<string, unknown> = {};
     for (const { name, decode } of decoders) value[name] = decode(reader);
@@ -94,7 +104,7 @@ function valueDecoder({ name, type }: Omit<FieldSpec, "isNullable">, format: For
     case "float64":
       return (reader) => viewOf(reader.view(8)).getFloat64(0);
     case "uuid":
-      return (reader) => uuidOfBytes(reader.view(16));
+      return readUuid;
     case "string":
       return format.isFlexible ? compactString : string;
     case "bytes":

@@ -2,7 +2,8 @@ import { AssertionError, stringBytesMax, utf8Encode, viewOf } from "@sordini/bas
 import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
 import { MessageWriter } from "./message-writer.ts";
 import type { Fields, FieldType } from "./schema.ts";
-import { writeUuid } from "./uuid.ts";
+import { specialized } from "./specialize.ts";
+import { bytesOfUuid } from "./uuid.ts";
 
 /** Appends one value. */
 export type Encode = (writer: MessageWriter, value: unknown) => void;
@@ -18,47 +19,62 @@ export const encoding = Symbol("encoding");
  */
 export function structEncoder(fields: Fields, format: Format): Encode {
   const { plain, tagged } = layoutOf(fields, format);
-  const encoders = plain.map((field) => ({
-    name: field.name,
-    default: field.default,
-    encode: fieldEncoder(field, format),
-  }));
+  const encoders = plain.map((field) => fieldEncoder(field, format));
   const encodeTagged = format.isFlexible ? taggedEncoder(tagged, format) : () => {};
+  const calls = plain.map(({ name }, i) => `field${i}(writer, struct[${JSON.stringify(name)}]);`);
+  const taggedValues = [...tagged.values()].map(({ name }) => `struct[${JSON.stringify(name)}]`);
+  const compiled = specialized(
+    `(writer, struct) => {
+      if (struct[encoding] !== undefined) return writer.append(struct[encoding]);
+      ${calls.join("")}
+      encodeTagged(writer, [${taggedValues.join()}]);
+    }`,
+    {
+      encoding,
+      encodeTagged,
+      ...Object.fromEntries(encoders.map((each, i) => [`field${i}`, each])),
+    },
+  );
+  if (compiled !== null) return compiled as Encode;
   return (writer, value) => {
     const struct = value as Struct & { readonly [encoding]?: Uint8Array };
     const encoded = struct[encoding];
     if (encoded !== undefined) return writer.append(encoded);
-    for (const field of encoders) {
-      const given = struct[field.name];
-      field.encode(writer, given === undefined ? field.default : given);
-    }
-    encodeTagged(writer, struct);
+    for (const [i, { name }] of plain.entries()) encoders[i]?.(writer, struct[name]);
+    encodeTagged(
+      writer,
+      Array.from(tagged.values(), ({ name }) => struct[name]),
+    );
   };
 }
 
 /** The sizes in bytes of common tagged values. The SDK sends one in every Produce and Fetch. */
 const fixedSizes: Partial<Record<FieldType["kind"], number>> = { bool: 1, int32: 4, int64: 8 };
 
+/** Returns a function that writes the values of the tagged fields, given in the order of the tags. */
 function taggedEncoder(tagged: ReadonlyMap<number, ResolvedField>, format: Format) {
-  const encoders = [...tagged].map(([tag, field]) => ({
-    ...field,
+  const encoders = [...tagged].map(([tag, field], index) => ({
+    field,
+    index,
     tag,
     size: fixedSizes[field.type.kind],
     encode: fieldEncoder(field, format),
   }));
-  if (encoders.length === 0) return (writer: MessageWriter): void => void writer.uvarint(0);
-  return (writer: MessageWriter, struct: Struct): void => {
-    const present = encoders.filter((field) => !isDefault(struct[field.name], field));
-    writer.uvarint(present.length);
-    for (const { name, tag, size, encode } of present) {
+  return (writer: MessageWriter, values: readonly unknown[]): void => {
+    let count = 0;
+    for (const { field, index } of encoders) if (!isDefault(values[index], field)) count += 1;
+    writer.uvarint(count);
+    if (count === 0) return;
+    for (const { field, index, tag, size, encode } of encoders) {
+      if (isDefault(values[index], field)) continue;
       writer.uvarint(tag);
       if (size !== undefined) {
-        encode(writer.uvarint(size), struct[name]);
+        encode(writer.uvarint(size), values[index]);
         continue;
       }
       // The size prefix has a variable length, so the value is encoded separately first.
       const content = new MessageWriter(64);
-      encode(content, struct[name]);
+      encode(content, values[index]);
       writer.uvarint(content.size);
       for (const piece of content.pieces()) writer.append(piece);
     }
@@ -77,11 +93,13 @@ function isDefault(value: unknown, field: Pick<ResolvedField, "type" | "default"
   );
 }
 
-function fieldEncoder({ name, type, isNullable }: ResolvedField, format: Format): Encode {
+function fieldEncoder(field: ResolvedField, format: Format): Encode {
+  const { name, type, isNullable, default: defaultValue } = field;
   const encode = valueEncoder(type, format);
   const encodeNull = isNullable ? nullEncoder(type, format) : () => rejectNull(name, format);
   const isMarked = isNullable && type.kind === "struct";
-  return (writer, value) => {
+  return (writer, given) => {
+    const value = given === undefined ? defaultValue : given;
     if (value === null) {
       encodeNull(writer);
       return;
@@ -117,7 +135,7 @@ function valueEncoder(type: FieldType, format: Format): Encode {
     case "float64":
       return (writer, value) => viewOf(writer.reserve(8)).setFloat64(0, value as number);
     case "uuid":
-      return (writer, value) => writeUuid(value as string, writer.reserve(16));
+      return (writer, value) => writer.raw(bytesOfUuid(value as string));
     case "string":
       return format.isFlexible ? compactString : string;
     case "bytes":

@@ -7,6 +7,9 @@ import type { Draft, Message } from "./schema.ts";
 
 // On the connection, each message is a frame that consists of an int32 size, a header and a body.
 
+/** Every frame is encoded here and then copied, which is cheaper than a new buffer for each. */
+const writer = new MessageWriter();
+
 export interface RequestHeader {
   readonly apiKey: number;
   readonly apiVersion: number;
@@ -50,11 +53,11 @@ export function encodeResponse<A extends Api>(
   response: ResponseOf<A>,
 ): Uint8Array[] {
   const codec = api.codec(to.apiVersion);
-  const writer = new MessageWriter();
+  writer.reset();
   writer.int32(0).int32(to.correlationId);
   if (hasTaggedHeader(api, to.apiVersion)) writer.uvarint(0);
   codec.encodeResponse(writer, response);
-  return finished(writer);
+  return finished();
 }
 
 /** Encodes a request frame, as a client does. */
@@ -64,13 +67,13 @@ export function encodeRequest<A extends Api>(
   request: Draft<A["request"]>,
 ): Uint8Array[] {
   const codec = api.codec(header.apiVersion);
-  const writer = new MessageWriter();
+  writer.reset();
   writer.int32(0).int16(api.key).int16(header.apiVersion).int32(header.correlationId);
   if (header.clientId === null) writer.int16(-1);
   else encodeString(writer, header.clientId);
   if (codec.isFlexible) writer.uvarint(0);
   codec.encodeRequest(writer, request);
-  return finished(writer);
+  return finished();
 }
 
 /**
@@ -99,7 +102,7 @@ function skipTaggedFields(reader: MessageReader): void {
   }
 }
 
-function finished(writer: MessageWriter): Uint8Array[] {
-  writer.view.setInt32(0, writer.size - 4);
+function finished(): Uint8Array[] {
+  writer.setUint32(0, writer.size - 4);
   return writer.pieces();
 }

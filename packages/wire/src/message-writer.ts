@@ -30,18 +30,26 @@ export class MessageWriter extends ByteWriter {
     this.#insertedBytes += bytes.length;
   }
 
-  /** Returns the whole message as a list of pieces. */
+  /** Returns the whole message as a list of pieces, and resets the writer. */
   pieces(): Uint8Array[] {
-    if (this.#insertions.length === 0) return [this.written];
+    const written = this.take();
+    if (this.#insertions.length === 0) return [written];
     const pieces: Uint8Array[] = [];
     let start = 0;
     for (const { position, bytes } of this.#insertions) {
-      if (position > start) pieces.push(this.written.subarray(start, position));
+      if (position > start) pieces.push(written.subarray(start, position));
       pieces.push(bytes);
       start = position;
     }
-    if (start < this.length) pieces.push(this.written.subarray(start));
+    if (start < written.length) pieces.push(written.subarray(start));
+    this.reset();
     return pieces;
+  }
+
+  override reset(): void {
+    super.reset();
+    if (this.#insertions.length > 0) this.#insertions.length = 0;
+    this.#insertedBytes = 0;
   }
 }
 

@@ -1,4 +1,4 @@
-import { assert, isUuid, type Uuid } from "@sordini/base";
+import { assert, type ByteReader, isUuid, type Uuid } from "@sordini/base";
 
 const digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const valueOfCode = new Uint8Array(128);
@@ -8,7 +8,7 @@ for (let i = 0; i < digits.length; i++) valueOfCode[digits.charCodeAt(i)] = i;
 const codes = Array.from({ length: 22 }, () => 0);
 
 /** Converts 16 bytes to Kafka's text form of a UUID, which is base64url without padding. */
-export function uuidOfBytes(bytes: Uint8Array): Uuid {
+function uuidOfBytes(bytes: Uint8Array): Uuid {
   for (let i = 0; i < codes.length; i++) {
     const bit = 6 * i;
     const pair = (at(bytes, bit >>> 3) << 8) | at(bytes, (bit >>> 3) + 1);
@@ -17,16 +17,29 @@ export function uuidOfBytes(bytes: Uint8Array): Uuid {
   return String.fromCharCode(...codes);
 }
 
-/** The UUID that was written last. Consecutive messages usually name the same topic. */
+/** The UUID that was read or written last. Consecutive messages usually name the same topic. */
 const latest = { uuid: uuidOfBytes(new Uint8Array(16)), bytes: new Uint8Array(16) };
 
-/** Writes the 16 bytes of `uuid`. */
-export function writeUuid(uuid: Uuid, into: Uint8Array): void {
+/** Reads 16 bytes as a UUID. Throws MalformedError if fewer remain. */
+export function readUuid(reader: ByteReader): Uuid {
+  const { bytes, position } = reader;
+  reader.skip(16);
+  for (let i = 0; i < 16; i++) {
+    if (bytes[position + i] === latest.bytes[i]) continue;
+    latest.bytes.set(bytes.subarray(position, position + 16));
+    latest.uuid = uuidOfBytes(latest.bytes);
+    break;
+  }
+  return latest.uuid;
+}
+
+/** Returns the 16 bytes of `uuid`. They are valid until the next UUID is read or written. */
+export function bytesOfUuid(uuid: Uuid): Uint8Array {
   if (uuid !== latest.uuid) {
     parseUuid(uuid, latest.bytes);
     latest.uuid = uuid;
   }
-  into.set(latest.bytes);
+  return latest.bytes;
 }
 
 function parseUuid(uuid: Uuid, into: Uint8Array): void {
