@@ -316,7 +316,7 @@ export class Broker {
     return this.#components.view;
   }
 
-  #onProgress(logs: ReadonlySet<PartitionLog>): void {
+  #onProgress(logs: readonly PartitionLog[]): void {
     for (const log of logs) {
       const partition = this.#components.partitions.get(log.id);
       if (partition?.log === log) partition.onProgress();

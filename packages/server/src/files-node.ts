@@ -16,7 +16,6 @@ import { lockDirectory } from "./ports/directory-lock.ts";
 import { shortCalls } from "./ports/short-calls.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
 
-const fdatasync = promisify(fs.fdatasync);
 const fsync = promisify(fs.fsync);
 const ftruncate = promisify(fs.ftruncate);
 const read = promisify(fs.read);
@@ -27,6 +26,8 @@ const writev = promisify(fs.writev);
  * round trip to the thread pool takes 20 us.
  */
 const syncWriteBytesMax = 64 * 1024;
+
+const scratch = Buffer.allocUnsafeSlow(syncWriteBytesMax);
 
 const { O_RDONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC } = fs.constants;
 const openFlags = {
@@ -134,16 +135,14 @@ class NodeFile implements File {
   }
 
   write(buffers: readonly Uint8Array[], position: number): void | Promise<void> {
-    const sizeBytes = buffers.reduce((sum, buffer) => sum + buffer.length, 0);
+    let sizeBytes = 0;
+    for (const buffer of buffers) sizeBytes += buffer.length;
     if (sizeBytes > syncWriteBytesMax) return this.#writeAsync({ buffers, position, sizeBytes });
-    let rest = buffers;
-    let nextPosition = position;
+    // Node spends more time on each buffer of a vectored write than copying a small one takes.
+    const bytes = buffers.length === 1 ? (buffers[0] as Uint8Array) : joinedInScratch(buffers);
     try {
-      for (;;) {
-        const written = fs.writevSync(this.#descriptor, rest, nextPosition);
-        rest = withoutFirst(rest, written);
-        if (rest.length === 0) return;
-        nextPosition += written;
+      for (let done = 0; done < sizeBytes; ) {
+        done += fs.writeSync(this.#descriptor, bytes, done, sizeBytes - done, position + done);
       }
     } catch (error) {
       throw fileErrorOf(this.#path, error);
@@ -163,10 +162,15 @@ class NodeFile implements File {
     return new Uint8Array(buffer.buffer, buffer.byteOffset, filled);
   }
 
-  async sync(): Promise<void> {
-    const startMs = performance.now();
-    await withFileErrors(this.#path, () => fdatasync(this.#descriptor));
-    this.#observer?.onFsync(performance.now() - startMs);
+  sync(): Promise<void> {
+    const startMs = this.#observer === undefined ? 0 : performance.now();
+    return new Promise((resolve, reject) => {
+      fs.fdatasync(this.#descriptor, (error) => {
+        if (error !== null) return reject(fileErrorOf(this.#path, error));
+        this.#observer?.onFsync(performance.now() - startMs);
+        resolve();
+      });
+    });
   }
 
   async truncate(sizeBytes: number): Promise<void> {
@@ -245,6 +249,16 @@ function statOf(path: string, isLink: boolean): fs.Stats | undefined {
     if (isLink) return undefined;
     throw error;
   }
+}
+
+/** Returns a buffer that starts with the given bytes, and is valid until the next call. */
+function joinedInScratch(buffers: readonly Uint8Array[]): Uint8Array {
+  let position = 0;
+  for (const buffer of buffers) {
+    scratch.set(buffer, position);
+    position += buffer.length;
+  }
+  return scratch;
 }
 
 /** Returns `buffers` without their first `count` bytes, for continuing after a partial write. */

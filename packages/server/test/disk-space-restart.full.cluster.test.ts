@@ -15,7 +15,7 @@ const filler = join(directory, "filler");
 // Mounting a small disk needs privileges, so this module makes writes that grow a file fail.
 const fullDisk = `
   import fs from "node:fs";
-  const { writevSync, writev } = fs;
+  const { writeSync, writev } = fs;
   const { statfs } = fs.promises;
   const isFull = () => fs.existsSync(${JSON.stringify(filler)});
   const isTooMuch = (descriptor, buffers, position) => {
@@ -23,9 +23,12 @@ const fullDisk = `
     return isFull() && end > fs.fstatSync(descriptor).size;
   };
   const refusal = () => Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
-  fs.writevSync = (...write) => {
-    if (isTooMuch(...write)) throw refusal();
-    return writevSync(...write);
+  fs.writeSync = (...write) => {
+    const [descriptor, , , length, position] = write;
+    if (typeof position === "number" && isTooMuch(descriptor, [{ length }], position)) {
+      throw refusal();
+    }
+    return writeSync(...write);
   };
   fs.writev = (...write) => (isTooMuch(...write) ? write.at(-1)(refusal()) : writev(...write));
   fs.promises.statfs = async (path) => {

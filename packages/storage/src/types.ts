@@ -378,7 +378,7 @@ export interface LogDirectoryEvents {
    * their logStart has advanced (before any file is removed), or when they were found corrupt and
    * went offline.
    */
-  onProgress(logs: ReadonlySet<PartitionLog>): void;
+  onProgress(logs: readonly PartitionLog[]): void;
   /**
    * Called when a read has met a corrupt batch. The log stays online, and needs a repair. Without
    * this callback nothing repairs ranges, so a log with a short sealed segment opens as corrupt.

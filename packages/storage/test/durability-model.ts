@@ -161,7 +161,7 @@ export class CrashScenario {
     return opened;
   }
 
-  #noteProgress(logs: ReadonlySet<PartitionLog>): void {
+  #noteProgress(logs: readonly PartitionLog[]): void {
     for (const log of logs) {
       const model = this.#models.get(log.id.partition);
       const isCurrent = this.#opened?.directory.get(log.id) === log;

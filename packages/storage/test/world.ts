@@ -95,7 +95,7 @@ let starts = 0;
 export interface Opened {
   readonly directory: LogDirectory;
   readonly offline: string[];
-  onProgress: (logs: ReadonlySet<PartitionLog>) => void;
+  onProgress: (logs: readonly PartitionLog[]) => void;
 }
 
 /** Returns the default options for opening a directory on `files`. */

@@ -1,4 +1,11 @@
-import { ByteReader, ByteWriter, crc32c, type EpochStart, type Offset } from "@sordini/base";
+import {
+  ByteReader,
+  ByteWriter,
+  crc32c,
+  crc32cOfRange,
+  type EpochStart,
+  type Offset,
+} from "@sordini/base";
 import { attributesAtByte, leaderEpochAt, nextOffsetAt } from "@sordini/records";
 
 const magic = 0x53_52_53_31;
@@ -28,7 +35,7 @@ export class SegmentChecksum {
     const epoch = leaderEpochAt(bytes, at);
     if (epoch !== this.#epochs.at(-1)?.epoch) this.#epochs.push({ epoch, start: this.#endOffset });
     this.#endOffset = nextOffsetAt(bytes, at);
-    this.#crc = crc32c(bytes.subarray(at, at + attributesAtByte), this.#crc);
+    this.#crc = crc32cOfRange(bytes, { start: at, end: at + attributesAtByte, seed: this.#crc });
   }
 
   /** Returns the content of the file, which ends with a CRC of its own. */

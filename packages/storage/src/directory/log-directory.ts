@@ -124,7 +124,7 @@ export class DiskLogDirectory implements LogDirectory {
       sealedIndexes,
       nextIdentity: () => salt.high * 2 ** 20 + ++identities,
       noteCommitted: () => this.#highWatermarks.noteChanged(),
-      noteLogStart: (log) => this.#onProgress(new Set([log])),
+      noteLogStart: (log) => this.#onProgress([log]),
       noteDirty: (contents) => this.#checkpointer.noteDirty(contents),
       noteCorruptRead: (log) => options.events.onCorruptRead?.(log),
       noteCorrupt: (log, reason) => this.#takeOutOfService(log, reason),
@@ -140,11 +140,7 @@ export class DiskLogDirectory implements LogDirectory {
     const { ports, directory, bounds, limits } = options;
     const tail = new TailCache(limits.tailBytesMax);
     const events: CommitEvents<LogContents> = {
-      onProgress: (written) => {
-        const logs = new Set<PartitionLog>();
-        for (const { owner } of written) logs.add(owner);
-        options.events.onProgress(logs);
-      },
+      onProgress: (written) => options.events.onProgress(written.map(({ log }) => log.owner)),
       onOffline: (reason) => {
         // The reserve is released first, because handling the outage may require a write.
         const report = (): void => options.events.onOffline(reason);
@@ -487,6 +483,6 @@ export class DiskLogDirectory implements LogDirectory {
     this.#openCorruptLogs.set(partitionKey(id), log);
     this.#corrupt.set(partitionKey(id), { id, reason });
     this.#shared.log.error("Log is corrupt", { log: logDirectoryName(id), reason });
-    this.#onProgress(new Set([log]));
+    this.#onProgress([log]);
   }
 }

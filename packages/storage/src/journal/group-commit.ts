@@ -13,8 +13,8 @@ import {
   type GroupRules,
   type LogAppends,
   type Operation,
-  segmentWritesOf,
   takeGroup,
+  writeSegments,
 } from "./group.ts";
 import type { Journal } from "./journal.ts";
 import { type ControlEntry, type JournalEntry, sectorBytes } from "./journal-format.ts";
@@ -35,7 +35,7 @@ interface Evictable {
 /** The callbacks through which the group commit reports progress and failure. */
 export interface CommitEvents<Log> {
   /** Called in group order when the writtenEnd or durableEnd of these logs has advanced. */
-  onProgress(logs: Iterable<Log>): void;
+  onProgress(logs: readonly { readonly log: Log }[]): void;
   /**
    * Called when a write or sync has failed and writing has stopped (I26). See `LogDirectoryEvents`.
    */
@@ -224,7 +224,9 @@ export class GroupCommit<Log extends CommittedLog> {
   async #commit(group: Group<Log>): Promise<void> {
     const { entries, controls, journaled, direct } = group;
     if (!this.#hasCapacityFor(entries)) await this.#reserve(entries);
-    await allEndedOrThrow([this.#writeJournal(entries), this.#writeLogs(group)]);
+    const journaling = this.#writeJournal(entries);
+    const writing = this.#writeLogs(group);
+    await (writing === undefined ? journaling : allEndedOrThrow([journaling, writing]));
     // These callbacks must run first, so that `#journalSyncedStates` records their effects.
     for (const control of controls) if (control.entry !== null) control.onDurable();
     this.#reportDurable(journaled);
@@ -257,28 +259,29 @@ export class GroupCommit<Log extends CommittedLog> {
     this.#rules.costs.noteJournalWrite({ startMs, payloadBytes });
   }
 
-  /** Writes the group's appends to their segments, and syncs the logs that bypass the journal. */
-  async #writeLogs({ byLog, direct }: Group<Log>): Promise<void> {
-    if (byLog.size === 0) return;
-    const writes: Promise<void>[] = [];
-    let synchronousWrites = 0;
+  /**
+   * Writes the group's appends to their segments, from the log at index `from` on, and syncs the
+   * logs that bypass the journal. Returns undefined if that is complete, as it is for a small group.
+   */
+  #writeLogs(group: Group<Log>, from = 0, writes: Promise<void>[] = []): Promise<void> | undefined {
+    const { logs, direct } = group;
+    if (logs.length === 0) return undefined;
+    const to = Math.min(from + logsPerTickMax, logs.length);
     try {
-      for (const { appends } of byLog.values()) {
-        for (const { segment, buffers, position } of segmentWritesOf(appends)) {
-          const pending = segment.write(buffers, position);
-          if (pending instanceof Promise) {
-            pending.catch(() => undefined); // The error is thrown below, perhaps some ticks later.
-            writes.push(pending);
-          } else if (++synchronousWrites % logsPerTickMax === 0) {
-            await yieldToEventLoop(this.#ports.timers);
-          }
-        }
-      }
-    } finally {
-      if (writes.length > 0) await allEndedOrThrow(writes);
+      for (let i = from; i < to; i++) writeSegments(logs[i] as LogAppends, writes);
+    } catch (error) {
+      return Promise.allSettled(writes).then(() => {
+        throw error;
+      });
     }
-    this.#reportWritten(byLog);
-    if (direct.length > 0) await allEndedOrThrow(direct.map(({ log }) => log.sync()));
+    if (to < logs.length) {
+      return yieldToEventLoop(this.#ports.timers).then(() => this.#writeLogs(group, to, writes));
+    }
+    const finish = (): Promise<void> | undefined => {
+      this.#reportWritten(logs);
+      return direct.length > 0 ? allEndedOrThrow(direct.map(({ log }) => log.sync())) : undefined;
+    };
+    return writes.length > 0 ? allEndedOrThrow(writes).then(finish) : finish();
   }
 
   /**
@@ -292,8 +295,8 @@ export class GroupCommit<Log extends CommittedLog> {
     for (const { log } of direct) log.isJournaled = true;
   }
 
-  #reportWritten(byLog: Group<Log>["byLog"]): void {
-    for (const { log, appends, sizeBytes, path } of byLog.values()) {
+  #reportWritten(written: readonly LogAppends<Log>[]): void {
+    for (const { log, appends, sizeBytes, path } of written) {
       const how = { isCached: path === "page-cache" };
       for (const append of appends) log.noteWritten(append, how);
       this.#queuedBytes -= sizeBytes;
@@ -302,17 +305,13 @@ export class GroupCommit<Log extends CommittedLog> {
       this.#bytesSinceCheckpoint += path === "direct" ? sectorBytes : sizeBytes;
     }
     this.#tail.evict();
-    this.#events.onProgress(byLog.keys());
+    this.#events.onProgress(written);
   }
 
   #reportDurable(durable: readonly LogAppends<Log>[]): void {
     if (durable.length === 0) return;
-    const logs: Log[] = [];
-    for (const { log, appends } of durable) {
-      log.noteDurable(appends.at(-1));
-      logs.push(log);
-    }
-    this.#events.onProgress(logs);
+    for (const { log, appends } of durable) log.noteDurable(appends.at(-1));
+    this.#events.onProgress(durable);
   }
 
   #checkpointIfDue(): void {

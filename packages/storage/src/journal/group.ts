@@ -1,6 +1,6 @@
 import type { Fifo } from "@sordini/base";
 import type { ControlEntry, JournalEntry } from "./journal-format.ts";
-import type { CommittedLog, CommittedSegment, QueuedAppend } from "./queued-append.ts";
+import type { CommittedLog, QueuedAppend } from "./queued-append.ts";
 import type { WriteCosts } from "./write-costs.ts";
 
 /** A journal entry other than an append. Without an entry, it is a barrier in the queue. */
@@ -32,7 +32,7 @@ export interface LogAppends<Log extends CommittedLog = CommittedLog> {
 
 /** The operations that are committed together. */
 export interface Group<Log extends CommittedLog> {
-  readonly byLog: ReadonlyMap<Log, LogAppends<Log>>;
+  readonly logs: readonly LogAppends<Log>[];
   /** The logs whose path is "journal", and those whose path is "direct". */
   readonly journaled: readonly LogAppends<Log>[];
   readonly direct: readonly LogAppends<Log>[];
@@ -56,7 +56,8 @@ export function takeGroup<Log extends CommittedLog>(
   const byLog = appendsByLog(operations);
   const journaled: LogAppends<Log>[] = [];
   const direct: LogAppends<Log>[] = [];
-  for (const ofLog of byLog.values()) {
+  const logs = [...byLog.values()];
+  for (const ofLog of logs) {
     ofLog.path = choosePath(ofLog, costs);
     if (ofLog.path === "journal") journaled.push(ofLog);
     else if (ofLog.path === "direct") direct.push(ofLog);
@@ -71,25 +72,23 @@ export function takeGroup<Log extends CommittedLog>(
       entries.push(operation);
     }
   }
-  return { byLog, journaled, direct, entries, controls };
+  return { logs, journaled, direct, entries, controls };
 }
 
-/** Consecutive bytes for one segment file. */
-interface SegmentWrite {
-  readonly segment: CommittedSegment;
-  readonly buffers: Uint8Array[];
-  readonly position: number;
-}
-
-/** Merges the appends of one log into one write for each segment. */
-export function segmentWritesOf(appends: readonly QueuedAppend[]): SegmentWrite[] {
-  const writes: SegmentWrite[] = [];
-  for (const { segment, bytes, position } of appends) {
-    const last = writes.at(-1);
-    if (last?.segment === segment) last.buffers.push(bytes);
-    else writes.push({ segment, buffers: [bytes], position });
+/**
+ * Starts one write for each segment that a log's appends belong to. Adds those that do not complete
+ * synchronously to `pending`, whose errors the caller must handle.
+ */
+export function writeSegments({ appends }: LogAppends, pending: Promise<void>[]): void {
+  for (let i = 0; i < appends.length; ) {
+    const { segment, position, bytes } = appends[i] as QueuedAppend;
+    const buffers = [bytes];
+    while (appends[++i]?.segment === segment) buffers.push((appends[i] as QueuedAppend).bytes);
+    const writing = segment.write(buffers, position);
+    if (!(writing instanceof Promise)) continue;
+    writing.catch(() => undefined); // The caller may await it only some ticks later.
+    pending.push(writing);
   }
-  return writes;
 }
 
 function takeOperations<Log extends CommittedLog>(

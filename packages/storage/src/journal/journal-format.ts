@@ -2,9 +2,9 @@ import {
   ByteReader,
   ByteWriter,
   type Crc32c,
+  crc32cOfRange,
   type Epoch,
   type Offset,
-  crc32c as portableCrc32c,
   unreachable,
 } from "@sordini/base";
 import {
@@ -93,34 +93,38 @@ function syncedEntryBytesAtMost(state: LogState): number {
   return 128 + 12 * state.epochs.entries.length + 41 * state.segments.length;
 }
 
+/** Every group's header and table are encoded here, and then copied. */
+const writer = new ByteWriter();
+
 /** Encodes a group as consecutive buffers, without the padding to the next sector. */
 export function encodeGroup(
   { salt, number }: { readonly salt: Salt; readonly number: number },
   entries: readonly JournalEntry[],
 ): { readonly buffers: Uint8Array[]; readonly sizeBytes: number } {
-  const writer = new ByteWriter(groupHeaderBytes + 64 * entries.length);
+  writer.reset();
   writer.uint32(magic).uint32(salt.high).uint32(salt.low).int64(number);
   writer.uint32(entries.length).uint32(0).uint32(0).uint32(0);
-  const buffers: Uint8Array[] = [];
+  const buffers: Uint8Array[] = [noBytes];
   let payloadBytes = 0;
   for (const entry of entries) {
-    writeEntry(writer, entry);
+    writeEntry(entry);
     if (entry.kind !== "append") continue;
     buffers.push(entry.bytes);
     payloadBytes += entry.bytes.length;
   }
-  const head = writer.written;
-  const view = writer.view;
-  view.setUint32(24, head.length - groupHeaderBytes);
-  view.setUint32(28, payloadBytes);
-  view.setUint32(crcAtByte, headCrc(head));
-  buffers.unshift(head);
-  return { buffers, sizeBytes: head.length + payloadBytes };
+  const sizeBytes = writer.length + payloadBytes;
+  writer.setUint32(24, writer.length - groupHeaderBytes);
+  writer.setUint32(28, payloadBytes);
+  writer.setUint32(crcAtByte, headCrc(writer.written));
+  buffers[0] = writer.take();
+  return { buffers, sizeBytes };
 }
 
+const noBytes = new Uint8Array(0);
+
 function headCrc(head: Uint8Array): number {
-  const table = head.subarray(groupHeaderBytes);
-  return portableCrc32c(table, portableCrc32c(head.subarray(0, crcAtByte)));
+  const seed = crc32cOfRange(head, { start: 0, end: crcAtByte, seed: 0 });
+  return crc32cOfRange(head, { start: groupHeaderBytes, end: head.length, seed });
 }
 
 const kinds = [
@@ -136,7 +140,7 @@ const kinds = [
   "cleaned",
 ] as const satisfies readonly JournalEntry["kind"][];
 
-function writeEntry(writer: ByteWriter, entry: JournalEntry): void {
+function writeEntry(entry: JournalEntry): void {
   writer.int8(kinds.indexOf(entry.kind));
   writeLogId(writer, entry.id);
   switch (entry.kind) {
@@ -256,9 +260,13 @@ export function prefixCrcOf(recordSet: Uint8Array): number {
     position < recordSet.length;
     position += batchSizeAt(recordSet, position)
   ) {
-    crc = portableCrc32c(recordSet.subarray(position, position + attributesAtByte), crc);
+    crc = withPrefixAt(recordSet, position, crc);
   }
   return crc;
+}
+
+function withPrefixAt(recordSet: Uint8Array, start: number, seed: number): number {
+  return crc32cOfRange(recordSet, { start, end: start + attributesAtByte, seed });
 }
 
 /** Returns true if all batch CRCs are valid and the batch prefixes match the journaled CRC. */
@@ -270,7 +278,7 @@ export function isRecordSetIntact(
   let position = 0;
   while (position < recordSet.length) {
     if (recordSet.length - position < attributesAtByte) return false;
-    crc = portableCrc32c(recordSet.subarray(position, position + attributesAtByte), crc);
+    crc = withPrefixAt(recordSet, position, crc);
     const size = sizeOfPossibleBatch(recordSet, position);
     if (size === undefined || !isBatchIntact(recordSet, position, crc32c)) return false;
     position += size;

@@ -118,7 +118,8 @@ export class Journal {
     const { buffers, sizeBytes } = encodeGroup({ salt: this.#options.salt, number }, entries);
     const current = this.#ring[this.#current] as JournalFile;
     const { file } = current;
-    const writing = file.write([...buffers, ...this.#growth(sizeBytes)], this.#position);
+    if (this.#position + sizeBytes > current.sizeBytes) buffers.push(this.#grow(sizeBytes));
+    const writing = file.write(buffers, this.#position);
     // Awaiting a synchronous write would let the caller's segment writes delay the start of the
     // sync.
     if (writing instanceof Promise) await writing;
@@ -156,13 +157,12 @@ export class Journal {
   }
 
   /** Returns the zeros to append to a group that extends the file. */
-  #growth(groupBytes: number): readonly Uint8Array[] {
+  #grow(groupBytes: number): Uint8Array {
     const current = this.#ring[this.#current] as JournalFile;
     const end = this.#position + groupBytes;
-    if (end <= current.sizeBytes) return [];
     const zeroBytes = Math.max(0, Math.min(this.#options.fileBytes - end, growthBytes));
     current.sizeBytes = end + zeroBytes;
-    return [zeros.subarray(0, zeroBytes)];
+    return zeros.subarray(0, zeroBytes);
   }
 }
 

@@ -83,7 +83,7 @@ export function emptyLogState(id: LogId, start: Offset): LogState {
 
 /** Writes the topic id as 22 ASCII characters, followed by the partition number. */
 export function writeLogId(writer: ByteWriter, id: LogId): void {
-  writer.raw(utf8Encode(id.topicId)).int32(id.partition);
+  writer.ascii(id.topicId).int32(id.partition);
 }
 
 export function readLogId(reader: ByteReader): LogId {

@@ -21,13 +21,14 @@ export function epochsAfter(epochs: EpochHistory, recordSet: RecordSet): EpochHi
   }
   assert(
     offset === recordSet.nextOffset,
-    `the record set ends at ${offset}, not ${recordSet.nextOffset}`,
+    () => `the record set ends at ${offset}, not ${recordSet.nextOffset}`,
   );
   return history;
 }
 
 /** Returns true if the batches continue the log without a new leader epoch or an offset gap. */
-export function continuesLog(epochs: EpochHistory, { bytes, baseOffset }: RecordSet): boolean {
+export function continuesLog(epochs: EpochHistory, recordSet: RecordSet): boolean {
+  const { bytes, baseOffset, nextOffset } = recordSet;
   const last = epochs.entries.at(-1);
   if (last === undefined || last.start >= baseOffset) return false;
   let offset = baseOffset;
@@ -35,5 +36,5 @@ export function continuesLog(epochs: EpochHistory, { bytes, baseOffset }: Record
     if (baseOffsetAt(bytes, at) !== offset || leaderEpochAt(bytes, at) !== last.epoch) return false;
     offset = nextOffsetAt(bytes, at);
   }
-  return true;
+  return offset === nextOffset;
 }

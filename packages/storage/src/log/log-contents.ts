@@ -88,7 +88,7 @@ export class LogContents implements TailedLog {
       () => `append at ${recordSet.baseOffset}, log end ${this.logEnd}`,
     );
     const requiresSync = !continuesLog(this.epochs, recordSet);
-    this.epochs = epochsAfter(this.epochs, recordSet);
+    if (requiresSync) this.epochs = epochsAfter(this.epochs, recordSet);
     const bytes = this.#shared.tail.compacted(recordSet.bytes);
     const segment = this.segments.segmentFor(recordSet);
     const prefixCrc = prefixCrcOf(bytes);

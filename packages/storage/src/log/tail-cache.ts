@@ -48,8 +48,8 @@ export class TailCache {
     append.log.tail.push(append);
     if (append.isCold) return;
     // Appends that share a buffer are consecutive, so the first is charged for the whole buffer.
-    const isSameBuffer = this.#appends.last?.bytes.buffer === append.bytes.buffer;
-    append.tailCharge = isSameBuffer ? 0 : append.bytes.buffer.byteLength;
+    const { buffer } = append.bytes;
+    append.tailCharge = this.#appends.last?.bytes.buffer === buffer ? 0 : buffer.byteLength;
     this.#usedBytes += append.tailCharge;
     this.#appends.push(append);
     this.evict();

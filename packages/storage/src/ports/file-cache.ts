@@ -19,7 +19,7 @@ interface OpeningFile {
 export class FileCache {
   readonly #files: Files;
   readonly #openFilesMax: number;
-  /** The files in LRU order. A Map keeps insertion order, and each use reinserts the file. */
+  /** The files in LRU order. A Map keeps insertion order, so a use reinserts the file. */
   readonly #open = new Map<string, CachedFile>();
   readonly #opening = new Map<string, OpeningFile>();
   /**
@@ -91,8 +91,11 @@ export class FileCache {
       // The file was evicted while this call waited. Its last user closes it, asynchronously.
       return this.#releaseAfter(Promise.resolve(cached.file).then(action), cached);
     }
-    this.#open.delete(cached.path);
-    this.#open.set(cached.path, cached);
+    // Reordering costs as much as a small write, and the order matters only near the limit.
+    if (2 * this.#open.size > this.#openFilesMax) {
+      this.#open.delete(cached.path);
+      this.#open.set(cached.path, cached);
+    }
     let result: T | Promise<T>;
     try {
       result = action(cached.file);

@@ -36,7 +36,7 @@ export class TouchedLogs {
   events(events: LogDirectoryEvents): LogDirectoryEvents {
     return withMembers(events, {
       onCorruptRead: (log) => events.onCorruptRead?.(this.#watch(log)),
-      onProgress: (logs) => events.onProgress(new Set(Array.from(logs, (log) => this.#watch(log)))),
+      onProgress: (logs) => events.onProgress(logs.map((log) => this.#watch(log))),
     });
   }
 

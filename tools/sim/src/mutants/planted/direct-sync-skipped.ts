@@ -12,8 +12,8 @@ export default {
   edits: [
     {
       file: "packages/storage/src/journal/group-commit.ts",
-      fragment: "await allEndedOrThrow(direct.map(({ log }) => log.sync()));",
-      replacement: "return;",
+      fragment: "allEndedOrThrow(direct.map(({ log }) => log.sync()))",
+      replacement: "undefined",
     },
   ],
 } satisfies Mutant;
