@@ -1,6 +1,8 @@
-import { sordini } from "./messages.ts";
 import { decodeAs } from "./complete.ts";
-import { GatheredMessage } from "./gathered.ts";
+import { FieldReader } from "./field-reader.ts";
+import { FieldWriter } from "./field-writer.ts";
+import type { EncodedMessage } from "./encoded.ts";
+import { sordini } from "./messages.ts";
 
 // The message that carries record batches. Outside this directory its `bytes` field is the
 // list `recordSets`. Its buffers are gathered into the frame when the message is sent. A received
@@ -36,41 +38,52 @@ export interface LogSnapshotMessage {
   readonly content: Uint8Array;
 }
 
-export function encodeReplicateResponse(message: ReplicateResponseMessage): GatheredMessage {
-  return new GatheredMessage({
-    fieldNumber: 1,
-    bytesFieldNumber: 15,
-    // The encoder ignores `recordSets`, which is not a field of the protobuf message.
-    fields: message.pushes.map((push) => ({
-      head: peer.ReplicaPush.encode(push).finish(),
-      recordSets: push.recordSets,
-    })),
-  });
+const writer = new FieldWriter();
+
+/** Encodes all pushes in one pass. The field numbers are those of `ReplicaPush` in proto/. */
+export function encodeReplicateResponse({ pushes }: ReplicateResponseMessage): EncodedMessage {
+  writer.reset();
+  for (const push of pushes) {
+    const { diverging, producers } = push;
+    const start = writer.begin(1);
+    writer.string(1, push.topicId).integer(2, push.partition).integer(3, push.leaderEpoch);
+    writer.integer(4, push.attachId).integer(5, push.errorCode).integer(6, push.highWatermark);
+    writer.integer(7, push.logStartOffset).integer(9, push.baseOffset);
+    writer.integer(11, push.tombstoneRemovalEndOffset).integer(12, push.cleaningTargetOffset);
+    writer.integer(13, push.cleanedByAllOffset).integer(14, push.probeId);
+    if (diverging !== null) writer.bytes(8, [peer.DivergingEpoch.encode(diverging).finish()]);
+    if (producers !== null) writer.bytes(10, [peer.LogSnapshot.encode(producers).finish()]);
+    if (push.recordSets.length > 0) writer.bytes(15, push.recordSets);
+    writer.end(start);
+  }
+  return writer.finish();
 }
 
+/** The inverse of `encodeReplicateResponse`. Throws an Error if the bytes are malformed. */
 export function decodeReplicateResponse(bytes: Uint8Array): ReplicateResponseMessage {
-  const { pushes } = decodeAs(peer.ReplicateResponse, bytes);
-  return {
-    pushes: pushes.map((push) => ({
-      topicId: push.topicId,
-      partition: push.partition,
-      leaderEpoch: push.leaderEpoch,
-      attachId: push.attachId,
-      errorCode: push.errorCode,
-      highWatermark: push.highWatermark,
-      logStartOffset: push.logStartOffset,
-      diverging: push.diverging,
-      baseOffset: push.baseOffset,
-      producers: push.producers,
-      probeId: push.probeId,
-      tombstoneRemovalEndOffset: push.tombstoneRemovalEndOffset,
-      cleaningTargetOffset: push.cleaningTargetOffset,
-      cleanedByAllOffset: push.cleanedByAllOffset,
-      recordSets: recordSetsOf(push.batches),
-    })),
-  };
-}
-
-function recordSetsOf(batches: Uint8Array): readonly Uint8Array[] {
-  return batches.length === 0 ? [] : [batches];
+  const fields = new FieldReader(bytes);
+  const pushes: ReplicaPushMessage[] = [];
+  while (fields.nextMessage(1)) {
+    const diverging = fields.bytes(8);
+    const producers = fields.bytes(10);
+    const batches = fields.bytes(15);
+    pushes.push({
+      topicId: fields.string(1),
+      partition: fields.integer(2) | 0,
+      leaderEpoch: fields.integer(3) | 0,
+      attachId: fields.integer(4) >>> 0,
+      errorCode: fields.integer(5) | 0,
+      highWatermark: fields.integer(6),
+      logStartOffset: fields.integer(7),
+      diverging: diverging && decodeAs(peer.DivergingEpoch, diverging),
+      baseOffset: fields.integer(9),
+      producers: producers && decodeAs(peer.LogSnapshot, producers),
+      tombstoneRemovalEndOffset: fields.integer(11),
+      cleaningTargetOffset: fields.integer(12),
+      cleanedByAllOffset: fields.integer(13),
+      probeId: fields.integer(14),
+      recordSets: batches === null || batches.length === 0 ? [] : [batches],
+    });
+  }
+  return { pushes };
 }

@@ -1,4 +1,8 @@
-/** A message that is already encoded, in parts. gathered.ts describes how grpc-js uses it. */
+/**
+ * A message that is already encoded, in parts, so that a leader copies only small record batches
+ * (docs/adr/0071). grpc-js reads only the length of a serialized message and calls its `copy`;
+ * test/rpc/gathered.test.ts fails if a new version needs more.
+ */
 export class EncodedMessage {
   readonly length: number;
   readonly byteLength: number;
@@ -19,23 +23,4 @@ export class EncodedMessage {
     }
     return this.length;
   }
-}
-
-const lengthDelimited = 2;
-
-/** Encodes the tag and length of a length-delimited field. */
-export function fieldHead(fieldNumber: number, bytes: number): Uint8Array {
-  const head: number[] = [];
-  pushVarint(head, fieldNumber * 8 + lengthDelimited);
-  pushVarint(head, bytes);
-  return new Uint8Array(head);
-}
-
-function pushVarint(into: number[], value: number): void {
-  let rest = value;
-  while (rest >= 0x80) {
-    into.push((rest % 128) | 0x80);
-    rest = Math.floor(rest / 128);
-  }
-  into.push(rest);
 }

@@ -1,6 +1,6 @@
 /**
- * Copies a serializer's result into a new Buffer. The result may be a GatheredMessage or an
- * EncodedMessage, which is assembled only now.
+ * Copies a serializer's result into a new Buffer. The result may be an EncodedMessage, which is
+ * assembled only now.
  */
 export function bytesOf(serialized: Buffer): Buffer {
   const bytes = Buffer.alloc(serialized.length);

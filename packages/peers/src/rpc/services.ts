@@ -4,7 +4,7 @@ import {
   encodeReplicateResponse,
   type ReplicateResponseMessage,
 } from "./data-messages.ts";
-import type { GatheredMessage } from "./gathered.ts";
+import type { EncodedMessage } from "./encoded.ts";
 import { grpc, sordini } from "./messages.ts";
 import { bidi, type Codec, codec, path, request, response, unary } from "./method-parts.ts";
 
@@ -167,7 +167,7 @@ function replicateResponseCodec(): Codec<ReplicateResponseMessage, ReplicateResp
   };
 }
 
-// grpc-js uses only `length`, `byteLength` and `copy` of a serializer's result (gathered.ts).
-function asFrame(message: GatheredMessage): Buffer {
+// grpc-js uses only `length`, `byteLength` and `copy` of a serializer's result (encoded.ts).
+function asFrame(message: EncodedMessage): Buffer {
   return message as unknown as Buffer;
 }

@@ -1,6 +1,6 @@
 import { entriesPerRequestMax, nodeResourcesMax, numbersPerRequestMax } from "@sordini/base";
 import { describe, expect, test } from "vitest";
-import { fieldHead } from "../../src/rpc/encoded.ts";
+import { FieldWriter } from "../../src/rpc/field-writer.ts";
 import { refusalOf } from "../../src/rpc/entries.ts";
 import { controllerService, type Method, replicationService } from "../../src/rpc/services.ts";
 
@@ -11,7 +11,7 @@ function empties(fieldNumber: number, count: number): Buffer {
 
 /** Wraps a list in one entry of an outer list. */
 function within(outerField: number, list: Buffer): Buffer {
-  return Buffer.concat([fieldHead(outerField, list.length), list]);
+  return Buffer.concat(new FieldWriter().bytes(outerField, [list]).finish().parts);
 }
 
 interface Bound {

@@ -1,4 +1,6 @@
+import { randomBytes } from "node:crypto";
 import { Client, credentials, Server, ServerCredentials } from "@grpc/grpc-js";
+import { MalformedError } from "@sordini/base";
 import { plaintextIdentity } from "@sordini/security";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import {
@@ -7,7 +9,9 @@ import {
   openStream,
   replicationService,
 } from "../../src/rpc/index.ts";
-import { encodeReplicateResponse } from "../../src/rpc/data-messages.ts";
+import { decodeReplicateResponse, encodeReplicateResponse } from "../../src/rpc/data-messages.ts";
+import { FieldWriter } from "../../src/rpc/field-writer.ts";
+import { sordini } from "../../src/rpc/messages.ts";
 
 const recordSets = [Uint8Array.of(1, 2, 3), new Uint8Array(300).fill(7)];
 const joined = Uint8Array.from([...(recordSets[0] ?? []), ...(recordSets[1] ?? [])]);
@@ -45,6 +49,48 @@ test("a gathered push keeps its small fields", () => {
   });
 });
 
+test.each([-1, 0, 127, 128, 2 ** 31 - 1, 2 ** 31, 2 ** 32, 2 ** 35 + 129, Number.MAX_SAFE_INTEGER])(
+  "protobufjs reads the offset %i",
+  (baseOffset) => {
+    const bytes = bytesOf(encodeReplicateResponse({ pushes: [{ ...push, baseOffset }] }));
+    expect(sordini.peer.v1.ReplicateResponse.decode(bytes).pushes[0]?.baseOffset).toBe(baseOffset);
+    expect(decodeReplicateResponse(bytes).pushes[0]?.baseOffset).toBe(baseOffset);
+  },
+);
+
+test("protobufjs reads pushes with any mix of copied and referred batches", () => {
+  const sizes = [[], [5000], [1, 4095, 4096, 1], [3_000_000, 20_000], [127], [16_384]];
+  const pushes = sizes.map((each) => ({ ...push, recordSets: each.map((n) => randomBytes(n)) }));
+  const read = sordini.peer.v1.ReplicateResponse.decode(
+    bytesOf(encodeReplicateResponse({ pushes })),
+  );
+  expect(read.pushes).toHaveLength(pushes.length);
+  for (const [i, { recordSets: sent }] of pushes.entries()) {
+    expect(Buffer.concat(sent).equals(read.pushes[i]?.batches ?? Buffer.of())).toBe(true);
+  }
+});
+
+test("a push that protobufjs has encoded is read, and unknown fields are skipped", () => {
+  const encoded = sordini.peer.v1.ReplicaPush.encode({ ...push, batches: joined });
+  encoded
+    .uint32(20 * 8)
+    .int64(-5)
+    .uint32(21 * 8 + 2)
+    .string("later")
+    .uint32(22 * 8 + 1)
+    .fixed64(1);
+  const { parts } = new FieldWriter().integer(2, 7).bytes(1, [encoded.finish()]).finish();
+  const expected = { ...push, recordSets: [Buffer.from(joined)] };
+  expect(decodeReplicateResponse(Buffer.concat(parts))).toMatchObject({ pushes: [expected] });
+});
+
+test("a push that is cut short is refused", () => {
+  const bytes = bytesOf(encodeReplicateResponse({ pushes: [push] }));
+  for (let length = 1; length < bytes.length; length++) {
+    expect(() => decodeReplicateResponse(bytes.subarray(0, length))).toThrow(MalformedError);
+  }
+});
+
 const server = new Server();
 let client: Client;
 
@@ -73,7 +119,7 @@ afterAll(() => {
   server.forceShutdown();
 });
 
-// Checks the assumptions of gathered.ts about grpc-js.
+// Checks the assumptions of encoded.ts about grpc-js.
 test("grpc-js sends a gathered message", async () => {
   const messages = await openStream(client, replicationService.replicate).toArray();
   expect(messages).toMatchObject([{ pushes: [{ recordSets: [Buffer.from(joined)] }] }]);
