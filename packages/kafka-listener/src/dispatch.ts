@@ -69,8 +69,18 @@ export function dispatch(
   if (apiVersion < first || apiVersion > last) return refuseVersion(incoming, handler);
   const request = decodeRequest(apiOf(handler, shared), incoming);
   let onSent: (() => void) | undefined;
-  const context: Context<OperationName> = {
-    ...shared,
+  // A spread would make every request several times slower to start.
+  const context: Context<OperationName> & Record<keyof ConnectionContext, unknown> = {
+    broker: shared.broker,
+    controller: shared.controller,
+    clock: shared.clock,
+    timers: shared.timers,
+    isClosed: shared.isClosed,
+    login: shared.login,
+    fetchSessions: shared.fetchSessions,
+    member: shared.member,
+    pending: shared.pending,
+    throttle: shared.throttle,
     handlers: () => handlersOf(shared),
     version: apiVersion,
     pipelining,

@@ -1,6 +1,9 @@
 import { assert, failure, type Failure, type Millis, type Offset } from "@sordini/base";
-import { producerBatchesMax, sequenceAfter, type TransactionMarker } from "@sordini/model";
+import { sequenceAfter, type TransactionMarker } from "@sordini/model";
 import {
+  epochsOf,
+  extendEntry,
+  isNextSequence,
   type PackedEntry,
   packEntry,
   type ProducerEntry,
@@ -154,9 +157,12 @@ export class ProducerTable {
    * missing, or that this is a retry older than the last five batches. Both are definite (I23).
    */
   check(batch: ProducerBatch): ProducerCheckResult | Failure {
-    const entry = this.get(batch.producerId);
+    const packed = this.#entries.get(batch.producerId);
     // A new or expired producer may start at any sequence number (KIP-360).
-    if (entry === undefined) return append;
+    if (packed === undefined) return append;
+    const isSameEpoch = epochsOf(packed).epoch === batch.producerEpoch;
+    if (isSameEpoch && isNextSequence(packed, batch.baseSequence)) return append;
+    const entry = unpackEntry(batch.producerId, packed);
     if (batch.producerEpoch < entry.epoch) return fencedProducer(batch, entry);
     if (batch.baseSequence === -1) return append;
     if (batch.producerEpoch > entry.epoch) {
@@ -185,18 +191,16 @@ export class ProducerTable {
     if (transaction?.kind === "marker") {
       this.transactions.end(producerId, baseOffset, marker?.result ?? null);
     }
-    const before = this.get(producerId);
-    const batches = before?.epoch === epoch ? before.batches : [];
+    const before = this.#entries.get(producerId);
+    const known = before === undefined ? undefined : epochsOf(before);
+    const coordinatorEpoch = marker?.coordinatorEpoch ?? known?.coordinatorEpoch ?? -1;
+    if (coordinatorEpoch !== -1) this.#hasCoordinatorEpochs = true;
+    const lastTimestamp = batch.maxTimestamp;
+    const head = { epoch, end, lastAppendMs: nowMs, lastTimestamp, coordinatorEpoch };
+    const kept = known?.epoch === epoch ? before : undefined;
+    const added = batch.baseSequence === -1 ? null : recentBatchOf(batch);
     this.#entries.delete(producerId);
-    this.restore({
-      producerId,
-      epoch,
-      end: this.#end,
-      lastAppendMs: nowMs,
-      lastTimestamp: batch.maxTimestamp,
-      coordinatorEpoch: marker?.coordinatorEpoch ?? before?.coordinatorEpoch ?? -1,
-      batches: batch.baseSequence === -1 ? batches : withBatch(batches, batch),
-    });
+    this.#entries.set(producerId, extendEntry(kept, head, added));
   }
 
   /**
@@ -232,17 +236,15 @@ export class ProducerTable {
   }
 }
 
-function withBatch(batches: readonly RecentBatch[], batch: LoggedBatch): readonly RecentBatch[] {
-  const kept = batches.slice(batches.length < producerBatchesMax ? 0 : 1);
-  kept.push({
+function recentBatchOf(batch: LoggedBatch): RecentBatch {
+  return {
     firstSequence: batch.baseSequence,
     lastSequence: sequenceAfter(batch.baseSequence, batch.lastOffsetDelta),
     baseOffset: batch.baseOffset,
     nextOffset: batch.baseOffset + batch.lastOffsetDelta + 1,
     codec: batch.codec,
     recordsCrc: batch.recordsCrc,
-  });
-  return kept;
+  };
 }
 
 function duplicateOf(batch: ProducerBatch, entry: ProducerEntry): RecentBatch | undefined {

@@ -32,6 +32,15 @@ export interface ParsedRequest extends PartitionRequest {
   readonly verification: Verification | null;
 }
 
+/** Adds the parsed batch to a request. It names each field, because a spread is ten times slower. */
+export function parsedRequestOf(
+  { caller, acks, timeoutMs, transaction, done, partition, index }: PartitionRequest,
+  batches: readonly LocatedBatch[],
+  verification: Verification | null,
+): ParsedRequest {
+  return { caller, acks, timeoutMs, transaction, done, partition, index, batches, verification };
+}
+
 /** Returns the header of a request's only batch. */
 export function firstHeaderOf(batches: readonly LocatedBatch[]): BatchHeader {
   return (batches[0] as LocatedBatch).header;

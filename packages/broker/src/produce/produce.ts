@@ -26,6 +26,7 @@ import {
   findWritableLeader,
   firstHeaderOf,
   type ParsedRequest,
+  parsedRequestOf,
   type PartitionRequest,
   recheckLeader,
 } from "./partition-request.ts";
@@ -117,7 +118,7 @@ export class ProducePath {
     const mismatch = checkTransactionalFlags(batches, transaction);
     if (mismatch !== null) return this.#appender.refuse(request, mismatch, leader);
     const verification = this.#verifyIfOpening(request, batches, leader);
-    const entry = { ...request, batches, verification };
+    const entry = parsedRequestOf(request, batches, verification);
     const query = validationQueryFor(config, clock);
     const sent = { bytes: partition.batches, batches };
     const validated = this.#validator.check(sent, { query, caller });

@@ -1,15 +1,13 @@
-import { type Crc32c, isFailure, joinBytes, type Millis } from "@sordini/base";
+import { type Crc32c, isFailure, type Millis } from "@sordini/base";
 import type { TopicConfig } from "@sordini/metadata";
 import {
   permissiveRecordRules,
   type CheckedRecords,
   type CheckQuery,
   opaqueBatch,
-  type CompressionCodec,
   iterateBatches,
   type LocatedBatch,
   type TargetCompression,
-  readBatchHeader,
   type RecordsFailure,
   stampAppendTime,
   stampMaxTimestamp,
@@ -47,75 +45,36 @@ export class RecordValidator {
     this.#crc32c = crc32c;
   }
 
-  /** Returns synchronously if validation is cheap, which it is for uncompressed batches. */
+  /**
+   * Validates the only batch of a produced record set. Returns synchronously if that is cheap,
+   * which it is for an uncompressed batch.
+   */
   check(
     recordSet: RecordSet,
-    request: ValidationRequest,
+    { query, caller }: ValidationRequest,
   ): ValidationResult | Promise<ValidationResult> {
-    const { bytes, batches } = recordSet;
-    const { query, caller } = request;
-    const checked: (Checked | Promise<Checked>)[] = [];
-    let isSynchronous = true;
-    for (const [i, batch] of batches.entries()) {
-      const each = this.#inspector.inspect(opaqueBatch(bytes, batch), query, caller);
-      checked.push(each);
-      if (each instanceof Promise) isSynchronous = false;
-      else if (isFailure<CheckedRecords>(each))
-        return withRecordSetIndexes(each, batches.slice(0, i));
-    }
-    if (isSynchronous) return this.#combine(recordSet, checked as readonly Checked[], query);
-    return Promise.all(checked.map(async (each) => each)).then((all) =>
-      this.#combine(recordSet, all, query),
-    );
+    const batch = opaqueBatch(recordSet.bytes, recordSet.batches[0] as LocatedBatch);
+    const checked = this.#inspector.inspect(batch, query, caller);
+    return checked instanceof Promise
+      ? checked.then((result) => this.#corrected(recordSet, result, query))
+      : this.#corrected(recordSet, checked, query);
   }
 
-  #combine(
-    recordSet: RecordSet,
-    checked: readonly Checked[],
-    { targetCompression }: CheckQuery,
-  ): ValidationResult {
-    const valid: CheckedRecords[] = [];
-    for (const [i, each] of checked.entries()) {
-      if (isFailure<CheckedRecords>(each)) {
-        return withRecordSetIndexes(each, recordSet.batches.slice(0, i));
-      }
-      valid.push(each);
-    }
-    const isRecompressed = valid.some(({ block }) => block !== undefined);
-    const compressed =
-      isRecompressed && targetCompression !== undefined
-        ? this.#withRecompressedBlocks(recordSet, valid, targetCompression.codec)
-        : recordSet;
-    return this.#fixMaxTimestamps(compressed, valid);
-  }
-
-  #withRecompressedBlocks(
-    { bytes, batches }: RecordSet,
-    checked: readonly CheckedRecords[],
-    codec: CompressionCodec,
-  ): RecordSet {
+  /** Returns the batch as it is stored: recompressed if necessary, with its true `maxTimestamp`. */
+  #corrected(sent: RecordSet, checked: Checked, query: CheckQuery): ValidationResult {
+    if (isFailure<CheckedRecords>(checked)) return checked;
+    const { block, maxTimestamp } = checked;
+    const batch = sent.batches[0] as LocatedBatch;
+    const codec = query.targetCompression?.codec;
+    const isRecompressed = block !== undefined && codec !== undefined;
+    const hasWrongTimestamp = batch.header.maxTimestamp !== maxTimestamp;
+    if (!isRecompressed && !hasWrongTimestamp) return sent;
     const crc32c = this.#crc32c;
-    const parts = batches.map((batch, i) => {
-      const { position, header } = batch;
-      const block = checked[i]?.block;
-      if (block === undefined) return bytes.subarray(position, position + header.sizeBytes);
-      return withBlock(bytes, batch, { block, codec, crc32c });
-    });
-    const recompressed = joinBytes(parts);
-    return { bytes: recompressed, batches: [...iterateBatches(recompressed)] };
-  }
-
-  /** Corrects each batch header whose `maxTimestamp` does not match its records. */
-  #fixMaxTimestamps({ bytes, batches }: RecordSet, checked: readonly CheckedRecords[]): RecordSet {
-    let corrected: LocatedBatch[] | null = null;
-    for (const [i, { maxTimestamp }] of checked.entries()) {
-      const { position, header } = batches[i] as LocatedBatch;
-      if (header.maxTimestamp === maxTimestamp) continue;
-      stampMaxTimestamp(bytes, position, { maxTimestamp, crc32c: this.#crc32c });
-      corrected ??= [...batches];
-      corrected[i] = { position, header: readBatchHeader(bytes, position) };
-    }
-    return { bytes, batches: corrected ?? batches };
+    const bytes = isRecompressed
+      ? withBlock(sent.bytes, batch, { block, codec, crc32c })
+      : sent.bytes;
+    if (hasWrongTimestamp) stampMaxTimestamp(bytes, 0, { maxTimestamp, crc32c });
+    return { bytes, batches: [...iterateBatches(bytes)] };
   }
 
   /** Stamps the batches with the append time, for `message.timestamp.type=LogAppendTime`. */
@@ -127,20 +86,6 @@ export class RecordValidator {
   }
 }
 
-/** Makes record indexes relative to the whole record set, which is how the producer counts. */
-function withRecordSetIndexes(
-  refused: RecordsFailure,
-  before: readonly LocatedBatch[],
-): RecordsFailure {
-  const { recordErrors } = refused;
-  if (recordErrors === undefined || before.length === 0) return refused;
-  const skipped = before.reduce((sum, { header }) => sum + header.recordCount, 0);
-  return {
-    ...refused,
-    recordErrors: recordErrors.map(({ index, message }) => ({ index: index + skipped, message })),
-  };
-}
-
 /**
  * Returns the topic's validation rules for records that arrive now. If the local clock and the
  * cluster's time disagree, a timestamp may match either, because producers do not retry a refusal.
@@ -150,7 +95,7 @@ export function validationQueryFor(config: TopicConfig, clock: ClusterClock): Ch
   const localMs = clock.local.wallMs();
   const { timestampBeforeMsMax, timestampAfterMsMax, timestampType, compression } = config;
   const isCreateTime = timestampType === "CreateTime";
-  return {
+  const query: CheckQuery = {
     kind: "check",
     decompressedBytesMax: Math.max(producedDecompressedBytesDefault, config.maxMessageBytes),
     decompressedRecordBytesMax: config.decompressedRecordBytesMax,
@@ -163,10 +108,9 @@ export function validationQueryFor(config: TopicConfig, clock: ClusterClock): Ch
         ? Math.max(clusterMs, localMs) + timestampAfterMsMax
         : permissiveRecordRules.timestampMax,
     },
-    ...(compression === "producer"
-      ? {}
-      : { targetCompression: targetCompressionOf(compression, config) }),
   };
+  if (compression === "producer") return query;
+  return { ...query, targetCompression: targetCompressionOf(compression, config) };
 }
 
 function targetCompressionOf(

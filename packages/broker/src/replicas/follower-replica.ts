@@ -13,7 +13,6 @@ import {
   type Timers,
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
-import { iterateBatches } from "@sordini/records";
 import {
   attachResponseArrived,
   beginAttach,
@@ -38,7 +37,12 @@ import {
 import type { PartitionFailure } from "../api.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import { attachResponseOf } from "./attach-responses.ts";
-import { firstBatchOffset, hasDeleteHorizon, validatePushedBatches } from "./pushed-batches.ts";
+import {
+  firstBatchOffset,
+  hasDeleteHorizon,
+  type PushedRecordSet,
+  validatePushedBatches,
+} from "./pushed-batches.ts";
 import { pushSizeBytes, type ReplicaPosition, type ReplicaPush } from "../replication-stream.ts";
 import { readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
@@ -275,29 +279,29 @@ export class FollowerReplica implements Role, ReadableReplica {
     const { recordSets, leaderEpoch, attachId, baseOffset, highWatermark, logStart } = push;
     const { tombstoneBounds } = push;
     const base = firstBatchOffset(push, this.#log);
-    const ends = validatePushedBatches(
+    const valid = validatePushedBatches(
       recordSets,
       { baseOffset: base, leaderEpoch },
       this.#host.crc32c,
     );
-    if ("error" in ends) {
+    if ("error" in valid) {
       this.#host.log.error("Refused invalid batches from the leader", {
         partition: this.name,
-        ...ends,
+        ...valid,
       });
-      return this.#detach(ends);
+      return this.#detach(valid);
     }
     // A batch gets a delete horizon only after every replica has had it. If this log lacks one, it
     // may hold a value whose tombstone is gone, so it is copied again (docs/adr/0029).
-    if (this.#partition.mayBeRolledBack && hasDeleteHorizon(recordSets)) {
+    if (this.#partition.mayBeRolledBack && hasDeleteHorizon(valid)) {
       this.#restart(push, 0, { isOutdated: true });
       return "done";
     }
     if (base < baseOffset) {
-      this.#restart(push, base, { fill: () => this.#append(push, base, ends) });
+      this.#restart(push, base, { fill: () => this.#append(valid, highWatermark) });
       return "done";
     }
-    const nextOffset = ends.at(-1) ?? baseOffset;
+    const nextOffset = valid.at(-1)?.nextOffset ?? baseOffset;
     const header = {
       leaderEpoch,
       attachId,
@@ -311,7 +315,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     const action = pushArrived(this.#state, header);
     if (action === "reattach") return "reattach";
     if (action === "ignore") return "done";
-    if (action === "append") this.#append(push, baseOffset, ends);
+    if (action === "append") this.#append(valid, highWatermark);
     this.#log.noteCommitted(this.highWatermark);
     if (this.highWatermark > highWatermarkBefore) this.#notifyObservers();
     this.#followLogStart(logStart);
@@ -333,15 +337,11 @@ export class FollowerReplica implements Role, ReadableReplica {
     return error;
   }
 
-  #append(push: ReplicaPush, baseOffset: Offset, ends: readonly Offset[]): void {
-    const { recordSets, highWatermark } = push;
-    const isCold = (ends.at(-1) ?? baseOffset) <= highWatermark;
-    for (const [i, bytes] of recordSets.entries()) {
-      const base = i === 0 ? baseOffset : (ends[i - 1] as Offset);
-      this.#log.append({ bytes, baseOffset: base, nextOffset: ends[i] as Offset, isCold });
-      for (const batch of iterateBatches(bytes)) {
-        this.#producers.appended(bytes, batch, batch.header.baseOffset);
-      }
+  #append(recordSets: readonly PushedRecordSet[], highWatermark: Offset): void {
+    const isCold = (recordSets.at(-1)?.nextOffset ?? 0) <= highWatermark;
+    for (const { bytes, baseOffset, nextOffset, batches } of recordSets) {
+      this.#log.append({ bytes, baseOffset, nextOffset, isCold });
+      for (const batch of batches) this.#producers.appended(bytes, batch, batch.header.baseOffset);
     }
   }
 

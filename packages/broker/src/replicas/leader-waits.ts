@@ -103,11 +103,13 @@ export class LeaderWaits {
 
   /** Implements `BrokerApi.awaitLeaders`. */
   awaitLeaders(topics: readonly RequestedTopic[], call: Call): Promise<void> | null {
-    const isReady = (topic: RequestedTopic) =>
-      this.#partitionsOf(topic).every(
-        (requested) => this.#isAssigned(requested, topic) && this.#obstacleOf(requested) === null,
-      );
-    return topics.every(isReady) ? null : this.#awaitLeaders(topics, call);
+    for (const topic of topics) {
+      for (const requested of this.#partitionsOf(topic)) {
+        const isReady = this.#isAssigned(requested, topic) && this.#obstacleOf(requested) === null;
+        if (!isReady) return this.#awaitLeaders(topics, call);
+      }
+    }
+    return null;
   }
 
   /** Implements `BrokerApi.awaitFencing`. */

@@ -10,6 +10,7 @@ import {
   deleteHorizonOf,
   isBatchIntact,
   iterateBatches,
+  type LocatedBatch,
   readBatchHeader,
   readMarker,
 } from "@sordini/records";
@@ -23,26 +24,32 @@ export interface Expected {
   readonly leaderEpoch: Epoch;
 }
 
+/** A record set of a push whose batches are valid. */
+export interface PushedRecordSet {
+  readonly bytes: Uint8Array;
+  readonly baseOffset: Offset;
+  readonly nextOffset: Offset;
+  readonly batches: readonly LocatedBatch[];
+}
+
 /**
- * Validates the record sets of a push and returns the end offset of each. Returns CORRUPT_MESSAGE
- * if any batch is invalid, and the follower must then append none of them (I20).
+ * Validates and parses the record sets of a push. Returns CORRUPT_MESSAGE if any batch is invalid,
+ * and the follower must then append none of them (I20).
  */
 export function validatePushedBatches(
   recordSets: readonly Uint8Array[],
   { baseOffset, leaderEpoch }: Expected,
   crc32c: Crc32c,
-): Offset[] | Failure {
-  const ends: Offset[] = [];
+): PushedRecordSet[] | Failure {
+  const valid: PushedRecordSet[] = [];
+  let next = baseOffset;
   for (const recordSet of recordSets) {
-    const end = validateRecordSet(
-      recordSet,
-      { baseOffset: ends.at(-1) ?? baseOffset, leaderEpoch },
-      crc32c,
-    );
-    if (typeof end !== "number") return end;
-    ends.push(end);
+    const parsed = validateRecordSet(recordSet, { baseOffset: next, leaderEpoch }, crc32c);
+    if ("error" in parsed) return parsed;
+    valid.push(parsed);
+    next = parsed.nextOffset;
   }
-  return ends;
+  return valid;
 }
 
 /**
@@ -54,7 +61,8 @@ function validateRecordSet(
   recordSet: Uint8Array,
   { baseOffset, leaderEpoch }: Expected,
   crc32c: Crc32c,
-): Offset | Failure {
+): PushedRecordSet | Failure {
+  const batches: LocatedBatch[] = [];
   let next = baseOffset;
   let position = 0;
   try {
@@ -73,6 +81,7 @@ function validateRecordSet(
         return corrupt(`The batch at offset ${next} has an invalid CRC`);
       }
       readMarker(recordSet, batch); // This throws now for a marker that could not be applied later.
+      batches.push(batch);
       next = header.nextOffset;
       position = start + header.sizeBytes;
     }
@@ -80,7 +89,9 @@ function validateRecordSet(
     if (error instanceof MalformedError) return corrupt(error.message);
     throw error;
   }
-  if (position === recordSet.length && next > baseOffset) return next;
+  if (position === recordSet.length && next > baseOffset) {
+    return { bytes: recordSet, baseOffset, nextOffset: next, batches };
+  }
   return corrupt(
     `Found ${recordSet.length - position} stray bytes after the batch ending at ${next}`,
   );
@@ -107,9 +118,9 @@ export function firstBatchOffset(
 }
 
 /** Returns true if a batch of the valid record sets has a delete horizon (KIP-534). */
-export function hasDeleteHorizon(recordSets: readonly Uint8Array[]): boolean {
-  return recordSets.some((bytes) =>
-    [...iterateBatches(bytes)].some(({ header }) => deleteHorizonOf(header) !== null),
+export function hasDeleteHorizon(recordSets: readonly PushedRecordSet[]): boolean {
+  return recordSets.some(({ batches }) =>
+    batches.some(({ header }) => deleteHorizonOf(header) !== null),
   );
 }
 

@@ -10,6 +10,7 @@ import {
   type Timers,
   type Uuid,
 } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
 import type { Outage } from "@sordini/storage";
 import { Backoff } from "../controller/backoff.ts";
 import {
@@ -211,9 +212,9 @@ export class ReplicationReceiver {
     const positions = this.#nextPositions();
     // The remaining positions are sent in the next event-loop tick.
     if (this.#toAttach.size > 0 || this.#toReport.size > 0) this.#flushSoon();
-    const detach = [...this.#toDetach].map(({ ref }) => ref);
-    this.#toDetach.clear();
-    const hasEnoughCredit = this.#creditToGrant >= replicationWindowBytesMax / 8;
+    const detach = this.#toDetach.size === 0 ? none : Array.from(this.#toDetach, ({ ref }) => ref);
+    if (detach.length > 0) this.#toDetach.clear();
+    const hasEnoughCredit = this.#hasEnoughCredit();
     if (this.#stream === null) return;
     const outage = this.#outage;
     const hasNewOutage = outage !== undefined && !this.#isOutageSent;
@@ -224,19 +225,21 @@ export class ReplicationReceiver {
     this.#stream.send({ positions, detach, creditBytes, outage });
   }
 
+  #hasEnoughCredit(): boolean {
+    return this.#creditToGrant >= replicationWindowBytesMax / 8;
+  }
+
   /**
    * Returns a bounded number of attach requests and acknowledgements. The bound matters because a
    * new stream attaches all partitions of its leader at once.
    */
   #nextPositions(): ReplicaPosition[] {
     const brokerEpoch = this.#options.brokerEpoch();
-    const attached = takeFrom(this.#toAttach, entriesPerStepMax);
-    const reported = takeFrom(this.#toReport, entriesPerStepMax - attached.length);
-    return [
-      // A replica with a busy log returns null. It is added again when the log is idle.
-      ...attached.map((replica) => replica.attachPosition(brokerEpoch)),
-      ...reported.map((replica) => replica.ackPosition()),
-    ].filter((position) => position !== null);
+    const positions: ReplicaPosition[] = [];
+    // A replica with a busy log returns null. It is added again when the log is idle.
+    takePositions(this.#toAttach, positions, (replica) => replica.attachPosition(brokerEpoch));
+    takePositions(this.#toReport, positions, (replica) => replica.ackPosition());
+    return positions;
   }
 
   // Incoming: pushes.
@@ -248,7 +251,8 @@ export class ReplicationReceiver {
       const isAppended = replica !== null && this.#onPush(replica, push);
       if (!isAppended) this.#creditToGrant += pushSizeBytes(push);
     }
-    this.#flushSoon();
+    const hasPositions = this.#toAttach.size > 0 || this.#toReport.size > 0;
+    if (hasPositions || this.#hasEnoughCredit()) this.#flushSoon();
   }
 
   /** Returns true if the push was appended. Its credit is then returned once it is durable. */
@@ -290,13 +294,20 @@ export class ReplicationReceiver {
   }
 }
 
-/** Removes and returns the first `countMax` elements of a set. */
-function takeFrom<T>(set: Set<T>, countMax: number): T[] {
-  const taken: T[] = [];
-  for (const each of set) {
-    if (taken.length >= countMax) break;
-    taken.push(each);
-    set.delete(each);
+/** Removes replicas from `waiting` and adds their positions to `into`, until that is full. */
+function takePositions(
+  waiting: Set<FollowerReplica>,
+  into: ReplicaPosition[],
+  positionOf: (replica: FollowerReplica) => ReplicaPosition | null,
+): void {
+  if (waiting.size === 0) return;
+  let remaining = Math.min(waiting.size, entriesPerStepMax - into.length);
+  for (const replica of waiting) {
+    if (remaining-- === 0) break;
+    waiting.delete(replica);
+    const position = positionOf(replica);
+    if (position !== null) into.push(position);
   }
-  return taken;
 }
+
+const none: readonly PartitionRef[] = [];

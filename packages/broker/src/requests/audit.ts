@@ -29,7 +29,7 @@ export function recordChanges(sink: AuditSink, request: AuditedRequest): void {
 
 /** The part of a `RequestContext` through which a listener cancels a request. */
 interface Cancellable {
-  readonly pending?: Set<{ cancel(): void }>;
+  readonly pending?: Set<{ cancel(): void }> | undefined;
 }
 
 /**

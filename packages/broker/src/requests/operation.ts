@@ -13,7 +13,7 @@ export interface RequestContext extends Call {
    * The connection's requests that may wait for a long time, such as JoinGroup. The listener
    * cancels them when the connection closes, and their promises then never settle.
    */
-  readonly pending?: Set<{ cancel(): void }>;
+  readonly pending?: Set<{ cancel(): void }> | undefined;
   /**
    * Tells the listener to pause the connection when its client exceeds a quota. Without
    * one, the broker enforces `request_percentage` by delaying the response.

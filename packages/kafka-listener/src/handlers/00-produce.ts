@@ -36,9 +36,7 @@ export const produce = handler({
       name,
       topicId,
       // Given a topic id and a leader epoch, the broker waits without delaying other partitions.
-      partitions: partitionData
-        .filter(({ currentLeaderEpoch = -1 }) => name !== "" || currentLeaderEpoch === -1)
-        .map(({ index }) => index),
+      partitions: (name === "" ? partitionData.filter(hasNoEpoch) : partitionData).map(indexOf),
     })),
   async handle(request, context) {
     const entries = toEntries(request, context);
@@ -50,19 +48,29 @@ export const produce = handler({
   },
 });
 
+type Partition = Topic["partitionData"][number];
+
+const hasNoEpoch = ({ currentLeaderEpoch = -1 }: Partition) => currentLeaderEpoch === -1;
+const indexOf = ({ index }: Partition) => index;
+
 /**
  * Converts the partitions of all topics. The broker never sees those that have failed here, so this
  * function checks the transactional id for them, whose denial takes precedence as in Kafka.
  */
 function toEntries(request: ProduceRequest, context: Context): (ProducePartition | Failure)[] {
-  const entries: (ProducePartition | Failure)[] = [];
-  for (const topic of request.topicData) {
-    for (const entry of toPartitions(topic, context)) entries.push(entry);
-  }
-  if (!entries.some((each) => isFailure<ProducePartition>(each))) return entries;
+  const { topicData } = request;
+  const entries =
+    topicData.length === 1
+      ? toPartitions(topicData[0] as Topic, context)
+      : topicData.flatMap((topic) => toPartitions(topic, context));
+  if (entries.every(isValid)) return entries;
   const id = transactionOf(request, context.version)?.transactionalId;
   const denial = id === undefined ? null : denialOf(context, "write", transactionalIdResource(id));
   return denial === null ? entries : entries.map(() => denial);
+}
+
+function isValid(entry: ProducePartition | Failure): entry is ProducePartition {
+  return !isFailure<ProducePartition>(entry);
 }
 
 /** Converts each partition to the broker's form, or to an error if it is invalid. */
@@ -96,7 +104,8 @@ function append(
   { broker, caller, version, throttle }: Context<"produce">,
 ): Promise<readonly Result[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly Result[]>();
-  const results: Result[] = [];
+  // The array has its final size from the start, because an empty one grows to 17 elements.
+  const results = entries.map((entry) => entry as Result);
   let remaining = entries.length;
   const finish = (position: number, result: Result): void => {
     if (request.acks === 0 && isFailure<ProduceSuccess>(result)) {
@@ -106,22 +115,28 @@ function append(
     remaining -= 1;
     if (remaining === 0) resolve(results);
   };
-  const positions: number[] = [];
-  const partitions: ProducePartition[] = [];
-  for (const [position, each] of entries.entries()) {
-    if (isFailure<ProducePartition>(each)) {
-      finish(position, each);
-    } else {
-      positions.push(position);
-      partitions.push(each);
-    }
-  }
+  const { partitions, onResult } = entries.every(isValid)
+    ? { partitions: entries, onResult: finish }
+    : withoutFailures(entries, finish);
   if (entries.length === 0) resolve(results);
   const { acks, timeoutMs } = completionOf(request);
-  const onResult = (index: number, result: Result) => finish(positions[index] as number, result);
   const transaction = transactionOf(request, version);
   void broker.produce({ acks, partitions, transaction, onResult }, { caller, timeoutMs, throttle });
   return promise;
+}
+
+/** Finishes the entries that have failed. Returns the others, with a callback for their results. */
+function withoutFailures(
+  entries: readonly (ProducePartition | Failure)[],
+  finish: (position: number, result: Result) => void,
+) {
+  const positions: number[] = [];
+  for (const [position, entry] of entries.entries()) {
+    if (isValid(entry)) positions.push(position);
+    else finish(position, entry);
+  }
+  const onResult = (index: number, result: Result) => finish(positions[index] as number, result);
+  return { partitions: entries.filter(isValid), onResult };
 }
 
 const transactionVersion2Since = 12;
