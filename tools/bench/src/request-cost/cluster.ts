@@ -46,7 +46,7 @@ export class MemoryCluster {
     };
     const ignored = { cork: ignore, uncork: ignore, pause: ignore, resume: ignore, end: ignore };
     const connection = (this.#servers.get(id) as KafkaServer).serve({
-      transport: { ...ignored, write, destroy: onClosed, writableLength: 0 },
+      transport: { ...ignored, write, destroy: onClosed },
       address: `client:${++this.#connectionCount}`,
       identity: plaintextIdentity,
       onIdle: ignore,

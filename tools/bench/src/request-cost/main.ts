@@ -6,7 +6,7 @@ import { chooseByName, parseFlags, scaleOf, UsageError } from "../options.ts";
 import { type Workload, workloads } from "./clients.ts";
 import { type Account, layerOf, RequestCost, totalOf } from "./measure.ts";
 
-const help = `Runs three brokers in memory, and prints the CPU time and the allocated bytes per request.
+const help = `Runs three brokers in memory, and prints the CPU time and allocations per request.
 The figures leave out system calls, Node's streams and grpc-js.
 
 Usage: npm run task bench:requests [-- options]

@@ -107,7 +107,7 @@ export function layerOf({ url, functionName }: Runtime.CallFrame): string {
 }
 
 export function totalOf(account: Account): number {
-  return account.values().reduce((sum, amount) => sum + amount, 0);
+  return [...account.values()].reduce((sum, amount) => sum + amount, 0);
 }
 
 interface Call {
