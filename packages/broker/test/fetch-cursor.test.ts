@@ -63,6 +63,31 @@ describe("a cursor", () => {
     }
   });
 
+  test.each([
+    { change: { offset: 0 }, expected: ["a"] },
+    { change: { offset: 1 }, expected: [] },
+    { change: { offset: 2 }, expected: ["OFFSET_OUT_OF_RANGE"] },
+    { change: { offset: 1, lastEpoch: 7 }, expected: ["OFFSET_OUT_OF_RANGE"] },
+  ])("checks a partition that is assigned again with $change", async ({ change, expected }) => {
+    const { cluster, at, open } = await start();
+    await cluster.at(1).produce(at(0), ["a"]);
+    const cursor = open();
+    cursor.assign(fetchAt(at(0)));
+    const first = begin(cursor);
+    await cluster.time.settle();
+    expect(valuesIn(first.results)).toEqual(["a"]);
+
+    const moved = { ...fetchAt(at(0)), ...change };
+    cursor.assign(moved);
+    const second = begin(cursor);
+    await cluster.time.settle();
+    expect(valuesIn(second.results)).toEqual(expected);
+    await cluster.at(1).produce(at(0), ["b"]);
+    await cluster.time.settle();
+    expect(valuesIn(second.results)).toEqual(expected.length === 0 ? ["b"] : expected);
+    expect(second.results?.[0]?.requested).toBe(moved);
+  });
+
   test("reads only the partitions that have changed", async () => {
     const { cluster, at, open } = await start(50);
     const cursor = open();

@@ -4,7 +4,7 @@ import type { ReadableReplica, ReplicaObserver } from "../replicas/readable-repl
 
 /** One partition of a fetch cursor, with its position and the result of the current round. */
 export class CursorPartition<P extends FetchPartition> implements ReplicaObserver {
-  readonly requested: P;
+  requested: P;
   readonly #onChanged: (partition: CursorPartition<P>) => void;
   /** The replica that reports changes; null before the first read. */
   #replica: ReadableReplica | null = null;
@@ -15,9 +15,13 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   hasChanged = true;
   hasAwaitedLeader = false;
   isRemoved = false;
+  pendingIndex = -1;
+  responseIndex = -1;
 
   /** This partition's entry in the next response, or null if it has none. */
   result: FetchedPartition | PartitionFailure | null = null;
+  /** The offset at which the batches of `result` start. */
+  startOffset: Offset = -1;
   /** The partition's share of the response's size limit, which can exceed `sizeBytes`. */
   chargedBytes = 0;
   /** The bytes that count towards the round's `minBytes`. */
@@ -32,11 +36,24 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
     this.#onChanged = onChanged;
   }
 
+  /** Returns false if the request may have to wait for a leader, which needs a new object. */
+  canMoveTo({ leaderEpoch }: P): boolean {
+    return leaderEpoch === this.requested.leaderEpoch && !this.hasAwaitedLeader;
+  }
+
+  /** Continues at the offset of `requested`, which must name the same partition. */
+  moveTo(requested: P, rank: number): void {
+    this.requested = requested;
+    this.rank = rank;
+    this.nextOffset = requested.offset;
+  }
+
   /** The next read. The client's `lastEpoch` is valid only for the offset that it requested. */
   get next(): FetchPartition {
     const { requested, nextOffset } = this;
     if (nextOffset === requested.offset) return requested;
-    return { ...requested, offset: nextOffset, lastEpoch: -1 };
+    const { topicId, partition, leaderEpoch, bytesMax } = requested;
+    return { topicId, partition, leaderEpoch, offset: nextOffset, lastEpoch: -1, bytesMax };
   }
 
   get hasFailed(): boolean {
@@ -103,4 +120,15 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   onEnded(): void {
     this.#onChanged(this);
   }
+}
+
+/** Returns a copy of the partitions in the order in which they are read. */
+export function inRankOrder<Ranked extends { readonly rank: number }>(
+  partitions: readonly Ranked[],
+): Ranked[] {
+  return partitions.length < 2 ? partitions.slice() : partitions.toSorted(byRank);
+}
+
+function byRank(a: { readonly rank: number }, b: { readonly rank: number }): number {
+  return a.rank - b.rank;
 }

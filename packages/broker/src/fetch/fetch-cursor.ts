@@ -21,7 +21,7 @@ import { bytesPerCost, diskReadsMax, fetchWaitMsMax, reservedBytes } from "../li
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { endsInsideAbortedTransaction } from "./aborted-reads.ts";
-import { CursorPartition } from "./cursor-partition.ts";
+import { CursorPartition, inRankOrder } from "./cursor-partition.ts";
 import {
   type FetchReader,
   type ReadOutcome,
@@ -30,6 +30,7 @@ import {
   readableEnd,
   type ConsumerLocation,
 } from "./fetch-reader.ts";
+import { PartitionList } from "./partition-list.ts";
 import { ResponseBuilder } from "./response-builder.ts";
 
 /** The services and budgets that all cursors of one broker share. */
@@ -84,7 +85,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   readonly #host: CursorHost;
   readonly #partitions = new Map<string, CursorPartition<P>>();
   /** Partitions that have changed or have unread batches. */
-  readonly #pending = new Set<CursorPartition<P>>();
+  readonly #pending = new PartitionList<CursorPartition<P>>("pendingIndex");
   /** Partitions whose replica does not know yet what is committed. */
   readonly #unknown = new Set<CursorPartition<P>>();
   readonly #response: ResponseBuilder<P>;
@@ -122,13 +123,21 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
 
   assign(requested: P): void {
     assert(this.isOpen, "a partition was assigned to a closed cursor");
-    const sizeBefore = this.size;
-    this.forget(requested);
-    if (this.size === sizeBefore) this.#needsPermissionCheck = true;
+    const key = partitionKey(requested);
     const rank = requested.rank ?? this.#nextRank++;
-    const partition = new CursorPartition(requested, rank, (changed) => this.#onChanged(changed));
-    this.#partitions.set(partitionKey(requested), partition);
-    this.#host.assignments.acquire(this.caller, 1);
+    let partition = this.#partitions.get(key);
+    if (partition === undefined) this.#needsPermissionCheck = true;
+    if (this.#round === null && partition?.canMoveTo(requested) === true) {
+      partition.moveTo(requested, rank);
+      // A consumer that has caught up needs no pass until the replica reports a change.
+      if (!partition.hasChanged && this.#host.reader.isAtEnd(requested, this.#location)) return;
+    } else {
+      // A disk read or a wait for the leader may still refer to the previous object.
+      if (partition !== undefined) this.forget(requested);
+      partition = new CursorPartition(requested, rank, this.#onChanged);
+      this.#partitions.set(key, partition);
+      this.#host.assignments.acquire(this.caller, 1);
+    }
     this.#onChanged(partition);
   }
 
@@ -182,7 +191,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     };
     if (maxWaitMs <= 0 || this.size === 0) this.#onDue();
     else this.#host.wheel.add(this.#deadline, Math.min(maxWaitMs, fetchWaitMsMax));
-    if (this.#pending.size > 0 || minBytes <= 0) this.#requestPass();
+    if (this.#pending.items.length > 0 || minBytes <= 0) this.#requestPass();
   }
 
   endWait(): void {
@@ -223,14 +232,12 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   #schedulePass(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#host.scheduler.enqueue(this.caller, () => {
-      this.#isScheduled = false;
-      this.#continuePass();
-    });
+    this.#host.scheduler.enqueue(this.caller, this.#continuePass);
   }
 
   /** Continues the current pass, or starts one, until this tick's budget is used up. */
-  #continuePass(): void {
+  readonly #continuePass = (): void => {
+    this.#isScheduled = false;
     const { scheduler } = this.#host;
     const round = this.#round;
     if (round === null) return;
@@ -249,13 +256,13 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
       scheduler.charge(bytesRead / bytesPerCost);
     }
     if (this.#diskReads === 0) this.#endPass(round, pass);
-  }
+  };
 
-  #onChanged(partition: CursorPartition<P>): void {
+  readonly #onChanged = (partition: CursorPartition<P>): void => {
     partition.hasChanged = true;
     this.#pending.add(partition);
     this.#requestPass();
-  }
+  };
 
   #onDue(): void {
     if (this.#round === null) return;
@@ -273,7 +280,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   }
 
   #startPass(round: Round<P>): Pass<P> {
-    const stack = [...this.#pending].sort((a, b) => b.rank - a.rank);
+    const stack = inRankOrder(this.#pending.items).reverse();
     round.needsPass = false;
     round.pass = { stack, isInOrder: this.#response.sizeBytes === 0 };
     return round.pass;
@@ -305,7 +312,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
    */
   #readAgain(round: Round<P>): void {
     round.isUrgent = true;
-    for (const partition of this.#response.partitions) {
+    for (const partition of this.#response.partitions.slice()) {
       if (partition.hasFailed) continue;
       this.#response.discard(partition);
       this.#onChanged(partition);
@@ -342,7 +349,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     const mayRead = !partition.isLimited && (isFirst || limitBytes > 0) && this.#hasMemory(round);
     if (!mayRead && !partition.hasChanged) return false;
     partition.hasChanged = false;
-    this.#unknown.delete(partition);
+    if (this.#unknown.size > 0) this.#unknown.delete(partition);
 
     const { reader } = this.#host;
     const { next } = partition;
@@ -456,7 +463,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#round = null;
     this.#host.wheel.remove(this.#deadline);
     const results: CursorResult<P>[] = [];
-    for (const partition of this.#response.partitions.sort((a, b) => a.rank - b.rank)) {
+    for (const partition of inRankOrder(this.#response.partitions)) {
       const { requested, result, sizeBytes } = partition;
       assert(result !== null, "every partition of a response has a result");
       const isEmpty = sizeBytes === 0 && !("error" in result || "preferredReplica" in result);

@@ -3,6 +3,7 @@ import { isLive } from "@sordini/metadata";
 import { checkClientEpoch, canServeConsumer } from "@sordini/replication";
 import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition, FetchPartition, Isolation, PartitionFailure } from "../api.ts";
+import type { AbortedBatches } from "../replicas/aborted-batches.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { LeaderReplica } from "../replicas/leader-replica.ts";
@@ -104,27 +105,45 @@ export class FetchReader {
     if (isStrict && bytesMax === 0) return emptyResult(replica, requested);
     // The offsets and the aborted batches are taken together and before the read (B50).
     const aborted = limit.isolation === "readCommitted" ? replica.abortedBatches() : null;
-    const complete = (read: ReadResult) => {
-      const result = () => withAbortedTransactions({ ...bounds, ...read }, aborted);
-      const loaded = aborted?.load(requested.offset, read);
-      if (!(loaded instanceof Promise)) return result();
-      return loaded.then(
-        (isCurrent) => (isCurrent ? result() : this.#readAgain(replica, requested, limit)),
-        (error: unknown) => replica.toReadError(error),
-      );
-    };
+    const started = { replica, requested, limit, bounds, aborted };
     try {
       const request = { offset: requested.offset, bytesMax, isStrict, end };
       const read = readSkippingEmptyBatches(replica, request);
-      if (!(read instanceof Promise)) return complete(read);
-      return read.then(
-        // A disk read pins its segments, so it also succeeds if the records are deleted meanwhile.
-        (result) => checkOffset(replica, requested) ?? complete(result),
-        (error: unknown) => replica.toReadError(error),
-      );
+      return read instanceof Promise
+        ? this.#completeFromDisk(started, read)
+        : this.#complete(started, read);
     } catch (error) {
       return replica.toReadError(error);
     }
+  }
+
+  #completeFromDisk(
+    started: StartedRead,
+    reading: Promise<ReadResult>,
+  ): Promise<PartitionRead | Failure> {
+    const { replica, requested } = started;
+    return reading.then(
+      // A disk read pins its segments, so it also succeeds if the records are deleted meanwhile.
+      (read) => checkOffset(replica, requested) ?? this.#complete(started, read),
+      (error: unknown) => replica.toReadError(error),
+    );
+  }
+
+  /** Adds the partition's offsets and the aborted transactions to the batches that were read. */
+  #complete(
+    { replica, requested, limit, bounds, aborted }: StartedRead,
+    read: ReadResult,
+  ): PartitionRead | Promise<PartitionRead | Failure> {
+    const result = resultOf(bounds, read);
+    const loaded = aborted?.load(requested.offset, read);
+    if (!(loaded instanceof Promise)) return withAbortedTransactions(result, aborted);
+    return loaded.then<PartitionRead | Failure, Failure>(
+      (isCurrent) =>
+        isCurrent
+          ? withAbortedTransactions(result, aborted)
+          : this.#readAgain(replica, requested, limit),
+      (error: unknown) => replica.toReadError(error),
+    );
   }
 
   /** Repeats a read whose batches changed while its aborted transactions were being looked up. */
@@ -136,6 +155,15 @@ export class FetchReader {
     const role: unknown = this.#options.partitions.get(requested)?.role;
     const read = role === replica ? this.read(replica, requested, limit) : notYetKnown;
     return read === notYetKnown ? this.offsetNotAvailableError(requested) : read;
+  }
+
+  /** Returns true if a read would find neither batches, nor an error, nor a redirect. */
+  isAtEnd(requested: FetchPartition, location: ConsumerLocation): boolean {
+    const replica = this.find(requested, location);
+    if (isFailure<ReadableReplica>(replica)) return false;
+    if (requested.offset < replica.highWatermark || !canServe(replica, requested)) return false;
+    if (checkPosition(replica, requested) !== null) return false;
+    return this.redirectToFollower(replica, requested, location) === null;
   }
 
   /** Returns the partition's offsets or its error, without any batches. */
@@ -170,6 +198,15 @@ interface ReadLimit {
   /** If false, the first batch is returned even if it is larger than `bytesMax`. */
   readonly isStrict: boolean;
   readonly isolation: Isolation;
+}
+
+/** The arguments of a read, and the state of the replica when it started. */
+interface StartedRead {
+  readonly replica: ReadableReplica;
+  readonly requested: FetchPartition;
+  readonly limit: ReadLimit;
+  readonly bounds: Bounds;
+  readonly aborted: AbortedBatches | null;
 }
 
 type Bounds = Pick<FetchedPartition, "highWatermark" | "lastStable" | "logStart">;
@@ -235,5 +272,15 @@ function checkOffset(replica: ReadableReplica, { offset }: FetchPartition): Fail
 }
 
 function emptyResult(replica: ReadableReplica, { offset }: FetchPartition): FetchedPartition {
-  return { ...boundsOf(replica), recordSets: [], sizeBytes: 0, nextOffset: offset };
+  return resultOf(boundsOf(replica), { recordSets: [], sizeBytes: 0, nextOffset: offset });
+}
+
+/** Names each field, because merging two objects by spread is several times slower. */
+function resultOf(
+  { highWatermark, lastStable, logStart }: Bounds,
+  read: ReadResult,
+): PartitionRead {
+  const { recordSets, sizeBytes, nextOffset } = read;
+  const result = { highWatermark, lastStable, logStart, recordSets, sizeBytes, nextOffset };
+  return read.isLimited === true ? { ...result, isLimited: true } : result;
 }

@@ -1,7 +1,8 @@
-import type { Budget, Offset } from "@sordini/base";
-import type { FetchPartition, PartitionFailure } from "../api.ts";
+import type { Budget } from "@sordini/base";
+import type { FetchedPartition, FetchPartition, PartitionFailure } from "../api.ts";
 import type { CursorPartition } from "./cursor-partition.ts";
 import type { PartitionRead } from "./fetch-reader.ts";
+import { PartitionList } from "./partition-list.ts";
 
 /**
  * The next response of a fetch cursor: which partitions are in it, and how many bytes they account
@@ -10,8 +11,8 @@ import type { PartitionRead } from "./fetch-reader.ts";
 export class ResponseBuilder<P extends FetchPartition> {
   readonly #memory: Budget;
   readonly #caller: string;
-  /** The partitions that have a result, each with the offset at which its batches start. */
-  readonly #partitions = new Map<CursorPartition<P>, Offset>();
+  /** The partitions that have a result. */
+  readonly #partitions = new PartitionList<CursorPartition<P>>("responseIndex");
   /** The size of all batches. */
   sizeBytes = 0;
   /** How much of the response's size limit is used up. */
@@ -24,8 +25,9 @@ export class ResponseBuilder<P extends FetchPartition> {
     this.#caller = caller;
   }
 
-  get partitions(): CursorPartition<P>[] {
-    return [...this.#partitions.keys()];
+  /** The partitions that have a result, in no particular order. It is a view, not a copy. */
+  get partitions(): readonly CursorPartition<P>[] {
+    return this.#partitions.items;
   }
 
   /**
@@ -44,7 +46,8 @@ export class ResponseBuilder<P extends FetchPartition> {
    * the same time.
    */
   add(partition: CursorPartition<P>, read: PartitionRead, limitBytes: number): void {
-    const { isLimited = false, ...fetched } = read;
+    const isLimited = read.isLimited === true;
+    const fetched = isLimited ? withoutLimit(read) : read;
     const bytes = isLimited ? Math.max(limitBytes, fetched.sizeBytes) : fetched.sizeBytes;
     this.#include(partition);
     partition.add(fetched);
@@ -69,28 +72,36 @@ export class ResponseBuilder<P extends FetchPartition> {
 
   /** Takes the partition out of the response and moves it back to where its batches started. */
   discard(partition: CursorPartition<P>): void {
-    const startOffset = this.#partitions.get(partition);
-    if (startOffset === undefined) return;
+    if (partition.result === null) return;
     const { sizeBytes } = partition;
     this.#partitions.delete(partition);
     this.sizeBytes -= sizeBytes;
     this.chargedBytes -= partition.chargedBytes;
     this.#availableBytes -= partition.availableBytes;
-    partition.nextOffset = startOffset;
+    partition.nextOffset = partition.startOffset;
     partition.clear();
     this.#memory.release(this.#caller, sizeBytes);
   }
 
   /** Starts the next response. The caller must release the memory of this one once it is sent. */
   reset(): void {
-    for (const partition of this.#partitions.keys()) partition.clear();
-    this.#partitions.clear();
+    const { items } = this.#partitions;
+    for (let last = items.at(-1); last !== undefined; last = items.at(-1)) {
+      this.#partitions.delete(last);
+      last.clear();
+    }
     this.sizeBytes = 0;
     this.chargedBytes = 0;
     this.#availableBytes = 0;
   }
 
   #include(partition: CursorPartition<P>): void {
-    if (!this.#partitions.has(partition)) this.#partitions.set(partition, partition.nextOffset);
+    if (partition.result === null) partition.startOffset = partition.nextOffset;
+    this.#partitions.add(partition);
   }
+}
+
+function withoutLimit(read: PartitionRead): FetchedPartition {
+  const { isLimited: _isLimited, ...fetched } = read;
+  return fetched;
 }

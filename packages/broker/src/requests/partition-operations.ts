@@ -102,9 +102,10 @@ export const fetch = operation<
     };
     const maxWaitMs = recheckPermissions() ? 0 : round.maxWaitMs;
     // Every result is checked too, so no records leave the broker on an earlier decision.
-    const checkResult = ({ requested, result }: CursorResult<FetchPartition>) => {
+    const checkResult = (fetched: CursorResult<FetchPartition>) => {
+      const { requested, result } = fetched;
       const denial = permissions.checkTopicId("read", requested.topicId);
-      if (denial === null) return { requested, result };
+      if (denial === null) return fetched;
       cursor.forget(requested);
       if (!("error" in result)) cursor.sent(result.sizeBytes);
       return { requested, result: denial };
@@ -113,7 +114,8 @@ export const fetch = operation<
       request: { cursor, round: { ...round, maxWaitMs, recheckPermissions } },
       amend(results) {
         permissions.clearCache();
-        return [...results.map(checkResult), ...denied];
+        const checked = results.map(checkResult);
+        return denied.length === 0 ? checked : checked.concat(denied);
       },
     };
   },

@@ -47,10 +47,10 @@ export interface Change {
 /** Returns the topic id of a partition, or an error if it does not exist or may not be read. */
 export type ResolvePartition = (partition: NamedPartition) => string | Failure;
 
+type CursorResults = readonly CursorResult<AssignedPartition>[];
+
 /** Runs one round of a cursor. */
-type Fetch = (
-  cursor: ClientCursor<AssignedPartition>,
-) => Promise<readonly CursorResult<AssignedPartition>[]>;
+type Fetch = (cursor: ClientCursor<AssignedPartition>) => Promise<CursorResults>;
 
 interface CachedPartition {
   wanted: WantedPartition;
@@ -58,13 +58,13 @@ interface CachedPartition {
   rank: number;
   /** Null while the cursor does not have the partition. */
   assigned: AssignedPartition | null;
+  /** True if the partition must be assigned to the cursor before the next read. */
+  isStale: boolean;
   /** The offsets that the client was last sent; -1 if it must be sent them again. */
   highWatermark: Offset;
   lastStable: Offset;
   logStart: Offset;
 }
-
-const unsentOffsets = { highWatermark: -1, lastStable: -1, logStart: -1 };
 
 /**
  * The partitions of one fetch session (KIP-227). A sessionless fetch uses a temporary instance.
@@ -76,15 +76,15 @@ const unsentOffsets = { highWatermark: -1, lastStable: -1, logStart: -1 };
 export class FetchSession {
   #resolve: ResolvePartition;
   readonly #partitions = new Map<string, CachedPartition>();
-  /** The partitions that must be assigned to the cursor before the next read. */
-  readonly #stale = new Set<CachedPartition>();
+  /** Every stale partition. `update` drops the entries that are no longer stale. */
+  #stale: CachedPartition[] = [];
   #cursor: ClientCursor<AssignedPartition> | null = null;
   #unknown: FetchResult[] = [];
   #nextRank = 0;
   /** The first response lists every partition; later ones list only what changed. */
   #isIncremental = false;
   /** Completes the read that is in progress. */
-  #complete: ((results: readonly FetchResult[]) => void) | null = null;
+  #complete: ((response: SessionResponse) => void) | null = null;
 
   constructor(resolve: ResolvePartition) {
     this.#resolve = resolve;
@@ -116,9 +116,10 @@ export class FetchSession {
   detach(): void {
     this.#cursor?.close();
     this.#cursor = null;
-    for (const cached of this.#partitions.values()) {
+    this.#stale = [...this.#partitions.values()];
+    for (const cached of this.#stale) {
       cached.assigned = null;
-      this.#stale.add(cached);
+      cached.isStale = true;
     }
     this.#completeRead([]);
   }
@@ -132,12 +133,15 @@ export class FetchSession {
     for (const each of forgotten) this.#remove(keyOf(each));
     if (this.size > partitionsPerReaderMax) return false;
     this.#unknown = [];
-    for (const cached of [...this.#stale].sort((a, b) => a.rank - b.rank)) {
+    if (this.#stale.length > 1) this.#stale.sort((a, b) => a.rank - b.rank);
+    for (const cached of this.#stale) {
+      if (!cached.isStale) continue;
       if (this.#cursor?.hasCapacity !== true) return false;
       this.#assign(cached, this.#cursor);
     }
+    this.#stale = this.#stale.filter(isStale);
     // Kafka lists unknown topic ids before unknown partitions.
-    this.#unknown.sort((a, b) => Number(isUnknownTopicId(b)) - Number(isUnknownTopicId(a)));
+    if (this.#unknown.length > 1) this.#unknown.sort(unknownTopicIdsFirst);
     return true;
   }
 
@@ -145,31 +149,28 @@ export class FetchSession {
    * Runs `fetch` on the cursor, and returns the partitions of the response in order. As in
    * Kafka, unknown partitions come last and do not end the wait of the others.
    */
-  async read(fetch: Fetch): Promise<SessionResponse> {
+  read(fetch: Fetch): Promise<SessionResponse> {
     const cursor = this.#cursor;
-    const results = cursor === null ? [] : await this.#read(cursor, fetch);
-    let bytes = 0;
-    for (const { result } of results) {
-      if (!isFailure<FetchedPartition>(result)) bytes += result.sizeBytes;
-    }
-    return { results, sent: () => cursor?.sent(bytes) };
-  }
-
-  #read(cursor: ClientCursor<AssignedPartition>, fetch: Fetch): Promise<readonly FetchResult[]> {
     return new Promise((resolve) => {
       this.#complete = resolve;
+      if (cursor === null) return this.#completeRead([]);
       void fetch(cursor).then((read) => {
         if (cursor !== this.#cursor) return; // `detach` has completed the read.
-        const results = new Map(read.map(({ requested, result }) => [requested.cached, result]));
-        const known = this.#isIncremental ? this.#changed(results) : this.#all(results, cursor);
+        const results = this.#isIncremental ? this.#changed(read) : this.#all(read, cursor);
         this.#isIncremental = true;
-        this.#completeRead([...known, ...this.#unknown]);
+        for (const unknown of this.#unknown) results.push(unknown);
+        this.#completeRead(results);
       });
     });
   }
 
   #completeRead(results: readonly FetchResult[]): void {
-    this.#complete?.(results);
+    const cursor = this.#cursor;
+    let bytes = 0;
+    for (const { result } of results) {
+      if (!isFailure<FetchedPartition>(result)) bytes += result.sizeBytes;
+    }
+    this.#complete?.({ results, sent: () => cursor?.sent(bytes) });
     this.#complete = null;
   }
 
@@ -177,11 +178,24 @@ export class FetchSession {
     const key = keyOf(wanted);
     let cached = this.#partitions.get(key);
     if (cached === undefined) {
-      cached = { wanted, rank: this.#nextRank++, assigned: null, ...unsentOffsets };
+      cached = {
+        wanted,
+        rank: this.#nextRank++,
+        assigned: null,
+        isStale: false,
+        highWatermark: -1,
+        lastStable: -1,
+        logStart: -1,
+      };
       this.#partitions.set(key, cached);
     }
     cached.wanted = wanted;
-    this.#stale.add(cached);
+    this.#markStale(cached);
+  }
+
+  #markStale(cached: CachedPartition): void {
+    if (!cached.isStale) this.#stale.push(cached);
+    cached.isStale = true;
   }
 
   #remove(key: string): void {
@@ -189,7 +203,7 @@ export class FetchSession {
     if (cached === undefined) return;
     if (cached.assigned !== null) this.#cursor?.forget(cached.assigned);
     this.#partitions.delete(key);
-    this.#stale.delete(cached);
+    cached.isStale = false;
   }
 
   #assign(cached: CachedPartition, cursor: ClientCursor<AssignedPartition>): void {
@@ -204,13 +218,24 @@ export class FetchSession {
       this.#unknown.push({ wanted, result: topicId, isUnknown: true });
       return;
     }
-    cached.assigned = { ...wanted, topicId, rank, cached };
+    const { partition, leaderEpoch, offset, lastEpoch = -1, bytesMax } = wanted;
+    cached.assigned = {
+      topicId,
+      partition,
+      leaderEpoch,
+      offset,
+      lastEpoch,
+      bytesMax,
+      rank,
+      cached,
+    };
     cursor.assign(cached.assigned);
-    this.#stale.delete(cached);
+    cached.isStale = false;
   }
 
   /** The results of a full fetch. */
-  #all(results: Results, cursor: ClientCursor<AssignedPartition>): FetchResult[] {
+  #all(read: CursorResults, cursor: ClientCursor<AssignedPartition>): FetchResult[] {
+    const results = new Map(read.map(({ requested, result }) => [requested.cached, result]));
     const all: FetchResult[] = [];
     for (const cached of this.#partitions.values()) {
       if (cached.assigned === null) continue;
@@ -220,9 +245,10 @@ export class FetchSession {
   }
 
   /** The results of an incremental fetch. Partitions that return batches move to the back. */
-  #changed(results: Results): FetchResult[] {
+  #changed(read: CursorResults): FetchResult[] {
     const changed: FetchResult[] = [];
-    for (const [cached, result] of results) {
+    for (const { requested, result } of read) {
+      const { cached } = requested;
       if (!mustReport(cached, result)) continue;
       if (hasBatches(result)) cached.rank = this.#nextRank++;
       changed.push(this.#report(cached, result));
@@ -233,18 +259,16 @@ export class FetchSession {
   #report(cached: CachedPartition, result: FetchedPartition | PartitionFailure): FetchResult {
     if (isFailure<FetchedPartition>(result)) {
       cached.highWatermark = -1;
-      this.#stale.add(cached);
+      this.#markStale(cached);
     } else {
       cached.highWatermark = result.highWatermark;
       cached.lastStable = result.lastStable;
       cached.logStart = result.logStart;
-      if (result.sizeBytes > 0 || result.preferredReplica !== undefined) this.#stale.add(cached);
+      if (result.sizeBytes > 0 || result.preferredReplica !== undefined) this.#markStale(cached);
     }
     return { wanted: cached.wanted, result, isUnknown: false };
   }
 }
-
-type Results = ReadonlyMap<CachedPartition, FetchedPartition | PartitionFailure>;
 
 function mustReport(cached: CachedPartition, result: FetchedPartition | PartitionFailure): boolean {
   if (isFailure<FetchedPartition>(result)) return true;
@@ -254,6 +278,14 @@ function mustReport(cached: CachedPartition, result: FetchedPartition | Partitio
     result.lastStable !== cached.lastStable ||
     result.logStart !== cached.logStart
   );
+}
+
+function isStale(cached: CachedPartition): boolean {
+  return cached.isStale;
+}
+
+function unknownTopicIdsFirst(a: FetchResult, b: FetchResult): number {
+  return Number(isUnknownTopicId(b)) - Number(isUnknownTopicId(a));
 }
 
 function isUnknownTopicId({ result }: FetchResult): boolean {

@@ -45,6 +45,8 @@ export class FetchSessions implements SessionOwner {
   readonly #attached = new Set<FetchSession>();
   /** The attached sessions that are also in the cache, least recently used first. */
   readonly #cached = new Map<FetchSession, CachedSession>();
+  /** The last entry of `#cached`. Most connections use one session, which stays the last. */
+  #newest: FetchSession | null = null;
   readonly #resolve = (partition: NamedPartition) =>
     resolvePartition(this.#broker, this.#login.caller, partition);
 
@@ -68,6 +70,7 @@ export class FetchSessions implements SessionOwner {
     session.detach();
     this.#attached.delete(session);
     this.#cached.delete(session);
+    if (session === this.#newest) this.#newest = null;
   }
 
   /** Releases all cursors when the connection has closed. */
@@ -111,6 +114,8 @@ export class FetchSessions implements SessionOwner {
   }
 
   #touch(cached: CachedSession): void {
+    if (cached.session === this.#newest) return;
+    this.#newest = cached.session;
     this.#cached.delete(cached.session);
     this.#cached.set(cached.session, cached);
     for (const oldest of this.#cached.values()) {

@@ -1,7 +1,12 @@
 import { errorCode, isFailure } from "@sordini/base";
 import type { FetchedPartition, Isolation, PartitionFailure } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
-import type { Change, FetchResult } from "../fetch/fetch-session.ts";
+import type {
+  Change,
+  FetchResult,
+  NamedPartition,
+  WantedPartition,
+} from "../fetch/fetch-session.ts";
 import { isolationOf } from "../translate/isolation.ts";
 import { byName, PartitionErrors, type Substitutes } from "../translate/partition-errors.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
@@ -34,7 +39,9 @@ export const fetch = handler({
       request.forgottenTopicsData.map(({ topic, partitions }) => ({ name: topic, partitions })),
     );
     const usesTopicIds = context.version >= topicIdsSince;
-    const opened = fetchSessions.open({ ...request, usesTopicIds }, changeOf(request));
+    const { sessionEpoch, rackId } = request;
+    const selector = { sessionId: request.sessionId, sessionEpoch, usesTopicIds, rackId };
+    const opened = fetchSessions.open(selector, changeOf(request));
     if (typeof opened === "string") {
       return { errorCode: errorCode(opened), sessionId: 0, responses: [] };
     }
@@ -58,7 +65,8 @@ export const fetch = handler({
       sent();
       if (sessionId === 0) fetchSessions.release(session);
     });
-    return { errorCode: 0, sessionId, ...responsesOf(results, context, isolation) };
+    const { responses, nodeEndpoints } = responsesOf(results, context, isolation);
+    return { errorCode: 0, sessionId, responses, nodeEndpoints };
   },
 });
 
@@ -67,9 +75,10 @@ const topicIdsSince = 13;
 const storageErrorSince = 6;
 
 function changeOf({ topics, forgottenTopicsData }: FetchRequest): Change {
-  return {
-    wanted: topics.flatMap(({ topic: name, topicId, partitions }) =>
-      partitions.map((each) => ({
+  const wanted: WantedPartition[] = [];
+  for (const { topic: name, topicId, partitions } of topics) {
+    for (const each of partitions) {
+      wanted.push({
         name,
         topicId: name === "" ? topicId : "",
         partition: each.partition,
@@ -77,12 +86,16 @@ function changeOf({ topics, forgottenTopicsData }: FetchRequest): Change {
         offset: each.fetchOffset,
         lastEpoch: each.lastFetchedEpoch,
         bytesMax: each.partitionMaxBytes,
-      })),
-    ),
-    forgotten: forgottenTopicsData.flatMap(({ topic: name, topicId, partitions }) =>
-      partitions.map((partition) => ({ name, topicId: name === "" ? topicId : "", partition })),
-    ),
-  };
+      });
+    }
+  }
+  const forgotten: NamedPartition[] = [];
+  for (const { topic: name, topicId, partitions } of forgottenTopicsData) {
+    for (const partition of partitions) {
+      forgotten.push({ name, topicId: name === "" ? topicId : "", partition });
+    }
+  }
+  return { wanted, forgotten };
 }
 
 /** The Java consumer treats any error that it does not expect from a fetch as fatal. */
@@ -96,57 +109,62 @@ function substitutesFor(version: number): Substitutes {
 }
 
 function responsesOf(results: readonly FetchResult[], context: Context, isolation: Isolation) {
-  const errors = new PartitionErrors(substitutesFor(context.version));
+  let errors: PartitionErrors | undefined;
   const responses: { topic: string; topicId: string; partitions: PartitionResponse[] }[] = [];
   for (const each of results) {
-    // The response keeps the read order, so it can list a topic more than once, as Kafka's does.
-    const { name, topicId } = each.wanted;
-    let last = responses.at(-1);
-    if (last?.topic !== name || last.topicId !== topicId) {
-      last = { topic: name, topicId, partitions: [] };
-      responses.push(last);
+    const { wanted, result } = each;
+    let partition: PartitionResponse;
+    if (isFailure<FetchedPartition>(result)) {
+      errors ??= new PartitionErrors(substitutesFor(context.version));
+      partition = toFailedPartition(each, result, errors);
+    } else {
+      partition = toPartition(wanted.partition, result, isolation);
     }
-    last.partitions.push(toPartition(each, errors, isolation));
+    // The response keeps the read order, so it can list a topic more than once, as Kafka's does.
+    const { name, topicId } = wanted;
+    const last = responses.at(-1);
+    if (last?.topic === name && last.topicId === topicId) last.partitions.push(partition);
+    else responses.push({ topic: name, topicId, partitions: [partition] });
   }
-  return { responses, nodeEndpoints: errors.nodeEndpoints(context) };
+  return { responses, nodeEndpoints: errors?.nodeEndpoints(context) ?? [] };
 }
 
-type PartitionResponse = ReturnType<typeof toPartition>;
+type PartitionResponse = ReturnType<typeof toPartition | typeof toFailedPartition>;
 
-function toPartition(each: FetchResult, errors: PartitionErrors, isolation: Isolation) {
-  const { wanted, result, isUnknown } = each;
-  const partitionIndex = wanted.partition;
-  if (isFailure<FetchedPartition>(result)) {
-    const { diverging, bounds } = result;
-    const empty = {
-      partitionIndex,
-      ...offsetFields(bounds),
-      abortedTransactions: isUnknown ? [] : null,
-      records: noRecords,
-    };
-    if (diverging === undefined)
-      return { ...empty, ...errors.fields(result), errorMessage: result.message };
-    const divergingEpoch = { epoch: diverging.epoch, endOffset: diverging.end };
-    return { ...empty, errorCode: 0, divergingEpoch };
-  }
-  const { recordSets, preferredReplica, aborted = [] } = result;
+function toPartition(partitionIndex: number, result: FetchedPartition, isolation: Isolation) {
+  const { recordSets, preferredReplica } = result;
   const listsAborted = isolation === "readCommitted" && preferredReplica === undefined;
   return {
     partitionIndex,
     errorCode: 0,
-    ...offsetFields(result),
+    highWatermark: result.highWatermark,
+    lastStableOffset: result.lastStable,
+    logStartOffset: result.logStart,
     preferredReadReplica: preferredReplica ?? -1,
-    abortedTransactions: listsAborted ? aborted : null,
-    records: recordSets.length === 1 ? (recordSets[0] as Uint8Array) : Buffer.concat(recordSets),
+    abortedTransactions: listsAborted ? (result.aborted ?? []) : null,
+    records: recordSets.length > 1 ? Buffer.concat(recordSets) : (recordSets[0] ?? noRecords),
   };
 }
 
-function offsetFields(bounds: PartitionFailure["bounds"]) {
-  return {
+function toFailedPartition(
+  { wanted, isUnknown }: FetchResult,
+  failure: PartitionFailure,
+  errors: PartitionErrors,
+) {
+  const { diverging, bounds } = failure;
+  const empty = {
+    partitionIndex: wanted.partition,
     highWatermark: bounds?.highWatermark ?? -1,
     lastStableOffset: bounds?.lastStable ?? -1,
     logStartOffset: bounds?.logStart ?? -1,
+    abortedTransactions: isUnknown ? [] : null,
+    records: noRecords,
   };
+  if (diverging === undefined) {
+    return { ...empty, ...errors.fields(failure), errorMessage: failure.message };
+  }
+  const divergingEpoch = { epoch: diverging.epoch, endOffset: diverging.end };
+  return { ...empty, errorCode: 0, divergingEpoch };
 }
 
 const noRecords = new Uint8Array(0);
