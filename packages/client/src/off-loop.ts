@@ -12,7 +12,7 @@ import {
 import { type CompressionCodec, DecompressedTooLargeError } from "@sordini/records";
 
 // Runs gzip and zstd on Node's thread pool for blocks that would stall the event loop. Snappy and
-// lz4 have no asynchronous implementation.
+// LZ4 always run synchronously, because their portable forms cannot use the pool.
 
 // These levels match @sordini/compression, so that both paths produce batches of the same size.
 const gzipOptions = { level: 1 };

@@ -1,6 +1,6 @@
 // The entry point of InspectorThread's worker. It receives a batch's records in pieces and then a
 // query, and responds to the queries in order.
-import { setFlagsFromString } from "node:v8";
+import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { parentPort } from "node:worker_threads";
 import {
@@ -38,6 +38,21 @@ parentPort?.on("message", (message: WorkerMessage) => {
   pieces = [];
   const { header, query, bytesMax } = message;
   const decompression = { compression: nodeCompression, bytesMax };
-  parentPort?.postMessage(inspectRecords({ header, block }, query, decompression), []);
-  if (process.memoryUsage().arrayBuffers > producedDecompressedBytesDefault / 2) collectGarbage();
+  const result = inspectRecords({ header, block }, query, decompression);
+  const respond = () => parentPort?.postMessage(result, []);
+  if (externalBytes() <= producedDecompressedBytesDefault / 2) {
+    respond();
+    return;
+  }
+  // Node frees the buffers of native libraries in the event-loop tick after their collection. The
+  // response waits for that, because the next batch could otherwise arrive first.
+  setImmediate(() => {
+    collectGarbage();
+    setImmediate(respond);
+  });
 });
+
+/** Unlike `process.memoryUsage()`, this makes no system call. It includes native buffers. */
+function externalBytes(): number {
+  return getHeapStatistics().external_memory;
+}

@@ -8,12 +8,22 @@ export const zstdFramesMin = 8;
 export const zstdFramesMax = 2048;
 export const zstdFrameBytes = 8 << 10;
 
+/** A declared size is preallocated only up to this multiple of the input size. */
+export const plausibleExpansionMax = 32;
+/** Smaller LZ4 and snappy blocks are decoded in JavaScript, because a native call costs 2.5 µs. */
+export const nativeBlockBytesMin = 256;
+/** The most that native decoders may allocate before the event loop gets to free their buffers. */
+export const nativeBytesPerTickMax = 64 << 20;
+
 /**
  * The inspection work of one event-loop tick, a few milliseconds. A record or header costs 1. A
- * batch that costs more than an eighth of it (32,768 records or 16 KiB compressed) uses a thread.
+ * batch that costs more than an eighth of it uses a thread. That is 32,768 records, 64 KiB of LZ4
+ * or snappy, 32 KiB of zstd, or 16 KiB of gzip.
  */
 export const inlineCostPerTickMax = 256 << 10;
-/** Brokers and clients hand a batch with more uncompressed bytes than this to a thread. */
+/** Brokers hand a batch that decompresses to more than this to a thread. */
+export const inlineInspectedBytesMax = 256 << 10;
+/** Clients hand a gzip or zstd batch with more bytes than this to the thread pool. */
 export const inlineDecompressedBytesMax = 64 << 10;
 /**
  * The largest batch that is recompressed (`compression.type`) on the event loop. Compressing this

@@ -8,10 +8,11 @@ import {
   type CompressionCodec,
   DecompressedTooLargeError,
 } from "@sordini/records";
-import { zstdFrameBytes, zstdFramesMax, zstdFramesMin } from "./limits.ts";
+import { plausibleExpansionMax, zstdFrameBytes, zstdFramesMax, zstdFramesMin } from "./limits.ts";
 import { lz4Decompress } from "./lz4.ts";
+import { installedCodecs, type NativeCodecs } from "./native-codecs.ts";
 import { snappyCompress, snappyDecompress } from "./snappy.ts";
-import { zstdFrames } from "./zstd.ts";
+import { zstdContentBytes, zstdFrames } from "./zstd.ts";
 
 type WasmCodecs = typeof WasmUtils;
 
@@ -24,8 +25,16 @@ function wasm(): WasmCodecs {
   return wasmCodecs;
 }
 
-/** Kafka's four codecs. Node provides gzip and zstd, and snappy and LZ4 need no native build. */
-export const nodeCompression: Compression = { compress, decompress };
+/** Kafka's four codecs. Node provides gzip and zstd. Snappy and LZ4 are native if possible. */
+export const nodeCompression: Compression = createCompression(installedCodecs);
+
+/** Returns the codecs, with portable ones in place of the libraries that `native` lacks. */
+export function createCompression(native: NativeCodecs): Compression {
+  return {
+    compress: (codec, bytes, level = defaultLevel) => compress(codec, bytes, { level, native }),
+    decompress: (codec, bytes, { bytesMax }) => decompress(codec, bytes, { bytesMax, native }),
+  };
+}
 
 // On 64 KiB of JSON-like records, zstd level 1 was the fastest codec and compressed better than
 // gzip level 1. Higher gzip levels took three times as long for a gain of a few percent.
@@ -37,7 +46,7 @@ const windowLogMax = 27;
 function compress(
   codec: CompressionCodec,
   bytes: Uint8Array,
-  level: number = defaultLevel,
+  { level, native }: { readonly level: number; readonly native: NativeCodecs },
 ): Uint8Array {
   switch (codec) {
     case "none":
@@ -45,9 +54,14 @@ function compress(
     case "gzip":
       return gzipSync(bytes, { level });
     case "snappy":
-      return snappyCompress(bytes, (block) => wasm().snappyCompress(asBuffer(block)));
+      return snappyCompress(
+        bytes,
+        (block) => native.snappy()?.compressSync(block) ?? wasm().snappyCompress(asBuffer(block)),
+      );
     case "lz4":
-      return wasm().lz4Compress(asBuffer(bytes));
+      return (
+        native.lz4()?.compressFrameSync(asBuffer(bytes)) ?? wasm().lz4Compress(asBuffer(bytes))
+      );
     case "zstd":
       return zlib.zstdCompressSync(bytes, {
         params: { [constants.ZSTD_c_compressionLevel]: level },
@@ -60,7 +74,7 @@ function compress(
 function decompress(
   codec: CompressionCodec,
   bytes: Uint8Array,
-  limits: { readonly bytesMax: number },
+  limits: { readonly bytesMax: number; readonly native: NativeCodecs },
 ): Uint8Array {
   switch (codec) {
     case "none":
@@ -68,9 +82,9 @@ function decompress(
     case "gzip":
       return withZlib(() => gunzipSync(bytes, { maxOutputLength: limits.bytesMax }));
     case "snappy":
-      return snappyDecompress(bytes, limits);
+      return snappyDecompress(bytes, limits, limits.native);
     case "lz4":
-      return lz4Decompress(bytes, limits);
+      return lz4Decompress(bytes, limits, limits.native);
     case "zstd":
       return zstdDecompress(bytes, limits);
     default:
@@ -89,7 +103,8 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
   let remainingBytes = bytesMax;
   const framesMax = Math.min(Math.max(bytesMax / zstdFrameBytes, zstdFramesMin), zstdFramesMax);
   for (const frame of zstdFrames(bytes, framesMax)) {
-    const options = { maxOutputLength: Math.max(1, remainingBytes), params };
+    const chunkSize = zstdChunkBytes(frame, remainingBytes);
+    const options = { maxOutputLength: Math.max(1, remainingBytes), chunkSize, params };
     const part = withZlib(() => zlib.zstdDecompressSync(frame, options));
     if (part.length > remainingBytes)
       throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
@@ -97,6 +112,18 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
     parts.push(part);
   }
   return parts.length === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts);
+}
+
+/**
+ * Returns the size of zlib's output chunks. If one chunk holds the declared size, zstd needs no
+ * window buffer and Node concatenates nothing, which halves the time. The extra byte keeps Node
+ * from allocating a second chunk.
+ */
+function zstdChunkBytes(frame: Uint8Array, bytesMax: number): number {
+  const declared = zstdContentBytes(frame);
+  if (declared === undefined) return constants.Z_DEFAULT_CHUNK;
+  const plausible = Math.max(frame.length * plausibleExpansionMax, constants.Z_DEFAULT_CHUNK);
+  return Math.max(Math.min(declared, plausible, bytesMax) + 1, constants.Z_MIN_CHUNK);
 }
 
 /** Runs a zlib call, and converts its errors into those that `Compression` specifies. */

@@ -1,5 +1,7 @@
 import { ByteReader, ByteWriter, MalformedError } from "@sordini/base";
 import { DecoderOutput } from "./decoder-output.ts";
+import { nativeBlockBytesMin, plausibleExpansionMax } from "./limits.ts";
+import type { NativeCodecs } from "./native-codecs.ts";
 
 // Kafka's Java client and kafkajs wrap snappy in the xerial library's block stream, whereas
 // librdkafka writes one raw block. Like other clients, this module reads both and writes xerial's
@@ -29,13 +31,31 @@ export function snappyCompress(
 export function snappyDecompress(
   bytes: Uint8Array,
   { bytesMax }: { readonly bytesMax: number },
+  native: NativeCodecs,
 ): Uint8Array {
   let bytesExpected = 0;
-  for (const block of blocksOf(bytes)) bytesExpected += new ByteReader(block).uvarint();
+  for (const block of blocksOf(bytes)) bytesExpected += declaredBytesOf(block);
   const output = new DecoderOutput({ bytesIn: bytes.length, bytesMax });
   output.expect(bytesExpected);
-  for (const block of blocksOf(bytes)) readBlock(block, output);
+  for (const block of blocksOf(bytes)) {
+    const library = isForNative(block) ? native.snappy() : null;
+    const isDecoded =
+      library !== null &&
+      native.tryAllocate(declaredBytesOf(block)) &&
+      output.appendNative(() => library.uncompressSync(block) as Buffer);
+    if (!isDecoded) readBlock(block, output);
+  }
   return output.written;
+}
+
+function declaredBytesOf(block: Uint8Array): number {
+  return new ByteReader(block).uvarint();
+}
+
+/** The library allocates the declared size, although no valid block expands more than 22 times. */
+function isForNative(block: Uint8Array): boolean {
+  if (block.length < nativeBlockBytesMin) return false;
+  return declaredBytesOf(block) <= block.length * plausibleExpansionMax;
 }
 
 function isXerialAt(bytes: Uint8Array, at: number): boolean {
@@ -77,7 +97,9 @@ function readElement(reader: ByteReader, output: DecoderOutput): void {
     case 0: {
       const short = tag >> 2;
       const length = short < 60 ? short : littleEndian(reader, short - 59);
-      output.append(reader.view(length + 1));
+      const { position } = reader;
+      reader.skip(length + 1);
+      output.append(reader.bytes, position, length + 1);
       return;
     }
     case 1: {
@@ -95,6 +117,6 @@ function readElement(reader: ByteReader, output: DecoderOutput): void {
 /** Reads an unsigned little-endian integer of 1 to 4 bytes. */
 function littleEndian(reader: ByteReader, byteCount: number): number {
   let value = 0;
-  for (let i = 0; i < byteCount; i++) value += reader.uint8() * 2 ** (8 * i);
-  return value;
+  for (let i = 0; i < byteCount; i++) value |= reader.uint8() << (8 * i);
+  return value >>> 0;
 }

@@ -1,5 +1,6 @@
 import { type Failure, FairScheduler, isFailure, recordBatchBytesMax } from "@sordini/base";
 import {
+  type Compression,
   inspectRecords,
   type OpaqueBatch,
   recordBytesMin,
@@ -10,11 +11,13 @@ import {
 import {
   inlineCompressionBytesMax,
   inlineCostPerTickMax,
-  inlineDecompressedBytesMax,
+  inlineInspectedBytesMax,
   quickDecompressedBytesMax,
+  zstdFramesMin,
 } from "./limits.ts";
 import { nodeCompression } from "./node-compression.ts";
 import { ThreadQueue } from "./thread-queue.ts";
+import { hasFewZstdFrames } from "./zstd.ts";
 
 /**
  * Inspects small batches on the event loop and all others on worker threads. The decompressed size
@@ -30,6 +33,17 @@ export class ThreadedInspector {
   });
   readonly #quick = new ThreadQueue(quickDecompressedBytesMax);
   readonly #slow = new ThreadQueue(recordBatchBytesMax);
+  /** The output of the current inline inspection. A failure counts as the whole size limit. */
+  #decompressedBytes = 0;
+  readonly #countingCompression: Compression = {
+    ...nodeCompression,
+    decompress: (codec, bytes, limits) => {
+      this.#decompressedBytes = limits.bytesMax;
+      const output = nodeCompression.decompress(codec, bytes, limits);
+      this.#decompressedBytes = output.length;
+      return output;
+    },
+  };
 
   /** Returns the result synchronously if it is cheap to compute. Never rejects. */
   inspect<Q extends RecordsQuery>(
@@ -63,33 +77,34 @@ export class ThreadedInspector {
     const isCompressing = requiresCompression(batch, query);
     if (isCompressing && batch.block.length > inlineCompressionBytesMax) return null;
     const cost = Math.max(readCostOf(batch), isCompressing ? compressionCost : 0);
-    // Headers can be counted only by reading them, so they are charged afterwards.
+    // Headers and decompressed bytes are known only after reading, so they are charged afterwards.
     const headersMax = this.#inline.remainingCost;
     if (cost > inlineCostPerTickMax / 8 || !this.#inline.tryStart(caller, cost)) return null;
+    const isZstd = batch.header.compression === "zstd";
+    if (isZstd && !hasFewZstdFrames(batch.block, zstdFramesMin)) return null;
     const headers = { left: headersMax };
-    const bytesMax = isCompressing ? inlineCompressionBytesMax : inlineDecompressedBytesMax;
-    const result = inspectRecords(batch, query, {
-      compression: nodeCompression,
-      bytesMax,
-      headers,
-    });
-    this.#inline.charge(headersMax - headers.left);
+    const bytesMax = isCompressing ? inlineCompressionBytesMax : inlineInspectedBytesMax;
+    const compression = this.#countingCompression;
+    this.#decompressedBytes = 0;
+    const result = inspectRecords(batch, query, { compression, bytesMax, headers });
+    const outputCost = this.#decompressedBytes * costPerDecompressedByte;
+    this.#inline.charge(headersMax - headers.left + Math.max(0, outputCost - cost));
     return isTooLarge(result) ? null : result;
   }
 }
 
 // Costs in units of one record. They allow 64 decompressions or 16 compressions per tick.
 const decompressionCostMin = 4 << 10;
-const costPerCompressedByte = 2;
+const costPerCompressedByte = { gzip: 2, zstd: 1, snappy: 1 / 2, lz4: 1 / 2 };
+const costPerDecompressedByte = 1 / 16;
 const compressionCost = 16 << 10;
 
 /** A header can claim any record count, but reading stops at the end of the bytes. */
 function readCostOf({ header, block }: OpaqueBatch): number {
-  const isCompressed = header.compression !== "none";
-  const bytes = isCompressed ? inlineDecompressedBytesMax : block.length;
-  const records = Math.min(header.recordCount, bytes / recordBytesMin);
-  if (!isCompressed) return records;
-  return Math.max(records, decompressionCostMin, costPerCompressedByte * block.length);
+  const { compression: codec, recordCount } = header;
+  if (codec === "none") return Math.min(recordCount, block.length / recordBytesMin);
+  const records = Math.min(recordCount, inlineInspectedBytesMax / recordBytesMin);
+  return Math.max(records, decompressionCostMin, costPerCompressedByte[codec] * block.length);
 }
 
 function isTooLarge(result: RecordsQueryResult<RecordsQuery>): result is Failure {

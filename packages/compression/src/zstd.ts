@@ -55,6 +55,17 @@ function* walkFrames(bytes: Uint8Array): Generator<FrameRange, void> {
   }
 }
 
+/** Returns the decompressed size that a frame from `zstdFrames` declares, if it declares one. */
+export function zstdContentBytes(frame: Uint8Array): number | undefined {
+  const descriptor = frame[4] as number;
+  const fieldBytes = contentSizeFieldBytes(descriptor);
+  if (fieldBytes === 0) return undefined;
+  const end = 5 + headerFieldsBytes(descriptor);
+  let size = 0;
+  for (let i = 1; i <= fieldBytes; i++) size = size * 256 + (frame[end - i] as number);
+  return fieldBytes === 2 ? size + 256 : size;
+}
+
 /** Returns true for the magic number of a skippable frame, which is the same in LZ4 and zstd. */
 export function isSkippable(magic: number): boolean {
   return (magic & 0xffff_fff0) >>> 0 === 0x184d_2a50;
@@ -84,10 +95,17 @@ function frameEnd(view: DataView, { at, magic }: { at: number; magic: number }):
 
 /** Returns the total size of the optional window, dictionary id and content size fields. */
 function headerFieldsBytes(descriptor: number): number {
-  const isSingleSegment = (descriptor & 0b10_0000) !== 0;
+  const windowBytes = isSingleSegment(descriptor) ? 0 : 1;
   const dictionaryBytes = [0, 1, 2, 4][descriptor & 0b11] as number;
-  const sizeBytes = [isSingleSegment ? 1 : 0, 2, 4, 8][descriptor >> 6] as number;
-  return (isSingleSegment ? 0 : 1) + dictionaryBytes + sizeBytes;
+  return windowBytes + dictionaryBytes + contentSizeFieldBytes(descriptor);
+}
+
+function contentSizeFieldBytes(descriptor: number): number {
+  return [isSingleSegment(descriptor) ? 1 : 0, 2, 4, 8][descriptor >> 6] as number;
+}
+
+function isSingleSegment(descriptor: number): boolean {
+  return (descriptor & 0b10_0000) !== 0;
 }
 
 function within(view: DataView, { at, length }: { at: number; length: number }): DataView {

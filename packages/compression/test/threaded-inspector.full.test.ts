@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { crc32c, isFailure } from "@sordini/base";
 import {
   permissiveRecordRules,
@@ -154,6 +155,33 @@ test("record headers count against the budget of a tick", async () => {
   await idle.close();
 });
 
+test.each(["snappy", "lz4", "zstd"] as const)(
+  "typical %s batches are inspected inline",
+  (codec) => {
+    const builder = new BatchBuilder({ bytesMax: 1 << 20 });
+    for (let i = 0; i < 200; i++) {
+      const value = Buffer.from(randomBytes(45).toString("hex").padEnd(300, "delay=on time "));
+      builder.append({ key: null, value }, 1000);
+    }
+    const bytes = builder.build({ crc32c, compressWith: { codec, compression: nodeCompression } });
+    const input = opaqueBatch(bytes, { position: 0, header: readBatchHeader(bytes, 0) });
+    const idle = new ThreadedInspector();
+    for (let i = 0; i < 16; i++) {
+      expect(idle.inspect(input, check, caller)).toEqual({ maxTimestamp: 1000 });
+    }
+  },
+);
+
+test("decompressed bytes count against the budget of a tick", async () => {
+  const idle = new ThreadedInspector();
+  const input = batch("zstd", { count: 1, valueBytes: 250 << 10 });
+  const tickResults = Array.from({ length: 18 }, () => idle.inspect(input, check, caller));
+  expect(tickResults[0]).toEqual({ maxTimestamp: 1000 });
+  expect(tickResults.at(-1)).toBeInstanceOf(Promise);
+  expect(await tickResults.at(-1)).toEqual({ maxTimestamp: 1000 });
+  await idle.close();
+});
+
 test("the event loop keeps running during an inspection", async () => {
   const bomb = batch("lz4", { count: 2, valueBytes: 20 << 20 });
   let ticks = 0;
@@ -166,7 +194,7 @@ test("the event loop keeps running during an inspection", async () => {
 
 test("a caller with too many queued batches is throttled", async () => {
   const many = new ThreadedInspector();
-  const input = batch("zstd", { count: 70, valueBytes: 1000 });
+  const input = batch("zstd", { count: 300, valueBytes: 1000 });
   const results = Array.from({ length: queuedBatchesPerCallerMax + 2 }, () =>
     many.inspect(input, check, caller),
   );

@@ -20,6 +20,9 @@ export interface Product {
   readonly entryFields: Readonly<Record<string, unknown>>;
 }
 
+/** The optional native modules of the server and the SDK. Each has a portable fallback. */
+export const nativeModules = ["@node-rs/crc32", "lz4-napi", "snappy"];
+
 /**
  * The CLI and the server. Only native code is external, because each extra file slows the start.
  */
@@ -29,7 +32,7 @@ export const sordini: Product = {
   kind: "program",
   entries: { sordini: "packages/cli/bin/sordini.js", server: "packages/server/bin/server.js" },
   hasLevelDb: true,
-  optionalDependencies: ["@node-rs/crc32"],
+  optionalDependencies: nativeModules,
   stubs: {
     // These modules are needed only to run from TypeScript sources.
     "packages/server/src/own-sources.ts": "export function resolveOwnSources() {}",
@@ -61,7 +64,7 @@ export const client: Product = {
       integrations.map((name) => [name, `packages/client/src/integrations/${name}.ts`]),
     ),
   },
-  optionalDependencies: ["@node-rs/crc32"],
+  optionalDependencies: nativeModules,
   // The user's code imports them too, and their types are part of our API (docs/adr/0059).
   peers: ["@bufbuild/protobuf", "@nestjs/common", "@nestjs/core", "@opentelemetry/api"],
   // Only servers use this. Tree shaking would drop its code, but not the file that it refers to.

@@ -4,6 +4,7 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, isAbsolute, join } from "node:path";
 import type { Plugin, PluginContext } from "rolldown";
+import { nativeModules } from "./products.ts";
 
 /** A rewrite of source text. It must not add line breaks, which would invalidate source maps. */
 interface Rewrite {
@@ -26,10 +27,10 @@ const rewrites: readonly Rewrite[] = [
     pattern: /createRequire\(import\.meta\.url\)\.resolve\("(@sordini\/server\/main)"\)/g,
     replace: () => `createRequire(import.meta.url).resolve("sordini/server")`,
   },
-  {
-    pattern: /createRequire\(import\.meta\.url\)\("(@node-rs\/crc32)"\)/g,
-    replace: () => `createRequire(import.meta.url)("@node-rs/crc32")`,
-  },
+  ...nativeModules.map((name) => ({
+    pattern: new RegExp(String.raw`createRequire\(import\.meta\.url\)\("(${name})"\)`, "g"),
+    replace: () => `createRequire(import.meta.url)("${name}")`,
+  })),
   // The bundler follows the global `require`, and still evaluates the module on first use.
   { pattern: /const (require) = createRequire\(import\.meta\.url\);/g, replace: () => "" },
 ];
