@@ -40,7 +40,7 @@ afterAll(async () => {
 test.each(["lz4", "zstd"] as const)("a worker thread validates a large %s batch", async (name) => {
   await using client = new sdk.Client({ bootstrap: cluster.bootstrap });
   await client.admin().createTopics([{ name, partitions: 1 }]);
-  const sent = client.producer({ compression: name }).send(name, { value: "x".repeat(200_000) });
+  const sent = client.producer({ compression: name }).send(name, { value: "x".repeat(400_000) });
   expect(await sent).toMatchObject({ offset: 0 });
 });
 

@@ -12,7 +12,7 @@ const cluster = await startCluster({ brokers: 3 });
 const client = new Client({ bootstrap: cluster.bootstrap });
 const topic = { name: "codecs", key: string, value: string };
 await client.admin().createTopics([{ name: topic.name, partitions: 1 }]);
-const value = "x".repeat(200_000);
+const value = "x".repeat(400_000);
 for (const compression of ["none", "gzip", "snappy", "lz4", "zstd"]) {
   await client.producer({ compression }).send(topic, { key: compression, value });
 }
