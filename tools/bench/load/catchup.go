@@ -40,8 +40,9 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 // add up to the job's time. The first pass is not measured. The reported latency is the producer's.
 func runCatchUp(job Job, meter *Meter) {
 	ends := writeBacklog(job)
+	producer := pacedProducer{newProducer(job), newSamples(job), job.RecordsPerS}
 	started := time.Now()
-	go produceAtRate(job, newProducer(job), started, meter.AddLatency)
+	go producer.run(started, meter.AddLatency)
 
 	consumer := newClient(job, kgo.WithHooks(meter))
 	topic := describeTopic(consumer, job.Topic)

@@ -34,9 +34,13 @@ type Job struct {
 	Partitions  int32
 	RecordBytes int
 	BatchBytes  int
-	// Producers is the number of clients in the mode "waiting".
+	// Codec is "lz4", "snappy" or "zstd" for keyed JSON events, or empty for random bytes.
+	Codec string
+	// Producers is the number of producing clients in the modes "waiting" and "steady".
 	Producers int
-	// RecordsPerS is the producer's rate in the modes "steady" and "catch-up".
+	// Consumers is the number of clients that each read every record in the mode "steady".
+	Consumers int
+	// RecordsPerS is each producer's rate in the modes "steady" and "catch-up".
 	RecordsPerS int
 	// BacklogBytes is the amount that the consumer reads in the mode "catch-up".
 	BacklogBytes int64

@@ -22,14 +22,14 @@ const (
 // runBulk sends records as fast as the brokers acknowledge them.
 func runBulk(job Job, meter *Meter) {
 	producer := newProducer(job, kgo.ProducerLinger(bulkLinger), kgo.WithHooks(meter))
-	value := randomValue(job)
+	records := newSamples(job)
 	acknowledged := func(_ *kgo.Record, err error) {
 		check("produce", err)
 		meter.CountRecords(1)
 	}
 	go func() {
-		for {
-			producer.Produce(context.Background(), &kgo.Record{Value: value}, acknowledged)
+		for sent := 0; ; sent++ {
+			producer.Produce(context.Background(), records.record(sent), acknowledged)
 		}
 	}()
 	measureRunningLoad(job, meter)
@@ -55,46 +55,70 @@ func runWaiting(job Job, meter *Meter) {
 	measureRunningLoad(job, meter)
 }
 
-// runSteady produces at a fixed rate while a consumer reads. The latency runs from when a record
-// was due until the consumer has it, so it includes any time in which the producer was blocked.
+// runSteady produces at a fixed rate while consumers read. The latency runs from when a record was
+// due until the first consumer has it, so it includes any time in which the producer was blocked.
 func runSteady(job Job, meter *Meter) {
+	options := []kgo.Opt{kgo.WithHooks(meter)}
+	if job.Codec != "" {
+		// Applications that compress also linger, because a single record hardly shrinks.
+		options = append(options, kgo.ProducerLinger(bulkLinger))
+	}
+	producers := make([]pacedProducer, job.Producers)
+	for index := range producers {
+		client := newProducer(job, options...)
+		producers[index] = pacedProducer{client, newSamples(job), job.RecordsPerS}
+	}
 	started := time.Now()
-	go produceAtRate(job, newProducer(job, kgo.WithHooks(meter)), started, func(time.Duration) {})
-	consumer := newClient(job, kgo.ConsumeTopics(job.Topic))
-	go func() {
-		for {
-			fetches := consumer.PollFetches(context.Background())
-			check("consume", fetches.Err())
-			fetches.EachRecord(func(record *kgo.Record) {
-				// This skips the one-byte record that the readiness check wrote to each partition.
-				if len(record.Value) == job.RecordBytes {
-					meter.CountRecords(1)
-					meter.AddLatency(time.Since(started) - dueTimeOf(record))
-				}
-			})
+	for _, producer := range producers {
+		go producer.run(started, func(time.Duration) {})
+	}
+	go consume(job, func(record *kgo.Record) {
+		// This skips the one-byte record that the readiness check wrote to each partition.
+		if len(record.Value) == job.RecordBytes {
+			meter.CountRecords(1)
+			meter.AddLatency(time.Since(started) - dueTimeOf(record))
 		}
-	}()
+	})
+	for range job.Consumers - 1 {
+		go consume(job, func(*kgo.Record) {})
+	}
 	measureRunningLoad(job, meter)
 }
 
-// produceAtRate sends the records that are due in each millisecond, and never returns. It reports
-// the time from when each record was due until its acknowledgement.
-func produceAtRate(job Job, producer *kgo.Client, started time.Time, report func(time.Duration)) {
-	template := randomValue(job)
+// consume reads all partitions with a new client, and never returns.
+func consume(job Job, onRecord func(*kgo.Record)) {
+	consumer := newClient(job, kgo.ConsumeTopics(job.Topic))
+	for {
+		fetches := consumer.PollFetches(context.Background())
+		check("consume", fetches.Err())
+		fetches.EachRecord(onRecord)
+	}
+}
+
+type pacedProducer struct {
+	client      *kgo.Client
+	samples     samples
+	recordsPerS int
+}
+
+// run sends the records that are due in each millisecond, and never returns. It reports the time
+// from when each record was due until its acknowledgement.
+func (producer pacedProducer) run(started time.Time, report func(time.Duration)) {
 	acknowledged := func(record *kgo.Record, err error) {
 		check("produce", err)
 		report(time.Since(started) - dueTimeOf(record))
 	}
 	for sent := 0; ; sent++ {
-		due := time.Duration(sent*1000/job.RecordsPerS) * time.Millisecond
+		due := time.Duration(sent*1000/producer.recordsPerS) * time.Millisecond
 		time.Sleep(due - time.Since(started))
-		value := slices.Clone(template)
-		binary.BigEndian.PutUint64(value, uint64(due))
-		producer.Produce(context.Background(), &kgo.Record{Value: value}, acknowledged)
+		record := producer.samples.record(sent)
+		record.Value = slices.Clone(record.Value)
+		binary.BigEndian.PutUint64(record.Value, uint64(due))
+		producer.client.Produce(context.Background(), record, acknowledged)
 	}
 }
 
-// dueTimeOf returns when a record of produceAtRate was due, as the time since the load started.
+// dueTimeOf returns when a record of a pacedProducer was due, as the time since the load started.
 func dueTimeOf(record *kgo.Record) time.Duration {
 	return time.Duration(binary.BigEndian.Uint64(record.Value))
 }
@@ -116,16 +140,16 @@ func measureRunningLoad(job Job, meter *Meter) {
 	meter.Measure(func() { wait(job.MeasureSeconds, job.BytesMax) })
 }
 
-// newProducer returns an idempotent producer with acks=all, which are franz-go's defaults. It does
-// not compress, and it sends one batch's worth of records to a partition before it picks another.
+// newProducer returns an idempotent producer with acks=all, which are franz-go's defaults. It
+// hashes keys. Without keys, it fills one batch for a partition before it picks another.
 func newProducer(job Job, overrides ...kgo.Opt) *kgo.Client {
 	options := []kgo.Opt{
 		kgo.DefaultProduceTopic(job.Topic),
-		kgo.ProducerBatchCompression(kgo.NoCompression()),
+		kgo.ProducerBatchCompression(codecOf(job)),
 		kgo.ProducerBatchMaxBytes(int32(job.BatchBytes)),
 		kgo.ProducerLinger(0),
 		kgo.MaxBufferedRecords(bufferBytes / job.RecordBytes),
-		kgo.RecordPartitioner(kgo.UniformBytesPartitioner(job.BatchBytes, false, false, nil)),
+		kgo.RecordPartitioner(kgo.UniformBytesPartitioner(job.BatchBytes, false, true, nil)),
 	}
 	return newClient(job, append(options, overrides...)...)
 }

@@ -19,7 +19,7 @@ export interface Cost {
   readonly mainThreadShare: number;
 }
 
-/** Returns the costs of Sordini's default mode. Throws if one of them was not measured. */
+/** Returns the costs of Sordini's default mode. Throws if the model lacks one that it needs. */
 export function costsOf(results: Results) {
   const medianOf = (workload: string, metric: keyof Metrics): number => {
     const summary = summarize(results, { workload, variant: "sordini" }, metric);
@@ -38,11 +38,19 @@ export function costsOf(results: Results) {
     const measured = `${rough(microseconds)} µs per request`;
     return { label, measured, perCore: 1e6 / microseconds, unit: "requests/s", mainThreadShare };
   };
+  // The model does not use the costs of compression and TLS, so they are listed only if measured.
+  const optional = (workload: string, label: string): Readonly<Record<string, Cost>> => {
+    const summary = summarize(results, { workload, variant: "sordini" }, "cpuSPerGb");
+    return summary === null ? {} : { [workload]: perGb(workload, label) };
+  };
   return {
     unreplicated: perGb("bulk-rf1", "Writing 256 KiB batches, with one replica"),
     large: perGb("bulk-rf3", "Writing 256 KiB batches"),
     wide: perGb("wide-rf3", "Writing 16 KiB batches to 1,000 partitions"),
     small: perGb("small-rf3", "Writing 16 KiB batches of 100-byte records"),
+    ...optional("json-lz4", "Writing JSON with LZ4"),
+    ...optional("json-zstd", "Writing JSON with zstd"),
+    ...optional("tls-lz4", "Writing JSON with LZ4, over TLS"),
     steady: perGb("steady", "Writing and reading a 10 KiB batch every millisecond"),
     shared: perRequest("many-waiting", "Writing single records from 64 producers"),
     alone: perRequest("one-by-one", "Writing single records from one producer"),

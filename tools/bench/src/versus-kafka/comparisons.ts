@@ -19,6 +19,7 @@ export interface Criterion {
 const bytes = { metric: "mbPerS", unit: "MB/s", better: "higher" } as const;
 const records = { metric: "recordsPerS", unit: "records/s", better: "higher" } as const;
 const latency = { workload: "steady", unit: "ms", better: "lower" } as const;
+const p50 = { metric: "p50Ms", unit: "ms", better: "lower" } as const;
 const partitions = { workload: "partitions", unit: "s", better: "lower" } as const;
 
 function criteriaOf(partitionCount: number): readonly Criterion[] {
@@ -28,6 +29,10 @@ function criteriaOf(partitionCount: number): readonly Criterion[] {
     { ...bytes, label: "Large batches, 3 replicas", workload: "bulk-rf3", target: 1.8 },
     { ...records, label: "Batches of small records", workload: "small-rf3", target: 2.2 },
     { ...bytes, label: "Batches to 1,000 partitions", workload: "wide-rf3", target: 2 },
+    { ...records, label: "JSON with LZ4", workload: "json-lz4", target: 1.3 },
+    { ...records, label: "JSON with snappy", workload: "json-snappy", target: 1.3 },
+    { ...records, label: "JSON with zstd", workload: "json-zstd", target: 1.1 },
+    { ...records, label: "JSON with LZ4, over TLS", workload: "tls-lz4", target: 1 },
     { ...records, label: "Single records, 64 producers", workload: "many-waiting", target: 1.2 },
     { ...records, label: "Single records, 1 producer", workload: "one-by-one", target: 0.75 },
     {
@@ -39,6 +44,8 @@ function criteriaOf(partitionCount: number): readonly Criterion[] {
     },
     { ...latency, label: "End-to-end latency, p50", metric: "p50Ms", target: 1.5 },
     { ...latency, label: "End-to-end latency, p99", metric: "p99Ms", target: 0.5 },
+    { ...p50, label: "Latency of services, p50", workload: "services", target: 0.3 },
+    { ...p50, label: "Latency with 50 consumers, p50", workload: "fan-out", target: 0.3 },
     { ...bytes, label: "Catch-up read from disk", workload: "catch-up", target: 1.5 },
     { ...partitions, label: `${many}: creation`, metric: "creationS", target: 1 },
     { ...partitions, label: `${many}: failover`, metric: "failoverS", target: 0.2 },

@@ -19,6 +19,7 @@ import {
   readResults,
   type Results,
   type Run,
+  type WarmUp,
   writeResults,
 } from "./results.ts";
 import { reportOf } from "./tables.ts";
@@ -72,7 +73,8 @@ async function measureAndSave({ steps }: Plan, options: Options): Promise<Result
   const versions = Object.fromEntries(systemsOf(steps).map((system) => [system, known[system]]));
   const machine = await describeMachine();
   const runs: Run[] = [];
-  const invocation: Invocation = { startedAt, machine, settings, versions, runs };
+  const warmUps: WarmUp[] = [];
+  const invocation: Invocation = { startedAt, machine, settings, versions, warmUps, runs };
   const total = options.runs * steps.flatMap(({ variants }) => variants).length;
   log(`Saving the results in ${file}`);
   await measure(steps, {
@@ -81,6 +83,7 @@ async function measureAndSave({ steps }: Plan, options: Options): Promise<Result
     usesTls: settings.usesTls,
     beforeProgram: before?.program,
     onProgress: log,
+    onWarmUp: (warmUp) => warmUps.push(warmUp),
     onRun(run) {
       runs.push(run);
       writeResults(file, merge(earlier, invocation));

@@ -6,7 +6,7 @@ export interface Settings {
   readonly measureSeconds: number;
   /** The time for which a load runs on its new topic before it is measured. */
   readonly leadInSeconds: number;
-  /** How long a new cluster is warmed up under load before its first run. */
+  /** The longest time for which a new cluster is warmed up under load before its first run. */
   readonly warmUpSeconds: number;
   readonly backlogMb: number;
   readonly partitions: number;
@@ -38,7 +38,7 @@ const flags = {
   runs: { type: "string", default: "3" },
   seconds: { type: "string", default: "6" },
   "lead-in": { type: "string", default: "3" },
-  "warm-up": { type: "string", default: "60" },
+  "warm-up": { type: "string", default: "180" },
   "backlog-mb": { type: "string", default: "1000" },
   partitions: { type: "string", default: "10000" },
   "disk-gb": { type: "string", default: "8" },
@@ -63,7 +63,8 @@ Options:
   --runs N           Runs of each workload and variant (default: ${flags.runs.default})
   --seconds N        The measured time of a run (default: ${flags.seconds.default})
   --lead-in N        Seconds of load before each measurement (default: ${flags["lead-in"].default})
-  --warm-up N        Seconds of load on each new cluster (default: ${flags["warm-up"].default})
+  --warm-up N        Warm up each new cluster until its rates stop rising, but for at most N
+                     seconds (default: ${flags["warm-up"].default})
   --backlog-mb N     The backlog of catch-up (default: ${flags["backlog-mb"].default})
   --partitions N     Partitions in the "partitions" workload (default: ${flags.partitions.default})
   --disk-gb N        End a run early when it has written N GB (default: ${flags["disk-gb"].default})

@@ -52,9 +52,26 @@ function variantsOf(workload: Workload, options: Options): readonly Variant[] {
   return chosen;
 }
 
-/** Returns true if the step sends traffic. Such steps share one cluster of each system. */
+/** Returns true if the step sends traffic. */
 export function isLoad({ workload }: Step): boolean {
   return workload.mode !== "partitions";
+}
+
+/** Steps that share one cluster of each system. */
+export interface LoadGroup {
+  readonly steps: readonly Step[];
+  /** True if the loads need TLS even without `--tls`. */
+  readonly needsTls: boolean;
+}
+
+/** Divides the steps that send traffic into those without TLS and those with it. */
+export function loadGroupsOf(all: readonly Step[]): readonly LoadGroup[] {
+  return [false, true].flatMap((needsTls) => {
+    const steps = all.filter(
+      ({ workload }) => workload.mode !== "partitions" && (workload.usesTls ?? false) === needsTls,
+    );
+    return steps.length === 0 ? [] : [{ steps, needsTls }];
+  });
 }
 
 /** Returns the systems that the steps need, each once. */
@@ -72,16 +89,16 @@ export function describePlan({ steps }: Plan, options: Options): string {
   return [
     `Runs of each workload and variant: ${runs}`,
     ...lines,
-    `Expected duration on two cores: about ${minutes} min. ` +
-      `A run writes at most ${settings.diskGb} GB, and deletes it afterwards.`,
+    `Expected duration on two cores: about ${minutes} min, if every warm-up takes its maximum.`,
+    `A run writes at most ${settings.diskGb} GB, and deletes it afterwards.`,
   ].join("\n");
 }
 
 /** Estimates the duration from the settings, and from rough figures for the other costs. */
 export function expectedSeconds(steps: readonly Step[], { runs, settings }: Options): number {
-  const warmUps = systemsOf(steps.filter(isLoad)).map(
-    (system) => costs[system].startSeconds + settings.warmUpSeconds,
-  );
+  const warmUps = loadGroupsOf(steps)
+    .flatMap((group) => systemsOf(group.steps))
+    .map((system) => costs[system].startSeconds + settings.warmUpSeconds);
   const rounds = steps.flatMap(({ workload, variants }) =>
     variants.map(({ system }) => runs * runSeconds(workload, system, settings)),
   );

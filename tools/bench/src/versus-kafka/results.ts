@@ -5,6 +5,7 @@ import { dirname } from "node:path";
 import { median } from "../latency.ts";
 import { UsageError } from "../options.ts";
 import type { Settings } from "./options.ts";
+import type { WarmUpResult } from "./warm-up.ts";
 import type { System, VariantName } from "./workloads.ts";
 
 /** The figures of one run. MB and GB are 10^6 and 10^9 bytes of record values. */
@@ -50,6 +51,12 @@ export interface Machine {
   readonly diskSyncP50Ms: number;
 }
 
+/** The warm-up of one cluster. */
+export interface WarmUp extends WarmUpResult {
+  readonly system: System;
+  readonly usesTls: boolean;
+}
+
 /** One invocation of the command, whose runs were interleaved on the same machine. */
 export interface Invocation {
   /** The time in ISO 8601 format. */
@@ -58,6 +65,8 @@ export interface Invocation {
   readonly settings: Settings;
   /** Kafka's release, and the commits of Sordini. */
   readonly versions: Readonly<Partial<Record<System, string>>>;
+  /** Older results lack this list. Their warm-ups all took `settings.warmUpSeconds`. */
+  readonly warmUps?: readonly WarmUp[];
   readonly runs: readonly Run[];
 }
 

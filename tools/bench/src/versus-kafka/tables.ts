@@ -81,7 +81,8 @@ export function conditionsOf({ invocations }: Results): string {
   return invocations.map(describeInvocation).join("\n");
 }
 
-function describeInvocation({ startedAt, machine, settings, versions, runs }: Invocation): string {
+function describeInvocation(invocation: Invocation): string {
+  const { startedAt, machine, settings, versions, runs } = invocation;
   const names = { kafka: "Kafka", before: "before at", sordini: "Sordini at" } as const;
   const systems = (["kafka", "sordini", "before"] as const)
     .filter((system) => versions[system] !== undefined)
@@ -91,9 +92,19 @@ function describeInvocation({ startedAt, machine, settings, versions, runs }: In
     `- ${startedAt.slice(0, 10)}: ${systems.join(", ")}${settings.usesTls ? ", with TLS" : ""}.`,
     `Workloads: ${measured.join(", ")}.`,
     `Loads ran for ${settings.measureSeconds} s after a lead-in of ${settings.leadInSeconds} s,`,
-    `on clusters that were warmed up for ${settings.warmUpSeconds} s.`,
+    `on clusters that were warmed up for ${describeWarmUps(invocation)}.`,
     `The machine had ${machine.cpus} cores (${machine.cpuModel}) and Node ${machine.node}.`,
     `Its loopback carried ${formatNumber(machine.loopbackMbPerS)} MB/s,`,
     `and a sync took ${formatNumber(machine.diskSyncP50Ms)} ms.`,
   ].join(" ");
+}
+
+function describeWarmUps({ settings, warmUps = [] }: Invocation): string {
+  if (warmUps.length === 0) return `${settings.warmUpSeconds} s`;
+  const names = { kafka: "Kafka", before: "before", sordini: "Sordini" } as const;
+  const parts = warmUps.map(({ system, usesTls, seconds, hasSettled }) => {
+    const end = hasSettled ? "until its rates stopped rising" : "until the time limit";
+    return `${seconds} s (${names[system]}${usesTls ? " with TLS" : ""}, ${end})`;
+  });
+  return parts.join(", ");
 }

@@ -7,7 +7,7 @@ export interface Load {
   /**
    * - `bulk` sends records as fast as the brokers acknowledge them.
    * - `waiting` waits for each record's acknowledgement before it sends the next.
-   * - `steady` sends `recordsPerS` while a consumer reads them.
+   * - `steady` sends `recordsPerS` from each producer while consumers read them.
    * - `catch-up` sends `recordsPerS` while a consumer reads a backlog from the disk.
    */
   readonly mode: "bulk" | "waiting" | "steady" | "catch-up";
@@ -16,9 +16,15 @@ export interface Load {
   readonly recordBytes: number;
   /** The largest batch that the producer builds. */
   readonly batchBytes: number;
-  /** The number of producers in the mode `waiting`. Each has its own connections. */
+  /** With a codec, the records are keyed JSON events. Without one, they are random bytes. */
+  readonly codec?: "lz4" | "snappy" | "zstd";
+  /** The producers in the modes `waiting` and `steady`, each with its own client. Default: 1. */
   readonly producers?: number;
+  /** The consumers in the mode `steady`, each of which reads every record. Default: 1. */
+  readonly consumers?: number;
   readonly recordsPerS?: number;
+  /** True if the load runs on separate clusters, which are secured as with `--tls`. */
+  readonly usesTls?: boolean;
 }
 
 /** The measurement of a cluster with many partitions, which needs no load. */
@@ -32,6 +38,7 @@ export type Workload = Load | ManyPartitions;
 
 const large = { replicationFactor: 3, partitions: 3, recordBytes: 1024, batchBytes: 256 << 10 };
 const small = { replicationFactor: 3, partitions: 12, recordBytes: 100, batchBytes: 16 << 10 };
+const json = { replicationFactor: 3, partitions: 12, recordBytes: 300, batchBytes: 64 << 10 };
 
 export const loads: readonly Load[] = [
   {
@@ -50,6 +57,23 @@ export const loads: readonly Load[] = [
     mode: "bulk",
     partitions: 1000,
     batchBytes: small.batchBytes,
+  },
+  ...(["lz4", "snappy", "zstd"] as const).map(
+    (codec): Load => ({
+      ...json,
+      name: `json-${codec}`,
+      description: `Keyed JSON events of 300 bytes in 64 KiB batches, compressed with ${codec}`,
+      mode: "bulk",
+      codec,
+    }),
+  ),
+  {
+    ...json,
+    name: "tls-lz4",
+    description: "The same as json-lz4, with mutual TLS for clients and replication",
+    mode: "bulk",
+    codec: "lz4",
+    usesTls: true,
   },
   {
     ...small,
@@ -74,6 +98,28 @@ export const loads: readonly Load[] = [
     recordsPerS: 10_000,
   },
   {
+    ...json,
+    name: "services",
+    description: "The latency with 4 producers of 1,000 JSON events/s each, and 3 consumers",
+    mode: "steady",
+    partitions: 48,
+    batchBytes: small.batchBytes,
+    codec: "zstd",
+    producers: 4,
+    consumers: 3,
+    recordsPerS: 1000,
+  },
+  {
+    ...large,
+    name: "fan-out",
+    description: "The latency at 1,000 records/s with 50 consumers",
+    mode: "steady",
+    partitions: 6,
+    batchBytes: small.batchBytes,
+    consumers: 50,
+    recordsPerS: 1000,
+  },
+  {
     ...large,
     name: "catch-up",
     description: "Reading a backlog from the disk, beside a producer of 10,000 records/s",
@@ -91,9 +137,9 @@ export const workloads: readonly Workload[] = [
   },
 ];
 
-/** The warm-up time is divided among these loads, so that the JIT compiles all hot paths. */
+/** The warm-up repeats these loads: large and compressed batches, small requests and fetches. */
 export const warmUpLoads: readonly Load[] = loads.filter(({ name }) =>
-  ["bulk-rf3", "many-waiting", "steady"].includes(name),
+  ["bulk-rf3", "json-lz4", "many-waiting", "fan-out"].includes(name),
 );
 
 /** The software that a cluster runs. `before` is the version of Sordini that `--before` names. */

@@ -3,6 +3,7 @@ import {
   brokersFor,
   costsOf,
   describeClusters,
+  describeCosts,
   describeExample,
   describePartitionLimit,
   machinesFor,
@@ -37,6 +38,13 @@ describe("the capacity model", () => {
     expect(example).toMatch(/Total[ |]+6\.0 \|/);
     expect(example).toContain("**3 machines**");
     expect(example).toContain("stores 100 MB/s, or 8.6 TB");
+  });
+
+  test("the costs of compression and TLS are listed only if they were measured", () => {
+    expect(describeCosts(costs)).toContain("Writing JSON with LZ4, over TLS");
+    const plain = loads.filter(({ codec }) => codec === undefined);
+    const results = resultsOf(...plain.map(({ name }) => runsOf(name, "sordini", metrics)));
+    expect(describeCosts(costsOf(results))).not.toContain("JSON");
   });
 
   test("the error for a missing workload names it", () => {

@@ -9,7 +9,7 @@ describe("options", () => {
   test("the default is three runs of every workload", () => {
     const options = parse("");
     expect(options).toMatchObject({ action: "measure", runs: 3, settings: { partitions: 10_000 } });
-    expect(options.workloads).toHaveLength(9);
+    expect(options.workloads).toHaveLength(15);
   });
 
   test("durations may be fractions, and a warm-up may be left out", () => {
@@ -76,7 +76,11 @@ describe("the plan", () => {
       const options = parse(line);
       return expectedSeconds(planOf(options, nothing).steps, options);
     };
-    expect(secondsOf("--warm-up 100") - secondsOf("--warm-up 0")).toBeCloseTo(200);
+    const warmUpSecondsOf = (line: string): number =>
+      secondsOf(`${line} --warm-up 100`) - secondsOf(`${line} --warm-up 0`);
+    expect(warmUpSecondsOf("--only bulk --only json")).toBeCloseTo(200);
+    // The workload with TLS needs a second cluster of each system.
+    expect(warmUpSecondsOf("")).toBeCloseTo(400);
     const longer = secondsOf("--only steady --seconds 7") - secondsOf("--only steady --seconds 6");
     expect(longer).toBeCloseTo(3 * 3);
   });

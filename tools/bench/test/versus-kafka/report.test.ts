@@ -2,7 +2,8 @@ import { describe, expect, test } from "vitest";
 import { chartOf } from "../../src/versus-kafka/chart.ts";
 import { compare, describeAdvantage } from "../../src/versus-kafka/comparisons.ts";
 import { merge } from "../../src/versus-kafka/results.ts";
-import { costTable, ratioTable } from "../../src/versus-kafka/tables.ts";
+import { conditionsOf, costTable, ratioTable } from "../../src/versus-kafka/tables.ts";
+import { loads } from "../../src/versus-kafka/workloads.ts";
 import { invocationOf, resultsOf, runsOf } from "./fixtures.ts";
 
 const results = resultsOf(
@@ -76,6 +77,16 @@ describe("tables", () => {
     expect(chartOf(alone)).toBeNull();
   });
 
+  test("the conditions say how long each warm-up took, and why it ended", () => {
+    const warmUps = [
+      { system: "kafka", usesTls: true, seconds: 91, hasSettled: false },
+      { system: "sordini", usesTls: false, seconds: 48, hasSettled: true },
+    ] as const;
+    expect(conditionsOf({ invocations: [{ ...invocationOf([]), warmUps }] })).toContain(
+      "91 s (Kafka with TLS, until the time limit), 48 s (Sordini, until its rates stopped rising)",
+    );
+  });
+
   test("costs are shown with the range of the rate", () => {
     const metrics = [3000, 1000, 2000].map((rate) => ({
       recordsPerS: rate,
@@ -104,6 +115,12 @@ describe("the chart", () => {
     expect(p99?.length).toBe(twice?.length);
     expect(chart).toContain(`<path d="M${twice?.start} 118V`);
     expect(chart).toContain(">2.0× worse<");
+  });
+
+  test.each(loads)("$name has a row, even if Sordini loses it", ({ name }) => {
+    const kafka = runsOf(name, "kafka", { recordsPerS: 2, mbPerS: 2, p50Ms: 1 });
+    const sordini = runsOf(name, "sordini", { recordsPerS: 1, mbPerS: 1, p50Ms: 2 });
+    expect(chartOf(resultsOf(kafka, sordini))).toContain(">2.0× worse<");
   });
 
   test("an extreme factor stays inside the picture, and its label has the true value", () => {
