@@ -116,7 +116,8 @@ function scaleOf(advantages: readonly number[]): Scale {
 
 function drawHeading({ invocations }: Results): readonly string[] {
   const withKafka = invocations.findLast(({ versions }) => versions.kafka !== undefined);
-  const title = `Sordini compared with Apache Kafka ${withKafka?.versions.kafka ?? ""}`;
+  const releases = new Set(invocations.flatMap(({ versions }) => versions.kafka ?? []));
+  const title = `Sordini compared with Apache Kafka ${[...releases].join(" and ")}`;
   const tls = withKafka?.settings.usesTls === true ? ", TLS" : "";
   const subtitle =
     `Three nodes and the client share ${withKafka?.machine.cpus} cores. ` +

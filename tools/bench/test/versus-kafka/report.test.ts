@@ -123,6 +123,12 @@ describe("the chart", () => {
     expect(chartOf(resultsOf(kafka, sordini))).toContain(">2.0× worse<");
   });
 
+  test("the title names every release of Kafka that the results contain", () => {
+    const later = invocationOf(runsOf("json-lz4", "kafka", { recordsPerS: 1 }), "2026-01-02");
+    const chart = chartOf(merge(results, { ...later, versions: { kafka: "4.4.0" } }));
+    expect(chart).toContain("Apache Kafka 4.3.1 and 4.4.0<");
+  });
+
   test("an extreme factor stays inside the picture, and its label has the true value", () => {
     const chart = chartOf(
       resultsOf(
