@@ -51,7 +51,7 @@ export function structEncoder(fields: Fields, format: Format): Encode {
 /** The sizes in bytes of common tagged values. The SDK sends one in every Produce and Fetch. */
 const fixedSizes: Partial<Record<FieldType["kind"], number>> = { bool: 1, int32: 4, int64: 8 };
 
-/** Returns a function that writes the values of the tagged fields, given in the order of the tags. */
+/** Returns a function that writes the tagged fields, given their values in the order of tags. */
 function taggedEncoder(tagged: ReadonlyMap<number, ResolvedField>, format: Format) {
   const encoders = [...tagged].map(([tag, field], index) => ({
     field,

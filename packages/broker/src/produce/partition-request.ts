@@ -32,7 +32,7 @@ export interface ParsedRequest extends PartitionRequest {
   readonly verification: Verification | null;
 }
 
-/** Adds the parsed batch to a request. It names each field, because a spread is ten times slower. */
+/** Adds the parsed batch to a request. It names each field, because a spread is much slower. */
 export function parsedRequestOf(
   { caller, acks, timeoutMs, transaction, done, partition, index }: PartitionRequest,
   batches: readonly LocatedBatch[],

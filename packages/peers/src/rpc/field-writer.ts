@@ -30,7 +30,7 @@ export class FieldWriter {
     this.#referredBytes = 0;
   }
 
-  /** Writes a safe integer as an int32, int64 or uint field. Zero is the default, and is left out. */
+  /** Writes a safe integer as a varint field. Zero is the default, and is left out. */
   integer(fieldNumber: number, value: number): this {
     if (value === 0) return this;
     const own = this.#own.uvarint(fieldNumber * 8 + varint);

@@ -261,7 +261,7 @@ export class GroupCommit<Log extends CommittedLog> {
 
   /**
    * Writes the group's appends to their segments, from the log at index `from` on, and syncs the
-   * logs that bypass the journal. Returns undefined if that is complete, as it is for a small group.
+   * logs that bypass the journal. Returns undefined if that is already complete.
    */
   #writeLogs(group: Group<Log>, from = 0, writes: Promise<void>[] = []): Promise<void> | undefined {
     const { logs, direct } = group;
