@@ -108,7 +108,7 @@ let slabUsed = 0;
  * Returns zeroed bytes. Small arrays share a buffer, as those of `Buffer.allocUnsafe` do, because
  * a buffer of their own costs ten times as much. No byte is ever handed out twice.
  */
-export function allocateBytes(length: number): Uint8Array {
+function allocateBytes(length: number): Uint8Array {
   if (length > slabBytes / 2) return new Uint8Array(length);
   if (slabUsed + length > slab.byteLength) {
     slab = new ArrayBuffer(slabBytes);
@@ -425,7 +425,7 @@ export class ByteWriter {
     return this.#bytes.subarray(0, this.length);
   }
 
-  /** Returns the written bytes in memory of their own, and resets the writer for further use. */
+  /** Returns the written bytes, which later writes do not change, and resets the writer. */
   take(): Uint8Array {
     const { written } = this;
     this.length = 0;

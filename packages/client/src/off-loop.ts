@@ -12,7 +12,7 @@ import {
 import { type CompressionCodec, DecompressedTooLargeError } from "@sordini/records";
 
 // Runs gzip and zstd on Node's thread pool for blocks that would stall the event loop. Snappy and
-// LZ4 always run synchronously, because their portable forms cannot use the pool.
+// LZ4 always run synchronously, because they take only microseconds for a typical batch.
 
 // These levels match @sordini/compression, so that both paths produce batches of the same size.
 const gzipOptions = { level: 1 };

@@ -46,7 +46,7 @@ function readFrame(reader: ByteReader, { magic, output, native }: FrameOptions):
     if (sizeAndFlag === 0) break;
     const block = reader.view(sizeAndFlag & 0x7fff_ffff);
     const isStored = sizeAndFlag >= 0x8000_0000;
-    const blockBytes = isStored ? block.length : measureBlock(block);
+    const blockBytes = isStored ? block.length : measureBlock(block, descriptor);
     if (blockBytes > descriptor.blockBytesMax) {
       const limit = descriptor.blockBytesMax;
       throw new MalformedError(`LZ4 block has ${blockBytes} bytes, but its frame allows ${limit}`);
@@ -59,7 +59,7 @@ function readFrame(reader: ByteReader, { magic, output, native }: FrameOptions):
       const library = isForNative ? native.lz4() : null;
       const isDecoded =
         library !== null &&
-        native.tryAllocate(blockBytes) &&
+        native.tryReserve(blockBytes) &&
         output.appendNative(() => library.uncompressSync(withSize(block, blockBytes)));
       if (!isDecoded) readBlock(block, output);
     }
@@ -105,9 +105,13 @@ function readDescriptor(reader: ByteReader): Descriptor {
 /**
  * Returns the decompressed size of a block, which the format does not store. Allocating the frame's
  * maximum block size instead would let a few bytes claim 4 MiB. Throws MalformedError if the block
- * is truncated. Each sequence has literals and then a match, except for the last one.
+ * is truncated or a match starts outside it, so that this never depends on a library. Each sequence
+ * has literals and then a match, except for the last one.
  */
-function measureBlock(block: Uint8Array): number {
+function measureBlock(
+  block: Uint8Array,
+  frame: { readonly hasIndependentBlocks: boolean },
+): number {
   const end = block.length;
   let size = 0;
   let at = 0;
@@ -121,6 +125,11 @@ function measureBlock(block: Uint8Array): number {
     at += literals;
     size += literals;
     if (at === end) return size;
+    if (at + 2 > end) break;
+    const distance = (block[at] as number) | ((block[at + 1] as number) << 8);
+    if (frame.hasIndependentBlocks && (distance === 0 || distance > size)) {
+      throw new MalformedError(`an LZ4 match at byte ${size} has the invalid offset ${distance}`);
+    }
     at += 2;
     size += (token & 15) + 4;
     if ((token & 15) === 15) {

@@ -10,14 +10,14 @@ export interface NativeCodecs {
   readonly lz4: () => Pick<typeof NativeLz4, "compressFrameSync" | "uncompressSync"> | null;
   readonly snappy: () => Pick<typeof NativeSnappy, "compressSync" | "uncompressSync"> | null;
   /** Returns whether a native decoder may allocate this many bytes now, and counts them if so. */
-  readonly tryAllocate: (bytes: number) => boolean;
+  readonly tryReserve: (bytes: number) => boolean;
 }
 
 /** The installed libraries. Bundlers do not follow these calls, so they leave the binaries out. */
 export const installedCodecs: NativeCodecs = {
   lz4: onFirstUse(() => createRequire(import.meta.url)("lz4-napi") as typeof NativeLz4),
   snappy: onFirstUse(() => createRequire(import.meta.url)("snappy") as typeof NativeSnappy),
-  tryAllocate,
+  tryReserve,
 };
 
 let allocatedBytes = 0;
@@ -27,7 +27,7 @@ let isResetScheduled = false;
  * Node frees a native library's buffers only between event-loop ticks, so a synchronous loop over
  * many batches would keep them all. Beyond the limit, such a loop uses the portable decoders.
  */
-function tryAllocate(bytes: number): boolean {
+function tryReserve(bytes: number): boolean {
   if (!isResetScheduled) {
     isResetScheduled = true;
     setImmediate(() => {

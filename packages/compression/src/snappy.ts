@@ -41,7 +41,7 @@ export function snappyDecompress(
     const library = isForNative(block) ? native.snappy() : null;
     const isDecoded =
       library !== null &&
-      native.tryAllocate(declaredBytesOf(block)) &&
+      native.tryReserve(declaredBytesOf(block)) &&
       output.appendNative(() => library.uncompressSync(block) as Buffer);
     if (!isDecoded) readBlock(block, output);
   }

@@ -12,7 +12,7 @@ type Codec = "lz4" | "snappy";
 
 const portable = createCompression({ ...installedCodecs, lz4: () => null, snappy: () => null });
 /** These codecs stay native even in a long synchronous loop. */
-const native = createCompression({ ...installedCodecs, tryAllocate: () => true });
+const native = createCompression({ ...installedCodecs, tryReserve: () => true });
 const lz4 = installedCodecs.lz4()!;
 const snappy = installedCodecs.snappy()!;
 
@@ -23,7 +23,7 @@ function spied(codec: Codec) {
   const compression = createCompression({
     lz4: () => ({ ...lz4, uncompressSync: decode }),
     snappy: () => ({ ...snappy, uncompressSync: decode }),
-    tryAllocate: () => true,
+    tryReserve: () => true,
   });
   return { compression, decode };
 }
@@ -140,10 +140,10 @@ describe.each(["lz4", "snappy"] as const)("%s", (codec) => {
 
 test("native decoders allocate a limited amount per event-loop tick", async () => {
   await new Promise(setImmediate);
-  expect(installedCodecs.tryAllocate(nativeBytesPerTickMax)).toBe(true);
-  expect(installedCodecs.tryAllocate(1)).toBe(false);
+  expect(installedCodecs.tryReserve(nativeBytesPerTickMax)).toBe(true);
+  expect(installedCodecs.tryReserve(1)).toBe(false);
   await new Promise(setImmediate);
-  expect(installedCodecs.tryAllocate(1)).toBe(true);
+  expect(installedCodecs.tryReserve(1)).toBe(true);
 });
 
 test("snappy does not pass an impossible declared size to the library", () => {
@@ -174,6 +174,13 @@ test("an LZ4 block may not exceed the maximum block size of its frame", () => {
     native.decompress("lz4", lz4Frame([lz4Repetition(size)]), { bytesMax: 1 << 20 });
   expect(read(65_536)).toHaveLength(65_536);
   expect(() => read(65_537)).toThrow("has 65537 bytes, but its frame allows 65536");
+});
+
+test.each([0, 2])("an LZ4 match with the offset %i after one literal is rejected", (offset) => {
+  const block = lz4Repetition(65_536);
+  block[2] = offset;
+  const read = () => native.decompress("lz4", lz4Frame([block]), { bytesMax: 1 << 20 });
+  expect(read).toThrow(`has the invalid offset ${offset}`);
 });
 
 test("large linked LZ4 blocks may copy from the block before them", () => {

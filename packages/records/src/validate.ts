@@ -44,9 +44,10 @@ export function validateProduced(
   for (let position = 0; position < bytes.length; ) {
     const rest = position === 0 ? bytes : bytes.subarray(position);
     if (batches.length === limits.batchCountMax) {
-      const [{ length }, count] = [rest, limits.batchCountMax];
-      const message = `Too many batches: ${length} bytes follow the ${count} allowed`;
-      return failure("INVALID_RECORD", message);
+      return failure(
+        "INVALID_RECORD",
+        `Too many batches: ${rest.length} bytes follow the ${limits.batchCountMax} allowed`,
+      );
     }
     const header = validateBatch(rest, crc32c, limits.batchBytesMax);
     if (isFailure(header)) return header;

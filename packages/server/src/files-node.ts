@@ -27,6 +27,7 @@ const writev = promisify(fs.writev);
  */
 const syncWriteBytesMax = 64 * 1024;
 
+/** All files share this buffer, which is safe because only synchronous writes use it. */
 const scratch = Buffer.allocUnsafeSlow(syncWriteBytesMax);
 
 const { O_RDONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC } = fs.constants;

@@ -1,6 +1,6 @@
 /**
  * Compiles the JavaScript expression `source`, which refers to the properties of `scope` by name.
- * Returns null if the runtime forbids generating code. `source` must not contain any input.
+ * Returns null if the runtime forbids generating code. `source` must contain no untrusted data.
  *
  * V8 optimizes each place in the code for the objects that it has seen there. One function that
  * serves all structs has seen hundreds of shapes, and is several times slower than a copy for each.

@@ -21,7 +21,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   /** This partition's entry in the next response, or null if it has none. */
   result: FetchedPartition | PartitionFailure | null = null;
   /** The offset at which the batches of `result` start. */
-  startOffset: Offset = -1;
+  resultStartOffset: Offset = -1;
   /** The partition's share of the response's size limit, which can exceed `sizeBytes`. */
   chargedBytes = 0;
   /** The bytes that count towards the round's `minBytes`. */
@@ -36,7 +36,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
     this.#onChanged = onChanged;
   }
 
-  /** Returns false if the request may have to wait for a leader, which needs a new object. */
+  /** Returns false after a new leader epoch or a wait for a leader, which need a new object. */
   canMoveTo({ leaderEpoch }: P): boolean {
     return leaderEpoch === this.requested.leaderEpoch && !this.hasAwaitedLeader;
   }

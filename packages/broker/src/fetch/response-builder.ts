@@ -78,7 +78,7 @@ export class ResponseBuilder<P extends FetchPartition> {
     this.sizeBytes -= sizeBytes;
     this.chargedBytes -= partition.chargedBytes;
     this.#availableBytes -= partition.availableBytes;
-    partition.nextOffset = partition.startOffset;
+    partition.nextOffset = partition.resultStartOffset;
     partition.clear();
     this.#memory.release(this.#caller, sizeBytes);
   }
@@ -96,7 +96,7 @@ export class ResponseBuilder<P extends FetchPartition> {
   }
 
   #include(partition: CursorPartition<P>): void {
-    if (partition.result === null) partition.startOffset = partition.nextOffset;
+    if (partition.result === null) partition.resultStartOffset = partition.nextOffset;
     this.#partitions.add(partition);
   }
 }

@@ -47,7 +47,7 @@ export class RecordValidator {
 
   /**
    * Validates the only batch of a produced record set. Returns synchronously if that is cheap,
-   * which it is for an uncompressed batch.
+   * which it is unless the batch is large and compressed.
    */
   check(
     recordSet: RecordSet,

@@ -58,11 +58,9 @@ const indexOf = ({ index }: Partition) => index;
  * function checks the transactional id for them, whose denial takes precedence as in Kafka.
  */
 function toEntries(request: ProduceRequest, context: Context): (ProducePartition | Failure)[] {
-  const { topicData } = request;
-  const entries =
-    topicData.length === 1
-      ? toPartitions(topicData[0] as Topic, context)
-      : topicData.flatMap((topic) => toPartitions(topic, context));
+  const byTopic = request.topicData.map((topic) => toPartitions(topic, context));
+  const entries = byTopic[0] ?? [];
+  for (let i = 1; i < byTopic.length; i++) for (const each of byTopic[i] ?? []) entries.push(each);
   if (entries.every(isValid)) return entries;
   const id = transactionOf(request, context.version)?.transactionalId;
   const denial = id === undefined ? null : denialOf(context, "write", transactionalIdResource(id));

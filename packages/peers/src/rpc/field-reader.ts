@@ -5,12 +5,13 @@ const fixed64 = 1;
 const lengthDelimited = 2;
 const fixed32 = 5;
 
-/** Fields with a higher number are skipped. */
+/** Fields with a higher number are skipped. Raise it before reading such a field. */
 const fieldNumberMax = 15;
 
 /**
  * Reads the fields of the protobuf messages in one frame, one message after the other. It is the
  * counterpart of `FieldWriter`. Every method throws a MalformedError if the bytes are malformed.
+ * All readers share the arrays below, so only one message can be read at a time.
  */
 export class FieldReader {
   readonly #frame: Uint8Array;
@@ -23,7 +24,7 @@ export class FieldReader {
 
   /**
    * Moves to the frame's next message in the repeated field `fieldNumber`. Returns false if there
-   * is none. The other methods then return that message's fields, until any reader moves on.
+   * is none. The other methods then return that message's fields.
    */
   nextMessage(fieldNumber: number): boolean {
     const reader = this.#reader;

@@ -1,8 +1,8 @@
 import { ByteWriter, utf8Encode } from "@sordini/base";
 import { EncodedMessage } from "./encoded.ts";
 
-/** A value of this size or more is referred to and not copied (docs/adr/0071). */
-const referredBytesMin = 4096;
+/** Values are copied until the writer holds this much, and then referenced (docs/adr/0105). */
+const copiedBytesMax = 4096;
 
 const varint = 0;
 const lengthDelimited = 2;
@@ -15,19 +15,19 @@ interface Start {
 
 /**
  * Writes the fields of a protobuf message, for the messages that every produce request causes. One
- * writer serves all of them, one after the other, and allocates only the result.
+ * writer serves all of them, one after the other.
  */
 export class FieldWriter {
   readonly #own = new ByteWriter();
-  /** The large values, each with the position among the writer's own bytes where it belongs. */
-  #referred: { readonly position: number; readonly bytes: Uint8Array }[] = [];
-  #referredBytes = 0;
+  /** The referenced values, each with the position among the writer's own bytes where it belongs. */
+  #referenced: { readonly position: number; readonly bytes: Uint8Array }[] = [];
+  #referencedBytes = 0;
 
   /** Starts a new message. */
   reset(): void {
     this.#own.reset();
-    if (this.#referred.length > 0) this.#referred = [];
-    this.#referredBytes = 0;
+    if (this.#referenced.length > 0) this.#referenced = [];
+    this.#referencedBytes = 0;
   }
 
   /** Writes a safe integer as a varint field. Zero is the default, and is left out. */
@@ -66,12 +66,12 @@ export class FieldWriter {
     for (const part of parts) sizeBytes += part.length;
     this.#own.uvarint(fieldNumber * 8 + lengthDelimited).uvarint(sizeBytes);
     for (const bytes of parts) {
-      if (bytes.length < referredBytesMin) {
+      if (this.#own.length + bytes.length <= copiedBytesMax) {
         this.#own.raw(bytes);
         continue;
       }
-      this.#referred.push({ position: this.#own.length, bytes });
-      this.#referredBytes += bytes.length;
+      this.#referenced.push({ position: this.#own.length, bytes });
+      this.#referencedBytes += bytes.length;
     }
     return this;
   }
@@ -79,12 +79,12 @@ export class FieldWriter {
   /** Begins a nested message of less than 256 MiB. Pass the result to `end`. */
   begin(fieldNumber: number): Start {
     const position = this.#own.uvarint(fieldNumber * 8 + lengthDelimited).uint32(0).length;
-    return { position, length: position + this.#referredBytes };
+    return { position, length: position + this.#referencedBytes };
   }
 
   /** Fills in the size of a nested message, as a varint that is padded to four bytes. */
   end({ position, length }: Start): void {
-    const size = this.#own.length + this.#referredBytes - length;
+    const size = this.#own.length + this.#referencedBytes - length;
     if (size >= 2 ** 28) throw new RangeError(`A nested message of ${size} bytes is too large`);
     const high = ((size & 0x7f) << 24) | ((size & 0x3f80) << 9);
     const low = ((size & 0x1fc000) >>> 6) | (size >>> 21);
@@ -94,10 +94,10 @@ export class FieldWriter {
   /** Returns the message. */
   finish(): EncodedMessage {
     const own = this.#own.take();
-    if (this.#referred.length === 0) return new EncodedMessage([own]);
+    if (this.#referenced.length === 0) return new EncodedMessage([own]);
     const parts: Uint8Array[] = [];
     let from = 0;
-    for (const { position, bytes } of this.#referred) {
+    for (const { position, bytes } of this.#referenced) {
       if (position > from) parts.push(own.subarray(from, position));
       parts.push(bytes);
       from = position;

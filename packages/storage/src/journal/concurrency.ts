@@ -1,13 +1,18 @@
+import { FileError, isExhaustion } from "../ports/files.ts";
+
 // Both functions wait for all of their work even if some of it fails, so that no file operation is
 // still running when the caller handles the error.
 
-/** Waits for all `promises` and rejects with the first error, if there is one. */
+/** Waits for all `promises`. Rejects with the first error, unless a later one is more serious. */
 export async function allEndedOrThrow(promises: readonly Promise<void>[]): Promise<void> {
   try {
     await Promise.all(promises);
   } catch (error) {
-    await Promise.allSettled(promises);
-    throw error;
+    const results = await Promise.allSettled(promises);
+    if (!(error instanceof FileError && isExhaustion(error))) throw error;
+    // A full disk must not hide a failed one, because a broker resumes writing to a full disk.
+    const errors = results.map((each): unknown => (each as PromiseRejectedResult).reason);
+    throw errors.find((each) => each instanceof FileError && !isExhaustion(each)) ?? error;
   }
 }
 

@@ -35,7 +35,7 @@ interface Evictable {
 /** The callbacks through which the group commit reports progress and failure. */
 export interface CommitEvents<Log> {
   /** Called in group order when the writtenEnd or durableEnd of these logs has advanced. */
-  onProgress(logs: readonly { readonly log: Log }[]): void;
+  onProgress(advanced: readonly { readonly log: Log }[]): void;
   /**
    * Called when a write or sync has failed and writing has stopped (I26). See `LogDirectoryEvents`.
    */
@@ -225,7 +225,12 @@ export class GroupCommit<Log extends CommittedLog> {
     const { entries, controls, journaled, direct } = group;
     if (!this.#hasCapacityFor(entries)) await this.#reserve(entries);
     const journaling = this.#writeJournal(entries);
-    const writing = this.#writeLogs(group);
+    let writing: Promise<void> | undefined;
+    try {
+      writing = this.#writeLogs(group);
+    } catch (error) {
+      writing = rejection(error);
+    }
     await (writing === undefined ? journaling : allEndedOrThrow([journaling, writing]));
     // These callbacks must run first, so that `#journalSyncedStates` records their effects.
     for (const control of controls) if (control.entry !== null) control.onDurable();
@@ -270,9 +275,7 @@ export class GroupCommit<Log extends CommittedLog> {
     try {
       for (let i = from; i < to; i++) writeSegments(logs[i] as LogAppends, writes);
     } catch (error) {
-      return Promise.allSettled(writes).then(() => {
-        throw error;
-      });
+      return allEndedOrThrow([rejection(error), ...writes]);
     }
     if (to < logs.length) {
       return yieldToEventLoop(this.#ports.timers).then(() => this.#writeLogs(group, to, writes));
@@ -342,4 +345,8 @@ export class GroupCommit<Log extends CommittedLog> {
 
 function outageOf(error: FileError): Outage {
   return isExhaustion(error) ? "exhausted" : "failed";
+}
+
+function rejection(error: unknown): Promise<never> {
+  return Promise.reject(error as Error);
 }

@@ -91,7 +91,8 @@ export class FileCache {
       // The file was evicted while this call waited. Its last user closes it, asynchronously.
       return this.#releaseAfter(Promise.resolve(cached.file).then(action), cached);
     }
-    // Reordering costs as much as a small write, and the order matters only near the limit.
+    // Reordering costs as much as a small write, so it starts only near the limit. Until then,
+    // running out of descriptors closes the files that were opened first.
     if (2 * this.#open.size > this.#openFilesMax) {
       this.#open.delete(cached.path);
       this.#open.set(cached.path, cached);

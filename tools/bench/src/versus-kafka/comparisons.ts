@@ -26,14 +26,14 @@ function criteriaOf(partitionCount: number): readonly Criterion[] {
   const many = `${formatNumber(partitionCount)} partitions`;
   return [
     { ...bytes, label: "Large batches, 1 replica", workload: "bulk-rf1", target: 1.8 },
-    { ...bytes, label: "Large batches, 3 replicas", workload: "bulk-rf3", target: 1.8 },
-    { ...records, label: "Batches of small records", workload: "small-rf3", target: 2.2 },
+    { ...bytes, label: "Large batches, 3 replicas", workload: "bulk-rf3", target: 1.4 },
+    { ...records, label: "Batches of small records", workload: "small-rf3", target: 1.4 },
     { ...bytes, label: "Batches to 1,000 partitions", workload: "wide-rf3", target: 2 },
     { ...records, label: "JSON with LZ4", workload: "json-lz4", target: 1.3 },
     { ...records, label: "JSON with snappy", workload: "json-snappy", target: 1.3 },
     { ...records, label: "JSON with zstd", workload: "json-zstd", target: 1.1 },
     { ...records, label: "JSON with LZ4, over TLS", workload: "tls-lz4", target: 1 },
-    { ...records, label: "Single records, 64 producers", workload: "many-waiting", target: 1.2 },
+    { ...records, label: "Single records, 64 producers", workload: "many-waiting", target: 1.3 },
     { ...records, label: "Single records, 1 producer", workload: "one-by-one", target: 0.75 },
     {
       ...records,

@@ -54,7 +54,7 @@ describe("tables", () => {
   test("a target is a minimum or a maximum, depending on its metric", () => {
     expect(cellsOf(ratioTable(results)).map(([, ...figures]) => figures)).toEqual([
       ["Kafka", "Before", "Sordini", "Target", "Sordini, page cache"],
-      ["100", "130 (1.30)", "200 (2.00)", "≥ 1.8: met", "300 (3.00)"],
+      ["100", "130 (1.30)", "200 (2.00)", "≥ 1.4: met", "300 (3.00)"],
       ["2", "", "4 (2.00)", "≤ 1.5: MISSED", ""],
       ["40", "", "20 (0.50)", "≤ 0.5: met", ""],
     ]);

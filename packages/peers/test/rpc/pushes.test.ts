@@ -39,7 +39,7 @@ function bytesOf(message: { length: number; copy(out: Uint8Array, at?: number): 
   return out;
 }
 
-test("a gathered push keeps its small fields", () => {
+test("a push keeps its small fields", () => {
   const bytes = bytesOf(encodeReplicateResponse({ pushes: [push] }));
   expect(replicationService.replicate.responseDeserialize(Buffer.from(bytes)).pushes[0]).toEqual({
     ...push,
@@ -58,7 +58,7 @@ test.each([-1, 0, 127, 128, 2 ** 31 - 1, 2 ** 31, 2 ** 32, 2 ** 35 + 129, Number
   },
 );
 
-test("protobufjs reads pushes with any mix of copied and referred batches", () => {
+test("protobufjs reads pushes with any mix of copied and referenced batches", () => {
   const sizes = [[], [5000], [1, 4095, 4096, 1], [3_000_000, 20_000], [127], [16_384]];
   const pushes = sizes.map((each) => ({ ...push, recordSets: each.map((n) => randomBytes(n)) }));
   const read = sordini.peer.v1.ReplicateResponse.decode(
@@ -82,6 +82,15 @@ test("a push that protobufjs has encoded is read, and unknown fields are skipped
   const { parts } = new FieldWriter().integer(2, 7).bytes(1, [encoded.finish()]).finish();
   const expected = { ...push, recordSets: [Buffer.from(joined)] };
   expect(decodeReplicateResponse(Buffer.concat(parts))).toMatchObject({ pushes: [expected] });
+});
+
+test("the hand-written codec has every field of the message in proto/", () => {
+  const generated = sordini.peer.v1.ReplicaPush.prototype;
+  const fields = Object.keys(generated).filter((name) => !["toJSON", "batches"].includes(name));
+  const [decoded] = decodeReplicateResponse(
+    bytesOf(encodeReplicateResponse({ pushes: [push] })),
+  ).pushes;
+  expect(Object.keys(decoded ?? {}).toSorted()).toEqual([...fields, "recordSets"].toSorted());
 });
 
 test("a push that is cut short is refused", () => {
@@ -120,7 +129,7 @@ afterAll(() => {
 });
 
 // Checks the assumptions of encoded.ts about grpc-js.
-test("grpc-js sends a gathered message", async () => {
+test("grpc-js sends a message that is in parts", async () => {
   const messages = await openStream(client, replicationService.replicate).toArray();
   expect(messages).toMatchObject([{ pushes: [{ recordSets: [Buffer.from(joined)] }] }]);
 });
