@@ -168,10 +168,14 @@ describe("lz4", () => {
     [
       "a copy from the block before an independent one",
       "60 40 82 04000080 61626364 04000000 00 0400 00 00000000",
-      "a window of 0 bytes",
+      "at byte 0 has the invalid offset 4",
     ],
     ["a wrong content size", "68 40 0900000000000000 00 00000000", "declares 9 bytes, but has 0"],
-    ["a copy from before the start", "60 40 82 05000000 10 61 0200 00 00000000", "from 2 back"],
+    [
+      "a copy from before the start",
+      "60 40 82 05000000 10 61 0200 00 00000000",
+      "at byte 1 has the invalid offset 2",
+    ],
   ])("%s is malformed", (_, hex, message) => {
     const read = () => (hex === "" ? decompress("lz4", Buffer.from("00000000", "hex")) : lz4(hex));
     expect(read).toThrow(message);

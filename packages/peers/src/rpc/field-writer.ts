@@ -19,7 +19,7 @@ interface Start {
  */
 export class FieldWriter {
   readonly #own = new ByteWriter();
-  /** The referenced values, each with the position among the writer's own bytes where it belongs. */
+  /** The referenced values, each with its position among the writer's own bytes. */
   #referenced: { readonly position: number; readonly bytes: Uint8Array }[] = [];
   #referencedBytes = 0;
 
