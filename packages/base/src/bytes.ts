@@ -430,10 +430,10 @@ export class ByteWriter {
     const { written } = this;
     this.length = 0;
     if (this.#bytes.length > slabBytes) {
-      // A large buffer is handed over, so that it is neither copied nor kept.
+      // A large buffer is not kept. It is handed over, unless most of it is unused.
       this.#bytes = new Uint8Array(slabBytes);
       this.#view = viewOf(this.#bytes);
-      return written;
+      if (written.length * 4 >= written.buffer.byteLength) return written;
     }
     const copy = allocateBytes(written.length);
     copy.set(written);

@@ -103,11 +103,16 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
   let remainingBytes = bytesMax;
   const framesMax = Math.min(Math.max(bytesMax / zstdFrameBytes, zstdFramesMin), zstdFramesMax);
   for (const frame of zstdFrames(bytes, framesMax)) {
-    const chunkSize = zstdChunkBytes(frame, remainingBytes);
+    const declared = zstdContentBytes(frame);
+    const chunkSize = zstdChunkBytes(frame, { declared, bytesMax: remainingBytes });
     const options = { maxOutputLength: Math.max(1, remainingBytes), chunkSize, params };
     const part = withZlib(() => zlib.zstdDecompressSync(frame, options));
     if (part.length > remainingBytes)
       throw new DecompressedTooLargeError(`more than ${bytesMax} bytes`);
+    // zstd itself checks this only for some chunk sizes, but all readers must agree.
+    if (declared !== undefined && declared !== part.length) {
+      throw new MalformedError(`zstd frame declares ${declared} bytes, but has ${part.length}`);
+    }
     remainingBytes -= part.length;
     parts.push(part);
   }
@@ -119,8 +124,10 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
  * window buffer and Node concatenates nothing, which halves the time. The extra byte keeps Node
  * from allocating a second chunk.
  */
-function zstdChunkBytes(frame: Uint8Array, bytesMax: number): number {
-  const declared = zstdContentBytes(frame);
+function zstdChunkBytes(
+  frame: Uint8Array,
+  { declared, bytesMax }: { readonly declared: number | undefined; readonly bytesMax: number },
+): number {
   if (declared === undefined) return constants.Z_DEFAULT_CHUNK;
   const plausible = Math.max(frame.length * plausibleExpansionMax, constants.Z_DEFAULT_CHUNK);
   return Math.max(Math.min(declared, plausible, bytesMax) + 1, constants.Z_MIN_CHUNK);

@@ -88,6 +88,16 @@ describe.each(codecs)("%s", (codec) => {
   });
 });
 
+test.each([256 << 10, 64 << 20])(
+  "a zstd frame with less than it declares is malformed, with a limit of %i bytes",
+  (bytesMax) => {
+    // The header declares 300,000 bytes. A raw block of 20,000 and an empty last block follow.
+    const head = Buffer.from("28b52ffda0e0930400007102", "hex");
+    const frame = Buffer.concat([head, Buffer.alloc(20_000), Buffer.of(1, 0, 0)]);
+    expect(() => nodeCompression.decompress("zstd", frame, { bytesMax })).toThrow(MalformedError);
+  },
+);
+
 test.each(["gzip", "zstd"] as const)("%s compresses better at a higher level", (codec) => {
   const words = ["OSL", "BGO", "TRD", "SVG", "delay", "on time", "gate"];
   const text = Array.from({ length: 5000 }, (_, i) => words[(i * i + (i >> 3)) % words.length]);

@@ -15,6 +15,6 @@ test.each([
   const args = [main, "--only", name, "--scale", "0.3"];
   const { stdout } = await promisify(execFile)(process.execPath, args);
   const bytes = Number(/(\d+) {2}total/.exec(stdout)?.[1]);
-  expect(bytes, stdout).toBeGreaterThan(1000);
-  expect(bytes, stdout).toBeLessThanOrEqual(bytesMax);
+  expect(bytes).toBeGreaterThan(1000);
+  expect(bytes).toBeLessThanOrEqual(bytesMax);
 });

@@ -11,8 +11,11 @@ export async function allEndedOrThrow(promises: readonly Promise<void>[]): Promi
     const results = await Promise.allSettled(promises);
     if (!(error instanceof FileError && isExhaustion(error))) throw error;
     // A full disk must not hide a failed one, because a broker resumes writing to a full disk.
-    const errors = results.map((each): unknown => (each as PromiseRejectedResult).reason);
-    throw errors.find((each) => each instanceof FileError && !isExhaustion(each)) ?? error;
+    for (const result of results) {
+      const reason: unknown = result.status === "rejected" ? result.reason : null;
+      if (reason instanceof FileError && !isExhaustion(reason)) throw reason;
+    }
+    throw error;
   }
 }
 

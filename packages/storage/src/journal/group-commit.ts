@@ -348,5 +348,5 @@ function outageOf(error: FileError): Outage {
 }
 
 function rejection(error: unknown): Promise<never> {
-  return Promise.reject(error as Error);
+  return Promise.reject(error);
 }
