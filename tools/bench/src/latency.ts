@@ -20,12 +20,12 @@ export class Latency {
   }
 }
 
-/** Returns the median, or the upper of the two middle values. Throws if `values` is empty. */
+/** Returns the middle value, or the mean of the two middle values. Throws if `values` is empty. */
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted[sorted.length >> 1];
   if (middle === undefined) throw new Error("Cannot take the median of no values");
-  return middle;
+  return (middle + (sorted[(sorted.length - 1) >> 1] as number)) / 2;
 }
 
 /** Rounds to three significant digits, or to an integer from 100 upwards. */

@@ -22,7 +22,7 @@ test("a latency below one microsecond counts as one microsecond", () => {
 test.each([
   [[3], 3],
   [[3, 1, 2], 2],
-  [[4, 1, 3, 2], 3],
+  [[4, 1, 3, 2], 2.5],
 ])("median of %j is %d", (values, expected) => {
   expect(median(values)).toBe(expected);
 });

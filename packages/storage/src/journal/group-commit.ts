@@ -348,5 +348,7 @@ function outageOf(error: FileError): Outage {
 }
 
 function rejection(error: unknown): Promise<never> {
-  return Promise.reject(error);
+  return Promise.resolve().then(() => {
+    throw error;
+  });
 }
