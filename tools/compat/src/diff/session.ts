@@ -172,7 +172,12 @@ function withJavaMax<A extends Api>(api: A): A {
       const int64 = writer.int64.bind(writer);
       writer.int64 = (value) =>
         value === int64Max ? writer.int32(0x7fff_ffff).int32(-1) : int64(value);
-      api.codec(version).encodeRequest(writer, request);
+      try {
+        api.codec(version).encodeRequest(writer, request);
+      } finally {
+        // All frames of the process share this writer.
+        Reflect.deleteProperty(writer, "int64");
+      }
     },
   });
   return { ...api, codec };
