@@ -147,8 +147,11 @@ export class LogHistory {
       return (await this.#offsetAt(-1)) >= 0;
     });
     await session.until(`${topic.name} is compacted`, async () => {
-      const { records } = await readToEnd(session, topic, { offset: await this.#offsetAt(-2) });
-      return !records.some(({ key, offset }) => key === "shared" && offset < this.compactedEnd);
+      const offset = await this.#offsetAt(-2);
+      const { first, records } = await readToEnd(session, topic, { offset });
+      // A moved replica refuses to serve until it has been compacted.
+      if (first.errorCode !== 0) return false;
+      return !records.some((each) => each.key === "shared" && each.offset < this.compactedEnd);
     });
   }
 
