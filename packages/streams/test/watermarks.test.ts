@@ -133,12 +133,14 @@ test("a partition follows the others after a delay, and never while it has lag",
   const adviceAt = (monotonicMs: number, timeMs: number) => {
     const empty = { topic: "views", offset: 0, endOffset: 0, time: noTime };
     const snapshot = [
-      { ...empty, partition: 0, time: { ...noTime, timeMs, watermarkMs: timeMs } },
+      { ...empty, partition: 0, time: { ...noTime, timeMs, watermarks: { watermark: timeMs } } },
       { ...empty, partition: 1 },
       { ...empty, partition: 2, endOffset: 1 },
     ];
     const options = { monotonicMs, wallMs: 0, idlePartitionMs: 100, runOnMs: () => 0 };
-    return advisor.advise(snapshot, options).map(({ advice }) => advice.idleWatermarkMs ?? null);
+    return advisor
+      .advise(snapshot, options)
+      .map(({ advice }) => advice.idleWatermarks?.watermark ?? null);
   };
   expect(adviceAt(0, 5)).toEqual([null, null, null]);
   expect(adviceAt(1_000, 70)).toEqual([null, 5, null]);

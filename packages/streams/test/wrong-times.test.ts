@@ -27,7 +27,7 @@ const rowsAt = (...times: number[]) => times.map((timeMs): Row => ["k", "home", 
 async function watermarkAfter(harness: TaskHarness, rows: readonly Row[]) {
   harness.append("views", rows);
   await harness.run();
-  return (await harness.commit()).times.get("views")?.watermarkMs;
+  return (await harness.commit()).times.get("views")?.watermarks.watermark;
 }
 
 describe("records that are ahead of the wall clock", () => {
@@ -94,7 +94,7 @@ test("a processor gets the only record after a pause, unless it is implausible",
 test("a partition that keeps receiving only tombstones is idle", async () => {
   const advisor = TimeAdvisor.of(buildPlan("pages", countViews).subtopologies) as TimeAdvisor;
   const harness = new TaskHarness(countViews);
-  const busy = { ...noTime, timeMs: 70, watermarkMs: 70 };
+  const busy = { ...noTime, timeMs: 70, watermarks: { watermark: 70 } };
   let slowestMs: number | undefined;
   for (let round = 0; round < 5; round++) {
     harness.append("views", [["k", null]]);

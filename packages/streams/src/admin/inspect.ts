@@ -12,6 +12,7 @@ import {
 } from "@sordini/client";
 import { appsAmong, isNamedAfterApp, statusTopicOf } from "@sordini/model/internal-topics";
 import { ownMetadataOf } from "../contracts/commit-metadata.ts";
+import { smallestWatermarkOf, timeOfCommit } from "../contracts/time.ts";
 import { listed, StreamsError } from "../errors.ts";
 import { committedCounts } from "../task/results.ts";
 import type { RecordCounts } from "../types/app.ts";
@@ -214,7 +215,8 @@ function progressOf(
 /** Returns the partitions that have a watermark, with the smallest first. */
 function byWatermark(offsets: readonly GroupOffset[]) {
   const timed = offsets.flatMap((each) => {
-    const watermarkMs = ownMetadataOf(each)?.fields.watermark;
+    const metadata = ownMetadataOf(each);
+    const watermarkMs = metadata === null ? undefined : smallestWatermarkOf(timeOfCommit(metadata));
     return watermarkMs === undefined ? [] : [{ ...each, watermarkMs }];
   });
   return timed.sort((a, b) => a.watermarkMs - b.watermarkMs);

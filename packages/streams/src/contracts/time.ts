@@ -15,9 +15,18 @@ export interface RecordsTime {
   readonly untimedFrom: number;
 }
 
+/**
+ * Watermarks by scope. A partition has one for each idle group that it is in, and they differ only
+ * in how far they were raised while the partition was idle.
+ */
+export type ScopedTimes = Readonly<Record<string, number>>;
+
+/** The scope in which all topics that meet anywhere follow each other. Tasks sort by it. */
+export const sharedScope = "watermark";
+
 /** The event time of one source partition. It is committed in the metadata of its offset. */
 export interface SourceTime extends RecordsTime {
-  readonly watermarkMs: number;
+  readonly watermarks: ScopedTimes;
   /** For a repartition topic: whether the task has read anything that has yet to take effect. */
   readonly isPending: boolean;
 }
@@ -28,7 +37,7 @@ export const noTime: SourceTime = timeOfCommit({ address: "", fields: {} });
 export function fieldsOfTime(time: SourceTime | undefined): CommitMetadata["fields"] {
   if (time === undefined) return {};
   return {
-    watermark: time.watermarkMs,
+    ...time.watermarks,
     time: time.timeMs,
     jump: time.jumpMs,
     untimed: time.untimedFrom,
@@ -37,9 +46,10 @@ export function fieldsOfTime(time: SourceTime | undefined): CommitMetadata["fiel
 }
 
 export function timeOfCommit({ fields }: CommitMetadata): SourceTime {
-  const { watermark = -1, time = -1, jump = -1, untimed = -1, pending } = fields;
+  const { time = -1, jump = -1, untimed = -1, pending } = fields;
+  const watermarks = Object.entries(fields).filter(([name]) => name.startsWith(sharedScope));
   return {
-    watermarkMs: watermark,
+    watermarks: Object.fromEntries(watermarks) as ScopedTimes,
     timeMs: time,
     jumpMs: jump,
     untimedFrom: untimed,
@@ -47,12 +57,18 @@ export function timeOfCommit({ fields }: CommitMetadata): SourceTime {
   };
 }
 
+/** Returns the smallest watermark of a partition, or undefined if it has none. */
+export function smallestWatermarkOf({ watermarks }: SourceTime): number | undefined {
+  const times = Object.values(watermarks);
+  return times.length === 0 ? undefined : Math.min(...times);
+}
+
 /** What a task must know about the other partitions, for one of its sources. */
 export interface TimeAdvice {
   /** The partition's high watermark. The next two fields say nothing about later records. */
   readonly endOffset: number;
-  /** Set if the partition is idle, and its watermark should rise to this time. */
-  idleWatermarkMs?: number;
+  /** Set if the partition is idle, and its watermarks should rise to these times. */
+  idleWatermarks?: ScopedTimes;
   /** Set if all upstream tasks are idle, so that no record needs to wait for an older one. */
   isUpstreamIdle?: boolean;
   /** Whether the partition has been read, and has had no new event time for `idlePartitionMs`. */
@@ -76,8 +92,10 @@ export interface TimeGroup {
   readonly hasTimers: boolean;
 }
 
-/** Source topics whose idle partitions follow each other. No stream follows its table. */
+/** Source topics whose idle partitions follow each other in one scope. */
 export interface IdleGroup extends TimeGroup {
+  /** The name of the watermark that the group raises. It is also a field of the commit metadata. */
+  readonly scope: string;
   /** The topics of the streams that wait for a table of this group. Idle partitions follow them. */
   readonly streams: readonly string[];
 }
@@ -108,13 +126,21 @@ export interface TimePlan {
   readonly recordsAheadMax: number;
   readonly groups: ReadonlyMap<string, TimeGroup>;
   readonly idleGroups: readonly IdleGroup[];
+  /** The scopes of each topic that has more than the shared one, without that one. */
+  readonly ownScopes: ReadonlyMap<string, readonly string[]>;
   readonly repartitions: ReadonlyMap<string, TimedRepartition>;
   readonly joins: readonly JoinedTopics[];
   /** All topics upstream of the subtopology's sorted sources. It is empty if it has none. */
   readonly awaitedTopics: readonly string[];
 }
 
-/** The watermark of each source of a task, in the order of the subtopology's `sources`. */
+/** Identifies one of a task's watermarks. `source` is an index into the subtopology's sources. */
+export interface WatermarkSlot {
+  readonly source: number;
+  readonly scope: string;
+}
+
+/** The watermark in each slot of a task. */
 export type Watermarks = readonly number[];
 
 /** A record that passes a task's watermark to one partition of a repartition topic. */
@@ -125,6 +151,8 @@ export interface WatermarkRecord {
 
 /** How an operator depends on event time. */
 export interface TimeUse {
+  /** The scope of the operator's watermark, if it is not the shared one. The planner sets it. */
+  readonly scope?: string;
   /** Set if the operator's store has a clock: about how long it keeps a record's state. */
   readonly spanMs?: number;
   /** How far behind the watermark the node accepts records, and may emit their results. */

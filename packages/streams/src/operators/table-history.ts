@@ -44,7 +44,7 @@ export class TableHistory {
     this.#store.checkWrite?.(keyOf(entryKey, largest), `${largest} ${entry}`);
   }
 
-  /** Records that an update at `untilMs` replaces `entry`. */
+  /** Keeps the old `entry` of a key, for joins with records that are older than `untilMs`. */
   add(entryKey: string, { untilMs, entry }: Version): void {
     const [first, end] = this.#rangeOf(entryKey);
     const isNeeded = untilMs > Math.max(0, this.#store.timeMs);

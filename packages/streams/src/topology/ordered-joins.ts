@@ -7,7 +7,7 @@ import type { TimeUse } from "../contracts/time.ts";
 import type { KeyCodec } from "../operators/keys.ts";
 import { orderInput } from "../operators/ordered-input.ts";
 import type { Graph } from "./graph.ts";
-import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./time-plan.ts";
+import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 import { checkedValueCodec } from "./validation.ts";
 
 interface Ordering {

@@ -1,14 +1,10 @@
 import type { PlanNode, SourceNode, StoreDefinition, Subtopology } from "../contracts/plan.ts";
-import type {
-  IdleGroup,
-  JoinedTopics,
-  TimedRepartition,
-  TimeGroup,
-  TimeUse,
-} from "../contracts/time.ts";
+import type { JoinedTopics, TimedRepartition } from "../contracts/time.ts";
 import { formatValue } from "../operators/checks.ts";
 import type { TopologyOptions } from "../types/topology.ts";
 import type { Graph } from "./graph.ts";
+import { groupTopics, planIdleGroups } from "./idle-groups.ts";
+import { needsOrder, reachable, timeUseOf, upstreamNodesOf, writesTo } from "./traversal.ts";
 import { checkedInteger, invalidTopology } from "./validation.ts";
 
 const maxJumpMsDefault = 15 * 60_000;
@@ -42,7 +38,7 @@ export function planTime(
   const meetings = meetingNodes.map((nodes) => sourcesOf(graph, nodes));
   const timed = new Set(meetings.flat());
   const groups = groupTopics(meetings, sourcesOf(graph, clocked.filter(needsOrder)));
-  const idleGroups = findIdleGroups(graph, meetingNodes);
+  const { idleGroups, ownScopes } = planIdleGroups(graph, meetingNodes);
   const joined = joins
     .filter((join) => !timeUseOf(join).hasOrderedInput)
     .map((join) => joinedTopicsOf(graph, join));
@@ -69,6 +65,7 @@ export function planTime(
         recordsAheadMax,
         groups,
         idleGroups,
+        ownScopes,
         repartitions,
         joins: joined,
         awaitedTopics,
@@ -144,82 +141,6 @@ function sourcesOf(graph: Graph, nodes: readonly PlanNode[]): SourceNode[] {
   return upstreamNodesOf(graph, nodes).filter((node) => node.kind === "source");
 }
 
-/** Returns the nodes and all that feed them, also through repartition topics. */
-export function upstreamNodesOf(graph: Graph, nodes: readonly PlanNode[]): PlanNode[] {
-  return reachable(nodes, (node) => inputsOf(graph, node));
-}
-
-/** Returns the inputs of a node. Those of a repartition source are the sinks that write to it. */
-export function inputsOf(graph: Graph, node: PlanNode): readonly PlanNode[] {
-  return node.kind === "source" ? graph.nodes.filter((sink) => writesTo(sink, node)) : node.inputs;
-}
-
-/** Groups the topics whose records meet. A table that a stream only waits for is not among them. */
-function findIdleGroups(graph: Graph, meetings: readonly (readonly PlanNode[])[]): IdleGroup[] {
-  const recordInputsOf = (node: PlanNode) =>
-    timeUseOf(node).awaitsTables ? node.inputs.slice(0, 1) : inputsOf(graph, node);
-  const recordSourcesOf = (nodes: readonly PlanNode[]) =>
-    reachable(nodes, recordInputsOf).filter((node) => node.kind === "source");
-  const topicsOf = (nodes: readonly PlanNode[]) =>
-    recordSourcesOf(nodes)
-      .filter(({ isRepartition }) => !isRepartition)
-      .map(({ topicName }) => topicName);
-  const waiting = graph.nodes.filter((node) => timeUseOf(node).awaitsTables);
-  const tables = waiting.flatMap(({ inputs }) => inputs.slice(1)).map((table) => [table]);
-  const withTimers = graph.nodes
-    .filter((node) => timeUseOf(node).spanMs !== undefined)
-    .filter(needsOrder);
-  const groups = groupTopics(
-    [...meetings, ...tables].map(recordSourcesOf),
-    recordSourcesOf(withTimers),
-  );
-  return [...new Set(groups.values())].map((group) => {
-    const isMember = (topic: string) => group.topics.includes(topic);
-    const joined = waiting.filter(({ inputs }) => topicsOf(inputs.slice(1)).some(isMember));
-    return { ...group, streams: topicsOf(joined).filter((topic) => !isMember(topic)) };
-  });
-}
-
-/** Puts the user's topics of each meeting into one group, and merges groups that overlap. */
-function groupTopics(
-  meetings: readonly (readonly SourceNode[])[],
-  withTimers: readonly SourceNode[],
-): Map<string, TimeGroup> {
-  const groups = new Map<string, TimeGroup>();
-  for (const sources of meetings) {
-    const own = sources.filter((each) => !each.isRepartition).map(({ topicName }) => topicName);
-    const merged = own.flatMap((topic) => groups.get(topic) ?? []);
-    const topics = [...new Set([...own, ...merged.flatMap((each) => each.topics)])];
-    const group = {
-      topics,
-      hasTimers: withTimers.some(({ topicName }) => topics.includes(topicName)),
-      spansPartitions: own.length < sources.length || merged.some((each) => each.spansPartitions),
-    };
-    for (const topic of group.topics) groups.set(topic, group);
-  }
-  return groups;
-}
-
-/** Returns the start items and all items that can be reached from them. */
-export function reachable<T>(start: readonly T[], neighborsOf: (item: T) => readonly T[]): T[] {
-  const found = new Set(start);
-  // The iteration also visits the items that it adds.
-  for (const item of found) for (const neighbor of neighborsOf(item)) found.add(neighbor);
-  return [...found];
-}
-
-function writesTo(node: PlanNode, source: SourceNode): boolean {
-  return node.kind === "sink" && node.isRepartition && node.topicName === source.topicName;
-}
-
-function needsOrder(node: PlanNode): boolean {
-  return (node.kind === "source" ? node : timeUseOf(node)).needsOrder === true;
-}
-
 function readsOf(node: PlanNode): readonly string[] {
   return node.kind === "operator" ? node.reads : [];
-}
-
-export function timeUseOf(node: PlanNode): TimeUse {
-  return (node.kind === "operator" ? node.time : undefined) ?? {};
 }

@@ -1,9 +1,10 @@
 import type { Subtopology } from "../../contracts/plan.ts";
 import {
   clockSkewMsMax,
+  type IdleGroup,
   type SourceTime,
+  smallestWatermarkOf,
   type TimeAdvice,
-  type TimeGroup,
   type TimePlan,
 } from "../../contracts/time.ts";
 
@@ -42,7 +43,7 @@ interface Observed extends AdvisedPartition {
 /** The partitions of an idle group whose records meet. */
 interface Meeting {
   readonly id: string;
-  readonly hasTimers: boolean;
+  readonly group: IdleGroup;
   readonly members: readonly Observed[];
   /** The partitions of the streams that wait for a table which the members feed. */
   readonly streams: readonly Observed[];
@@ -114,7 +115,7 @@ export class TimeAdvisor {
           ({ topic, partition }) =>
             this.#plan.groups.get(topic)?.spansPartitions || partition === members[0]?.partition,
         );
-        this.#adviseIdle({ id, hasTimers: group.hasTimers, members, streams }, options);
+        this.#adviseIdle({ id, group, members, streams }, options);
       }
     }
     for (const group of new Set(this.#plan.groups.values())) {
@@ -165,7 +166,8 @@ export class TimeAdvisor {
     return { ...state, quietMs, isFinished: isAtEnd && !time.isPending, advice };
   }
 
-  #adviseIdle({ id, hasTimers, members, streams }: Meeting, options: AdviceOptions): void {
+  #adviseIdle({ id, group, members, streams }: Meeting, options: AdviceOptions): void {
+    const { scope, hasTimers } = group;
     const history = this.#histories.get(id) ?? { times: [], runsFromMs: null };
     this.#histories.set(id, history);
     const times = members.map(({ time }) => time);
@@ -183,7 +185,7 @@ export class TimeAdvisor {
     const ownMs = Math.max(trustedMs, acceptedMs);
     const awaitedMs = Math.max(-1, ...streams.map(({ time }) => awaitedMsOf(time)));
     const recordsMs = Math.max(awaitedMs, this.#withJumps(jumps, ownMs));
-    const reached = [...members, ...streams].map(({ time }) => reachedMs(time));
+    const reached = [...members, ...streams].map(({ time }) => reachedMs(time, scope));
     const currentMs = this.#withJumps(jumps, Math.max(ownMs, awaitedMs, ...reached));
     let targetMs = Math.max(trustedMs, delayed(history.times, currentMs, options));
     const runOnMs = quietMs < 0 ? 0 : Math.floor(options.runOnMs(quietMs));
@@ -196,8 +198,11 @@ export class TimeAdvisor {
     }
     for (const member of members) {
       const isIdle = member.quietMs >= options.idlePartitionMs;
-      if (isIdle && targetMs > member.time.watermarkMs) member.advice.idleWatermarkMs = targetMs;
-      member.isFinished &&= isIdle && member.time.watermarkMs >= recordsMs;
+      const watermarkMs = member.time.watermarks[scope] ?? -1;
+      if (isIdle && targetMs > watermarkMs) {
+        member.advice.idleWatermarks = { ...member.advice.idleWatermarks, [scope]: targetMs };
+      }
+      member.isFinished &&= isIdle && watermarkMs >= recordsMs;
     }
   }
 
@@ -262,8 +267,8 @@ function isPlausible(jumpMs: number, acceptedMs: number, options: AdviceOptions)
   return Math.min(jumpMs - acceptedMs, options.wallMs - jumpMs) <= plausibleGapMsMax;
 }
 
-function meetingOf({ topics, spansPartitions }: TimeGroup, partition: number): string {
-  return `${topics[0]}/${spansPartitions ? "all" : partition}`;
+function meetingOf({ scope, topics, spansPartitions }: IdleGroup, partition: number): string {
+  return `${scope}/${topics[0]}/${spansPartitions ? "all" : partition}`;
 }
 
 /** Returns the watermark that a table needs to release a stream's records, apart from jumps. */
@@ -272,6 +277,8 @@ function awaitedMsOf(time: SourceTime): number {
   return lastMs < 0 ? -1 : lastMs + 1;
 }
 
-function reachedMs({ timeMs, watermarkMs }: SourceTime): number {
-  return Math.max(timeMs, watermarkMs);
+/** Returns the time that a partition has reached in one scope, or by default in all of them. */
+function reachedMs(time: SourceTime, scope?: string): number {
+  const watermarkMs = scope === undefined ? smallestWatermarkOf(time) : time.watermarks[scope];
+  return Math.max(time.timeMs, watermarkMs ?? -1);
 }

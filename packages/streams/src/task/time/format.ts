@@ -1,11 +1,12 @@
 // The value of a repartition record normally begins with its event time. Watermarks add two forms:
 //
-//   watermark <upstream partition> <upstream partition count> <time>
+//   <scope> <upstream partition> <upstream partition count> <time>
 //   <cause> <upstream partition> <source> <sort time> <the normal value>    (in a sorted topic)
 
 import type { InputRecord } from "../../contracts/plan.ts";
 
 export interface UpstreamWatermark {
+  readonly scope: string;
   readonly partition: number;
   readonly partitionCount: number;
   readonly watermarkMs: number;
@@ -21,19 +22,25 @@ export interface SortKey {
   readonly sortMs: number;
 }
 
-const watermarkPattern = /^watermark (\d+) (\d+) (\d+)$/;
+const watermarkPattern = /^(watermark\S*) (\d+) (\d+) (\d+)$/;
 const sortKeyPattern = /^([erj]) (\d+) (\d+) (\d+) /;
 
 export function formatWatermark(watermark: UpstreamWatermark): string {
-  return `watermark ${watermark.partition} ${watermark.partitionCount} ${watermark.watermarkMs}`;
+  const { scope, partition, partitionCount, watermarkMs } = watermark;
+  return `${scope} ${partition} ${partitionCount} ${watermarkMs}`;
 }
 
 /** Returns null for any other record. */
 export function parseWatermark(record: InputRecord): UpstreamWatermark | null {
   const match = record.rawKey === null ? watermarkPattern.exec(textOf(record)) : null;
   if (match === null) return null;
-  const [, partition, count, time] = match;
-  return { partition: Number(partition), partitionCount: Number(count), watermarkMs: Number(time) };
+  const [, scope = "", partition, count, time] = match;
+  return {
+    scope,
+    partition: Number(partition),
+    partitionCount: Number(count),
+    watermarkMs: Number(time),
+  };
 }
 
 export function withSortKey({ cause, partition, source, sortMs }: SortKey, value: string): string {

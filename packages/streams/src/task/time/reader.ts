@@ -8,12 +8,12 @@ export interface TimedReader {
   readonly input: Input;
   /** The latest advice for the input's partition. */
   advice: TimeAdvice | null;
-  /** The input's watermark, as of the last `peek`. */
-  readonly watermarkMs: number;
   /** The offset of the record that `peek` has found, or else the input's position. */
   readonly nextOffset: number;
   /** Whether the next record must wait for slower partitions. */
   readonly isPaused?: boolean;
+  /** Returns the input's watermark in a scope, as of the last `peek`. */
+  watermarkIn(scope: string): number;
   /**
    * Returns the sort time of the next record: -1 if its order does not matter, and infinity if
    * there is none. Returns null if that is not known yet, which blocks the task.

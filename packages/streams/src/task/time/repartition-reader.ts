@@ -1,6 +1,6 @@
 import type { Store } from "../../contracts/operator.ts";
 import type { InputRecord } from "../../contracts/plan.ts";
-import type { TimeAdvice } from "../../contracts/time.ts";
+import { sharedScope, type TimeAdvice } from "../../contracts/time.ts";
 import type { Executor } from "../executor.ts";
 import { decodeHead, type Head, type Input } from "../input.ts";
 import { Job } from "../job.ts";
@@ -12,17 +12,15 @@ const countKey = "partitions";
 
 /** The watermark of each upstream partition. They are stored, because the topic is trimmed. */
 export class UpstreamWatermarks {
-  smallestMs: number;
   readonly #store: Store;
-  readonly #times: number[];
+  readonly #scopes = new Map<string, { readonly times: number[]; smallestMs: number }>();
 
   constructor(store: Store) {
-    const length = Number(store.get(countKey) ?? 1);
     this.#store = store;
-    this.#times = Array.from({ length }, (_, partition) =>
-      Number(store.get(`w${partition}`) ?? -1),
-    );
-    this.smallestMs = Math.min(...this.#times);
+  }
+
+  smallestIn(scope: string): number {
+    return this.#load(scope).smallestMs;
   }
 
   /** Stores a watermark and returns its job, or returns null if the record is not a watermark. */
@@ -34,15 +32,35 @@ export class UpstreamWatermarks {
     return job;
   }
 
-  readonly #update = ({ partition, partitionCount, watermarkMs }: UpstreamWatermark): void => {
-    const times = this.#times;
-    if (partitionCount > times.length) this.#store.put(countKey, String(partitionCount));
-    while (times.length < partitionCount) times.push(-1);
-    if (watermarkMs <= (times[partition] as number)) return;
-    times[partition] = watermarkMs;
-    this.#store.put(`w${partition}`, String(watermarkMs));
-    this.smallestMs = Math.min(...times);
+  readonly #update = (watermark: UpstreamWatermark): void => {
+    const { scope, partition, partitionCount, watermarkMs } = watermark;
+    if (partitionCount > this.#load(scope).times.length) {
+      this.#store.put(countKey, String(partitionCount));
+      this.#scopes.clear();
+    }
+    const state = this.#load(scope);
+    if (watermarkMs <= (state.times[partition] as number)) return;
+    state.times[partition] = watermarkMs;
+    this.#store.put(keyOf(scope, partition), String(watermarkMs));
+    state.smallestMs = Math.min(...state.times);
   };
+
+  #load(scope: string) {
+    let state = this.#scopes.get(scope);
+    if (state === undefined) {
+      const length = Number(this.#store.get(countKey) ?? 1);
+      const times = Array.from({ length }, (_, partition) =>
+        Number(this.#store.get(keyOf(scope, partition)) ?? -1),
+      );
+      state = { times, smallestMs: Math.min(...times) };
+      this.#scopes.set(scope, state);
+    }
+    return state;
+  }
+}
+
+function keyOf(scope: string, partition: number): string {
+  return `w${partition}${scope.slice(sharedScope.length)}`;
 }
 
 export interface RepartitionReaderOptions extends ReaderOptions {
@@ -65,8 +83,8 @@ export class RepartitionReader implements TimedReader {
     this.#options = options;
   }
 
-  get watermarkMs(): number {
-    return this.#options.upstream?.smallestMs ?? -1;
+  watermarkIn(scope: string): number {
+    return this.#options.upstream?.smallestIn(scope) ?? -1;
   }
 
   get nextOffset(): number {
@@ -78,8 +96,9 @@ export class RepartitionReader implements TimedReader {
     const head = input.peek();
     if (head === null) return mergesByTime && !input.isAtEnd ? null : Infinity;
     // Reading the input with the smallest watermark first keeps the state small.
-    if (!mergesByTime) return this.watermarkMs;
-    if (this.#decoded === null && parseWatermark(head.record) !== null) return this.watermarkMs;
+    if (!mergesByTime || (this.#decoded === null && parseWatermark(head.record) !== null)) {
+      return this.watermarkIn(sharedScope);
+    }
     this.#decoded ??= decodeHead(input.source, head.record);
     return this.#decoded.message?.meta.timeMs ?? -1;
   }

@@ -44,8 +44,8 @@ export class SortingReader implements TimedReader {
     this.#upstream = new UpstreamWatermarks(options.store);
   }
 
-  get watermarkMs(): number {
-    return this.#upstream.smallestMs;
+  watermarkIn(scope: string): number {
+    return this.#upstream.smallestIn(scope);
   }
 
   get nextOffset(): number {

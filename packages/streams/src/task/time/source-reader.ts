@@ -1,5 +1,10 @@
 import { Fifo } from "@sordini/base";
-import { clockSkewMsMax, type SourceTime, type TimeAdvice } from "../../contracts/time.ts";
+import {
+  clockSkewMsMax,
+  type ScopedTimes,
+  type SourceTime,
+  type TimeAdvice,
+} from "../../contracts/time.ts";
 import type { Input } from "../input.ts";
 import { Job } from "../job.ts";
 import { runHead } from "../stage.ts";
@@ -11,6 +16,7 @@ const lookAheadMax = 100;
 
 export interface SourceReaderOptions extends ReaderOptions {
   readonly committed: SourceTime;
+  readonly scopes: readonly string[];
   readonly maxJumpMs: number;
   /** The partition pauses when it is this far ahead of the slowest one. It may be infinite. */
   readonly recordsAheadMax: number;
@@ -24,14 +30,16 @@ export interface SourceReaderOptions extends ReaderOptions {
 export class SourceReader implements TimedReader {
   readonly input: Input;
   advice: TimeAdvice | null = null;
-  watermarkMs: number;
   readonly #options: SourceReaderOptions;
+  /** For each scope, the time to which the watermark has been raised without a record. */
+  readonly #raised: Map<string, number>;
+  #smallestRaisedMs = -1;
   #timeMs: number;
   /** The unconfirmed jumps of the last record that was processed, and of the next one. */
   #jumpMs: number;
   #nextJumpMs = -1;
   #untimedFrom: number;
-  /** The latest time that is not ahead of the wall clock, as of its last reading. */
+  /** The last reading of the wall clock plus the tolerated skew. A later time is in the future. */
   #presentMs = -1;
   /** The smallest time of the last records, if they were all ahead of the wall clock. */
   #aheadMs = Infinity;
@@ -45,7 +53,8 @@ export class SourceReader implements TimedReader {
     this.input = options.input;
     this.#options = options;
     this.#recordsPerSample = Math.ceil(options.recordsAheadMax / samplesMax);
-    this.watermarkMs = options.committed.watermarkMs;
+    this.#raised = new Map(options.scopes.map((scope) => [scope, -1]));
+    this.#raise(options.committed.watermarks);
     this.#timeMs = options.committed.timeMs;
     this.#jumpMs = options.committed.jumpMs;
     this.#untimedFrom = options.committed.untimedFrom;
@@ -62,12 +71,16 @@ export class SourceReader implements TimedReader {
     return length > 0 && length * this.#recordsPerSample >= this.#options.recordsAheadMax;
   }
 
+  watermarkIn(scope: string): number {
+    return Math.max(this.#timeMs, this.#raised.get(scope) as number);
+  }
+
   peek(): number | null {
     const { input, advice } = this;
     const head = input.peek();
     if (head === null) {
-      if (advice !== null && this.#hasNoTimeSince(advice)) {
-        this.watermarkMs = Math.max(this.watermarkMs, advice.idleWatermarkMs ?? -1);
+      if (advice?.idleWatermarks !== undefined && this.#hasNoTimeSince(advice)) {
+        this.#raise(advice.idleWatermarks);
       }
       // The next record of an input with lag may be the oldest of the task (KIP-695).
       return input.isAtEnd ? Infinity : null;
@@ -80,7 +93,8 @@ export class SourceReader implements TimedReader {
     if (this.#confirms(timeMs, this.#jumpMs) && !this.#isAhead(this.#jumpMs)) {
       this.#accept(this.#jumpMs);
     }
-    if (timeMs > this.watermarkMs + this.#options.maxJumpMs) return this.#peekJump(timeMs);
+    const reachedMs = Math.max(this.#timeMs, this.#smallestRaisedMs);
+    if (timeMs > reachedMs + this.#options.maxJumpMs) return this.#peekJump(timeMs);
     this.#accept(timeMs);
     return this.#timeMs;
   }
@@ -153,6 +167,14 @@ export class SourceReader implements TimedReader {
 
   #accept(timeMs: number): void {
     this.#timeMs = Math.max(this.#timeMs, timeMs);
-    this.watermarkMs = Math.max(this.watermarkMs, timeMs);
+  }
+
+  #raise(times: ScopedTimes): void {
+    for (const [scope, oldMs] of this.#raised) {
+      const newMs = times[scope] ?? -1;
+      if (newMs <= oldMs) continue;
+      this.#raised.set(scope, newMs);
+      this.#smallestRaisedMs = Math.min(...this.#raised.values());
+    }
   }
 }

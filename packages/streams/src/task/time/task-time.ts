@@ -4,8 +4,10 @@ import {
   noTime,
   type RecordsTime,
   type SourceTime,
+  sharedScope,
   type TimePlan,
   type WatermarkRecord,
+  type WatermarkSlot,
   type Watermarks,
 } from "../../contracts/time.ts";
 import type { BufferedStore } from "../buffered-store.ts";
@@ -28,6 +30,14 @@ export interface TaskParts {
   readonly entriesOf: (store: BufferedStore) => DueEntries;
 }
 
+/** Passes the watermark of one scope to a repartition topic. */
+interface WatermarkSink {
+  readonly topic: string;
+  readonly scope: string;
+  readonly watermarkOf: WatermarkOf;
+  sentMs: number;
+}
+
 /**
  * The event time of one task. Its fields follow the jobs that have finished, so a checkpoint never
  * has a watermark that is ahead of a record in `mapAsync`, or of a window that has yet to close.
@@ -37,7 +47,10 @@ export class TaskTime {
   readonly #options: TaskOptions;
   readonly #plan: TimePlan;
   readonly #topics: readonly string[];
-  readonly #sinks: { readonly topic: string; readonly watermarkOf: WatermarkOf; sentMs: number }[];
+  readonly #slots: readonly WatermarkSlot[];
+  /** For each source, the smallest of its watermarks. */
+  readonly #smallest: readonly WatermarkOf[];
+  readonly #sinks: readonly WatermarkSink[];
   readonly #hasSortedSink: boolean;
   readonly #sourceTimes: RecordsTime[];
   #watermarks: Watermarks;
@@ -50,15 +63,29 @@ export class TaskTime {
     this.#topics = sources.map(({ topicName }) => topicName);
     const committed = this.#topics.map((topic) => options.times.get(topic) ?? noTime);
     this.#sourceTimes = committed;
-    this.#watermarks = committed.map(({ watermarkMs }) => watermarkMs);
+    const slots = this.#topics.flatMap((topic, source) =>
+      this.#scopesOf(topic).map((scope) => ({ source, scope })),
+    );
+    this.#slots = slots;
+    this.#smallest = sources.map((node) =>
+      smallestOf(this.#scopesOf(node.topicName).map((scope) => this.#outputOf(node, scope))),
+    );
+    this.#watermarks = slots.map(({ source, scope }) => committed[source]?.watermarks[scope] ?? -1);
     this.#isPending = committed.some(({ isPending }) => isPending);
     this.#sinks = nodes
       .filter((node) => node.kind === "sink")
       .filter(({ topicName }) => plan.repartitions.has(topicName))
-      .map((sink) => ({ topic: sink.topicName, watermarkOf: this.#inputOf(sink), sentMs: -1 }));
+      .flatMap((sink) =>
+        this.#scopesOf(sink.topicName).map((scope) => ({
+          topic: sink.topicName,
+          scope,
+          watermarkOf: this.#outputOf(sink, scope),
+          sentMs: -1,
+        })),
+      );
     this.#hasSortedSink = this.#sinks.some(({ topic }) => plan.repartitions.get(topic)?.isSorted);
     const readers = parts.inputs.map((input) => this.#createReader(input, parts));
-    this.feed = new WatermarkFeed(readers, this.#watermarks, plan.joins);
+    this.feed = new WatermarkFeed(readers, { slots, watermarks: this.#watermarks }, plan.joins);
   }
 
   /**
@@ -71,10 +98,7 @@ export class TaskTime {
       if (node.time?.joinsTable) return node.reads.includes(store);
       return node.store === store && node.time?.spanMs !== undefined;
     });
-    const inputs = clocked.flatMap((node) =>
-      node.kind === "operator" && node.time?.awaitsTables ? node.inputs.slice(1) : node.inputs,
-    );
-    return inputs.length === 0 ? null : smallestOf(inputs.map((input) => this.#outputOf(input)));
+    return clocked.length === 0 ? null : smallestOf(clocked.map((node) => this.#timeOf(node)));
   }
 
   /** Notes whether the stages still have work, and returns true if that needs a commit. */
@@ -103,7 +127,7 @@ export class TaskTime {
       const watermarkMs = sink.watermarkOf(this.#watermarks);
       if (watermarkMs <= sink.sentMs) continue;
       sink.sentMs = watermarkMs;
-      const value = formatWatermark({ partition, partitionCount, watermarkMs });
+      const value = formatWatermark({ scope: sink.scope, partition, partitionCount, watermarkMs });
       for (let target = partitionCountOf(sink.topic) - 1; target >= 0; target--) {
         watermarks.push({ topic: sink.topic, record: { key: null, value, partition: target } });
       }
@@ -112,9 +136,11 @@ export class TaskTime {
     for (const [index, topic] of this.#topics.entries()) {
       if (!this.#plan.groups.has(topic) && !this.#plan.repartitions.has(topic)) continue;
       const records = this.#sourceTimes[index] as RecordsTime;
-      const watermarkMs = this.#watermarks[index] as number;
+      const scoped = this.#slots.flatMap(({ source, scope }, slot) =>
+        source === index ? [[scope, this.#watermarks[slot] as number] as const] : [],
+      );
       const isPending = this.#isPending && this.#plan.repartitions.has(topic);
-      times.set(topic, { ...records, watermarkMs, isPending });
+      times.set(topic, { ...records, watermarks: Object.fromEntries(scoped), isPending });
     }
     return { times, watermarks };
   }
@@ -130,7 +156,8 @@ export class TaskTime {
     const { partition } = this.#options;
     if (origin.kind === "entry") return { cause: "e", partition, source: 0, sortMs: timeMs };
     const source = this.#topics.indexOf(origin.record.topic);
-    const ownMs = this.#watermarks[source] as number;
+    // With a later sort time, a watermark of another scope could overtake the record.
+    const ownMs = (this.#smallest[source] as WatermarkOf)(this.#watermarks);
     // An update of a table can have the later time of another source. It must not be sorted
     // before the previous update, which that source has caused.
     const resultMs = timeMs <= Math.max(...this.#watermarks) ? timeMs : 0;
@@ -138,17 +165,34 @@ export class TaskTime {
     return { cause, partition, source, sortMs: Math.max(sortMs, ownMs, resultMs) };
   }
 
-  #inputOf(node: PlanNode): WatermarkOf {
-    return smallestOf(node.inputs.map((input) => this.#outputOf(input)));
+  #scopesOf(topic: string): readonly string[] {
+    return [sharedScope, ...(this.#plan.ownScopes.get(topic) ?? [])];
   }
 
-  #outputOf(node: PlanNode): WatermarkOf {
+  /** Returns the watermark by which an operator releases the records and results that it holds. */
+  #timeOf(node: PlanNode): WatermarkOf {
+    if (node.kind === "operator" && node.time?.awaitsTables) {
+      return smallestOf(node.inputs.slice(1).map((table) => this.#outputOf(table, scopeOf(table))));
+    }
+    return smallestOf(node.inputs.map((input) => this.#outputOf(input, scopeOf(node))));
+  }
+
+  /** Returns the watermark that a node passes on in a scope. */
+  #outputOf(node: PlanNode, scope: string): WatermarkOf {
     if (node.kind === "source") {
-      const index = this.#topics.indexOf(node.topicName);
+      const source = this.#topics.indexOf(node.topicName);
+      const index = this.#slots.findIndex((slot) => slot.source === source && slot.scope === scope);
       return (watermarks) => watermarks[index] as number;
     }
-    const input = this.#inputOf(node);
-    const holdBack = node.kind === "operator" ? node.time?.holdBack : undefined;
+    const { spanMs, awaitsTables, holdBack } = (node.kind === "operator" && node.time) || {};
+    // After an operator with its own scope, the shared watermark serves only for sorting, which
+    // must not wait for a silent topic.
+    const isForSorting = scope === sharedScope && scopeOf(node) !== sharedScope;
+    const inputs = awaitsTables && !isForSorting ? node.inputs.slice(0, 1) : node.inputs;
+    const limits = inputs.map((each) => this.#outputOf(each, scope));
+    const hasOtherTime = awaitsTables || (spanMs !== undefined && scopeOf(node) !== scope);
+    if (hasOtherTime && !isForSorting) limits.push(this.#timeOf(node));
+    const input = smallestOf(limits);
     return holdBack === undefined ? input : (watermarks) => holdBack(input(watermarks));
   }
 
@@ -162,7 +206,15 @@ export class TaskTime {
         joins.some(({ table, upstream }) => upstream.length > 0 && table.includes(topicName));
       const recordsAheadMax = isAligned ? this.#plan.recordsAheadMax : Infinity;
       const committed = times.get(topicName) ?? noTime;
-      return new SourceReader({ ...options, committed, maxJumpMs, recordsAheadMax, wallMs });
+      const scopes = this.#scopesOf(topicName);
+      return new SourceReader({
+        ...options,
+        committed,
+        scopes,
+        maxJumpMs,
+        recordsAheadMax,
+        wallMs,
+      });
     }
     const timed = repartitions.get(topicName);
     if (timed?.isSorted) {
@@ -175,6 +227,10 @@ export class TaskTime {
     );
     return new RepartitionReader({ ...options, upstream, mergesByTime });
   }
+}
+
+function scopeOf(node: PlanNode): string {
+  return (node.kind === "operator" ? node.time?.scope : undefined) ?? sharedScope;
 }
 
 function smallestOf(clocks: readonly WatermarkOf[]): WatermarkOf {

@@ -1,4 +1,10 @@
-import type { JoinedTopics, TimeAdvice, Watermarks } from "../../contracts/time.ts";
+import {
+  type JoinedTopics,
+  sharedScope,
+  type TimeAdvice,
+  type WatermarkSlot,
+  type Watermarks,
+} from "../../contracts/time.ts";
 import { type Job, timeJob } from "../job.ts";
 import type { Feed } from "../stage.ts";
 import type { TimedReader } from "./reader.ts";
@@ -16,12 +22,13 @@ export class WatermarkFeed implements Feed {
   readonly #tables: readonly (readonly number[])[];
   /** For each reader, the result of its last `peek`. */
   readonly #nextMs: number[];
+  readonly #slots: readonly WatermarkSlot[];
   #watermarks: Watermarks;
   #isEmpty = false;
 
   constructor(
     readers: readonly TimedReader[],
-    committed: Watermarks,
+    committed: { readonly slots: readonly WatermarkSlot[]; readonly watermarks: Watermarks },
     joins: readonly JoinedTopics[],
   ) {
     const topics = readers.map(({ input }) => input.source.topicName);
@@ -34,7 +41,8 @@ export class WatermarkFeed implements Feed {
     this.#nextMs = readers.map(() => Infinity);
     this.#readers = readers;
     this.#sorters = readers.filter((reader) => reader instanceof SortingReader);
-    this.#watermarks = committed;
+    this.#slots = committed.slots;
+    this.#watermarks = committed.watermarks;
   }
 
   get isScanning(): boolean {
@@ -45,7 +53,7 @@ export class WatermarkFeed implements Feed {
   get isDrained(): boolean {
     return (
       this.#isEmpty &&
-      this.#readers.every(({ watermarkMs }, i) => watermarkMs <= (this.#watermarks[i] as number))
+      this.#slots.every((slot, i) => this.#receivedMs(slot) <= (this.#watermarks[i] as number))
     );
   }
 
@@ -97,7 +105,7 @@ export class WatermarkFeed implements Feed {
         const next = this.#nextMs[index] === Infinity ? null : reader;
         untilMs = Math.min(untilMs, this.#completeBeforeMs(next) - 1);
       } else if (this.#nextMs[position] === Infinity && !hasWaitedFor(reader, table)) {
-        untilMs = Math.min(untilMs, table.watermarkMs);
+        untilMs = Math.min(untilMs, table.watermarkIn(sharedScope));
       }
     }
     return untilMs;
@@ -116,8 +124,9 @@ export class WatermarkFeed implements Feed {
     if (this.#sorters.length === 0 || next instanceof RepartitionReader) return Infinity;
     let smallestMs = Infinity;
     let isUpstreamIdle = next === null || next.nextOffset < (next.advice?.endOffset ?? 0);
-    for (const { watermarkMs, advice, input } of this.#sorters) {
-      smallestMs = Math.min(smallestMs, watermarkMs);
+    for (const sorter of this.#sorters) {
+      const { advice, input } = sorter;
+      smallestMs = Math.min(smallestMs, sorter.watermarkIn(sharedScope));
       const beyondEnd = advice?.isUpstreamIdle ? input.position - advice.endOffset : -1;
       isUpstreamIdle &&= next === null ? beyondEnd === 0 : beyondEnd >= 0;
     }
@@ -127,12 +136,13 @@ export class WatermarkFeed implements Feed {
   /** Returns a job with the new watermarks, or null if none can rise. */
   #advance(limitMs: number): Job | null {
     let watermarks: number[] | null = null;
-    for (let i = 0; i < this.#readers.length; i++) {
+    for (let i = 0; i < this.#slots.length; i++) {
+      const slot = this.#slots[i] as WatermarkSlot;
       const oldMs = this.#watermarks[i] as number;
-      const ownMs = Math.min((this.#readers[i] as TimedReader).watermarkMs, limitMs);
+      const ownMs = Math.min(this.#receivedMs(slot), limitMs);
       if (ownMs <= oldMs) continue;
-      let newMs = Math.min(ownMs, this.#tablesReadUntilMs(i));
-      for (const table of this.#tables[i] as readonly number[]) {
+      let newMs = Math.min(ownMs, this.#tablesReadUntilMs(slot.source));
+      for (const table of this.#tables[slot.source] as readonly number[]) {
         newMs = Math.min(newMs, (this.#nextMs[table] as number) - 1);
       }
       if (newMs <= oldMs) continue;
@@ -146,12 +156,17 @@ export class WatermarkFeed implements Feed {
     return job;
   }
 
+  #receivedMs({ source, scope }: WatermarkSlot): number {
+    return (this.#readers[source] as TimedReader).watermarkIn(scope);
+  }
+
   /** Reads from the sorted input that is furthest behind, which keeps the stores small. */
   #receive(): Job | null {
     let slowest: SortingReader | null = null;
     for (const sorter of this.#sorters) {
       if (sorter.input.peek() === null) continue;
-      if (slowest === null || sorter.watermarkMs < slowest.watermarkMs) slowest = sorter;
+      const slowestMs = slowest?.watermarkIn(sharedScope) ?? Infinity;
+      if (sorter.watermarkIn(sharedScope) < slowestMs) slowest = sorter;
     }
     return slowest?.receive() ?? null;
   }

@@ -14,6 +14,8 @@ export const appTopics = {
   visits: "meters-visits",
   /** A table of the pages, which changes while they are visited. */
   titles: "meters-titles",
+  /** Its event time is far ahead of the visits, which it meets only in a table. */
+  promotions: "meters-promotions",
   reports: "meters-reports",
   pages: "meters-pages-repartition",
   sites: "meters-sites-repartition",
@@ -31,6 +33,9 @@ export type StoreName = (typeof modeledStores)[number];
 
 const visitStores = [
   "pages-time",
+  "latest",
+  "latest-updates",
+  "latest-join-1",
   "views",
   "titles",
   "edits",

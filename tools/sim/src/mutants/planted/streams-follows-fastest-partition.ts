@@ -9,8 +9,8 @@ export default {
   edits: [
     {
       file: "packages/streams/src/task/time/repartition-reader.ts",
-      fragment: "Math.min(...times);",
-      replacement: "Math.max(...times);",
+      fragment: "Math.min(...state.times);",
+      replacement: "Math.max(...state.times);",
     },
   ],
 } satisfies Mutant;

@@ -9,8 +9,8 @@ export default {
   edits: [
     {
       file: "packages/streams/src/task/time/advisor.ts",
-      fragment: "member.advice.idleWatermarkMs = targetMs;",
-      replacement: "{}",
+      fragment: "isIdle && targetMs > watermarkMs",
+      replacement: "false",
     },
   ],
 } satisfies Mutant;

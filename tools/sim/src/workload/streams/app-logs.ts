@@ -74,6 +74,7 @@ export class AppLogs {
       appTopics.readings,
       appTopics.visits,
       appTopics.titles,
+      appTopics.promotions,
       ...repartitionTopics,
     ]) {
       for (const partition of appPartitions) {

@@ -70,6 +70,7 @@ export function planApp(wait: () => Promise<void>): Plan {
         name: "titles",
         time: (title) => title?.timeMs ?? 0,
       }),
+      stream(jsonTopic<Title>(appTopics.promotions), { time: ({ timeMs }) => timeMs }),
     );
   });
   return planOf(app);
@@ -104,7 +105,11 @@ function amountOf({ items, amount }: ItemizedReading): number {
  * timers after a second one. The closed windows and the results of the left join are emitted after
  * their own times, and go to operators that depend on order.
  */
-function addReports(visits: Stream<string | null, Visit>, titles: Table<string, Title>): void {
+function addReports(
+  visits: Stream<string | null, Visit>,
+  titles: Table<string, Title>,
+  promotions: Stream<string | null, Title>,
+): void {
   const { sizeMs, graceMs, withinMs, periodMs } = visitSettings;
   const reports = { name: appTopics.reports, key: string, value: string };
   const byPage = visits.keyBy("pages", ({ page }) => page);
@@ -124,7 +129,16 @@ function addReports(visits: Stream<string | null, Visit>, titles: Table<string, 
       onTimer() {},
     })
     .to(reports);
-  const views = byPage.window(tumbling({ sizeMs, graceMs })).count("views").closed();
+  // The visits feed a table that they are joined with, whose other input must not make them late.
+  const latest = promotions
+    .map(({ text }) => text)
+    .merge(byPage.map(({ page }) => page))
+    .toTable("latest");
+  const views = byPage
+    .leftJoin(latest, (visit) => visit)
+    .window(tumbling({ sizeMs, graceMs }))
+    .count("views")
+    .closed();
   views
     .map((count, _page, { endMs }) => `${count} views until ${endMs}`)
     .leftJoin(titles, (report, title) => (title === null ? report : `${report} of ${title.text}`))

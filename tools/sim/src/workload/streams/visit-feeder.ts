@@ -17,6 +17,7 @@ const pages = ["a1", "a2", "d1", "d2"];
 /** Bounds the cost of a run whose cluster recovers slowly. */
 const visitsMax = 120;
 const firstTimeMs = 1_000;
+const promotionLeadMs = 5_000;
 /** With a shorter span of event time, no window would close, and no result could be compared. */
 const spanMsMin = 2 * visitSettings.periodMs;
 
@@ -29,6 +30,7 @@ export class VisitFeeder extends LoadLoop {
   readonly #producer: Producer;
   /** The id of the only visit whose time is wrong but in the past. Many runs end before it. */
   readonly #futureId: number;
+  readonly #hasPromotions: boolean;
   /** The partitions that receive records at the moment. */
   #partitions: readonly number[] = appPartitions;
   #nextId = 0;
@@ -43,6 +45,7 @@ export class VisitFeeder extends LoadLoop {
     // A send that fails ends the input, so the timeout outlasts the faults.
     this.#producer = sdk.producer({ deliveryTimeoutMs: 60_000 });
     this.#futureId = this.#client.chance.between(0, visitsMax);
+    this.#hasPromotions = this.#client.chance.isHit(0.5);
   }
 
   get isDone(): boolean {
@@ -79,7 +82,10 @@ export class VisitFeeder extends LoadLoop {
     this.#isSending = true;
     const isClockWrong = chance.isHit(0.08);
     const sends = Array.from({ length: chance.between(1, 5) }, () => this.#sendVisit(isClockWrong));
-    if (chance.isHit(0.4)) sends.push(this.#sendTitle());
+    if (chance.isHit(0.4)) sends.push(this.#sendTitle(appTopics.titles, this.#eventTimeMs));
+    if (this.#hasPromotions && chance.isHit(0.4)) {
+      sends.push(this.#sendTitle(appTopics.promotions, this.#eventTimeMs + promotionLeadMs));
+    }
     await Promise.all(sends);
     this.#isSending = false;
   }
@@ -100,10 +106,10 @@ export class VisitFeeder extends LoadLoop {
     return this.#send(appTopics.visits, record);
   }
 
-  #sendTitle(): Promise<void> {
-    const title: Title = { timeMs: this.#eventTimeMs, text: `title ${this.#nextId}` };
+  #sendTitle(topic: string, timeMs: number): Promise<void> {
+    const title: Title = { timeMs, text: `title ${this.#nextId}` };
     const key = this.#client.chance.pick(pages);
-    return this.#send(appTopics.titles, { key, value: JSON.stringify(title) });
+    return this.#send(topic, { key, value: JSON.stringify(title) });
   }
 
   async #send(

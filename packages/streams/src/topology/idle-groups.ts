@@ -1,0 +1,128 @@
+// Decides which topics an idle partition follows. An operator's watermark may follow only the topics
+// that feed it or that wait for its results, because any other topic could make its records late
+// for no benefit. If the shared scope follows more, the operator gets its own (docs/adr/0098).
+
+import { crc32c, utf8Encode } from "@sordini/base";
+import type { PlanNode, SourceNode } from "../contracts/plan.ts";
+import { type IdleGroup, sharedScope, type TimeGroup, type TimePlan } from "../contracts/time.ts";
+import type { Graph } from "./graph.ts";
+import { inputsOf, needsOrder, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+
+/**
+ * Returns the idle groups of all scopes, and sets the scope of each operator that needs its own.
+ * Each meeting lists nodes whose inputs wait for each other.
+ */
+export function planIdleGroups(
+  graph: Graph,
+  meetings: readonly (readonly PlanNode[])[],
+): Pick<TimePlan, "idleGroups" | "ownScopes"> {
+  const tables = waitingNodesOf(graph).flatMap(tablesOf);
+  const shared = sharedGroupsOf(graph, [...meetings, ...tables.map((table) => [table])]);
+  const operators = [...meetings.flat(), ...tables].filter(({ kind }) => kind === "operator");
+  const ownGroups = new Map<string, IdleGroup>();
+  const ownScopes = new Map<string, readonly string[]>();
+  for (const node of operators) {
+    const dependents = operators.filter((each) => upstreamNodesOf(graph, [each]).includes(node));
+    const group = ownGroupOf(graph, node, dependents);
+    if (!followsOthers(shared, topicsOf(graph, [node]), group)) continue;
+    Object.assign(node, { time: { ...timeUseOf(node), scope: group.scope } });
+    ownGroups.set(group.scope, group);
+    const carriers = recordSourcesOf(graph, [node]).map(({ topicName }) => topicName);
+    for (const topic of [...group.topics, ...carriers]) {
+      ownScopes.set(topic, [...new Set([...(ownScopes.get(topic) ?? []), group.scope])]);
+    }
+  }
+  return { idleGroups: [...shared, ...ownGroups.values()], ownScopes };
+}
+
+/** Puts the user's topics of each meeting into one group, and merges groups that overlap. */
+export function groupTopics(
+  meetings: readonly (readonly SourceNode[])[],
+  withTimers: readonly SourceNode[],
+): Map<string, TimeGroup> {
+  const groups = new Map<string, TimeGroup>();
+  for (const sources of meetings) {
+    const own = sources.filter((each) => !each.isRepartition).map(({ topicName }) => topicName);
+    const merged = own.flatMap((topic) => groups.get(topic) ?? []);
+    const topics = [...new Set([...own, ...merged.flatMap((each) => each.topics)])];
+    const group = {
+      topics,
+      hasTimers: withTimers.some(({ topicName }) => topics.includes(topicName)),
+      spansPartitions: own.length < sources.length || merged.some((each) => each.spansPartitions),
+    };
+    for (const topic of group.topics) groups.set(topic, group);
+  }
+  return groups;
+}
+
+/** Groups the topics whose records meet. A table that a stream only waits for is not among them. */
+function sharedGroupsOf(graph: Graph, meetings: readonly (readonly PlanNode[])[]): IdleGroup[] {
+  const sources = meetings.map((nodes) => recordSourcesOf(graph, nodes));
+  const groups = groupTopics(sources, recordSourcesOf(graph, nodesWithTimersOf(graph)));
+  return [...new Set(groups.values())].map((group) => {
+    const isMember = (topic: string) => group.topics.includes(topic);
+    const joined = waitingNodesOf(graph).filter((node) =>
+      topicsOf(graph, tablesOf(node)).some(isMember),
+    );
+    const streams = topicsOf(graph, joined).filter((topic) => !isMember(topic));
+    return { ...group, scope: sharedScope, streams };
+  });
+}
+
+/** Returns the smallest group with which a node holds none of its dependents back for ever. */
+function ownGroupOf(graph: Graph, node: PlanNode, dependents: readonly PlanNode[]): IdleGroup {
+  const topics = topicsOf(graph, dependents).sort();
+  const spansPartitions = recordSourcesOf(graph, dependents).some((each) => each.isRepartition);
+  const joined = waitingNodesOf(graph).filter((each) =>
+    upstreamNodesOf(graph, tablesOf(each)).includes(node),
+  );
+  const inputs = topicsOf(graph, [node]);
+  const streams = topicsOf(graph, joined)
+    .filter((topic) => !inputs.includes(topic))
+    .sort();
+  const hasTimers = topicsOf(graph, nodesWithTimersOf(graph)).some((each) => topics.includes(each));
+  // The name is stored, so it must keep its meaning when other parts of the topology change.
+  const hash = crc32c(utf8Encode(JSON.stringify([topics, streams, spansPartitions])));
+  const scope = `${sharedScope}-${hash.toString(16)}`;
+  return { scope, topics, streams, spansPartitions, hasTimers };
+}
+
+/** Whether the shared watermark of some topics can follow a partition outside of `allowed`. */
+function followsOthers(
+  shared: readonly IdleGroup[],
+  topics: readonly string[],
+  allowed: TimeGroup,
+): boolean {
+  const groupsOf = (names: readonly string[]) =>
+    shared.filter((group) => group.topics.some((topic) => names.includes(topic)));
+  return reachable(groupsOf(topics), ({ streams }) => groupsOf(streams)).some(
+    (group) =>
+      (group.spansPartitions && !allowed.spansPartitions) ||
+      group.topics.some((topic) => !allowed.topics.includes(topic)),
+  );
+}
+
+/** Returns the user's topics whose records reach the nodes. */
+function topicsOf(graph: Graph, nodes: readonly PlanNode[]): string[] {
+  return recordSourcesOf(graph, nodes)
+    .filter(({ isRepartition }) => !isRepartition)
+    .map(({ topicName }) => topicName);
+}
+
+function recordSourcesOf(graph: Graph, nodes: readonly PlanNode[]): SourceNode[] {
+  const recordInputsOf = (node: PlanNode) =>
+    timeUseOf(node).awaitsTables ? node.inputs.slice(0, 1) : inputsOf(graph, node);
+  return reachable(nodes, recordInputsOf).filter((node) => node.kind === "source");
+}
+
+function nodesWithTimersOf(graph: Graph): PlanNode[] {
+  return graph.nodes.filter((node) => timeUseOf(node).spanMs !== undefined).filter(needsOrder);
+}
+
+function waitingNodesOf(graph: Graph): PlanNode[] {
+  return graph.nodes.filter((node) => timeUseOf(node).awaitsTables);
+}
+
+function tablesOf(waiting: PlanNode): readonly PlanNode[] {
+  return waiting.inputs.slice(1);
+}

@@ -1,0 +1,72 @@
+// A window's results depend only on the topics that feed it or that wait for it. Another branch of
+// the topology must not make its records late (I82).
+
+import { describe, expect, test } from "vitest";
+import { type Sources, type Stream, testDriver, topology, tumbling } from "../src/index.ts";
+import { text } from "./task/harness.ts";
+
+type Events = Stream<string | null, string>;
+
+const [quiet, busy, out, shared] = [text("quiet"), text("busy"), text("out"), text("shared")];
+const seconds = tumbling({ sizeMs: 1_000, graceMs: 0 });
+const byValue = (events: Events, name: string) => events.keyBy(name, (value) => value);
+const counted = (events: Events, name = "own") =>
+  events.window(seconds).count(name).closed().map(String);
+
+const topologies: Record<string, (own: Events, other: Events) => Events> = {
+  "feeds the table that it is joined with": (own, other) =>
+    counted(own.leftJoin(own.merge(other).toTable("last"), String)),
+  "is counted before such a join": (own, other) =>
+    counted(own).leftJoin(own.merge(other).toTable("last"), String),
+  "is sorted in one task with its table": (own, other) =>
+    counted(byValue(own, "left").leftJoin(byValue(other, "right").toTable("last"), String)),
+  "is counted before that task": (own, other) =>
+    counted(own)
+      .keyBy("left", (_count, key) => key)
+      .leftJoin(byValue(other, "right").toTable("last"), String),
+  "shares another window": (own, other) => {
+    counted(own.merge(other), "both").to(shared);
+    return counted(own);
+  },
+  "shares another window after two repartitions": (own, other) => {
+    const moved = byValue(byValue(own, "first"), "second");
+    counted(moved.merge(other), "both").to(shared);
+    return counted(moved);
+  },
+};
+
+function driverOf(name: string, seed: number) {
+  const define = ({ stream }: Sources) => {
+    topologies[name]?.(stream(quiet), stream(busy)).to(out);
+  };
+  const driver = testDriver(topology("app", define), { partitions: 3, seed });
+  const send = async (topic: typeof quiet, ...times: number[]) => {
+    for (const timestampMs of times) {
+      for (const key of ["a", "b", "c"]) await driver.send(topic, { key, value: key, timestampMs });
+    }
+  };
+  return { driver, send };
+}
+
+describe.each(Object.keys(topologies))("a delayed stream that %s", (name) => {
+  test.each([1, 2, 3, 4])("loses no record in its own window (seed %i)", async (seed) => {
+    const { driver, send } = driverOf(name, seed);
+    await send(quiet, 2_000);
+    await send(busy, 1_000, 50_000, 60_000);
+    if (seed > 2) await driver.crash();
+    if (seed % 2 === 0) driver.pause();
+    await send(quiet, 2_500, 7_000, 7_500, 9_000, 9_500, 20_000);
+    await driver.resume();
+    expect(driver.read(out).map(({ value }) => value)).toEqual(Array(9).fill("2"));
+    await driver.advanceTime(5_000);
+    expect(driver.read(out)).toHaveLength(3);
+  });
+});
+
+test("a silent stream does not keep a window open that it shares with a busy one", async () => {
+  const { driver, send } = driverOf("shares another window after two repartitions", 1);
+  await send(quiet, 2_000);
+  await send(busy, 2_000, 50_000);
+  expect(driver.read(shared).map(({ value }) => value)).toEqual(["2", "2", "2"]);
+  expect(driver.read(out)).toEqual([]);
+});

@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-follows-unrelated-topic",
+  what: "The windows of an idle stream follow a topic that the stream meets only in its table.",
+  focus: streamsFocus,
+  breaks: ["I82", "L15"],
+  edits: [
+    {
+      file: "packages/streams/src/topology/idle-groups.ts",
+      fragment: "!followsOthers(shared, topicsOf(graph, [node]), group)",
+      replacement: "true",
+    },
+  ],
+} satisfies Mutant;
