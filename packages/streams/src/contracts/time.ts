@@ -9,19 +9,27 @@ export const clockSkewMsMax = 1_000;
 export interface RecordsTime {
   /** The largest event time among the partition's own records, apart from unconfirmed jumps. */
   readonly timeMs: number;
-  /** The time of the last record, if that is far ahead and nothing has confirmed it. */
+  /**
+   * The time of an unconfirmed jump: a record that is more than `maxJumpMs` ahead of its partition,
+   * or ahead of the wall clock, and whose time no later record has confirmed.
+   */
   readonly jumpMs: number;
   /** If the last records have not counted for event time, the offset of the first of them. */
   readonly untimedFrom: number;
 }
 
 /**
- * Watermarks by scope. A partition has one for each idle group that it is in, and they differ only
- * in how far they were raised while the partition was idle.
+ * The watermarks of a partition, by scope. A scope determines which topics an idle partition
+ * follows, that is, to whose event time its watermark is raised. The watermarks of a source
+ * partition differ only in how far they were raised while it was idle.
  */
 export type ScopedTimes = Readonly<Record<string, number>>;
 
-/** The scope in which all topics that meet anywhere follow each other. Tasks sort by it. */
+/**
+ * The default scope, in which an idle partition follows every topic that shares a time-based
+ * operator or a sort with it, directly or through other topics. Tasks sort by this watermark. The
+ * name of every other scope begins with this name.
+ */
 export const sharedScope = "watermark";
 
 /** The event time of one source partition. It is committed in the metadata of its offset. */
@@ -65,13 +73,13 @@ export function smallestWatermarkOf({ watermarks }: SourceTime): number | undefi
 
 /** What a task must know about the other partitions, for one of its sources. */
 export interface TimeAdvice {
-  /** The partition's high watermark. The next two fields say nothing about later records. */
+  /** The high watermark. `idleWatermarks` and `isUpstreamIdle` were computed at this offset. */
   readonly endOffset: number;
   /** Set if the partition is idle, and its watermarks should rise to these times. */
   idleWatermarks?: ScopedTimes;
   /** Set if all upstream tasks are idle, so that no record needs to wait for an older one. */
   isUpstreamIdle?: boolean;
-  /** Whether the partition has been read, and has had no new event time for `idlePartitionMs`. */
+  /** Whether the app is caught up and has seen no new event time for `idlePartitionMs`. */
   isIdle?: boolean;
   /** The `untimedFrom` that was committed. While it is unchanged, the partition stays idle. */
   untimedFrom?: number;
@@ -116,7 +124,10 @@ export interface TimedRepartition {
   readonly isSorted: boolean;
 }
 
-/** How a subtopology uses watermarks. The maps are by topic. They and `joins` cover the plan. */
+/**
+ * How a subtopology uses watermarks. The maps are keyed by topic. Only `awaitedTopics` is specific
+ * to the subtopology; the other fields describe the whole topology.
+ */
 export interface TimePlan {
   readonly maxJumpMs: number;
   /**
@@ -126,7 +137,7 @@ export interface TimePlan {
   readonly recordsAheadMax: number;
   readonly groups: ReadonlyMap<string, TimeGroup>;
   readonly idleGroups: readonly IdleGroup[];
-  /** The scopes of each topic that has more than the shared one, without that one. */
+  /** The scopes that each topic has besides the shared scope. Topics with none are absent. */
   readonly ownScopes: ReadonlyMap<string, readonly string[]>;
   readonly repartitions: ReadonlyMap<string, TimedRepartition>;
   readonly joins: readonly JoinedTopics[];
@@ -161,7 +172,7 @@ export interface TimeUse {
   readonly needsOrder?: boolean;
   /** Whether the node reads the tables in its `reads` as of the time of each record. */
   readonly joinsTable?: boolean;
-  /** Whether the stream of such a join waits in a store for the table's watermark. */
+  /** Whether the stream of a table join waits in a store for the table's watermark. */
   readonly hasOrderedInput?: boolean;
   /** Whether the inputs after the first are tables, for whose watermark the first one waits. */
   readonly awaitsTables?: boolean;

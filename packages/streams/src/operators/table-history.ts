@@ -9,7 +9,10 @@
 import { type Schedule, type Store, scheduledKey } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
 
-/** The fewest versions in a period. Alignment keeps a table fewer records ahead of its stream. */
+/**
+ * The minimum number of versions in a period, which is the unit in which history is truncated. It
+ * exceeds `recordsAheadMax`, the number of records by which a table may lead an active stream.
+ */
 const periodVersionsMin = 100_000;
 
 interface Version {
@@ -95,7 +98,7 @@ export class TableHistory {
     else this.#store.put(`h${entryKey}`, `${kept} ${end}`);
   }
 
-  /** Returns the number of the first version that is valid after `timeMs`, or `end`. */
+  /** Returns the number of the first version that was replaced after `timeMs`, or `end`. */
   #search(entryKey: string, range: { first: number; end: number; timeMs: number }): number {
     let { first: low, end: high } = range;
     while (low < high) {

@@ -1,6 +1,7 @@
-// Decides which topics an idle partition follows. An operator's watermark may follow only the topics
-// that feed it or that wait for its results, because any other topic could make its records late
-// for no benefit. If the shared scope follows more, the operator gets its own (docs/adr/0098).
+// The watermark of an idle partition follows other topics: it is raised to their event time. An
+// operator's watermark may follow only the topics that feed it or that wait for its results,
+// because any other topic could make its records late for no benefit. If the shared scope would
+// follow any other partition, the operator gets its own scope (docs/adr/0098).
 
 import { crc32c, utf8Encode } from "@sordini/base";
 import type { PlanNode, SourceNode } from "../contracts/plan.ts";
@@ -10,7 +11,8 @@ import { inputsOf, needsOrder, reachable, timeUseOf, upstreamNodesOf } from "./t
 
 /**
  * Returns the idle groups of all scopes, and sets the scope of each operator that needs its own.
- * Each meeting lists nodes whose inputs wait for each other.
+ * Each element of `meetings` lists nodes whose inputs wait for each other: one time-based operator,
+ * or the sources that one task sorts together.
  */
 export function planIdleGroups(
   graph: Graph,
@@ -35,7 +37,7 @@ export function planIdleGroups(
   return { idleGroups: [...shared, ...ownGroups.values()], ownScopes };
 }
 
-/** Puts the user's topics of each meeting into one group, and merges groups that overlap. */
+/** Groups the non-repartition topics of each list of sources, and merges groups that overlap. */
 export function groupTopics(
   meetings: readonly (readonly SourceNode[])[],
   withTimers: readonly SourceNode[],
@@ -55,7 +57,10 @@ export function groupTopics(
   return groups;
 }
 
-/** Groups the topics whose records meet. A table that a stream only waits for is not among them. */
+/**
+ * Returns the idle groups of the shared scope. A join does not put the topics of its table into the
+ * group of its stream, so that a busy table cannot make the records of an idle stream late.
+ */
 function sharedGroupsOf(graph: Graph, meetings: readonly (readonly PlanNode[])[]): IdleGroup[] {
   const sources = meetings.map((nodes) => recordSourcesOf(graph, nodes));
   const groups = groupTopics(sources, recordSourcesOf(graph, nodesWithTimersOf(graph)));
@@ -69,7 +74,10 @@ function sharedGroupsOf(graph: Graph, meetings: readonly (readonly PlanNode[])[]
   });
 }
 
-/** Returns the smallest group with which a node holds none of its dependents back for ever. */
+/**
+ * Returns the smallest group that a node's idle inputs must follow so that no downstream operator
+ * waits forever. `dependents` includes the node itself.
+ */
 function ownGroupOf(graph: Graph, node: PlanNode, dependents: readonly PlanNode[]): IdleGroup {
   const topics = topicsOf(graph, dependents).sort();
   const spansPartitions = recordSourcesOf(graph, dependents).some((each) => each.isRepartition);
@@ -81,13 +89,14 @@ function ownGroupOf(graph: Graph, node: PlanNode, dependents: readonly PlanNode[
     .filter((topic) => !inputs.includes(topic))
     .sort();
   const hasTimers = topicsOf(graph, nodesWithTimersOf(graph)).some((each) => topics.includes(each));
-  // The name is stored, so it must keep its meaning when other parts of the topology change.
+  // The scope's name is committed with the offsets, so it must keep its meaning when other parts of
+  // the topology change.
   const hash = crc32c(utf8Encode(JSON.stringify([topics, streams, spansPartitions])));
   const scope = `${sharedScope}-${hash.toString(16)}`;
   return { scope, topics, streams, spansPartitions, hasTimers };
 }
 
-/** Whether the shared watermark of some topics can follow a partition outside of `allowed`. */
+/** Whether the shared watermark of `topics` can follow a partition outside of `allowed`. */
 function followsOthers(
   shared: readonly IdleGroup[],
   topics: readonly string[],

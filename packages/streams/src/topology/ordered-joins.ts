@@ -1,6 +1,7 @@
-// A stream normally waits unread for the source of its table. That is not enough if operators on
-// the way to the table hold results back or combine inputs. Then the table's updates and the
-// stream's records both wait in stores for the watermark of those operators (docs/adr/0098).
+// A task normally delays reading a stream until the source of the joined table has caught up. That
+// is not enough if operators upstream of the table delay results or combine inputs. Then the
+// table's updates and the stream's records both wait in stores for the watermark of those operators
+// (docs/adr/0098).
 
 import type { OperatorNode, PlanNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";

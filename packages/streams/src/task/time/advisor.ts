@@ -3,6 +3,7 @@ import {
   clockSkewMsMax,
   type IdleGroup,
   type SourceTime,
+  sharedScope,
   smallestWatermarkOf,
   type TimeAdvice,
   type TimePlan,
@@ -40,7 +41,7 @@ interface Observed extends AdvisedPartition {
   isFinished: boolean;
 }
 
-/** The partitions of an idle group whose records meet. */
+/** The partitions of an idle group that follow each other: all, or those with one number. */
 interface Meeting {
   readonly id: string;
   readonly group: IdleGroup;
@@ -50,10 +51,10 @@ interface Meeting {
 }
 
 const historyLengthMax = 10_000;
-/** A lone jump is plausible within this distance of the previous time or of the wall clock. */
+/** An unconfirmed jump is plausible this close to the previous time or to the wall clock. */
 const plausibleGapMsMax = 30 * 86_400_000;
 
-/** A value whenever it has changed, oldest first. */
+/** The changes of a value, oldest first. */
 type History = { readonly seenAtMs: number; readonly value: number }[];
 
 interface GroupHistory {
@@ -111,9 +112,10 @@ export class TimeAdvisor {
     for (const group of this.#plan.idleGroups) {
       const meetings = Map.groupBy(of(group.topics), (each) => meetingOf(group, each.partition));
       for (const [id, members] of meetings) {
+        const spans = (topic: string) =>
+          (group.scope === sharedScope ? this.#plan.groups.get(topic) : group)?.spansPartitions;
         const streams = of(group.streams).filter(
-          ({ topic, partition }) =>
-            this.#plan.groups.get(topic)?.spansPartitions || partition === members[0]?.partition,
+          ({ topic, partition }) => spans(topic) || partition === members[0]?.partition,
         );
         this.#adviseIdle({ id, group, members, streams }, options);
       }
@@ -277,7 +279,7 @@ function awaitedMsOf(time: SourceTime): number {
   return lastMs < 0 ? -1 : lastMs + 1;
 }
 
-/** Returns the time that a partition has reached in one scope, or by default in all of them. */
+/** Returns the time that a partition has reached in a scope, by default in its slowest scope. */
 function reachedMs(time: SourceTime, scope?: string): number {
   const watermarkMs = scope === undefined ? smallestWatermarkOf(time) : time.watermarks[scope];
   return Math.max(time.timeMs, watermarkMs ?? -1);

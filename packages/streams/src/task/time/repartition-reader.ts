@@ -10,7 +10,10 @@ import type { ReaderOptions, TimedReader } from "./reader.ts";
 
 const countKey = "partitions";
 
-/** The watermark of each upstream partition. They are stored, because the topic is trimmed. */
+/**
+ * The watermarks of each upstream partition, by scope. They are kept in a store, because the app
+ * deletes the records of a repartition topic after it has consumed them.
+ */
 export class UpstreamWatermarks {
   readonly #store: Store;
   readonly #scopes = new Map<string, { readonly times: number[]; smallestMs: number }>();

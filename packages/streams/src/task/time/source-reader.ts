@@ -18,7 +18,7 @@ export interface SourceReaderOptions extends ReaderOptions {
   readonly committed: SourceTime;
   readonly scopes: readonly string[];
   readonly maxJumpMs: number;
-  /** The partition pauses when it is this far ahead of the slowest one. It may be infinite. */
+  /** The partition pauses when it is this many records ahead of the slowest one. */
   readonly recordsAheadMax: number;
   readonly wallMs: () => number;
 }
@@ -31,7 +31,7 @@ export class SourceReader implements TimedReader {
   readonly input: Input;
   advice: TimeAdvice | null = null;
   readonly #options: SourceReaderOptions;
-  /** For each scope, the time to which the watermark has been raised without a record. */
+  /** For each scope, the committed watermark, or the later time it was raised to while idle. */
   readonly #raised: Map<string, number>;
   #smallestRaisedMs = -1;
   #timeMs: number;
@@ -117,7 +117,7 @@ export class SourceReader implements TimedReader {
     return runHead(job, head, this.#options);
   }
 
-  /** Whether the partition has been read as far as the advice saw it, and has no newer time. */
+  /** Whether the task has read up to the advice's end offset, and no event time beyond it. */
   #hasNoTimeSince({ endOffset, untimedFrom }: TimeAdvice): boolean {
     const { position } = this.input;
     if (position === endOffset) return true;

@@ -39,7 +39,7 @@ interface WatermarkSink {
 }
 
 /**
- * The event time of one task. Its fields follow the jobs that have finished, so a checkpoint never
+ * The event time of one task. It reflects only the jobs that have finished, so a checkpoint never
  * has a watermark that is ahead of a record in `mapAsync`, or of a window that has yet to close.
  */
 export class TaskTime {
@@ -89,8 +89,8 @@ export class TaskTime {
   }
 
   /**
-   * Returns the watermark of a store's operator, or null if that operator has no clock. A table
-   * follows the streams that are joined with it, and a waiting stream follows its tables.
+   * Returns the watermark of a store's operator, or null if that operator has no clock. A joined
+   * table uses the watermark of its streams, and a waiting stream uses that of its tables.
    */
   clockOf(store: string): WatermarkOf | null {
     const clocked = this.#options.subtopology.nodes.filter((node) => {
@@ -156,7 +156,8 @@ export class TaskTime {
     const { partition } = this.#options;
     if (origin.kind === "entry") return { cause: "e", partition, source: 0, sortMs: timeMs };
     const source = this.#topics.indexOf(origin.record.topic);
-    // With a later sort time, a watermark of another scope could overtake the record.
+    // The sort time is raised only to the source's smallest watermark. With a later sort time, the
+    // watermark of a slower scope could pass the record while it waits, and make it late.
     const ownMs = (this.#smallest[source] as WatermarkOf)(this.#watermarks);
     // An update of a table can have the later time of another source. It must not be sorted
     // before the previous update, which that source has caused.
@@ -185,8 +186,8 @@ export class TaskTime {
       return (watermarks) => watermarks[index] as number;
     }
     const { spanMs, awaitsTables, holdBack } = (node.kind === "operator" && node.time) || {};
-    // After an operator with its own scope, the shared watermark serves only for sorting, which
-    // must not wait for a silent topic.
+    // Downstream of an operator with its own scope, the shared watermark serves only for sorting,
+    // which must not wait for an idle topic.
     const isForSorting = scope === sharedScope && scopeOf(node) !== sharedScope;
     const inputs = awaitsTables && !isForSorting ? node.inputs.slice(0, 1) : node.inputs;
     const limits = inputs.map((each) => this.#outputOf(each, scope));
