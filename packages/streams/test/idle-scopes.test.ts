@@ -70,3 +70,51 @@ test("a silent stream does not keep a window open that it shares with a busy one
   expect(driver.read(shared).map(({ value }) => value)).toEqual(["2", "2", "2"]);
   expect(driver.read(out)).toEqual([]);
 });
+
+describe("a join with a table after a keyBy sees the table as of each record's time", () => {
+  const joined = (events: Events, updates: Events) =>
+    events.leftJoin(byValue(updates, "moved").count("counts"), (_, count) => String(count));
+  const at = (timestampMs: number) => ({ key: "k", value: "k", timestampMs });
+
+  test("if the stream itself feeds the table", async () => {
+    const define = ({ stream }: Sources) => {
+      const events = stream(quiet);
+      joined(events, events).to(out);
+    };
+    const driver = testDriver(topology("app", define), { partitions: 2 });
+    driver.pause();
+    for (const timeMs of [10, 20, 30]) await driver.send(quiet, at(timeMs));
+    await driver.resume();
+    await driver.advanceTime(10);
+    expect(driver.read(out).map(({ value }) => value)).toEqual(["1", "2", "3"]);
+  });
+
+  test("if the table's input shares a window with a topic that is far ahead", async () => {
+    const events = text("events");
+    const define = ({ stream }: Sources) => {
+      const updates = stream(quiet);
+      joined(stream(events), updates).to(out);
+      counted(updates.merge(stream(busy))).to(shared);
+    };
+    const driver = testDriver(topology("app", define));
+    await driver.send(busy, at(50_000));
+    driver.pause();
+    await driver.send(quiet, at(1_000));
+    await driver.send(events, at(1_100));
+    await driver.resume();
+    expect(driver.read(out).map(({ value }) => value)).toEqual(["1"]);
+  });
+});
+
+test("timers in another branch do not make a window trust one wrong timestamp", async () => {
+  const define = ({ stream }: Sources) => {
+    const events = stream(quiet);
+    counted(events).to(out);
+    events.process<never, string>("timers", { onRecord() {}, onTimer() {} }).to(shared);
+  };
+  const driver = testDriver(topology("app", define));
+  for (const timestampMs of [1_000, 86_400_000, 1_500, 2_500, 3_500]) {
+    await driver.send(quiet, { key: "k", value: "v", timestampMs });
+  }
+  expect(driver.read(out).map(({ value }) => value)).toEqual(["2", "1"]);
+});

@@ -88,10 +88,10 @@ function ownGroupOf(graph: Graph, node: PlanNode, dependents: readonly PlanNode[
   const streams = topicsOf(graph, joined)
     .filter((topic) => !inputs.includes(topic))
     .sort();
-  const hasTimers = topicsOf(graph, nodesWithTimersOf(graph)).some((each) => topics.includes(each));
+  const hasTimers = nodesWithTimersOf(graph).some((each) => dependents.includes(each));
   // The scope's name is committed with the offsets, so it must keep its meaning when other parts of
   // the topology change.
-  const hash = crc32c(utf8Encode(JSON.stringify([topics, streams, spansPartitions])));
+  const hash = crc32c(utf8Encode(JSON.stringify([topics, streams, spansPartitions, hasTimers])));
   const scope = `${sharedScope}-${hash.toString(16)}`;
   return { scope, topics, streams, spansPartitions, hasTimers };
 }
@@ -107,6 +107,7 @@ function followsOthers(
   return reachable(groupsOf(topics), ({ streams }) => groupsOf(streams)).some(
     (group) =>
       (group.spansPartitions && !allowed.spansPartitions) ||
+      (group.hasTimers && !allowed.hasTimers) ||
       group.topics.some((topic) => !allowed.topics.includes(topic)),
   );
 }

@@ -185,7 +185,7 @@ export class TimeAdvisor {
       : [];
     const trustedMs = Math.max(-1, ...trusted);
     const ownMs = Math.max(trustedMs, acceptedMs);
-    const awaitedMs = Math.max(-1, ...streams.map(({ time }) => awaitedMsOf(time)));
+    const awaitedMs = Math.max(-1, ...streams.map(({ time }) => awaitedMsOf(time, scope)));
     const recordsMs = Math.max(awaitedMs, this.#withJumps(jumps, ownMs));
     const reached = [...members, ...streams].map(({ time }) => reachedMs(time, scope));
     const currentMs = this.#withJumps(jumps, Math.max(ownMs, awaitedMs, ...reached));
@@ -274,8 +274,9 @@ function meetingOf({ scope, topics, spansPartitions }: IdleGroup, partition: num
 }
 
 /** Returns the watermark that a table needs to release a stream's records, apart from jumps. */
-function awaitedMsOf(time: SourceTime): number {
-  const lastMs = Math.min(reachedMs(time), Math.max(time.timeMs, time.jumpMs));
+function awaitedMsOf(time: SourceTime, scope: string): number {
+  const isJumpReached = time.jumpMs <= reachedMs(time, scope);
+  const lastMs = Math.max(time.timeMs, isJumpReached ? time.jumpMs : -1);
   return lastMs < 0 ? -1 : lastMs + 1;
 }
 

@@ -64,6 +64,10 @@ export class SourceReader implements TimedReader {
     return this.input.position;
   }
 
+  get recordsTimeMs(): number {
+    return this.#timeMs;
+  }
+
   get isPaused(): boolean {
     const slowestMs = this.advice?.slowestMs ?? -1;
     while ((this.#samples.first ?? Infinity) <= slowestMs) this.#samples.shift();

@@ -105,7 +105,8 @@ export class WatermarkFeed implements Feed {
         const next = this.#nextMs[index] === Infinity ? null : reader;
         untilMs = Math.min(untilMs, this.#completeBeforeMs(next) - 1);
       } else if (this.#nextMs[position] === Infinity && !hasWaitedFor(reader, table)) {
-        untilMs = Math.min(untilMs, table.watermarkIn(sharedScope));
+        // The table's watermark may have followed an unrelated topic while the table was idle.
+        untilMs = Math.min(untilMs, table.recordsTimeMs ?? table.watermarkIn(sharedScope));
       }
     }
     return untilMs;
