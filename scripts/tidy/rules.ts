@@ -20,6 +20,7 @@ export const pureLibraries = [
   "fastest-levenshtein",
   "pretty-bytes",
   "pretty-ms",
+  "tinyqueue",
   "valibot",
 ];
 
@@ -194,6 +195,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
     ["requests", "maintenance", "statistics"],
+    ["share", "scheduler"],
     ["produce", "fetch", "replicate", "groups", "transactions", "schemas"],
     ["coordinator"],
     ["replicas"],

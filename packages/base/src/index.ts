@@ -10,6 +10,7 @@ export * from "./epoch-history.ts";
 export * from "./errors.ts";
 export * from "./fair-scheduler.ts";
 export * from "./fifo.ts";
+export { default as Heap } from "tinyqueue";
 export * from "./hex.ts";
 export * from "./java-order.ts";
 export * from "./json.ts";

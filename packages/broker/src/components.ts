@@ -36,6 +36,7 @@ import { ReplicationThrottle } from "./replicate/replication-throttle.ts";
 import { ReplicationSenders } from "./replicate/senders.ts";
 import { TopicCreator } from "./requests/topic-creator.ts";
 import { LazySchemaRegistry } from "./schemas/lazy-registry.ts";
+import { QueueCalls } from "./share/queue-calls.ts";
 import { TransactionExchange } from "./transactions/exchange.ts";
 import { MarkerRouter } from "./transactions/marker-router.ts";
 import { createBudgets } from "./quotas/budgets.ts";
@@ -103,10 +104,10 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
   };
 }
 
-function createRequestPaths(options: BrokerOptions, shared: Shared, state: StartedState) {
-  const { clusterId, nodeId, incarnationId, rack, selectsByRack, replicationListener } =
-    options.config;
-  const { view, client, sync, timers } = shared;
+/** Creates the coordinators, and the produce path that they call and that calls them. */
+function createCoordinators(options: BrokerOptions, shared: Shared, state: StartedState) {
+  const { clusterId, nodeId, incarnationId, replicationListener } = options.config;
+  const { view, client, timers } = shared;
   const producerIds = new ProducerIds({
     allocate: (timeoutMs) => {
       const sender = { brokerId: nodeId, brokerEpoch: state.brokerEpoch(), incarnationId };
@@ -133,8 +134,16 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     takeProducerId: () => producerIds.tryTake(),
     partitionOfGroup: (groupId, call) => groups.partitionOf(groupId, call),
     writeMarker: (request, timeoutMs) => markers.writeMarker(request, timeoutMs),
+    serveQueueRequest: (request, timeoutMs) => queueCalls.serve(request, timeoutMs),
   });
-  const { coordinator: transactions, verifier } = exchange;
+  const { coordinator: transactions, verifier, callBroker } = exchange;
+  const path = new ProducePath({ ...options, ...shared, budget: shared.produceBudget, verifier });
+  const queueCalls: QueueCalls = new QueueCalls({
+    ...shared,
+    callBroker,
+    produce: path,
+    groups: () => groups,
+  });
   const groups = new Groups({
     ...coordinatorPorts,
     verifier,
@@ -146,21 +155,29 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     offsets: { topic: offsetsTopic, writer: groups },
   });
   return {
-    produce: {
-      path: new ProducePath({ ...options, ...shared, budget: shared.produceBudget, verifier }),
-      scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
-    },
+    produce: { path, scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }) },
     producerIds,
-    fetch: new FetchPath({ ...shared, rack, selectsByRack }),
-    offsets: new OffsetLister(shared),
-    backlogs: new BacklogReader(shared),
-    deleter: new RecordDeleter(shared),
     groups,
     exchange,
     transactions,
     verifier,
     markers,
+    queueCalls,
     schemas: new LazySchemaRegistry(coordinatorPorts, options.openSchemaRegistry),
+  };
+}
+
+function createRequestPaths(options: BrokerOptions, shared: Shared, state: StartedState) {
+  const { rack, selectsByRack } = options.config;
+  const { view, sync } = shared;
+  const coordinators = createCoordinators(options, shared, state);
+  const { groups, transactions } = coordinators;
+  return {
+    ...coordinators,
+    fetch: new FetchPath({ ...shared, rack, selectsByRack }),
+    offsets: new OffsetLister(shared),
+    backlogs: new BacklogReader(shared),
+    deleter: new RecordDeleter(shared),
     matchTopics: options.matchTopics,
     aclSettings: options.aclSettings,
     configReport: options.configReport,

@@ -7,6 +7,7 @@ export type { Pause } from "./admission/large-requests.ts";
 export type { Backlog } from "./fetch/backlogs.ts";
 export type * from "./meter.ts";
 export type * from "./ports.ts";
+export type * from "./queue-ports.ts";
 export type * from "./repair-ports.ts";
 export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";

@@ -1,8 +1,15 @@
-import type { Epoch, Failure, Millis } from "@sordini/base";
+import type { Epoch, Failure, Millis, NodeId } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
 import type { BrokerHello } from "./controller/broker-identity.ts";
+import type {
+  LoadedShareState,
+  LoadShareState,
+  LogOffsets,
+  WriteShareState,
+} from "./queue-ports.ts";
 import type { MarkerRequest, VerifyRequest } from "./transaction-ports.ts";
 
-// The stream on which one broker calls the transaction coordinator and the partitions of another.
+// The stream on which one broker calls the coordinators and the partitions of another.
 // Calls arrive in order, and each result returns as soon as it is known, so a slow call delays no
 // other (docs/adr/0038).
 
@@ -11,7 +18,35 @@ export interface TransactionHello extends BrokerHello {
   readonly streamId: number;
 }
 
-export type PeerRequest = PeerVerify | PeerMarker;
+export type PeerRequest = PeerVerify | PeerMarker | QueueRequest;
+
+/** The calls of `ShareStateStore` and `PartitionLeaders`. */
+export type QueueRequest =
+  | LoadShareState
+  | WriteShareState
+  | { readonly kind: "append"; readonly partition: PartitionRef; readonly batch: Uint8Array }
+  | { readonly kind: "readOffsets"; readonly partition: PartitionRef };
+
+interface Replies {
+  readonly verify: null;
+  readonly marker: null;
+  readonly loadShareState: LoadedShareState;
+  readonly writeShareState: null;
+  readonly append: null;
+  readonly readOffsets: LogOffsets;
+}
+
+export type PeerOutcome<R extends PeerRequest = PeerRequest> = Replies[R["kind"]] | Failure;
+
+/**
+ * Makes one attempt to run a request on a broker, which may be this one. Never rejects. After
+ * NETWORK_EXCEPTION the outcome is unknown.
+ */
+export type CallBroker = <R extends PeerRequest>(
+  brokerId: NodeId,
+  request: R,
+  timeoutMs: Millis,
+) => Promise<PeerOutcome<R>>;
 
 export interface PeerVerify extends VerifyRequest {
   readonly kind: "verify";
@@ -32,6 +67,8 @@ export interface PeerCall {
 export interface PeerResult {
   readonly callId: number;
   readonly failure: Failure | null;
+  /** Set if the call has succeeded and returns a value. */
+  readonly reply?: LoadedShareState | LogOffsets;
 }
 
 /** The calling broker's end of the stream. */

@@ -11,5 +11,6 @@ export * from "./partitions.ts";
 export * from "./producers.ts";
 export * from "./quotas.ts";
 export * from "./security.ts";
+export * from "./share-groups.ts";
 export * from "./traffic.ts";
 export * from "./transactions.ts";

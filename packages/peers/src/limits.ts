@@ -51,8 +51,6 @@ export const statusMsMax = 1_000;
 
 /** The largest request of a method that carries no records. */
 export const controlMessageBytesMax = 1 << 20;
-/** The largest batch of calls between a transaction coordinator and a leader. */
-export const exchangeMessageBytesMax = 8 << 20;
 
 // Other nodes
 

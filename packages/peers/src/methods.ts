@@ -9,12 +9,7 @@ import {
   relayService,
   transactionPeerService,
 } from "./rpc/index.ts";
-import {
-  exchangeMessageBytesMax,
-  controlMessageBytesMax,
-  forwardedBytesMax,
-  publicMessageBytesMax,
-} from "./limits.ts";
+import { controlMessageBytesMax, forwardedBytesMax, publicMessageBytesMax } from "./limits.ts";
 
 /**
  * Who may call a method. "anyone" includes connections that have not logged in. "clients" may
@@ -59,7 +54,7 @@ const publicMethods = new Set<Method>([
 /** The size limits for requests. All other methods have `controlMessageBytesMax`. */
 const messageLimits = new Map<Method, number>([
   [controllerService.forward, forwardedBytesMax],
-  [transactionPeerService.exchange, exchangeMessageBytesMax],
+  [transactionPeerService.exchange, messageBytesMax],
   [relayService.relay, 2 * relayedBytesMax],
   [raftService.deliver, messageBytesMax],
 ]);

@@ -1,7 +1,7 @@
-import type { Failure, Millis, Rng } from "@sordini/base";
+import type { Millis, Rng } from "@sordini/base";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
-import type { PeerRequest } from "../transaction-stream.ts";
+import type { CallBroker, PeerOutcome, PeerRequest, QueueRequest } from "../transaction-stream.ts";
 import { TransactionCoordinator, type TransactionCoordinatorOptions } from "./coordinator.ts";
 import { MarkerSender } from "./marker-sender.ts";
 import { PeerClient, type PeerClientOptions } from "./peer-client.ts";
@@ -14,6 +14,7 @@ export interface TransactionExchangeOptions
   readonly rng: Rng;
   /** Writes a marker to a partition that this broker leads. */
   readonly writeMarker: MarkerWriter["writeMarker"];
+  readonly serveQueueRequest: (request: QueueRequest, timeoutMs: Millis) => Promise<PeerOutcome>;
 }
 
 /**
@@ -29,16 +30,20 @@ export class TransactionExchange {
   readonly coordinator: TransactionCoordinator;
   readonly verifier: TransactionVerifier;
   readonly server: PeerServer;
+  /** Share groups and the scheduler send their calls over the same streams. */
+  readonly callBroker: CallBroker;
   readonly #client: PeerClient;
 
   constructor(options: TransactionExchangeOptions) {
-    const serveLocally = (request: PeerRequest, timeoutMs: Millis): Promise<Failure | null> =>
-      request.kind === "verify"
-        ? this.coordinator.verify(request, timeoutMs)
-        : options.writeMarker(request, timeoutMs);
+    const serveLocally = (request: PeerRequest, timeoutMs: Millis): Promise<PeerOutcome> => {
+      if (request.kind === "verify") return this.coordinator.verify(request, timeoutMs);
+      if (request.kind === "marker") return options.writeMarker(request, timeoutMs);
+      return options.serveQueueRequest(request, timeoutMs);
+    };
     const brokers = new PeerClient({ ...options, serveLocally });
     const markers = new MarkerSender({ ...options, brokers });
     this.#client = brokers;
+    this.callBroker = brokers.call;
     this.coordinator = new TransactionCoordinator({ ...options, markers });
     this.server = new PeerServer({ ...options, serveLocally });
     this.verifier = new Verifier({ ...options, brokers, coordinator: this.coordinator });

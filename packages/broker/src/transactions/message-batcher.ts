@@ -1,18 +1,22 @@
-import type { Timers } from "@sordini/base";
+import { chunkBytesMax, type Timers } from "@sordini/base";
 import { peerCallsPerMessageMax } from "../limits.ts";
+import type { PeerOutcome, PeerRequest } from "../transaction-stream.ts";
 
 /** Collects the items of one event-loop tick, and sends them in as few messages as possible. */
 export class MessageBatcher<Item> {
   readonly #timers: Pick<Timers, "soon">;
   readonly #send: (items: readonly Item[]) => void;
   #items: Item[] = [];
+  #payloadBytes = 0;
 
   constructor(timers: Pick<Timers, "soon">, send: (items: readonly Item[]) => void) {
     this.#timers = timers;
     this.#send = send;
   }
 
-  add(item: Item): void {
+  add(item: Item, payloadBytes = 0): void {
+    if (this.#payloadBytes + payloadBytes > chunkBytesMax) this.#flush();
+    this.#payloadBytes += payloadBytes;
     if (this.#items.push(item) === 1) this.#timers.soon(() => this.#flush());
   }
 
@@ -22,6 +26,14 @@ export class MessageBatcher<Item> {
   }
 
   #flush(): void {
+    this.#payloadBytes = 0;
     while (this.#items.length > 0) this.#send(this.#items.splice(0, peerCallsPerMessageMax));
   }
+}
+
+/** Estimates the size of the records or pages in a request or a reply. */
+export function payloadBytesOf(value: PeerRequest | NonNullable<PeerOutcome>): number {
+  if ("batch" in value) return value.batch.length;
+  if (!("pages" in value)) return 0;
+  return value.pages.reduce((sum, { content }) => sum + content.length, 0);
 }

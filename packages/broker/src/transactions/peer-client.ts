@@ -1,4 +1,4 @@
-import { type Failure, failure, type Millis, type NodeId, type Timers } from "@sordini/base";
+import { failure, type Millis, type NodeId, type Timers } from "@sordini/base";
 import { isDegraded } from "@sordini/metadata";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { BrokerHello } from "../controller/broker-identity.ts";
@@ -6,16 +6,18 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import { internalTimeoutMs, pendingEntriesMax, slowRetryMs } from "../limits.ts";
 import type { Endpoint, Peers } from "../ports.ts";
 import type {
+  CallBroker,
   CallerStream,
   PeerCall,
+  PeerOutcome,
   PeerRequest,
   PeerResult,
   TransactionHello,
 } from "../transaction-stream.ts";
-import { MessageBatcher } from "./message-batcher.ts";
+import { MessageBatcher, payloadBytesOf } from "./message-batcher.ts";
 
 /** Runs a request on this broker. It resolves within `timeoutMs` and never rejects. */
-export type ServeRequest = (request: PeerRequest, timeoutMs: Millis) => Promise<Failure | null>;
+export type ServeRequest = (request: PeerRequest, timeoutMs: Millis) => Promise<PeerOutcome>;
 
 export interface PeerClientOptions {
   readonly nodeId: NodeId;
@@ -29,7 +31,7 @@ export interface PeerClientOptions {
   readonly wheel: DeadlineWheel;
 }
 
-/** Sends verifications and markers to brokers. It opens one stream to each, on first use. */
+/** Sends calls to brokers. It opens one stream to each, on first use. */
 export class PeerClient {
   readonly #options: PeerClientOptions;
   readonly #connections = new Map<NodeId, Connection>();
@@ -40,11 +42,10 @@ export class PeerClient {
     this.#options = options;
   }
 
-  /**
-   * Makes one attempt to run the request on a broker, which may be this one. Never rejects. After
-   * NETWORK_EXCEPTION the outcome is unknown.
-   */
-  call(brokerId: NodeId, request: PeerRequest, timeoutMs: Millis): Promise<Failure | null> {
+  readonly call = ((brokerId, request, timeoutMs) =>
+    this.#call(brokerId, request, timeoutMs)) as CallBroker;
+
+  #call(brokerId: NodeId, request: PeerRequest, timeoutMs: Millis): Promise<PeerOutcome> {
     const { nodeId, serveLocally } = this.#options;
     const boundedMs = Math.min(timeoutMs, internalTimeoutMs);
     if (brokerId === nodeId) return serveLocally(request, boundedMs);
@@ -115,7 +116,7 @@ class Connection {
     });
   }
 
-  call(request: PeerRequest, timeoutMs: Millis): Promise<Failure | null> {
+  call(request: PeerRequest, timeoutMs: Millis): Promise<PeerOutcome> {
     const { hello, wheel } = this.#options;
     if (this.#inFlight.size >= pendingEntriesMax) {
       const message = `Too many calls to broker ${hello.toBrokerId} are in flight`;
@@ -126,7 +127,7 @@ class Connection {
     this.#inFlight.set(this.#lastCallId, call);
     // A healthy broker responds within its timeout, so a longer silence means a broken stream.
     wheel.add(call, internalTimeoutMs + slowRetryMs);
-    this.#calls.add({ callId: this.#lastCallId, timeoutMs, request });
+    this.#calls.add({ callId: this.#lastCallId, timeoutMs, request }, payloadBytesOf(request));
     return call.result.promise;
   }
 
@@ -145,12 +146,12 @@ class Connection {
     if (call === undefined) return;
     this.#inFlight.delete(result.callId);
     this.#options.wheel.remove(call);
-    call.result.resolve(result.failure);
+    call.result.resolve(result.reply ?? result.failure);
   }
 }
 
 class CallInFlight extends Deadline {
-  readonly result = Promise.withResolvers<Failure | null>();
+  readonly result = Promise.withResolvers<PeerOutcome>();
   override readonly onDue: () => void;
 
   constructor(onDue: () => void) {

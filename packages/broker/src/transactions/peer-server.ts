@@ -5,10 +5,11 @@ import type {
   CalleeEvents,
   CalleeStream,
   PeerCall,
+  PeerOutcome,
   PeerResult,
   TransactionHello,
 } from "../transaction-stream.ts";
-import { MessageBatcher } from "./message-batcher.ts";
+import { MessageBatcher, payloadBytesOf } from "./message-batcher.ts";
 import type { ServeRequest } from "./peer-client.ts";
 
 export interface PeerServerOptions extends HelloRecipient {
@@ -24,7 +25,7 @@ interface AcceptedStream {
 }
 
 /**
- * Serves the verifications and markers of other brokers. It serves only the latest stream of each
+ * Serves the calls of other brokers. It serves only the latest stream of each
  * broker, so a call that was delayed on an abandoned stream cannot run after its own retry. A
  * delayed marker could otherwise end the producer's next transaction (B48).
  */
@@ -80,12 +81,15 @@ export class PeerServer {
     if (!accepted.isOpen) return;
     for (const call of calls) {
       void this.#serve(call).then((result) => {
-        if (accepted.isOpen) accepted.results.add({ callId: call.callId, failure: result });
+        if (!accepted.isOpen) return;
+        const { callId } = call;
+        if (result === null || "error" in result) accepted.results.add({ callId, failure: result });
+        else accepted.results.add({ callId, failure: null, reply: result }, payloadBytesOf(result));
       });
     }
   }
 
-  async #serve({ request, timeoutMs }: PeerCall): Promise<Failure | null> {
+  async #serve({ request, timeoutMs }: PeerCall): Promise<PeerOutcome> {
     if (this.#callsInFlight >= pendingEntriesMax) return overloaded;
     this.#callsInFlight += 1;
     const result = await this.#options.serveLocally(

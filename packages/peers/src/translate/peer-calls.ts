@@ -1,27 +1,37 @@
 import { errorCode, errorName, failure, MalformedError } from "@sordini/base";
 import { producerEpochMax } from "@sordini/model";
-import type { PeerCall, PeerRequest, PeerResult } from "@sordini/broker";
+import type {
+  LoadedShareState,
+  PeerCall,
+  PeerRequest,
+  PeerResult,
+  QueueRequest,
+} from "@sordini/broker";
 import type {
   ReceivedRequestOf,
   ReceivedResponseOf,
   RequestOf,
+  ResponseOf,
   transactionPeerService,
 } from "../rpc/index.ts";
-import { quantity, quantityWithin } from "./quantities.ts";
+import { offsetOrNone, quantity, quantityWithin } from "./quantities.ts";
 
 // Converts the calls and results of TransactionPeerService to and from their messages.
 
 type Exchange = typeof transactionPeerService.exchange;
 type CallMessage = NonNullable<RequestOf<Exchange>["calls"]>[number];
 type ReceivedCall = ReceivedRequestOf<Exchange>["calls"][number];
-type ResultMessage = ReceivedResponseOf<Exchange>["results"][number];
+type ResultMessage = NonNullable<ResponseOf<Exchange>["results"]>[number];
+type ReceivedResult = ReceivedResponseOf<Exchange>["results"][number];
 
 export function toCallMessage({ callId, timeoutMs, request }: PeerCall): CallMessage {
+  const { topicId, partition } = request.partition;
+  const call = { callId, timeoutMs: Math.max(0, Math.ceil(timeoutMs)), topicId, partition };
+  if (request.kind !== "verify" && request.kind !== "marker") {
+    return { ...call, ...toQueueFields(request) };
+  }
   const common = {
-    callId,
-    timeoutMs: Math.max(0, Math.ceil(timeoutMs)),
-    topicId: request.partition.topicId,
-    partition: request.partition.partition,
+    ...call,
     producerId: request.producerId,
     producerEpoch: request.producerEpoch,
     transactionVersion: request.version,
@@ -36,7 +46,7 @@ export function toCallMessage({ callId, timeoutMs, request }: PeerCall): CallMes
 /** Throws a MalformedError if the call is invalid. */
 export function fromCallMessage(call: ReceivedCall): PeerCall {
   const callId = quantity(call.callId, "call_id");
-  return { callId, timeoutMs: call.timeoutMs, request: requestOf(call) };
+  return { callId, timeoutMs: call.timeoutMs, request: queueRequestOf(call) ?? requestOf(call) };
 }
 
 function requestOf(call: ReceivedCall): PeerRequest {
@@ -67,12 +77,80 @@ function requestOf(call: ReceivedCall): PeerRequest {
   };
 }
 
-export function toResultMessage({ callId, failure: failed }: PeerResult): ResultMessage {
-  if (failed === null) return { callId, errorCode: 0, errorMessage: "" };
-  return { callId, errorCode: errorCode(failed.error), errorMessage: failed.message };
+function toQueueFields(request: QueueRequest): CallMessage {
+  switch (request.kind) {
+    case "loadShareState": {
+      const { groupId, leaderEpoch, initialOffset } = request;
+      return { loadShareState: { groupId, leaderEpoch, initialOffset } };
+    }
+    case "writeShareState": {
+      const { groupId, sequence } = request;
+      return { writeShareState: { groupId, sequence, state: toStateMessage(request) } };
+    }
+    case "append":
+      return { append: { batch: request.batch } };
+    case "readOffsets":
+      return { readOffsets: {} };
+  }
 }
 
-export function fromResultMessage(result: ResultMessage): PeerResult {
-  const { callId, errorCode: code, errorMessage } = result;
-  return { callId, failure: code === 0 ? null : failure(errorName(code), errorMessage) };
+function queueRequestOf(call: ReceivedCall): QueueRequest | null {
+  const { loadShareState: load, writeShareState: write, append, readOffsets } = call;
+  const partition = { topicId: call.topicId, partition: call.partition };
+  if (load) {
+    const leaderEpoch = quantity(load.leaderEpoch, "leader_epoch");
+    const initialOffset = quantity(load.initialOffset, "initial_offset");
+    return { kind: "loadShareState", partition, groupId: load.groupId, leaderEpoch, initialOffset };
+  }
+  if (write?.state) {
+    const sequence = quantity(write.sequence, "sequence");
+    const state = fromStateMessage(write.state);
+    return { kind: "writeShareState", partition, groupId: write.groupId, sequence, ...state };
+  }
+  if (append) return { kind: "append", partition, batch: append.batch };
+  return readOffsets ? { kind: "readOffsets", partition } : null;
+}
+
+function toStateMessage({ stateEpoch, progress, pages }: LoadedShareState) {
+  const { start, next, lastEpoch, counts } = progress;
+  return { stateEpoch, start, next, lastEpoch, ...counts, pages: [...pages] };
+}
+
+function fromStateMessage(state: NonNullable<ReceivedResult["state"]>): LoadedShareState {
+  return {
+    stateEpoch: quantity(state.stateEpoch, "state_epoch"),
+    progress: {
+      start: quantity(state.start, "start"),
+      next: quantity(state.next, "next"),
+      lastEpoch: offsetOrNone(state.lastEpoch, "last_epoch"),
+      counts: {
+        ready: quantity(state.ready, "ready"),
+        active: quantity(state.active, "active"),
+        retrying: quantity(state.retrying, "retrying"),
+        deadLettering: quantity(state.deadLettering, "dead_lettering"),
+        dead: quantity(state.dead, "dead"),
+        expired: quantity(state.expired, "expired"),
+      },
+    },
+    // The coordinator keeps the pages, which must not keep the whole message in memory.
+    pages: state.pages.map(({ index, content }) => ({
+      index: quantity(index, "index"),
+      content: new Uint8Array(content),
+    })),
+  };
+}
+
+export function toResultMessage({ callId, failure: failed, reply }: PeerResult): ResultMessage {
+  if (failed !== null) {
+    return { callId, errorCode: errorCode(failed.error), errorMessage: failed.message };
+  }
+  if (reply === undefined) return { callId };
+  return "pages" in reply ? { callId, state: toStateMessage(reply) } : { callId, offsets: reply };
+}
+
+export function fromResultMessage(result: ReceivedResult): PeerResult {
+  const { callId, errorCode: code, errorMessage, state, offsets } = result;
+  if (code !== 0) return { callId, failure: failure(errorName(code), errorMessage) };
+  const reply = state ? fromStateMessage(state) : offsets;
+  return reply ? { callId, failure: null, reply } : { callId, failure: null };
 }

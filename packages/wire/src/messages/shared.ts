@@ -1,4 +1,4 @@
-import { array, int32, privateField, string } from "../schema.ts";
+import { array, bool, int8, int32, int64, privateField, string } from "../schema.ts";
 
 /** The current leader (KIP-951), which saves the client a Metadata request after an error. */
 export const leaderIdAndEpoch = {
@@ -22,3 +22,15 @@ export const privateErrorMessage = privateField(0, string({ nullable: true }));
 
 /** The voters after a change of the quorum, with the public prefixes of their directory ids. */
 export const privateVoters = privateField(1, array({ nodeId: int32(), directoryId: string() }));
+
+/** The outcome of a range of records that a member of a share group has acquired (KIP-932). */
+export const acknowledgementBatch = {
+  firstOffset: int64(),
+  lastOffset: int64(),
+  /** One type for the whole range, or one for each offset. See `acknowledgeTypes`. */
+  acknowledgeTypes: array(int8),
+  /** How long released records wait before their next delivery, instead of the group's backoff. */
+  delayMs: privateField(0, int32()),
+  /** Whether the member has not started the released records, so that no attempt is counted. */
+  isUnstarted: privateField(1, bool()),
+};

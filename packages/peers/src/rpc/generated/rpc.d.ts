@@ -4810,6 +4810,18 @@ export namespace sordini {
                 /** TransactionCall marker. */
                 marker?: (sordini.peer.v1.WriteMarker.$Properties|null);
 
+                /** TransactionCall loadShareState. */
+                loadShareState?: (sordini.peer.v1.LoadShareState.$Properties|null);
+
+                /** TransactionCall writeShareState. */
+                writeShareState?: (sordini.peer.v1.WriteShareState.$Properties|null);
+
+                /** TransactionCall append. */
+                append?: (sordini.peer.v1.AppendBatch.$Properties|null);
+
+                /** TransactionCall readOffsets. */
+                readOffsets?: (sordini.peer.v1.ReadLogOffsets.$Properties|null);
+
                 /**
                  * Creates a new TransactionCall instance using the specified properties.
                  * @param [properties] Properties to set
@@ -4869,12 +4881,569 @@ export namespace sordini {
                     /** TransactionCall marker */
                     marker?: (sordini.peer.v1.WriteMarker.$Properties|null);
 
+                    /** TransactionCall loadShareState */
+                    loadShareState?: (sordini.peer.v1.LoadShareState.$Properties|null);
+
+                    /** TransactionCall writeShareState */
+                    writeShareState?: (sordini.peer.v1.WriteShareState.$Properties|null);
+
+                    /** TransactionCall append */
+                    append?: (sordini.peer.v1.AppendBatch.$Properties|null);
+
+                    /** TransactionCall readOffsets */
+                    readOffsets?: (sordini.peer.v1.ReadLogOffsets.$Properties|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a TransactionCall. */
                 type $Shape = sordini.peer.v1.TransactionCall.$Properties;
+            }
+
+            /**
+             * Properties of a LoadShareState.
+             * @deprecated Use sordini.peer.v1.LoadShareState.$Properties instead.
+             */
+            interface ILoadShareState extends sordini.peer.v1.LoadShareState.$Properties {
+            }
+
+            /** Represents a LoadShareState. */
+            class LoadShareState {
+
+                /**
+                 * Constructs a new LoadShareState.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.LoadShareState.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LoadShareState groupId. */
+                groupId: string;
+
+                /** LoadShareState leaderEpoch. */
+                leaderEpoch: number;
+
+                /** LoadShareState initialOffset. */
+                initialOffset: number;
+
+                /**
+                 * Creates a new LoadShareState instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LoadShareState instance
+                 */
+                static create(properties: sordini.peer.v1.LoadShareState.$Shape): sordini.peer.v1.LoadShareState & sordini.peer.v1.LoadShareState.$Shape;
+                static create(properties?: sordini.peer.v1.LoadShareState.$Properties): sordini.peer.v1.LoadShareState;
+
+                /**
+                 * Encodes the specified LoadShareState message. Does not implicitly {@link sordini.peer.v1.LoadShareState.verify|verify} messages.
+                 * @param message LoadShareState message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.LoadShareState.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LoadShareState message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.LoadShareState & sordini.peer.v1.LoadShareState.$Shape} LoadShareState
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.LoadShareState & sordini.peer.v1.LoadShareState.$Shape;
+            }
+
+            namespace LoadShareState {
+
+                /** Properties of a LoadShareState. */
+                interface $Properties {
+
+                    /** LoadShareState groupId */
+                    groupId?: (string|null);
+
+                    /** LoadShareState leaderEpoch */
+                    leaderEpoch?: (number|null);
+
+                    /** LoadShareState initialOffset */
+                    initialOffset?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LoadShareState. */
+                type $Shape = sordini.peer.v1.LoadShareState.$Properties;
+            }
+
+            /**
+             * Properties of a WriteShareState.
+             * @deprecated Use sordini.peer.v1.WriteShareState.$Properties instead.
+             */
+            interface IWriteShareState extends sordini.peer.v1.WriteShareState.$Properties {
+            }
+
+            /** Represents a WriteShareState. */
+            class WriteShareState {
+
+                /**
+                 * Constructs a new WriteShareState.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.WriteShareState.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** WriteShareState groupId. */
+                groupId: string;
+
+                /** WriteShareState sequence. */
+                sequence: number;
+
+                /** WriteShareState state. */
+                state?: (sordini.peer.v1.ShareState.$Properties|null);
+
+                /**
+                 * Creates a new WriteShareState instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns WriteShareState instance
+                 */
+                static create(properties: sordini.peer.v1.WriteShareState.$Shape): sordini.peer.v1.WriteShareState & sordini.peer.v1.WriteShareState.$Shape;
+                static create(properties?: sordini.peer.v1.WriteShareState.$Properties): sordini.peer.v1.WriteShareState;
+
+                /**
+                 * Encodes the specified WriteShareState message. Does not implicitly {@link sordini.peer.v1.WriteShareState.verify|verify} messages.
+                 * @param message WriteShareState message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.WriteShareState.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a WriteShareState message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.WriteShareState & sordini.peer.v1.WriteShareState.$Shape} WriteShareState
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.WriteShareState & sordini.peer.v1.WriteShareState.$Shape;
+            }
+
+            namespace WriteShareState {
+
+                /** Properties of a WriteShareState. */
+                interface $Properties {
+
+                    /** WriteShareState groupId */
+                    groupId?: (string|null);
+
+                    /** WriteShareState sequence */
+                    sequence?: (number|null);
+
+                    /** WriteShareState state */
+                    state?: (sordini.peer.v1.ShareState.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a WriteShareState. */
+                type $Shape = sordini.peer.v1.WriteShareState.$Properties;
+            }
+
+            /**
+             * Properties of a ShareState.
+             * @deprecated Use sordini.peer.v1.ShareState.$Properties instead.
+             */
+            interface IShareState extends sordini.peer.v1.ShareState.$Properties {
+            }
+
+            /** Represents a ShareState. */
+            class ShareState {
+
+                /**
+                 * Constructs a new ShareState.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ShareState.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ShareState stateEpoch. */
+                stateEpoch: number;
+
+                /** ShareState start. */
+                start: number;
+
+                /** ShareState next. */
+                next: number;
+
+                /** ShareState lastEpoch. */
+                lastEpoch: number;
+
+                /** ShareState ready. */
+                ready: number;
+
+                /** ShareState active. */
+                active: number;
+
+                /** ShareState retrying. */
+                retrying: number;
+
+                /** ShareState deadLettering. */
+                deadLettering: number;
+
+                /** ShareState dead. */
+                dead: number;
+
+                /** ShareState expired. */
+                expired: number;
+
+                /** ShareState pages. */
+                pages: sordini.peer.v1.SharePage.$Properties[];
+
+                /**
+                 * Creates a new ShareState instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ShareState instance
+                 */
+                static create(properties: sordini.peer.v1.ShareState.$Shape): sordini.peer.v1.ShareState & sordini.peer.v1.ShareState.$Shape;
+                static create(properties?: sordini.peer.v1.ShareState.$Properties): sordini.peer.v1.ShareState;
+
+                /**
+                 * Encodes the specified ShareState message. Does not implicitly {@link sordini.peer.v1.ShareState.verify|verify} messages.
+                 * @param message ShareState message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ShareState.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ShareState message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ShareState & sordini.peer.v1.ShareState.$Shape} ShareState
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ShareState & sordini.peer.v1.ShareState.$Shape;
+            }
+
+            namespace ShareState {
+
+                /** Properties of a ShareState. */
+                interface $Properties {
+
+                    /** ShareState stateEpoch */
+                    stateEpoch?: (number|null);
+
+                    /** ShareState start */
+                    start?: (number|null);
+
+                    /** ShareState next */
+                    next?: (number|null);
+
+                    /** ShareState lastEpoch */
+                    lastEpoch?: (number|null);
+
+                    /** ShareState ready */
+                    ready?: (number|null);
+
+                    /** ShareState active */
+                    active?: (number|null);
+
+                    /** ShareState retrying */
+                    retrying?: (number|null);
+
+                    /** ShareState deadLettering */
+                    deadLettering?: (number|null);
+
+                    /** ShareState dead */
+                    dead?: (number|null);
+
+                    /** ShareState expired */
+                    expired?: (number|null);
+
+                    /** ShareState pages */
+                    pages?: (sordini.peer.v1.SharePage.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ShareState. */
+                type $Shape = sordini.peer.v1.ShareState.$Properties;
+            }
+
+            /**
+             * Properties of a SharePage.
+             * @deprecated Use sordini.peer.v1.SharePage.$Properties instead.
+             */
+            interface ISharePage extends sordini.peer.v1.SharePage.$Properties {
+            }
+
+            /** Represents a SharePage. */
+            class SharePage {
+
+                /**
+                 * Constructs a new SharePage.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.SharePage.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SharePage index. */
+                index: number;
+
+                /** SharePage content. */
+                content: Uint8Array;
+
+                /**
+                 * Creates a new SharePage instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SharePage instance
+                 */
+                static create(properties: sordini.peer.v1.SharePage.$Shape): sordini.peer.v1.SharePage & sordini.peer.v1.SharePage.$Shape;
+                static create(properties?: sordini.peer.v1.SharePage.$Properties): sordini.peer.v1.SharePage;
+
+                /**
+                 * Encodes the specified SharePage message. Does not implicitly {@link sordini.peer.v1.SharePage.verify|verify} messages.
+                 * @param message SharePage message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.SharePage.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SharePage message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.SharePage & sordini.peer.v1.SharePage.$Shape} SharePage
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.SharePage & sordini.peer.v1.SharePage.$Shape;
+            }
+
+            namespace SharePage {
+
+                /** Properties of a SharePage. */
+                interface $Properties {
+
+                    /** SharePage index */
+                    index?: (number|null);
+
+                    /** SharePage content */
+                    content?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SharePage. */
+                type $Shape = sordini.peer.v1.SharePage.$Properties;
+            }
+
+            /**
+             * Properties of an AppendBatch.
+             * @deprecated Use sordini.peer.v1.AppendBatch.$Properties instead.
+             */
+            interface IAppendBatch extends sordini.peer.v1.AppendBatch.$Properties {
+            }
+
+            /** Represents an AppendBatch. */
+            class AppendBatch {
+
+                /**
+                 * Constructs a new AppendBatch.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.AppendBatch.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AppendBatch batch. */
+                batch: Uint8Array;
+
+                /**
+                 * Creates a new AppendBatch instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AppendBatch instance
+                 */
+                static create(properties: sordini.peer.v1.AppendBatch.$Shape): sordini.peer.v1.AppendBatch & sordini.peer.v1.AppendBatch.$Shape;
+                static create(properties?: sordini.peer.v1.AppendBatch.$Properties): sordini.peer.v1.AppendBatch;
+
+                /**
+                 * Encodes the specified AppendBatch message. Does not implicitly {@link sordini.peer.v1.AppendBatch.verify|verify} messages.
+                 * @param message AppendBatch message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.AppendBatch.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AppendBatch message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.AppendBatch & sordini.peer.v1.AppendBatch.$Shape} AppendBatch
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.AppendBatch & sordini.peer.v1.AppendBatch.$Shape;
+            }
+
+            namespace AppendBatch {
+
+                /** Properties of an AppendBatch. */
+                interface $Properties {
+
+                    /** AppendBatch batch */
+                    batch?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AppendBatch. */
+                type $Shape = sordini.peer.v1.AppendBatch.$Properties;
+            }
+
+            /**
+             * Properties of a ReadLogOffsets.
+             * @deprecated Use sordini.peer.v1.ReadLogOffsets.$Properties instead.
+             */
+            interface IReadLogOffsets extends sordini.peer.v1.ReadLogOffsets.$Properties {
+            }
+
+            /** Represents a ReadLogOffsets. */
+            class ReadLogOffsets {
+
+                /**
+                 * Constructs a new ReadLogOffsets.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReadLogOffsets.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new ReadLogOffsets instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReadLogOffsets instance
+                 */
+                static create(properties: sordini.peer.v1.ReadLogOffsets.$Shape): sordini.peer.v1.ReadLogOffsets & sordini.peer.v1.ReadLogOffsets.$Shape;
+                static create(properties?: sordini.peer.v1.ReadLogOffsets.$Properties): sordini.peer.v1.ReadLogOffsets;
+
+                /**
+                 * Encodes the specified ReadLogOffsets message. Does not implicitly {@link sordini.peer.v1.ReadLogOffsets.verify|verify} messages.
+                 * @param message ReadLogOffsets message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReadLogOffsets.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReadLogOffsets message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReadLogOffsets & sordini.peer.v1.ReadLogOffsets.$Shape} ReadLogOffsets
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReadLogOffsets & sordini.peer.v1.ReadLogOffsets.$Shape;
+            }
+
+            namespace ReadLogOffsets {
+
+                /** Properties of a ReadLogOffsets. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReadLogOffsets. */
+                type $Shape = sordini.peer.v1.ReadLogOffsets.$Properties;
+            }
+
+            /**
+             * Properties of a LogOffsets.
+             * @deprecated Use sordini.peer.v1.LogOffsets.$Properties instead.
+             */
+            interface ILogOffsets extends sordini.peer.v1.LogOffsets.$Properties {
+            }
+
+            /** Represents a LogOffsets. */
+            class LogOffsets {
+
+                /**
+                 * Constructs a new LogOffsets.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.LogOffsets.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LogOffsets logStart. */
+                logStart: number;
+
+                /** LogOffsets highWatermark. */
+                highWatermark: number;
+
+                /**
+                 * Creates a new LogOffsets instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LogOffsets instance
+                 */
+                static create(properties: sordini.peer.v1.LogOffsets.$Shape): sordini.peer.v1.LogOffsets & sordini.peer.v1.LogOffsets.$Shape;
+                static create(properties?: sordini.peer.v1.LogOffsets.$Properties): sordini.peer.v1.LogOffsets;
+
+                /**
+                 * Encodes the specified LogOffsets message. Does not implicitly {@link sordini.peer.v1.LogOffsets.verify|verify} messages.
+                 * @param message LogOffsets message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.LogOffsets.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LogOffsets message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.LogOffsets & sordini.peer.v1.LogOffsets.$Shape} LogOffsets
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.LogOffsets & sordini.peer.v1.LogOffsets.$Shape;
+            }
+
+            namespace LogOffsets {
+
+                /** Properties of a LogOffsets. */
+                interface $Properties {
+
+                    /** LogOffsets logStart */
+                    logStart?: (number|null);
+
+                    /** LogOffsets highWatermark */
+                    highWatermark?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LogOffsets. */
+                type $Shape = sordini.peer.v1.LogOffsets.$Properties;
             }
 
             /**
@@ -5112,6 +5681,12 @@ export namespace sordini {
                 /** TransactionCallResult errorMessage. */
                 errorMessage: string;
 
+                /** TransactionCallResult state. */
+                state?: (sordini.peer.v1.ShareState.$Properties|null);
+
+                /** TransactionCallResult offsets. */
+                offsets?: (sordini.peer.v1.LogOffsets.$Properties|null);
+
                 /**
                  * Creates a new TransactionCallResult instance using the specified properties.
                  * @param [properties] Properties to set
@@ -5152,6 +5727,12 @@ export namespace sordini {
 
                     /** TransactionCallResult errorMessage */
                     errorMessage?: (string|null);
+
+                    /** TransactionCallResult state */
+                    state?: (sordini.peer.v1.ShareState.$Properties|null);
+
+                    /** TransactionCallResult offsets */
+                    offsets?: (sordini.peer.v1.LogOffsets.$Properties|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -1,0 +1,71 @@
+// The concepts of share groups (KIP-932) that partition leaders, coordinators and clients share.
+
+import type { Epoch, Millis, Offset } from "@sordini/base";
+
+/** The numbers of the acknowledgement types in Kafka's protocol. */
+export const acknowledgeTypes = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 } as const;
+
+/** The longest time that a released record may wait for its next delivery. */
+export const retryDelayMsMax = 12 * 3_600_000;
+
+/** The effective settings of one share group, as the leaders of its partitions apply them. */
+export interface ShareGroupSettings {
+  /** `share.record.lock.duration.ms`. */
+  readonly lockDurationMs: Millis;
+  /** `share.delivery.count.limit`. */
+  readonly deliveryCountLimit: number;
+  /** `share.partition.max.record.locks`. */
+  readonly locksMax: number;
+  /** `share.auto.offset.reset`. A number is the duration of `by_duration`, in milliseconds. */
+  readonly offsetReset: "earliest" | "latest" | Millis;
+  /** `share.isolation.level`. */
+  readonly isolation: "readCommitted" | "readUncommitted";
+  /** `share.renew.acknowledge.enable`. */
+  readonly allowsRenewal: boolean;
+  /** `sordini.share.retry.backoff.ms`: the delay after the first failed delivery. It then doubles. */
+  readonly backoffMs: Millis;
+  /** `sordini.share.retry.backoff.max.ms`. */
+  readonly backoffMsMax: Millis;
+  /** `errors.deadletterqueue.topic.name`, or null if failed records are archived. */
+  readonly deadLetterTopic: string | null;
+  /** `errors.deadletterqueue.copy.record.enable`. */
+  readonly copiesDeadLetters: boolean;
+}
+
+/** The number of records in each state, for one group and partition. */
+export interface ShareCounts {
+  /** The records that a member could acquire now. */
+  readonly ready: number;
+  /** The records that members have acquired. */
+  readonly active: number;
+  /** The records that wait for the end of their backoff. */
+  readonly retrying: number;
+  /** The records that have failed for good, and are not in the dead-letter topic yet. */
+  readonly deadLettering: number;
+  /** The records that were dead-lettered or archived as failed since the last reset. */
+  readonly dead: number;
+  /** The unfinished records that retention or DeleteRecords has removed since the last reset. */
+  readonly expired: number;
+}
+
+/** A share group's progress in one partition, as its leader last stored it. */
+export interface ShareProgress {
+  /** The first unfinished offset, or `next` if there is none. */
+  readonly start: Offset;
+  /** The first offset that has never been delivered. */
+  readonly next: Offset;
+  /** The leader epoch of the record before `next`, or -1. It reveals a truncation. */
+  readonly lastEpoch: Epoch;
+  /** Here, `ready` counts only the records below `next`. */
+  readonly counts: ShareCounts;
+}
+
+/** The number of offsets whose unfinished records are stored together. */
+export const offsetsPerSharePage = 1_024;
+
+/** The unfinished records from offset `index * offsetsPerSharePage`. Only leaders decode them. */
+export interface SharePage {
+  readonly index: number;
+  /** Empty if the page has no unfinished records, which deletes it. */
+  readonly content: Uint8Array;
+}

@@ -1,0 +1,68 @@
+import { api } from "../api.ts";
+import {
+  array,
+  bool,
+  int16,
+  int32,
+  int64,
+  int8,
+  privateField,
+  records,
+  string,
+  struct,
+  uuid,
+} from "../schema.ts";
+import { acknowledgementBatch, leaderIdAndEpoch, nodeEndpoint } from "./shared.ts";
+
+export const shareFetch = api({
+  key: 78,
+  name: "ShareFetch",
+  versions: [1, 2],
+  flexibleSince: 0,
+  request: {
+    groupId: string({ nullable: true, default: null }),
+    memberId: string({ nullable: true }),
+    shareSessionEpoch: int32(),
+    maxWaitMs: int32(),
+    minBytes: int32(),
+    maxBytes: int32({ default: 0x7fffffff }),
+    maxRecords: int32(),
+    batchSize: int32(),
+    shareAcquireMode: int8({ since: 2, default: 0 }),
+    isRenewAck: bool({ since: 2, default: false }),
+    topics: array({
+      topicId: uuid(),
+      partitions: array({
+        partitionIndex: int32(),
+        acknowledgementBatches: array(acknowledgementBatch),
+      }),
+    }),
+    forgottenTopicsData: array({ topicId: uuid(), partitions: array(int32) }),
+    /** Makes a fetch that waits for records respond as soon as the next request arrives. */
+    isInterruptible: privateField(0, bool()),
+  },
+  response: {
+    throttleTimeMs: int32({ default: 0 }),
+    errorCode: int16(),
+    errorMessage: string({ nullable: true, default: null }),
+    acquisitionLockTimeoutMs: int32(),
+    responses: array({
+      topicId: uuid(),
+      partitions: array({
+        partitionIndex: int32(),
+        errorCode: int16(),
+        errorMessage: string({ nullable: true, default: null }),
+        acknowledgeErrorCode: int16(),
+        acknowledgeErrorMessage: string({ nullable: true, default: null }),
+        currentLeader: struct(leaderIdAndEpoch),
+        records: records(),
+        acquiredRecords: array({
+          firstOffset: int64(),
+          lastOffset: int64(),
+          deliveryCount: int16(),
+        }),
+      }),
+    }),
+    nodeEndpoints: array(nodeEndpoint),
+  },
+});
