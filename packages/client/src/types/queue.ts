@@ -1,0 +1,122 @@
+import type { ConsumedRecord } from "./consumer.ts";
+import type { FailedAttempt, Handler, RetryOptions } from "./group.ts";
+import type { BatchingOptions, CloseOptions, RecordFor, SendOptions } from "./producer.ts";
+import type { ReceivedKey, ReceivedValue, Topic } from "./topic.ts";
+
+/** Options for `client.queue()`. */
+export interface QueueOptions {
+  /**
+   * The share group (KIP-932) of the workers. Each group gets every job of the topic. The retry
+   * limit and the dead-letter topic belong to the group, so give each queue a group of its own.
+   */
+  readonly group: string;
+  /** Options for the producer that adds jobs, such as `compression`. */
+  readonly producer?: BatchingOptions | undefined;
+}
+
+/** The record that a queue's handler receives. */
+export type Job<T extends Topic = string> = ConsumedRecord<ReceivedKey<T>, ReceivedValue<T>>;
+
+/** Options for `queue.addMany()`. Delays need Sordini. On Kafka they fail with an error. */
+export interface AddJobsOptions extends SendOptions {
+  /** How long to wait before the job is appended to its topic. */
+  readonly delayMs?: number | undefined;
+  /** When to append the job to its topic, as an alternative to `delayMs`. It is never early. */
+  readonly at?: Date | undefined;
+}
+
+/** Options for `queue.add()`. */
+export interface AddJobOptions extends AddJobsOptions {
+  /**
+   * Identifies a delayed job within its topic, for `cancel`. It replaces a job with the same id
+   * that is still scheduled. Requires `delayMs` or `at`. Default: a random id.
+   */
+  readonly id?: string | undefined;
+}
+
+/** A job that has been stored. */
+export interface AddedJob {
+  /** The id of a delayed job. For other jobs it is `partition:offset`, and cannot be cancelled. */
+  readonly id: string;
+}
+
+/** Options for `queue.run()`. */
+export interface QueueRunOptions {
+  /** The maximum number of jobs that this worker runs at the same time. Default: 1. */
+  readonly concurrency?: number;
+  /**
+   * How to retry a failed job. A job that waits for its retry holds neither a slot nor a lock.
+   * `attempts` is at most 1,000, and a backoff at most 12 hours. Default: 5 attempts, with a
+   * backoff of [1_000, 60_000]. Kafka retries at once, so there `backoffMs` must be omitted or 0.
+   */
+  readonly retry?: RetryOptions;
+  /**
+   * The topic for jobs that fail their last attempt. It is created if it is missing. Dead letters
+   * have the same headers as those of `consumer.run`. Default: `dlq.` followed by the group.
+   */
+  readonly deadLetter?: Topic;
+  /**
+   * The time limit of one attempt. After that, the job's `signal` is aborted, its slot is freed,
+   * and the attempt fails with `PROCESSING_TIMED_OUT`. Default: 5 minutes.
+   */
+  readonly maxProcessingMs?: number;
+  /**
+   * Called with each error of a job, before the job is retried or dead-lettered. Use it for
+   * logging. It is awaited for up to `maxProcessingMs`, and an exception from it ends `run`.
+   */
+  readonly onError?: (error: unknown, failed: FailedAttempt) => unknown;
+  /** Aborting this signal stops `run` as `close` does, but makes it reject with `signal.reason`. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The number of a queue's jobs in each state. Kafka reports all unfinished jobs as `ready`. */
+export interface JobCounts {
+  /** The jobs that wait for a worker. */
+  readonly ready: number;
+  /** The jobs that workers have acquired. */
+  readonly active: number;
+  /** The failed jobs that wait for the end of their backoff. */
+  readonly retrying: number;
+  /** The delayed jobs that have not been appended to the topic yet. */
+  readonly scheduled: number;
+  /** The jobs that have failed for good since the group was created or reset. */
+  readonly dead: number;
+}
+
+/**
+ * A durable job queue on a topic. Any number of workers share its jobs, in no particular order.
+ * Each job runs at least once.
+ */
+export interface Queue<T extends Topic = string> extends AsyncDisposable {
+  /**
+   * Adds a job, and resolves once it is stored durably. Concurrent calls share requests.
+   *
+   * @example await jobs.add({ value: { to: "ada" } }, { id: "remind-7", delayMs: 60_000 });
+   */
+  add(job: RecordFor<T>, options?: AddJobOptions): Promise<AddedJob>;
+
+  /** Adds several jobs. Rejects with the first failure, in which case some may be stored. */
+  addMany(jobs: Iterable<RecordFor<T>>, options?: AddJobsOptions): Promise<AddedJob[]>;
+
+  /** Cancels a delayed job. Resolves to false if no job with this id is scheduled any more. */
+  cancel(id: string, options?: SendOptions): Promise<boolean>;
+
+  /**
+   * Runs a worker until the queue or the client is closed. Returning from the handler finishes the
+   * job, and throwing fails the attempt. Locks are renewed automatically. The handler's `signal` is
+   * aborted if the job times out or its lock is lost.
+   *
+   * A new group starts at the oldest job and reads only committed records. `run` sets the group's
+   * configs accordingly, and rejects if it may not.
+   */
+  run(handler: Handler<Job<T>>, options?: QueueRunOptions): Promise<void>;
+
+  /** Counts the jobs in each state. The counts may be a fraction of a second old. */
+  counts(options?: SendOptions): Promise<JobCounts>;
+
+  /**
+   * Stops taking jobs, waits up to `timeoutMs` for the running ones, and stores their results. Jobs
+   * that are still running then return to the queue.
+   */
+  close(options?: CloseOptions): Promise<void>;
+}
