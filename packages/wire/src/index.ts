@@ -10,3 +10,4 @@ export * from "./stored-data.ts";
 export * from "./private/call.ts";
 export * from "./private/member-session.ts";
 export * from "./private/producer-session.ts";
+export * from "./private/scheduler.ts";

@@ -1,0 +1,81 @@
+import { api } from "../api.ts";
+import { array, bool, bytes, firstPrivateNumber, int16, int32, int64, string } from "../schema.ts";
+
+// The APIs of delayed delivery (docs/adr/0107). One broker coordinates all scheduled records of a
+// topic. A client sends its first request to any broker, which either serves it or responds with
+// NOT_COORDINATOR and `coordinatorId`. After any other retriable error, the client starts over.
+
+const routedResponse = {
+  throttleTimeMs: int32({ default: 0 }),
+  errorCode: int16(),
+  errorMessage: string({ nullable: true, default: null }),
+  /** With NOT_COORDINATOR, the broker to which to send the request, or -1 if it is not known. */
+  coordinatorId: int32({ default: -1 }),
+};
+
+/**
+ * Schedules, replaces and cancels records of one topic, in order, and responds after the commit. It
+ * needs Write on the topic.
+ *
+ * A writer has one request in flight for each topic, and retries it unchanged. The coordinator
+ * responds to a retry with the original results, and refuses a lower sequence number. It remembers
+ * an idle writer for 15 minutes.
+ */
+export const alterSchedule = api({
+  key: firstPrivateNumber + 4,
+  name: "AlterSchedule",
+  versions: [0, 0],
+  flexibleSince: 0,
+  request: {
+    topic: string(),
+    /** A random id of at most 64 characters. */
+    writerId: string(),
+    /** Increases with each request that is not a retry. It may have gaps. */
+    sequence: int64(),
+    timeoutMs: int32(),
+    /** At most 1,000. */
+    changes: array({
+      /** 1 to 255 characters. A record replaces the scheduled record with the same id. */
+      id: string(),
+      /** If true, the remaining fields are ignored. */
+      isCancel: bool({ default: false }),
+      /** The due time in milliseconds since 1970, or -1 to use `delayMs`. */
+      atMs: int64({ default: -1 }),
+      /** Counts from the arrival of the request, on the broker's clock. */
+      delayMs: int64({ default: 0 }),
+      /** With -1, the partition is chosen at delivery, as by Kafka's default partitioner. */
+      partition: int32({ default: -1 }),
+      key: bytes({ nullable: true, default: null }),
+      value: bytes({ nullable: true, default: null }),
+      headers: array({ key: string(), value: bytes({ nullable: true }) }, { default: [] }),
+    }),
+  },
+  response: {
+    ...routedResponse,
+    /** One for each change. Their errors are final. */
+    results: array({
+      errorCode: int16(),
+      errorMessage: string({ nullable: true, default: null }),
+      /** True if a record with this id was scheduled, and will now certainly not be delivered. */
+      isRemoved: bool(),
+    }),
+  },
+});
+
+/** Counts the scheduled records of one topic. It needs Describe on it, and creates nothing. */
+export const describeSchedule = api({
+  key: firstPrivateNumber + 5,
+  name: "DescribeSchedule",
+  versions: [0, 0],
+  flexibleSince: 0,
+  request: { topic: string() },
+  response: {
+    ...routedResponse,
+    /** All records that have not been delivered yet, including the overdue ones. */
+    scheduled: int64({ default: 0 }),
+    /** The records whose due time has passed. */
+    overdue: int64({ default: 0 }),
+    /** The earliest due time, which is in the past if a record is overdue, or -1. */
+    nextDueMs: int64({ default: -1 }),
+  },
+});
