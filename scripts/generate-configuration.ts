@@ -6,7 +6,7 @@ import {
   acceptedConfigs,
   type ConfigDefinition,
   type ConfigType,
-  consumerGroupConfigs,
+  effectiveGroupConfigs,
   effectiveConfigs,
   groupConfigs,
   serverConfigs,
@@ -99,14 +99,20 @@ export function configurationPage(): string {
     withoutEffect,
     keyList(Object.keys(acceptedConfigs)),
     groupIntro,
-    ...Object.entries(consumerGroupConfigs).map(([key, { doc, brokerKey, minKey, maxKey }]) =>
-      section(key, doc, {
-        Allowed: `from ${code(minKey)} to ${code(maxKey)}`,
-        "Broker setting": code(brokerKey),
-      }),
-    ),
+    ...Object.entries(effectiveGroupConfigs).map(([key, config]) => {
+      if ("minKey" in config) {
+        return section(key, config.doc, {
+          Allowed: `from ${code(config.minKey)} to ${code(config.maxKey)}`,
+          "Broker setting": code(config.inherits.brokerKey),
+        });
+      }
+      return section(key, config.doc, {
+        Default: code(config.inherits.defaultValue),
+        Allowed: allowedOf(config.type),
+      });
+    }),
     "### Group settings without an effect\n",
-    keyList([...groupConfigs.keys()].filter((key) => !(key in consumerGroupConfigs))),
+    keyList([...groupConfigs.keys()].filter((key) => !(key in effectiveGroupConfigs))),
     serverIntro,
     ...own.filter(({ isIgnored }) => isIgnored !== true).map(serverSection),
     ignoredIntro,

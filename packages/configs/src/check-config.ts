@@ -8,7 +8,7 @@ import {
 } from "@sordini/base";
 import { canonicalText, type ConfigType } from "./config-types.ts";
 import { classifyUnsupported, isDiscardedKey } from "./unsupported-keys.ts";
-import { consumerGroupConfigs, groupConfigs, internalGroupKeys } from "./group-configs.ts";
+import { effectiveGroupConfigs, groupConfigs, internalGroupKeys } from "./group-configs.ts";
 import { configKeyLengthMax } from "./limits.ts";
 import { listenerSecuritySettings, parsePrefixedKey } from "./security-settings.ts";
 import { serverConfigs } from "./server-settings.ts";
@@ -100,7 +100,7 @@ function unknownKey(
 ): Failure {
   if (resourceType === "group") {
     const similar = nearestNames(key, [...groupConfigs.keys()]);
-    const supported = Object.keys(consumerGroupConfigs).join(" and ");
+    const supported = Object.keys(effectiveGroupConfigs).join(", ");
     const hint =
       similar.length > 0
         ? `. Did you mean ${similar.join(" or ")}?`

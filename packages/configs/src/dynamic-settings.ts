@@ -4,6 +4,7 @@ import { groupSettings } from "./group-settings.ts";
 import type { ServerSetting, UpdateMode } from "./setting-types.ts";
 import { registrySettings } from "./registry-settings.ts";
 import { transactionSettings } from "./transaction-settings.ts";
+import { shareSettings } from "./share-settings.ts";
 
 /** The server settings that can change at run time. Code must read them again on each use. */
 export const dynamicSettings = {
@@ -148,6 +149,7 @@ export const dynamicSettings = {
   }),
   ...balancerSettings,
   ...groupSettings,
+  ...shareSettings,
   ...transactionSettings,
   ...registrySettings,
 } as const;

@@ -1,4 +1,7 @@
+import { retryDelayMsMax } from "@sordini/model";
 import { anyText, boolean, type ConfigType, integer, oneOf } from "./config-types.ts";
+import { groupSettings } from "./group-settings.ts";
+import { deadLetterTopicName, offsetReset, shareSettings } from "./share-settings.ts";
 
 // The settings that a single group may have (KIP-848): resource type GROUP in Kafka's config APIs.
 // The broker settings for all groups are in group-settings.ts.
@@ -10,43 +13,95 @@ export interface GroupConfigDefinition {
   readonly inherits: { readonly brokerKey: string } | { readonly defaultValue: string };
 }
 
-/** The group configs that take effect. Broker settings supply their defaults and their ranges. */
-export const consumerGroupConfigs = {
+const brokerSettings = { ...groupSettings, ...shareSettings };
+
+/** The group configs whose defaults and ranges come from broker settings. */
+export const boundedGroupConfigs = {
   "consumer.session.timeout.ms": {
-    brokerKey: "group.consumer.session.timeout.ms",
+    ...inherited("group.consumer.session.timeout.ms"),
     minKey: "group.consumer.min.session.timeout.ms",
     maxKey: "group.consumer.max.session.timeout.ms",
-    doc:
-      "The session timeout for this group (KIP-848). The coordinator removes a member that sends " +
-      "no heartbeat for this long.",
   },
   "consumer.heartbeat.interval.ms": {
-    brokerKey: "group.consumer.heartbeat.interval.ms",
+    ...inherited("group.consumer.heartbeat.interval.ms"),
     minKey: "group.consumer.min.heartbeat.interval.ms",
     maxKey: "group.consumer.max.heartbeat.interval.ms",
-    doc: "How often the members of this group (KIP-848) send heartbeats.",
+  },
+  "share.session.timeout.ms": {
+    ...inherited("group.share.session.timeout.ms"),
+    minKey: "group.share.min.session.timeout.ms",
+    maxKey: "group.share.max.session.timeout.ms",
+  },
+  "share.heartbeat.interval.ms": {
+    ...inherited("group.share.heartbeat.interval.ms"),
+    minKey: "group.share.min.heartbeat.interval.ms",
+    maxKey: "group.share.max.heartbeat.interval.ms",
+  },
+  "share.record.lock.duration.ms": {
+    ...inherited("group.share.record.lock.duration.ms"),
+    minKey: "group.share.min.record.lock.duration.ms",
+    maxKey: "group.share.max.record.lock.duration.ms",
+  },
+  "share.delivery.count.limit": {
+    ...inherited("group.share.delivery.count.limit"),
+    minKey: "group.share.min.delivery.count.limit",
+    maxKey: "group.share.max.delivery.count.limit",
+  },
+  "share.partition.max.record.locks": {
+    ...inherited("group.share.partition.max.record.locks"),
+    minKey: "group.share.min.partition.max.record.locks",
+    maxKey: "group.share.max.partition.max.record.locks",
   },
 } as const;
 
-export type ConsumerGroupConfigKey = keyof typeof consumerGroupConfigs;
+/** The group configs that take effect. */
+export const effectiveGroupConfigs = {
+  ...boundedGroupConfigs,
+  "share.auto.offset.reset": {
+    type: offsetReset(),
+    inherits: { defaultValue: "latest" },
+    doc: "Where a share group starts in a topic. Partitions that are added later start at 0.",
+  },
+  "share.isolation.level": {
+    type: oneOf(["read_committed", "read_uncommitted"]),
+    inherits: { defaultValue: "read_uncommitted" },
+    doc: "With `read_committed`, a share group gets no records of open or aborted transactions.",
+  },
+  "share.renew.acknowledge.enable": {
+    type: boolean(),
+    inherits: { defaultValue: "true" },
+    doc: "Whether the members of a share group may renew their locks (KIP-1222).",
+  },
+  "sordini.share.retry.backoff.ms": {
+    type: integer("int", { min: 0, max: retryDelayMsMax }),
+    inherits: { defaultValue: "0" },
+    doc: "How long a record waits after its first failed delivery. Each failure doubles the delay.",
+  },
+  "sordini.share.retry.backoff.max.ms": {
+    type: integer("int", { min: 0, max: retryDelayMsMax }),
+    inherits: { defaultValue: "600000" },
+    doc: "The delay at which `sordini.share.retry.backoff.ms` stops doubling.",
+  },
+  "errors.deadletterqueue.topic.name": {
+    type: deadLetterTopicName(),
+    inherits: { defaultValue: "" },
+    doc:
+      "The topic for records that a share group rejects, or that reach its delivery limit " +
+      "(KIP-1191). It needs `errors.deadletterqueue.group.enable`. If empty, they are skipped.",
+  },
+  "errors.deadletterqueue.copy.record.enable": {
+    type: boolean(),
+    inherits: { defaultValue: "false" },
+    doc: "Whether a dead letter contains the key and the value of the failed record.",
+  },
+} as const;
 
-/** These tune Kafka's assignor, or share and streams groups, which Sordini does not have. */
+export type ConsumerGroupConfigKey = keyof typeof boundedGroupConfigs & `consumer.${string}`;
+
+/** These tune Kafka's assignors, or streams groups, which Sordini does not have. */
 const ignoredGroupConfigs: Readonly<Record<string, GroupConfigDefinition>> = {
   "consumer.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
-  "errors.deadletterqueue.copy.record.enable": ignored(boolean(), "false"),
-  "errors.deadletterqueue.topic.name": ignored(anyText("string"), ""),
   "share.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
-  "share.auto.offset.reset": ignored(anyText("string"), "latest"),
-  "share.delivery.count.limit": ignored(integer("int", { min: 2 }), "5"),
-  "share.heartbeat.interval.ms": ignored(integer("int", { min: 1 }), "5000"),
-  "share.isolation.level": ignored(
-    oneOf(["read_committed", "read_uncommitted"]),
-    "read_uncommitted",
-  ),
-  "share.partition.max.record.locks": ignored(integer("int", { min: 100 }), "2000"),
-  "share.record.lock.duration.ms": ignored(integer("int", { min: 1000 }), "30000"),
-  "share.renew.acknowledge.enable": ignored(boolean(), "true"),
-  "share.session.timeout.ms": ignored(integer("int", { min: 1 }), "45000"),
   "streams.assignment.interval.ms": ignored(integer("int", { min: 0 }), "1000"),
   "streams.assignor.name": ignored(anyText("string"), "sticky"),
   "streams.heartbeat.interval.ms": ignored(integer("int", { min: 1 }), "5000"),
@@ -68,14 +123,16 @@ export const internalGroupKeys: ReadonlySet<string> = new Set([
 
 /** Every group config by key, in order of name. */
 export const groupConfigs: ReadonlyMap<string, GroupConfigDefinition> = new Map(
-  [
-    ...Object.entries(consumerGroupConfigs).map(([key, { brokerKey, doc }]) => {
-      return [key, { type: integer("int", { min: 1 }), doc, inherits: { brokerKey } }] as const;
-    }),
-    ...Object.entries(ignoredGroupConfigs),
-  ].sort(([a], [b]) => (a < b ? -1 : 1)),
+  Object.entries<GroupConfigDefinition>({ ...effectiveGroupConfigs, ...ignoredGroupConfigs }).sort(
+    ([a], [b]) => (a < b ? -1 : 1),
+  ),
 );
 
 function ignored(type: ConfigType<unknown>, defaultValue: string): GroupConfigDefinition {
   return { type, inherits: { defaultValue }, doc: "Accepted and stored; it has no effect." };
+}
+
+function inherited<K extends keyof typeof brokerSettings>(brokerKey: K) {
+  const type: (typeof brokerSettings)[K]["type"] = brokerSettings[brokerKey].type;
+  return { type, doc: brokerSettings[brokerKey].doc, inherits: { brokerKey } };
 }

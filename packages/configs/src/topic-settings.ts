@@ -159,6 +159,12 @@ export const effectiveConfigs = {
       "The replicas that, while outside the ISR, receive no faster than " +
       "follower.replication.throttled.rate. A reassignment is throttled without this setting.",
   }),
+  "errors.deadletterqueue.group.enable": define("errors.deadletterqueue.group.enable", "false", {
+    type: boolean(),
+    doc:
+      "Whether share groups may use this topic for dead letters. The brokers write them with " +
+      "their own rights, so no ACL on the topic is checked.",
+  }),
   "sordini.durability": define("sordini.log.durability", "fsync", {
     type: oneOf<"fsync" | "page-cache">(["fsync", "page-cache"]),
     doc:
@@ -188,11 +194,6 @@ export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = 
   "remote.log.delete.on.disable": accept("remote.log.delete.on.disable", "false", boolean()),
   "remote.copy.lag.ms": accept("log.remote.copy.lag.ms", "0", integer("long", { min: -1 })),
   "remote.copy.lag.bytes": accept("log.remote.copy.lag.bytes", "-1", integer("long", { min: -1 })),
-  "errors.deadletterqueue.group.enable": accept(
-    "errors.deadletterqueue.group.enable",
-    "false",
-    boolean(),
-  ),
   "local.retention.ms": accept("log.local.retention.ms", "-2", integer("long", { min: -2 })),
   "local.retention.bytes": accept("log.local.retention.bytes", "-2", integer("long", { min: -2 })),
 };

@@ -4,7 +4,7 @@ import { checkConfig } from "../src/index.ts";
 describe("checkConfig", () => {
   test("rejects an unknown group config and lists the supported names", () => {
     const failed = checkConfig("group", { key: "session.timeout.ms", value: "50000" });
-    expect(failed?.message).toContain("A group can set consumer.session.timeout.ms and");
+    expect(failed?.message).toContain("A group can set consumer.session.timeout.ms, ");
   });
 
   test.each([

@@ -6,6 +6,7 @@ import {
   type ConsumerGroupConfigKey,
   type dynamicSettings,
   type effectiveConfigs,
+  type effectiveGroupConfigs,
   groupConfigs,
   convertAliasValue,
   isListenerStoreKey,
@@ -100,6 +101,19 @@ export function groupConfigValue(
 ): number | null {
   const value = configsOf(image, { type: "group", name: groupId }).get(key);
   return value === undefined ? null : Number(value);
+}
+
+export type GroupConfigKey = keyof typeof effectiveGroupConfigs;
+export type GroupValue<K extends GroupConfigKey> =
+  (typeof effectiveGroupConfigs)[K]["type"] extends ConfigType<infer T> ? T : never;
+
+/** Returns the effective value of one group config. An unknown group gets the defaults. */
+export function groupSetting<K extends GroupConfigKey>(
+  image: Image,
+  config: { readonly groupId: string; readonly key: K },
+  defaults: ConfigDefaults,
+): GroupValue<K> {
+  return effectiveLayer(groupLayers(image, config, defaults)).typed as GroupValue<K>;
 }
 
 function effectiveLayer(layers: Iterator<ConfigLayer>): ConfigLayer {

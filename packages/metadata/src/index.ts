@@ -15,7 +15,10 @@ export {
   describeConfigs,
   type DynamicKey,
   type DynamicValue,
+  type GroupConfigKey,
   groupConfigValue,
+  groupSetting,
+  type GroupValue,
   serverConfigValue,
   type TopicConfigKey,
   topicConfigValue,
@@ -57,6 +60,7 @@ export {
 export { replicaDefaultsOf } from "./replica-settings.ts";
 export * from "./scram.ts";
 export * from "./session.ts";
+export * from "./share-group-settings.ts";
 export * from "./snapshot.ts";
 export * from "./coordinator-topics.ts";
 export * from "./topic-configs.ts";

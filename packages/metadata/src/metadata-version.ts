@@ -1,3 +1,4 @@
+import { type Failure, failure } from "@sordini/base";
 import type { Image } from "./image.ts";
 import type { RecordKind } from "./records.ts";
 
@@ -36,8 +37,11 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   featureLevel: 1,
 };
 
+/** Queues add no metadata records, but records of coordinators and calls between brokers. */
+export const queuesMetadataVersion = 2;
+
 /** The highest level that this version of Sordini reads. */
-export const newestMetadataVersion = Math.max(...Object.values(levelOfKind));
+export const newestMetadataVersion = Math.max(queuesMetadataVersion, ...Object.values(levelOfKind));
 
 /** Returns the finalized level, which is 1 until a level has been finalized. */
 export function metadataVersionOf({ features }: Image): number {
@@ -56,5 +60,16 @@ export function checkRecordLevel(kind: RecordKind, image: Image): string | null 
   return (
     `${kind} needs metadata.version ${levelOfKind[kind]}, and the cluster has finalized ` +
     `${finalized}: upgrade every node, then run \`sordini cluster finalize\``
+  );
+}
+
+/** Returns UNSUPPORTED_VERSION while a node may lack share groups and delayed delivery. */
+export function checkQueuesEnabled(image: Image): Failure | null {
+  const finalized = metadataVersionOf(image);
+  if (finalized >= queuesMetadataVersion) return null;
+  return failure(
+    "UNSUPPORTED_VERSION",
+    `Queues need metadata.version ${queuesMetadataVersion}, and the cluster has finalized ` +
+      `${finalized}: upgrade every node, then run \`sordini cluster finalize\``,
   );
 }

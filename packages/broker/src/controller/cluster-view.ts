@@ -24,7 +24,10 @@ import {
   type DynamicKey,
   type DynamicValue,
   emptyImage,
+  type GroupConfigKey,
   groupConfigValue,
+  groupSetting,
+  type GroupValue,
   type Image,
   metadataVersionOf,
   partitionOf,
@@ -32,6 +35,7 @@ import {
   partitionsOf,
   type PartitionState,
   serverConfigValue,
+  shareGroupSettings,
   topicByName,
   type TopicConfigKey,
   topicConfigValue,
@@ -40,6 +44,7 @@ import {
   topicsOf,
   transactionVersionOf,
 } from "@sordini/metadata";
+import type { ShareGroupSettings } from "@sordini/model";
 import type {
   BrokerDescription,
   MetadataView,
@@ -77,6 +82,10 @@ export class ClusterView implements MetadataView {
   isCaughtUp = false;
   #sorted: SortedTopics | null = null;
   #settings: { readonly image: Image; readonly values: Map<DynamicKey, unknown> } | null = null;
+  #shareSettings: {
+    readonly configs: Image["configs"];
+    readonly values: Map<string, ShareGroupSettings>;
+  } | null = null;
   readonly #aclListeners = new Set<() => void>();
 
   constructor(clusterId: Uuid, active: Pick<ActiveController, "known">, configs: ConfigDefaults) {
@@ -198,6 +207,26 @@ export class ClusterView implements MetadataView {
   consumerSessionTimeoutMs(groupId: string): Millis {
     const own = groupConfigValue(this.image, { groupId, key: "consumer.session.timeout.ms" });
     return own ?? this.setting("group.consumer.session.timeout.ms");
+  }
+
+  groupSetting<K extends GroupConfigKey>(groupId: string, key: K): GroupValue<K> {
+    return groupSetting(this.image, { groupId, key }, this.#configs);
+  }
+
+  /** Returns a share group's settings. They are cached, because every ShareFetch reads them. */
+  shareGroupSettings(groupId: string): ShareGroupSettings {
+    const { image } = this;
+    if (this.#shareSettings?.configs !== image.configs) {
+      this.#shareSettings = { configs: image.configs, values: new Map() };
+    }
+    const { values } = this.#shareSettings;
+    // All groups without configs share one entry, so clients cannot make the cache grow.
+    const isConfigured =
+      values.has(groupId) || configsOf(image, { type: "group", name: groupId }).size > 0;
+    const key = isConfigured ? groupId : "";
+    const settings = values.get(key) ?? shareGroupSettings(image, key, this.#configs);
+    values.set(key, settings);
+    return settings;
   }
 
   /** Returns a dynamic setting. It is cached per image, because every fetch reads a setting. */

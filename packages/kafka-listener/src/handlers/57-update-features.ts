@@ -1,4 +1,5 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
+import type { ClusterDescription } from "@sordini/broker";
 import { transactionVersionFeature, type UpdateFeatures } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";
@@ -16,9 +17,10 @@ type Request = RequestOf<typeof apis.updateFeatures>;
 export const updateFeatures = handler({
   api: apis.updateFeatures,
   versions: [0, 2],
-  operations: ["updateFeatures"],
+  operations: ["describeCluster", "updateFeatures"],
   async handle(request, context) {
-    const invalid = checkUpdates(request);
+    const cluster = await context.broker.describeCluster(null, context);
+    const invalid = isFailure(cluster) ? cluster : checkUpdates(request, cluster);
     if (invalid !== null)
       return { ...outcomeOf(denialOf(context, "alter") ?? invalid), results: [] };
     const outcome = await update(request, context);
@@ -29,14 +31,14 @@ export const updateFeatures = handler({
   },
 });
 
-function checkUpdates({ featureUpdates }: Request): Failure | null {
+function checkUpdates({ featureUpdates }: Request, cluster: ClusterDescription): Failure | null {
   const seen = new Set<string>();
   for (const { feature, maxVersionLevel } of featureUpdates) {
     if (seen.has(feature)) {
       return failure("INVALID_REQUEST", `Feature ${feature} is listed twice. List it once.`);
     }
     seen.add(feature);
-    const invalid = checkFeatureUpdate(feature, maxVersionLevel);
+    const invalid = checkFeatureUpdate(feature, maxVersionLevel, cluster);
     if (invalid !== null) return invalid;
   }
   return null;

@@ -3,6 +3,7 @@ import type { ClusterDescription } from "@sordini/broker";
 import {
   newestMetadataVersion,
   newestTransactionVersion,
+  queuesMetadataVersion,
   transactionVersionFeature,
 } from "@sordini/metadata";
 
@@ -29,6 +30,12 @@ const fixedLevels: ReadonlyMap<string, number> = new Map([
   ["metadata.version", 25],
 ]);
 
+/** Level 2 means share groups with dead letters. It follows `sordini.metadata.version`. */
+function shareFeature({ metadataVersion }: ClusterDescription): Feature {
+  const finalized = metadataVersion >= queuesMetadataVersion ? 2 : 0;
+  return { name: "share.version", minVersion: 0, maxVersion: 2, finalized };
+}
+
 /** All features, with the levels that the cluster has finalized. */
 export function featuresOf(cluster: ClusterDescription): Feature[] {
   const fixed = [...fixedLevels].map(([name, level]) => {
@@ -36,6 +43,7 @@ export function featuresOf(cluster: ClusterDescription): Feature[] {
   });
   return [
     ...fixed,
+    shareFeature(cluster),
     {
       name: metadataVersionFeature,
       minVersion: 1,
@@ -55,7 +63,11 @@ export function featuresOf(cluster: ClusterDescription): Feature[] {
  * Returns INVALID_UPDATE_VERSION for an update that can never succeed. A fixed feature may be set
  * to its current level. A feature that Sordini lacks may be set to 0, which means disabled.
  */
-export function checkFeatureUpdate(name: string, level: number): Failure | null {
+export function checkFeatureUpdate(
+  name: string,
+  level: number,
+  cluster: ClusterDescription,
+): Failure | null {
   const invalid = (reason: string) =>
     failure(
       "INVALID_UPDATE_VERSION",
@@ -64,6 +76,12 @@ export function checkFeatureUpdate(name: string, level: number): Failure | null 
   if (name === metadataVersionFeature) return level >= 1 ? null : invalid("It cannot be disabled.");
   // The controller checks this one, because the allowed levels depend on the current ones.
   if (name === transactionVersionFeature) return null;
+  const share = shareFeature(cluster);
+  if (name === share.name) {
+    // Setup scripts for Kafka 4.1 enable share groups with level 1, which level 2 includes.
+    if (level === share.finalized || (level > 0 && level < share.finalized)) return null;
+    return invalid(`It is ${share.finalized}, and changes only with ${metadataVersionFeature}.`);
+  }
   const fixed = fixedLevels.get(name);
   if (level === (fixed ?? 0)) return null;
   if (fixed === undefined) return invalid("Sordini does not support this feature.");

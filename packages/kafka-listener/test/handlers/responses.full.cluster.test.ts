@@ -389,6 +389,7 @@ test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", 
     ["eligible.leader.replicas.version", 1],
     ["group.version", 1],
     ["metadata.version", 25],
+    ["share.version", 2],
     ["sordini.metadata.version", newestMetadataVersion],
     ["transaction.version", 2],
   ]);
@@ -400,10 +401,12 @@ test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", 
     const request = { featureUpdates, validateOnly: true };
     return errorName((await broker.send(apis.updateFeatures, 2, request)).errorCode);
   };
-  expect(await update([...levels, ["share.version", 0]])).toBe("NONE");
-  for (const [name, level] of [...levels, ["share.version", 0] as const]) {
+  expect(await update([...levels, ["streams.version", 0]])).toBe("NONE");
+  for (const [name, level] of [...levels, ["streams.version", 0] as const]) {
     expect(await update([[name, level + 1]])).toBe("INVALID_UPDATE_VERSION");
   }
+  expect(await update([["share.version", 1]])).toBe("NONE");
+  expect(await update([["share.version", 0]])).toBe("INVALID_UPDATE_VERSION");
   expect(await update([["sordini.metadata.version", 0]])).toBe("INVALID_UPDATE_VERSION");
 });
 

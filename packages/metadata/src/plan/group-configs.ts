@@ -1,6 +1,6 @@
 import { type Failure, failure, stringBytesMax, utf8Encode } from "@sordini/base";
-import { type ConsumerGroupConfigKey, consumerGroupConfigs } from "@sordini/configs";
-import { type ConfigDefaults, groupConfigValue, serverConfigValue } from "../effective-configs.ts";
+import { boundedGroupConfigs } from "@sordini/configs";
+import { type ConfigDefaults, groupSetting, serverConfigValue } from "../effective-configs.ts";
 import type { Image } from "../image.ts";
 import type { ConfigPair, ConfigResource } from "../records.ts";
 
@@ -21,7 +21,7 @@ export function checkGroupConfigs(
   defaults: ConfigDefaults,
 ): Failure | null {
   const { resource, pairs } = change;
-  for (const [key, { minKey, maxKey }] of Object.entries(consumerGroupConfigs)) {
+  for (const [key, { minKey, maxKey }] of Object.entries(boundedGroupConfigs)) {
     const value = pairs.find((pair) => pair.key === key)?.value ?? null;
     const min = serverConfigValue(image, minKey, defaults);
     const max = serverConfigValue(image, maxKey, defaults);
@@ -29,21 +29,24 @@ export function checkGroupConfigs(
     const range = `from ${min} (${minKey}) to ${max} (${maxKey})`;
     return failure("INVALID_CONFIG", `${key}=${value} is not in the range ${range}`);
   }
-  // A reset is always allowed, even if the inherited broker settings are inconsistent.
-  const setsTimeout = pairs.some(({ key, value }) => value !== null && key in consumerGroupConfigs);
-  if (!setsTimeout) return null;
-  const valueAfter = (key: ConsumerGroupConfigKey): number => {
+  const valueAfter = (key: keyof typeof boundedGroupConfigs): number => {
     const pair = pairs.find((each) => each.key === key);
-    const own =
-      pair === undefined ? groupConfigValue(image, { groupId: resource.name, key }) : pair.value;
-    return Number(own ?? serverConfigValue(image, consumerGroupConfigs[key].brokerKey, defaults));
+    if (pair === undefined) return groupSetting(image, { groupId: resource.name, key }, defaults);
+    const { brokerKey } = boundedGroupConfigs[key].inherits;
+    return Number(pair.value ?? serverConfigValue(image, brokerKey, defaults));
   };
-  const sessionMs = valueAfter("consumer.session.timeout.ms");
-  const heartbeatMs = valueAfter("consumer.heartbeat.interval.ms");
-  if (sessionMs > heartbeatMs) return null;
-  return failure(
-    "INVALID_CONFIG",
-    `consumer.session.timeout.ms (${sessionMs}) must be greater than ` +
-      `consumer.heartbeat.interval.ms (${heartbeatMs})`,
-  );
+  // A reset is always allowed, even if the inherited broker settings are inconsistent.
+  const isSet = (key: string) => pairs.some((pair) => pair.key === key && pair.value !== null);
+  for (const type of ["consumer", "share"] as const) {
+    const session = `${type}.session.timeout.ms` as const;
+    const heartbeat = `${type}.heartbeat.interval.ms` as const;
+    if (!isSet(session) && !isSet(heartbeat)) continue;
+    if (valueAfter(session) > valueAfter(heartbeat)) continue;
+    return failure(
+      "INVALID_CONFIG",
+      `${session} (${valueAfter(session)}) must be greater than ` +
+        `${heartbeat} (${valueAfter(heartbeat)})`,
+    );
+  }
+  return null;
 }

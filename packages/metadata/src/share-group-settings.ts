@@ -1,0 +1,27 @@
+import type { ShareGroupSettings } from "@sordini/model";
+import { type ConfigDefaults, type GroupConfigKey, groupSetting } from "./effective-configs.ts";
+import type { Image } from "./image.ts";
+
+/** Returns the effective settings of a share group. An unknown group gets the defaults. */
+export function shareGroupSettings(
+  image: Image,
+  groupId: string,
+  defaults: ConfigDefaults,
+): ShareGroupSettings {
+  const value = <K extends GroupConfigKey>(key: K) =>
+    groupSetting(image, { groupId, key }, defaults);
+  const backoffMs = value("sordini.share.retry.backoff.ms");
+  return {
+    lockDurationMs: value("share.record.lock.duration.ms"),
+    deliveryCountLimit: value("share.delivery.count.limit"),
+    locksMax: value("share.partition.max.record.locks"),
+    offsetReset: value("share.auto.offset.reset"),
+    isolation:
+      value("share.isolation.level") === "read_committed" ? "readCommitted" : "readUncommitted",
+    allowsRenewal: value("share.renew.acknowledge.enable"),
+    backoffMs,
+    backoffMsMax: Math.max(backoffMs, value("sordini.share.retry.backoff.max.ms")),
+    deadLetterTopic: value("errors.deadletterqueue.topic.name"),
+    copiesDeadLetters: value("errors.deadletterqueue.copy.record.enable"),
+  };
+}
