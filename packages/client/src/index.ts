@@ -48,6 +48,7 @@ export type * from "./types/health-admin.ts";
 export type * from "./types/move-admin.ts";
 export type * from "./types/producer.ts";
 export type * from "./types/queue.ts";
+export type * from "./types/queue-admin.ts";
 export type * from "./types/quota-admin.ts";
 export type * from "./types/schema-registry.ts";
 export type * from "./types/redrive.ts";

@@ -44,6 +44,7 @@ import type {
 } from "../types/group-admin.ts";
 import type { GroupSummaryFilter, HealthOptions, StopOptions } from "../types/health-admin.ts";
 import type { MoveAdmin } from "../types/move-admin.ts";
+import type { DescribeQueueOptions } from "../types/queue-admin.ts";
 import type { QuotaChange, QuotaDescription, QuotaEntity } from "../types/quota-admin.ts";
 import type {
   BrokerTraffic,
@@ -74,6 +75,8 @@ import { deleteGroupOffsets, isCommitted, storedOffsets } from "./group-offsets.
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { expandPartitions } from "../cluster/topic-partitions.ts";
 import { moveAdmin } from "./moves/move-admin.ts";
+import { describeQueue, listQueues } from "./queues/describe.ts";
+import { deleteQueueOffsets, startOffsetStore } from "./queues/share-groups.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
 import { describeGroupLag } from "./group-lag.ts";
 import { summarizeGroups } from "./group-survey.ts";
@@ -352,6 +355,23 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
 
   async deleteGroups(groups: readonly string[]): Promise<void> {
     await this.#withRequestContext((context) => eachGroup(context, groups, deleteGroup));
+  }
+
+  listQueues() {
+    return this.#withRequestContext(listQueues);
+  }
+
+  describeQueue(group: string, options: DescribeQueueOptions = {}) {
+    return this.#withRequestContext((context) => describeQueue(context, group, options));
+  }
+
+  async resetQueue(group: string, reset: GroupReset, options: ChangeOptions = {}) {
+    const request = { reset, validateOnly: isValidateOnly(options), store: startOffsetStore };
+    return this.#withRequestContext((context) => resetOffsets(context, group, request));
+  }
+
+  deleteQueueOffsets(group: string, topics: readonly string[]): Promise<void> {
+    return this.#withRequestContext((context) => deleteQueueOffsets(context, group, topics));
   }
 
   listEvents(filter: EventFilter = {}): Promise<EventListing> {

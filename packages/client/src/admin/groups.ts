@@ -39,6 +39,15 @@ export function listGroupsByCoordinator(
   filter: GroupFilter,
 ): Promise<CoordinatorLists<GroupListing>> {
   const isWanted = matcherOf(filter);
+  // Brokers also list groups of other types, such as share groups.
+  return listMatchingGroups(context, (each) => groupTypes.includes(each.type) && isWanted(each));
+}
+
+/** Like `listGroupsByCoordinator`, for groups of any type. */
+export function listMatchingGroups(
+  context: LeadersContext,
+  isWanted: (listing: GroupListing) => boolean,
+): Promise<CoordinatorLists<GroupListing>> {
   // A caller that shortens the retries must not wait long for a single request either.
   const ms = context.retryMs === undefined ? coordinatorCallMs : surveyCallMs;
   return listFromCoordinators<GroupListing>(context, {
@@ -47,11 +56,11 @@ export function listGroupsByCoordinator(
       const request = { api: apis.listGroups, body: { partitions }, timeoutMs: ms, minVersion: 4 };
       const response = throwIfError(await context.brokers.connections.request(broker, request));
       return (response.partitions?.length ? response.partitions : [response]).map((list) => {
-        // Kafka also lists groups of other types, such as share groups, and those being deleted.
+        // Kafka also lists the groups that are being deleted.
         const items = list.groups
           .filter(({ groupState }) => groupState !== "Dead")
           .map(toListing)
-          .filter((each) => groupTypes.includes(each.type) && isWanted(each));
+          .filter(isWanted);
         return { ...list, items };
       });
     },
@@ -162,7 +171,8 @@ async function describeClassicGroup(
   };
 }
 
-function identityOf(
+/** Returns the fields that identify a member of any type of group. */
+export function identityOf(
   {
     memberId,
     clientId,
@@ -200,7 +210,8 @@ export function errorOfGroup(code: number, groupId: string, message?: string | n
   return errorOf(code, message || messages[errorName(code)]);
 }
 
-function toAssignment(
+/** Flattens and sorts the partitions of some topics. */
+export function toAssignment(
   topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
 ): TopicPartition[] {
   return sortPartitions(

@@ -3,7 +3,7 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { checkArray, checkNumbers, checkOptionNames } from "../options.ts";
-import type { GroupReset, ResetOffset, ResetPosition } from "../types/group-admin.ts";
+import type { GroupOffset, GroupReset, ResetOffset, ResetPosition } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import {
   alterGroupOffsets,
@@ -34,26 +34,57 @@ type Goal =
 
 type Target = TopicPartition & Goal;
 
-/** See `Admin.resetGroupOffsets`. */
+/** Reads and writes the offsets of one type of group. A missing group has no offsets or members. */
+export interface OffsetStore {
+  read(context: LeadersContext, group: string): Promise<GroupOffset[]>;
+  members(context: LeadersContext, group: string): Promise<readonly Member[]>;
+  write(context: LeadersContext, group: string, planned: ResetOffset[]): Promise<ResetOffset[]>;
+}
+
+interface Member {
+  readonly clientId: string;
+  readonly host: string;
+  readonly instanceId?: string | null;
+}
+
+interface ResetRequest {
+  readonly reset: GroupReset;
+  readonly validateOnly: boolean;
+  /** Default: the committed offsets of consumer groups. */
+  readonly store?: OffsetStore;
+}
+
+const committedOffsetStore: OffsetStore = {
+  read: storedOffsets,
+  async members(context, group) {
+    const described = await settled(group, describeGroup(context, group));
+    if (described.error === null) return described.value.members;
+    if (described.error.code === "GROUP_ID_NOT_FOUND") return [];
+    throw described.error;
+  },
+  write: alterGroupOffsets,
+};
+
+/** See `Admin.resetGroupOffsets` and `Admin.resetQueue`. */
 export async function resetOffsets(
   context: LeadersContext,
   groupId: string,
-  { reset, validateOnly }: { readonly reset: GroupReset; readonly validateOnly: boolean },
+  { reset, validateOnly, store = committedOffsetStore }: ResetRequest,
 ): Promise<ResetOffset[]> {
   checkGroup(groupId);
   if (groupId === "") throw new SordiniError("INVALID_GROUP_ID", "The group id must not be empty");
-  const targets = await targetsOf(context, groupId, reset);
+  const targets = await targetsOf(context, groupId, { reset, store });
   // A dry run is most useful before the members are stopped.
-  if (!validateOnly) await checkNoMembers(context, groupId);
-  const planned = await plan(context, groupId, targets);
+  if (!validateOnly) checkNoMembers(groupId, await store.members(context, groupId));
+  const planned = await plan(context, await store.read(context, groupId), targets);
   if (validateOnly || planned.length === 0) return planned;
-  return alterGroupOffsets(context, groupId, planned);
+  return store.write(context, groupId, planned);
 }
 
 async function targetsOf(
   context: LeadersContext,
   group: string,
-  reset: GroupReset,
+  { reset, store }: { readonly reset: GroupReset; readonly store: OffsetStore },
 ): Promise<Target[]> {
   checkOptionNames(reset, { subject: "a reset", known: ["to", "topics", "offsets"] });
   if ("offsets" in reset) {
@@ -65,7 +96,7 @@ async function targetsOf(
   // Refresh so that recently added partitions are included.
   if (topics !== undefined) await context.metadata.tryRefresh();
   const topicPartitions = await (topics === undefined
-    ? storedOffsets(context, group)
+    ? store.read(context, group)
     : expandPartitions(context, topics));
   if (topics === undefined && topicPartitions.length === 0) {
     const message = `Group ${quoted(group)} has no committed offsets. Specify the topics to reset.`;
@@ -106,15 +137,12 @@ function goalOf(to: ResetPosition): Goal {
  * Throws NON_EMPTY_GROUP if the group has members. The coordinator checks again at the commit, but
  * this check can name a member.
  */
-async function checkNoMembers(context: LeadersContext, group: string): Promise<void> {
-  const described = await settled(group, describeGroup(context, group));
-  if (described.error?.code === "GROUP_ID_NOT_FOUND") return;
-  if (described.error !== null) throw described.error;
-  const [first, ...others] = described.value.members;
+function checkNoMembers(group: string, active: readonly Member[]): void {
+  const [first, ...others] = active;
   if (first === undefined) return;
   const more = others.length === 0 ? "" : ` and ${others.length} more`;
   const members = `${quoted(first.clientId)} at ${first.host}${more}`;
-  const isStatic = described.value.members.some(({ instanceId }) => instanceId !== null);
+  const isStatic = active.some(({ instanceId = null }) => instanceId !== null);
   const hint = isStatic ? " A static member stays in the group until its session times out." : "";
   const message = `Group ${quoted(group)} has active members (${members}). Stop them first.${hint}`;
   throw new SordiniError("NON_EMPTY_GROUP", message);
@@ -122,10 +150,10 @@ async function checkNoMembers(context: LeadersContext, group: string): Promise<v
 
 async function plan(
   context: LeadersContext,
-  group: string,
+  stored: readonly GroupOffset[],
   targets: readonly Target[],
 ): Promise<ResetOffset[]> {
-  const committed = indexByPartition((await storedOffsets(context, group)).filter(isCommitted));
+  const committed = indexByPartition(stored.filter(isCommitted));
   // Fetch end offsets first, so that records produced between the two lookups are not skipped.
   const logs = (await findBounds(context, targets)).map((log) => {
     if (log instanceof SordiniError) throw log;

@@ -19,6 +19,7 @@ import type {
   ResetOffset,
 } from "./group-admin.ts";
 import type { HealthAdmin } from "./health-admin.ts";
+import type { QueueAdmin } from "./queue-admin.ts";
 import type {
   BrokerTraffic,
   ClusterHistory,
@@ -274,6 +275,7 @@ export interface Admin
   extends AclAdmin,
     BatchAdmin,
     EventAdmin,
+    QueueAdmin,
     HealthAdmin,
     MoveAdmin,
     UserAdmin,

@@ -1,0 +1,186 @@
+import { quoted } from "@sordini/base";
+import { inChunks } from "../../cluster/chunks.ts";
+import { isRetriableError } from "../../cluster/coordinators.ts";
+import type { LeadersContext } from "../../cluster/leader-calls.ts";
+import {
+  expandPartitions,
+  indexByPartition,
+  partitionName,
+  sortPartitions,
+} from "../../cluster/topic-partitions.ts";
+import { errorOf, SordiniError } from "../../errors.ts";
+import { concurrentGroupsMax, surveyRetryMs } from "../../limits.ts";
+import { checkOptionNames } from "../../options.ts";
+import type {
+  DescribeQueueOptions,
+  QueueBacklog,
+  QueueDescription,
+  QueueListing,
+  QueuePartition,
+} from "../../types/queue-admin.ts";
+import type { TopicPartition } from "../../types/topic.ts";
+import { type Backlog, measureBacklogs } from "../backlogs.ts";
+import { listMatchingGroups } from "../groups.ts";
+import { settled } from "../items.ts";
+import { maxOf, sumOf } from "../totals.ts";
+import { Warnings } from "../warnings.ts";
+import {
+  checkTopicNames,
+  readShareGroup,
+  type ShareGroup,
+  type StoredPartition,
+} from "./share-groups.ts";
+
+/** See `Admin.describeQueue`. */
+export async function describeQueue(
+  context: LeadersContext,
+  group: string,
+  options: DescribeQueueOptions,
+): Promise<QueueDescription> {
+  checkOptionNames(options, { subject: "describeQueue", known: ["topics"] });
+  const { topics } = options;
+  if (topics !== undefined) checkTopicNames(topics);
+  const found = await readShareGroup(context, group);
+  if (!found.exists && topics === undefined) {
+    const message = `Queue ${quoted(group)} not found. A queue exists once a worker has joined it.`;
+    throw new SordiniError("GROUP_ID_NOT_FOUND", message);
+  }
+  if (topics !== undefined) await expandPartitions(context, topics);
+  const [queue] = await measure({ ...context, retryMs: surveyRetryMs }, [found], topics);
+  return queue as QueueDescription;
+}
+
+/** See `Admin.listQueues`. */
+export async function listQueues(callerContext: LeadersContext): Promise<QueueListing> {
+  const context = { ...callerContext, retryMs: surveyRetryMs };
+  const { lists, error } = await listMatchingGroups(context, isShareGroup);
+  const missing = new Warnings();
+  missing.add("Some queues may be missing", error);
+  const read = lists.map(({ items }) => {
+    // The first outage ends the requests, because an unresponsive coordinator would cost minutes.
+    let isUnavailable = false;
+    return inChunks(items, concurrentGroupsMax, async (chunk) => {
+      if (isUnavailable) return [];
+      const reads = chunk.map(({ group }) => settled(group, readShareGroup(context, group)));
+      return (await Promise.all(reads)).flatMap((each) => {
+        missing.add("Some queues are missing", each.error);
+        isUnavailable ||= isRetriableError(each.error);
+        return each.error === null && each.value.exists ? [each.value] : [];
+      });
+    });
+  });
+  const groups = (await Promise.all(read)).flat().sort((a, b) => (a.group < b.group ? -1 : 1));
+  const queues = groups.length === 0 ? [] : await measure(context, groups);
+  const warnings = new Set([...missing.sentences, ...queues.flatMap((each) => each.warnings)]);
+  return { queues, complete: missing.sentences.length === 0, warnings: [...warnings] };
+}
+
+function isShareGroup({ type }: { readonly type: string }): boolean {
+  return type === "share";
+}
+
+interface Position extends TopicPartition {
+  readonly offset: number;
+  readonly stored: StoredPartition | undefined;
+}
+
+/** Adds what the partitions' leaders know, with one request to each for all groups. */
+async function measure(
+  context: LeadersContext,
+  groups: readonly ShareGroup[],
+  onlyTopics?: readonly string[],
+): Promise<QueueDescription[]> {
+  const { isSordini } = await context.brokers.capabilities();
+  const positions = await Promise.all(groups.map((each) => positionsOf(context, each, onlyTopics)));
+  const backlogOf = await measureBacklogs(context, positions.flat());
+  return groups.map(({ group, workers, coordinator }, index) => {
+    const partitions = (positions[index] ?? []).map((each) => toPartition(each, backlogOf(each)));
+    const topics = [...new Set(partitions.map(({ topic }) => topic))];
+    const warnings = new Warnings();
+    for (const { error } of partitions) warnings.add("Some counts are unknown", error);
+    return {
+      group,
+      topics,
+      ...totalBacklog(partitions),
+      scheduled: isSordini ? null : 0,
+      workers,
+      partitions,
+      coordinator,
+      warnings: isSordini ? warnings.sentences : [...warnings.sentences, kafkaWarning],
+    };
+  });
+}
+
+const kafkaWarning = "Apache Kafka reports only the number of unfinished jobs, not their states.";
+
+/** Includes the partitions that no worker has fetched from, because their jobs wait too. */
+async function positionsOf(
+  context: LeadersContext,
+  group: ShareGroup,
+  onlyTopics?: readonly string[],
+): Promise<Position[]> {
+  const used = [...group.stored, ...group.workers.flatMap(({ assignment }) => assignment)];
+  const topics = new Set(onlyTopics ?? used.map(({ topic }) => topic));
+  // If a topic has just been deleted, measuring its known partitions reports that error.
+  const expanded = await settled(group.group, expandPartitions(context, [...topics]));
+  const all = expanded.error === null ? [...used, ...expanded.value] : used;
+  const byName = indexByPartition(group.stored);
+  return sortPartitions(all.filter(({ topic }) => topics.has(topic))).map((each) => {
+    const stored = byName.get(partitionName(each));
+    const offset = Math.max(0, stored?.startOffset ?? 0);
+    return { topic: each.topic, partition: each.partition, offset, stored };
+  });
+}
+
+function toPartition({ topic, partition, stored }: Position, backlog: Backlog): QueuePartition {
+  const error = stored?.errorCode ? errorOf(stored.errorCode, stored.errorMessage) : null;
+  return {
+    topic,
+    partition,
+    startOffset: known(stored?.startOffset),
+    leaderEpoch: known(stored?.leaderEpoch),
+    endOffset: backlog.endOffset,
+    ...(error === null ? toBacklog(stored, backlog) : filledWith(null)),
+    error: error ?? backlog.error,
+  };
+}
+
+function toBacklog(stored: StoredPartition | undefined, { lag, lagMs }: Backlog): QueueBacklog {
+  if (stored === undefined || stored.startOffset < 0) {
+    return { ...filledWith(0), unfinished: lag, ready: lag, oldestAgeMs: lagMs };
+  }
+  const unfinished = known(stored.lag);
+  const oldestAgeMs = unfinished === 0 ? 0 : lagMs;
+  if (!stored.counts) return { ...filledWith(null), unfinished, oldestAgeMs };
+  const ready = unfinished === null ? null : known(stored.counts.ready);
+  return { unfinished, ...stored.counts, ready, oldestAgeMs };
+}
+
+function totalBacklog(partitions: readonly QueueBacklog[]): QueueBacklog {
+  return buildBacklog((field) => {
+    const values = partitions.map((each) => each[field]);
+    return field === "oldestAgeMs" ? maxOf(values) : sumOf(values);
+  });
+}
+
+function filledWith(value: number | null): QueueBacklog {
+  return buildBacklog(() => value);
+}
+
+function buildBacklog(get: (field: keyof QueueBacklog) => number | null): QueueBacklog {
+  return {
+    unfinished: get("unfinished"),
+    ready: get("ready"),
+    active: get("active"),
+    retrying: get("retrying"),
+    deadLettering: get("deadLettering"),
+    dead: get("dead"),
+    expired: get("expired"),
+    oldestAgeMs: get("oldestAgeMs"),
+  };
+}
+
+/** The protocol uses -1 for an unknown value. */
+function known(value = -1): number | null {
+  return value < 0 ? null : value;
+}
