@@ -66,3 +66,5 @@ export { eventEntriesPerResponseMax } from "./controller/event-collector.ts";
 export * from "./statistics/broker-statistics.ts";
 export type * from "./statistics/group-progress.ts";
 export { runInSlices } from "./statistics/run-in-slices.ts";
+export { checkRepeats } from "./coordinator/repeats.ts";
+export type { ShareOffset } from "./requests/share-group-operations.ts";

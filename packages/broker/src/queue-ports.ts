@@ -1,47 +1,16 @@
-import type { Epoch, Failure, Millis, Offset } from "@sordini/base";
+import type { Failure, Millis, Offset } from "@sordini/base";
+import type { LoadedShareState, LoadShareState, WriteShareState } from "@sordini/coordinators";
 import type { PartitionRef } from "@sordini/metadata";
-import type { SharePage, ShareProgress } from "@sordini/model";
+
+export type {
+  LoadedShareState,
+  LoadShareState,
+  SharePartitionRef,
+  WriteShareState,
+} from "@sordini/coordinators";
 
 // The interfaces through which partition leaders, the group coordinator and the scheduler call each
 // other. No method rejects, and each resolves within its timeout.
-
-/** Identifies the state of one share group in one partition. */
-export interface SharePartitionRef {
-  readonly groupId: string;
-  readonly partition: PartitionRef;
-}
-
-/** Takes over the stored state, and creates it if there is none. */
-export interface LoadShareState extends SharePartitionRef {
-  readonly kind: "loadShareState";
-  readonly leaderEpoch: Epoch;
-  /** Where `share.auto.offset.reset` starts. A partition that was added later starts at 0. */
-  readonly initialOffset: Offset;
-}
-
-export interface LoadedShareState {
-  /**
-   * Identifies this load. Every later load, reset or deletion invalidates it, and no value is used
-   * twice, even after the group has been deleted.
-   */
-  readonly stateEpoch: number;
-  readonly progress: ShareProgress;
-  /** All pages that have unfinished records, in any order. */
-  readonly pages: readonly SharePage[];
-}
-
-/** Stores the progress and the changed pages atomically. */
-export interface WriteShareState extends SharePartitionRef {
-  readonly kind: "writeShareState";
-  readonly stateEpoch: number;
-  /**
-   * Counts the writes since the load, from 1. A write whose number is not above the stored one
-   * changes nothing and succeeds, so a leader also uses it to check its state epoch.
-   */
-  readonly sequence: number;
-  readonly progress: ShareProgress;
-  readonly pages: readonly SharePage[];
-}
 
 /** The group coordinator's store. Both methods respond after the commit. */
 export interface ShareStateStore {

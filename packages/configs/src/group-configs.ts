@@ -96,7 +96,8 @@ export const effectiveGroupConfigs = {
   },
 } as const;
 
-export type ConsumerGroupConfigKey = keyof typeof boundedGroupConfigs & `consumer.${string}`;
+export type GroupTimeoutKey =
+  `${"consumer" | "share"}.${"session.timeout" | "heartbeat.interval"}.ms`;
 
 /** These tune Kafka's assignors, or streams groups, which Sordini does not have. */
 const ignoredGroupConfigs: Readonly<Record<string, GroupConfigDefinition>> = {

@@ -3,7 +3,7 @@ import {
   aliasTypeOf,
   type ConfigDefinition,
   type ConfigType,
-  type ConsumerGroupConfigKey,
+  type GroupTimeoutKey,
   type dynamicSettings,
   type effectiveConfigs,
   type effectiveGroupConfigs,
@@ -97,7 +97,7 @@ export function serverConfigValue<K extends DynamicKey>(
 /** Returns a group's own value of a setting in milliseconds, or null if it has none. */
 export function groupConfigValue(
   image: Image,
-  { groupId, key }: { readonly groupId: string; readonly key: ConsumerGroupConfigKey },
+  { groupId, key }: { readonly groupId: string; readonly key: GroupTimeoutKey },
 ): number | null {
   const value = configsOf(image, { type: "group", name: groupId }).get(key);
   return value === undefined ? null : Number(value);

@@ -24,10 +24,7 @@ import {
   type DynamicKey,
   type DynamicValue,
   emptyImage,
-  type GroupConfigKey,
   groupConfigValue,
-  groupSetting,
-  type GroupValue,
   type Image,
   metadataVersionOf,
   partitionOf,
@@ -207,10 +204,6 @@ export class ClusterView implements MetadataView {
   consumerSessionTimeoutMs(groupId: string): Millis {
     const own = groupConfigValue(this.image, { groupId, key: "consumer.session.timeout.ms" });
     return own ?? this.setting("group.consumer.session.timeout.ms");
-  }
-
-  groupSetting<K extends GroupConfigKey>(groupId: string, key: K): GroupValue<K> {
-    return groupSetting(this.image, { groupId, key }, this.#configs);
   }
 
   /** Returns a share group's settings. They are cached, because every ShareFetch reads them. */

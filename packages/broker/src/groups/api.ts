@@ -1,6 +1,7 @@
 import type { TopicPartition } from "@sordini/metadata";
 import type { Failure, NodeId } from "@sordini/base";
 import type {
+  AlterShareOffsets,
   CommitOffsets,
   CommitOffsetsReply,
   ConsumerGroupDescription,
@@ -9,6 +10,7 @@ import type {
   DeleteGroup,
   DeleteOffsets,
   DeleteOffsetsReply,
+  DeleteShareOffsets,
   Done,
   FetchedOffset,
   GroupDescription,
@@ -19,6 +21,11 @@ import type {
   LeaveGroupReply,
   ListedGroup,
   MemberIdRequired,
+  ShareGroupDescription,
+  ShareHeartbeat,
+  ShareHeartbeatReply,
+  ShareOffsetsReply,
+  SharePartitionSummary,
   SyncGroup,
   SyncGroupReply,
 } from "@sordini/coordinators";
@@ -59,7 +66,7 @@ export interface GroupsApi {
     call: Call,
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]>;
   /**
-   * Lists the groups of both types in these partitions of `__consumer_offsets`, sorted by id. By
+   * Lists the groups of all types in these partitions of `__consumer_offsets`, sorted by id. By
    * default it lists all groups that this broker coordinates.
    */
   list(call: Call, partitions?: readonly number[]): Promise<readonly ListedGroup[] | Failure>;
@@ -73,6 +80,16 @@ export interface GroupsApi {
     groupIds: readonly string[],
     call: Call,
   ): Promise<readonly (ConsumerGroupDescription | Failure)[]>;
+  /** Describes share groups. A missing group or one of another type yields GROUP_ID_NOT_FOUND. */
+  describeShareGroups(
+    groupIds: readonly string[],
+    call: Call,
+  ): Promise<readonly (ShareGroupDescription | Failure)[]>;
+  /** Returns the committed progress of a share group. It is empty for any other group id. */
+  readShareProgress(
+    groupId: string,
+    call: Call,
+  ): Promise<readonly SharePartitionSummary[] | Failure>;
 }
 
 export interface MemberName {
@@ -123,6 +140,9 @@ interface Commands {
   };
   readonly commitOffsets: { request: CommitOffsets; reply: CommitOffsetsReply };
   readonly deleteOffsets: { request: DeleteOffsets; reply: DeleteOffsetsReply };
+  readonly shareHeartbeat: { request: FromClient<ShareHeartbeat>; reply: ShareHeartbeatReply };
+  readonly alterShareOffsets: { request: AlterShareOffsets; reply: ShareOffsetsReply };
+  readonly deleteShareOffsets: { request: DeleteShareOffsets; reply: ShareOffsetsReply };
   readonly deleteGroup: { request: DeleteGroup; reply: Done };
 }
 

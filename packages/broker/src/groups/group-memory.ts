@@ -31,6 +31,7 @@ export class GroupMemory implements Accounting<GroupTypes> {
   /** Every group has one of these records, so the many records of its members need no header. */
   entryOf({ kind, key }: CoordinatorRecord): string | null {
     if (kind === "offsetCommit" || kind === "groupMetadata") return key.group;
+    if (kind === "shareGroup" || kind === "shareProgress") return key.groupId;
     return kind === "consumerGroupMetadata" ? key.groupId : null;
   }
 

@@ -8,6 +8,7 @@ import {
   groupsSubscribedTo,
   offsetsOfDeletedTopics,
   type PlanContext,
+  shareGroupsOfDeletedTopics,
 } from "@sordini/coordinators";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { Caller } from "../admission/caller.ts";
@@ -131,9 +132,12 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     for (const groupId of groupIds) this.#shard.wake(groupId);
   }
 
-  /** Deletes the committed and pending offsets of topics that no longer exist. */
+  /** Deletes the offsets and the share progress of topics that no longer exist. */
   async deleteOffsetsOfDeletedTopics(): Promise<void> {
     const images = { image: this.#shard.state.image, cluster: this.#options.view.image };
+    for (const groupId of shareGroupsOfDeletedTopics(images.image, images.cluster)) {
+      this.#shard.wake(groupId);
+    }
     for (const topic of offsetsOfDeletedTopics(images)) {
       const reply = await this.#shard.execute({ kind: "deleteTopicOffsets", ...topic });
       // The next topic deletion or the next coordinator will find the remaining offsets.

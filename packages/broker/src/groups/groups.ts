@@ -19,6 +19,7 @@ import {
   describeConsumerGroup,
   type GroupSettings,
   describeGroup,
+  describeShareGroup,
   type FetchedOffset,
   fetchOffsets,
   fetchStableOffsets,
@@ -28,6 +29,10 @@ import {
   type ListedGroup,
   listGroups,
   noSuchGroup,
+  type ShareGroupDescription,
+  shareGroupOf,
+  sharePartitionsOf,
+  type SharePartitionSummary,
   stateOf,
 } from "@sordini/coordinators";
 import { compareText, type TopicDelta, type TopicPartition } from "@sordini/metadata";
@@ -40,6 +45,12 @@ import { ProducerConnections } from "../coordinator/producer-connections.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
 import { SettingsCache } from "../coordinator/settings-cache.ts";
 import { costPerTickMax, stableOffsetsWaitMsMax } from "../limits.ts";
+import type {
+  LoadedShareState,
+  LoadShareState,
+  ShareStateStore,
+  WriteShareState,
+} from "../queue-ports.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { MarkerRequest, MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
 import type {
@@ -75,7 +86,7 @@ export interface GroupsOptions extends CoordinatorPorts {
 }
 
 /** The group coordinator of a broker: the group state machine on the coordinator runtime. */
-export class Groups implements GroupsApi, MarkerWriter {
+export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
   readonly #settings: SettingsCache<GroupSettings>;
   readonly #options: GroupsOptions;
   readonly #scheduler: FairScheduler<object>;
@@ -281,6 +292,37 @@ export class Groups implements GroupsApi, MarkerWriter {
         failure("GROUP_ID_NOT_FOUND", message)
       );
     });
+  }
+
+  describeShareGroups(
+    groupIds: readonly string[],
+    call: Call,
+  ): Promise<readonly (ShareGroupDescription | Failure)[]> {
+    return this.#describe(groupIds, call, describeShareGroup);
+  }
+
+  async readShareProgress(
+    groupId: string,
+    { timeoutMs }: Call,
+  ): Promise<readonly SharePartitionSummary[] | Failure> {
+    const state = await this.#runtime.read(groupId, { timeoutMs, isLinearizable: true });
+    if (isFailure<CoordinatorState>(state)) return state;
+    const group = shareGroupOf(state.image, groupId);
+    return group === undefined ? [] : sharePartitionsOf(group, this.#options.view.image);
+  }
+
+  loadShareState(request: LoadShareState, timeoutMs: Millis): Promise<LoadedShareState | Failure> {
+    // A call without a principal is charged to the owner of the group.
+    const call = this.#runtime.newCall(timeoutMs);
+    void this.#runtime.submit(request, call);
+    return call.reply as Promise<LoadedShareState | Failure>;
+  }
+
+  async writeShareState(request: WriteShareState, timeoutMs: Millis): Promise<Failure | null> {
+    const call = this.#runtime.newCall(timeoutMs);
+    void this.#runtime.submit(request, call);
+    const reply = await call.reply;
+    return isFailure(reply) ? reply : null;
   }
 
   #describe<D extends object>(

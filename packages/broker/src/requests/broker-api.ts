@@ -24,6 +24,7 @@ import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
 import { listEvents } from "./event-operations.ts";
 import * as groupOperations from "./group-operations.ts";
+import * as shareGroupOperations from "./share-group-operations.ts";
 import * as healthOperations from "./health-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
 import { describeMoves } from "./move-operations.ts";
@@ -42,6 +43,7 @@ import * as userOperations from "./user-operations.ts";
 export const operations = {
   ...partitionOperations,
   ...groupOperations,
+  ...shareGroupOperations,
   ...transactionOperations,
   ...quotaOperations,
   ...userOperations,

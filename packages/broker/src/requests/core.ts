@@ -17,6 +17,7 @@ import type { TrafficSource } from "../meter.ts";
 import type { ConnectionTable } from "../ports.ts";
 import type { ProduceTarget } from "../produce/produce-slices.ts";
 import type { ProducerIds } from "../produce/producer-ids.ts";
+import type { PartitionLeaders } from "../queue-ports.ts";
 import type { ClientQuotas } from "../quotas/client-quotas.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
@@ -60,6 +61,7 @@ export interface BrokerCore extends NodeCore {
   readonly deleter: RecordDeleter;
   readonly moves: MoveReporter;
   readonly groups: GroupsApi;
+  readonly queueCalls: PartitionLeaders;
   readonly transactions: TransactionsApi;
   readonly schemas: LazySchemaRegistry;
   readonly markers: MarkerWriter;

@@ -1,7 +1,6 @@
 import { type Endpoint, type Failure, failure, isFailure, type NodeId } from "@sordini/base";
 import type {
   ConsumerGroupDescription,
-  ConsumerHeartbeatReply,
   FetchedOffset,
   GroupDescription,
   ListedGroup,
@@ -16,17 +15,21 @@ import {
   transactionalIdResource,
 } from "@sordini/metadata";
 import type {
-  GroupRequest,
   MemberEvents,
   MemberName,
   MemberSession,
   GroupOffsetsRequest,
-  ReplyOf,
 } from "../groups/api.ts";
 import type { Permissions } from "./authorizer.ts";
+import {
+  authorizeDescriptions,
+  authorizeHeartbeat,
+  type CommandOf,
+  groupCommand,
+} from "./group-rules.ts";
 import { auditCommit, auditDeletion } from "./offset-audit.ts";
-import { type AuditDescription, mapInSlices, type Operation, operation } from "./operation.ts";
-import { eachItem, onGroup, onTransactionalId, type Rule, whileOpen } from "./rules.ts";
+import { mapInSlices, operation } from "./operation.ts";
+import { eachItem, onGroup, onTransactionalId, whileOpen } from "./rules.ts";
 
 // The operations on consumer groups. `GroupsApi` documents their results and errors.
 
@@ -65,13 +68,7 @@ export const deleteGroup = groupCommand<"deleteGroup">(onGroup("delete"), ({ gro
   { resource: `group:${groupId}` },
 ]);
 
-export const consumerHeartbeat = groupCommand<"consumerHeartbeat">(
-  (request, permissions) =>
-    permissions.check("read", groupResource(request.groupId)) ??
-    checkAll(request.subscribedTopicNames ?? [], (name) =>
-      permissions.check("describe", topicResource(name)),
-    ) ?? { request, amend: (reply) => withVisibleAssignment(reply, permissions) },
-);
+export const consumerHeartbeat = groupCommand<"consumerHeartbeat">(authorizeHeartbeat);
 
 /** Commits offsets, either immediately or as part of a transaction. */
 export const commitOffsets = groupCommand<"commitOffsets">(
@@ -171,40 +168,9 @@ export const describeConsumerGroups = operation<
   readonly string[],
   readonly (ConsumerGroupDescription | Failure)[]
 >({
-  authorize(groupIds, permissions) {
-    const groups = splitItems(groupIds, (groupId) =>
-      permissions.check("describe", groupResource(groupId)),
-    );
-    return {
-      request: groups.allowed,
-      amend: (results) =>
-        groups
-          .merge(results, (_, denial) => denial)
-          .map((described) => checkAssignedTopics(described, permissions) ?? described),
-    };
-  },
+  authorize: authorizeDescriptions,
   handle: (groupIds, { core, context }) => core.groups.describeConsumerGroups(groupIds, context),
 });
-
-type CommandOf<Kind> = Extract<GroupRequest, { readonly kind: Kind }>;
-
-/** Returns the row of a command that the group's coordinator runs. */
-function groupCommand<Kind extends GroupRequest["kind"]>(
-  authorize: Rule<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>>,
-  audit?: AuditDescription<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>>,
-): Operation<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>> {
-  return {
-    authorize,
-    audit,
-    async handle(command, { core, context }) {
-      const call = core.groups.submit(command, context);
-      context.pending?.add(call);
-      const reply = await call.reply;
-      context.pending?.delete(call);
-      return reply;
-    },
-  };
-}
 
 function authorizeTransaction(
   { transaction }: CommandOf<"commitOffsets">,
@@ -237,41 +203,7 @@ function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffs
   return { request: { ...command, offsets: allowed }, amend: ({ offsets }) => replyWith(offsets) };
 }
 
-/** Omits the topics that the caller may no longer describe, until the group revokes them. */
-function withVisibleAssignment(
-  reply: ConsumerHeartbeatReply,
-  permissions: Permissions,
-): ConsumerHeartbeatReply {
-  const assignment = reply.assignment?.filter(({ topicId }) => {
-    const name = permissions.metadata.topicName(topicId);
-    return name !== undefined && permissions.allows("describe", topicResource(name));
-  });
-  return { ...reply, assignment: assignment ?? null };
-}
-
 function visibleGroups(groups: readonly ListedGroup[], permissions: Permissions) {
   if (permissions.allows("describe", clusterResource)) return groups;
   return groups.filter(({ groupId }) => permissions.allows("describe", groupResource(groupId)));
-}
-
-/** A group's description shows its assigned topics, so the caller must be allowed to see each. */
-function checkAssignedTopics(
-  described: ConsumerGroupDescription | Failure,
-  permissions: Permissions,
-): Failure | null {
-  if (isFailure<ConsumerGroupDescription>(described)) return null;
-  const topicIds = described.members
-    .flatMap(({ assigned, target }) => [...assigned, ...target])
-    .map(({ topicId }) => topicId)
-    .filter((topicId) => permissions.metadata.topicName(topicId) !== undefined);
-  return checkAll(topicIds, (topicId) => permissions.checkTopicId("describe", topicId));
-}
-
-/** Returns the first denial, or null. */
-function checkAll(names: readonly string[], check: (name: string) => Failure | null) {
-  for (const name of names) {
-    const denial = check(name);
-    if (denial !== null) return denial;
-  }
-  return null;
 }

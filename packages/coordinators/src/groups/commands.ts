@@ -1,6 +1,7 @@
 import type { Epoch, Failure, Millis, Offset, TopicId } from "@sordini/base";
 import type { TransactionRef } from "@sordini/model";
 import type { TopicPartitions } from "./assignment.ts";
+import type { ShareCommand, ShareReply } from "./share/commands.ts";
 
 // The commands of the group coordinator and their replies. Each command concerns one group.
 // The listener handles protocol versions, so a client's capabilities appear here as fields.
@@ -15,6 +16,7 @@ export type GroupCommand =
   | DeleteOffsets
   | DeleteTopicOffsets
   | DeleteGroup
+  | ShareCommand
   | WakeGroup;
 
 /** Identifies a request whose reply may be deferred. Later requests have larger ids. */
@@ -27,6 +29,7 @@ export type GroupReply =
   | ConsumerHeartbeatReply
   | CommitOffsetsReply
   | DeleteOffsetsReply
+  | ShareReply
   | Remaining
   | Done
   | Failure;

@@ -3,7 +3,13 @@ import type { ClusterEvent, TransactionRef } from "@sordini/model";
 import type { Image as ClusterImage } from "@sordini/metadata";
 import type { CallId, GroupReply } from "./commands.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
-import { type ClassicGroup, classicGroupOf, consumerGroupOf, type Image } from "./image.ts";
+import {
+  type ClassicGroup,
+  classicGroupOf,
+  consumerGroupOf,
+  type Image,
+  shareGroupOf,
+} from "./image.ts";
 import type { CoordinatorRecord } from "./log/records.ts";
 import { type MemberCause, memberEvent } from "./rebalance-events.ts";
 import { replay, replayPending } from "./replay.ts";
@@ -18,6 +24,7 @@ import {
 } from "./live-group.ts";
 import type { GroupSettings } from "./settings.ts";
 import type { CoordinatorState } from "./state.ts";
+import type { ShareGroup } from "./share/group.ts";
 
 /** The outcome of a command. It has no effect until the coordinator runtime applies it. */
 export interface Plan {
@@ -132,6 +139,11 @@ export class Draft {
     return consumerGroupOf(this.#image, this.groupId);
   }
 
+  /** The stored group, if it is a share group. */
+  get shareGroup(): ShareGroup | undefined {
+    return shareGroupOf(this.#image, this.groupId);
+  }
+
   /**
    * The latest generation or group epoch, or 0 for a new group. It carries over when this plan
    * changes the type of the group, so that the next one is always higher (I40).
@@ -140,9 +152,10 @@ export class Draft {
     return Math.max(this.#initialGeneration, this.#generation);
   }
 
-  /** Whether the group has members of either protocol. */
+  /** Whether the group has members of any protocol. */
   get hasMembers(): boolean {
-    return this.membership.members.size > 0 || (this.consumerGroup?.members.size ?? 0) > 0;
+    const stored = this.consumerGroup ?? this.shareGroup;
+    return this.membership.members.size > 0 || (stored?.members.size ?? 0) > 0;
   }
 
   /** The group's in-memory state, of either type. */
@@ -155,7 +168,7 @@ export class Draft {
     return asClassic(this.#live);
   }
 
-  /** The in-memory state of a consumer group. It is empty if the group is of the other type. */
+  /** The in-memory state of a consumer group or a share group. It is empty for a classic group. */
   get sessions(): ConsumerSessions {
     return asConsumer(this.#live);
   }
@@ -237,6 +250,7 @@ export class Draft {
     const group = this.#image.groups.get(this.groupId);
     switch (group?.type) {
       case "consumer":
+      case "share":
         return group.epoch;
       case "classic":
         return group.generation;

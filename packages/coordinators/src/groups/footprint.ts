@@ -31,6 +31,11 @@ export function footprintOfOffset(offset: { readonly metadata: string } | undefi
   return offset === undefined ? 0 : 4 * fieldBytes + 2 * offset.metadata.length;
 }
 
+/** Estimates the bytes of a share group's page in both images, or 0 for none. */
+export function footprintOfPage(page: { readonly content: Uint8Array } | undefined): number {
+  return page === undefined ? 0 : 8 * fieldBytes + 2 * page.content.length;
+}
+
 /** The estimated bytes of each group that has any. */
 export type BytesByGroup = PersistentMap<string, number>;
 

@@ -4,6 +4,7 @@ import type { CommittedOffset } from "./committed-offset.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import type { BytesByGroup } from "./footprint.ts";
 import { noPendingOffsets, type PendingOffsets } from "./pending-offsets.ts";
+import type { ShareGroup } from "./share/group.ts";
 
 /**
  * The state that one partition of `__consumer_offsets` describes. It is immutable, and successive
@@ -19,7 +20,7 @@ export interface Image {
   readonly pending: PendingOffsets;
 }
 
-export type Group = ClassicGroup | ConsumerGroup;
+export type Group = ClassicGroup | ConsumerGroup | ShareGroup;
 
 /** A group's committed offsets, by topic name and partition. */
 export type GroupOffsets = PersistentMap<string, TopicOffsets>;
@@ -81,4 +82,10 @@ export function classicGroupOf({ groups }: Image, groupId: string): ClassicGroup
 export function consumerGroupOf({ groups }: Image, groupId: string): ConsumerGroup | undefined {
   const group = groups.get(groupId);
   return group?.type === "consumer" ? group : undefined;
+}
+
+/** Returns the group if it exists and is a share group. */
+export function shareGroupOf({ groups }: Image, groupId: string): ShareGroup | undefined {
+  const group = groups.get(groupId);
+  return group?.type === "share" ? group : undefined;
 }

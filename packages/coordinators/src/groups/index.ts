@@ -27,3 +27,7 @@ export * from "./live-group.ts";
 export * from "./settings.ts";
 export * from "./state.ts";
 export * from "./restore.ts";
+export { shareGroupsOfDeletedTopics } from "./share/cleanup.ts";
+export type * from "./share/commands.ts";
+export * from "./share/describe.ts";
+export type * from "./share/group.ts";

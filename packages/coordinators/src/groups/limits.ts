@@ -31,3 +31,7 @@ export const newMembersShareMax = 0.75;
 export const memberKeysBytesMax = 1_500_000;
 /** A consumer group is downgraded to a classic group only if its member metadata fits in this. */
 export const downgradeBytesMax = 3_000_000;
+/** The longest id of a share group's member. Clients generate a UUID. */
+export const shareMemberIdLengthMax = 255;
+/** The heartbeat interval of a share group's member while one of its topics does not exist yet. */
+export const missingTopicHeartbeatMs = 1_000;

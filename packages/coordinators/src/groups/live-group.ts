@@ -81,7 +81,10 @@ export interface SyncRound {
   readonly deadline: Millis;
 }
 
-/** The deadlines and preferences of a consumer group's members. The rest is in the image. */
+/**
+ * The deadlines and preferences of a consumer group's members. The rest is in the image. A share
+ * group uses only `deadlines`.
+ */
 export interface ConsumerSessions extends Schedule {
   readonly type: "consumer";
   /** When each member's session expires. */

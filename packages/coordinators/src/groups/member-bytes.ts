@@ -10,6 +10,7 @@ import type { PlanContext } from "./draft.ts";
 import { entryBytes } from "./footprint.ts";
 import { newMembersShareMax } from "./limits.ts";
 import { type CoordinatorState, isMember, membershipOf } from "./state.ts";
+import type { ShareHeartbeat } from "./share/commands.ts";
 
 // Members can send arbitrary metadata, which the coordinator keeps for as long as their sessions
 // last. Kafka limits only the size of each group. Sordini also limits the bytes of all groups on a
@@ -52,8 +53,10 @@ export function checkMemberMemory(
 
 function isLimited(
   command: GroupCommand,
-): command is JoinGroup | SyncGroup | ConsumerHeartbeat | CommitOffsets {
+): command is JoinGroup | SyncGroup | ConsumerHeartbeat | ShareHeartbeat | CommitOffsets {
   if (command.kind === "commitOffsets") return command.transaction !== undefined;
-  if (command.kind === "consumerHeartbeat") return command.memberEpoch >= 0;
+  if (command.kind === "consumerHeartbeat" || command.kind === "shareHeartbeat") {
+    return command.memberEpoch >= 0;
+  }
   return command.kind === "joinGroup" || command.kind === "syncGroup";
 }

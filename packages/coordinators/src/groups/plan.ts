@@ -1,4 +1,4 @@
-import { isFailure, unreachable } from "@sordini/base";
+import { type ErrorName, failure, isFailure, quoted, unreachable } from "@sordini/base";
 import { planDeleteGroup } from "./admin/delete-group.ts";
 import { planHeartbeat } from "./classic/heartbeat.ts";
 import { planJoinGroup } from "./classic/join-group.ts";
@@ -21,8 +21,29 @@ import { planCommitOffsets } from "./offsets/commit-offsets.ts";
 import { planDeleteOffsets, planDeleteTopicOffsets } from "./offsets/delete-offsets.ts";
 import { checkOffsetMemory } from "./offsets/offset-bytes.ts";
 import { unknownMember } from "./errors.ts";
+import { planDeleteShareGroup, planWakeShareGroup } from "./share/cleanup.ts";
+import { planShareHeartbeat } from "./share/heartbeat.ts";
+import { planAlterShareOffsets, planDeleteShareOffsets } from "./share/reset.ts";
+import { planLoadShareState, planWriteShareState } from "./share/store.ts";
 import { type CoordinatorState, isMember } from "./state.ts";
 import { planWakeGroup } from "./wake-group.ts";
+
+const progressKinds: ReadonlySet<GroupCommand["kind"]> = new Set([
+  "commitOffsets",
+  "loadShareState",
+  "writeShareState",
+]);
+
+/** Kafka's errors for the commands of other group types, if their group is a share group. */
+const shareGroupErrors: Partial<Record<GroupCommand["kind"], ErrorName>> = {
+  joinGroup: "INCONSISTENT_GROUP_PROTOCOL",
+  syncGroup: "UNKNOWN_MEMBER_ID",
+  heartbeat: "UNKNOWN_MEMBER_ID",
+  leaveGroup: "UNKNOWN_MEMBER_ID",
+  consumerHeartbeat: "GROUP_ID_NOT_FOUND",
+  commitOffsets: "GROUP_ID_NOT_FOUND",
+  deleteOffsets: "GROUP_ID_NOT_FOUND",
+};
 
 /**
  * Decides what `command` does to `state`, without side effects. The state must include all earlier
@@ -38,7 +59,7 @@ export function plan(state: CoordinatorState, command: GroupCommand, context: Pl
     if (hasOnlyClassicMembers(consumerGroup)) downgrade(draft, consumerGroup);
   }
   // Offsets do not affect membership, so a failed commit must not abort a rebalance.
-  const survivesFailedAppend = command.kind === "commitOffsets" && draft.hasMembers;
+  const survivesFailedAppend = progressKinds.has(command.kind) && draft.hasMembers;
   const planned = draft.plan(reply, { survivesFailedAppend });
   const refused =
     checkKeyBytes(draft, before) ??
@@ -71,6 +92,11 @@ function assigneeOf(command: GroupCommand, reply: GroupReply): string | null {
 }
 
 function decide(draft: Draft, command: GroupCommand): GroupReply | null {
+  const { groupId, shareGroup } = draft;
+  const conflict = shareGroup && shareGroupErrors[command.kind];
+  if (conflict !== undefined) {
+    return failure(conflict, `Group ${quoted(groupId)} is a share group. Use another group id.`);
+  }
   // A consumer group with members serves classic requests itself (migration/mixed-group.ts).
   const isMixed = (draft.consumerGroup?.members.size ?? 0) > 0;
   switch (command.kind) {
@@ -92,10 +118,20 @@ function decide(draft: Draft, command: GroupCommand): GroupReply | null {
       return planDeleteOffsets(draft, command);
     case "deleteTopicOffsets":
       return planDeleteTopicOffsets(draft, command);
+    case "shareHeartbeat":
+      return planShareHeartbeat(draft, command);
+    case "loadShareState":
+      return planLoadShareState(draft, command);
+    case "writeShareState":
+      return planWriteShareState(draft, command);
+    case "alterShareOffsets":
+      return planAlterShareOffsets(draft, command);
+    case "deleteShareOffsets":
+      return planDeleteShareOffsets(draft, command);
     case "deleteGroup":
-      return planDeleteGroup(draft);
+      return shareGroup ? planDeleteShareGroup(draft, shareGroup) : planDeleteGroup(draft);
     case "wakeGroup":
-      return planWakeGroup(draft);
+      return shareGroup ? planWakeShareGroup(draft, shareGroup) : planWakeGroup(draft);
     default:
       return unreachable(command);
   }

@@ -77,6 +77,7 @@ export function rebalancedEvent(
 function roundOf(group: Group): string {
   switch (group.type) {
     case "consumer":
+    case "share":
       return `epoch ${group.epoch}`;
     case "classic":
       return `generation ${group.generation}`;

@@ -11,11 +11,13 @@ import {
   type Group,
   type GroupOffsets,
   type Image,
+  shareGroupOf,
   type TopicOffsets,
 } from "./image.ts";
 import type { CoordinatorRecord, RecordOf } from "./log/records.ts";
 import { updateReservations } from "./offset-reservations.ts";
 import { addPending, endPending, supersedePending } from "./pending-offsets.ts";
+import { replayShareGroup } from "./share/replay.ts";
 
 /** Returns the image after `record`. Replay cannot fail. */
 export function replay(image: Image, record: CoordinatorRecord): Image {
@@ -26,6 +28,15 @@ export function replay(image: Image, record: CoordinatorRecord): Image {
       // The generation may decrease if the group was recreated and its tombstone compacted away.
       const group = record.value === null ? undefined : toClassicGroup(record.value);
       return withGroup(image, { groupId: record.key.group, type: "classic" }, group);
+    }
+    case "shareGroup":
+    case "shareMember":
+    case "shareTopic":
+    case "shareProgress":
+    case "sharePage": {
+      const { groupId } = record.key;
+      const group = replayShareGroup(shareGroupOf(image, groupId), record);
+      return withGroup(image, { groupId, type: "share" }, group);
     }
     default: {
       const { groupId } = record.key;

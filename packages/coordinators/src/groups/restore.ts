@@ -41,6 +41,7 @@ function restoreGroup(image: Image, groupId: string, { now, settings }: RestoreC
   const idle = { ...emptyMembership, expiryCheckAt, wakeAt: expiryCheckAt };
   switch (group?.type) {
     case "consumer":
+    case "share":
       // The immediate wake starts the members' sessions and catches up with topic changes.
       return { ...asConsumer(idle), wakeAt: now };
     case "classic":

@@ -12,6 +12,10 @@ export interface GroupSettings {
   readonly consumerHeartbeatIntervalMs: Millis;
   /** The most members that a consumer group may have. */
   readonly consumerGroupSizeMax: number;
+  readonly shareSessionTimeoutMs: Millis;
+  readonly shareHeartbeatIntervalMs: Millis;
+  /** The most members that a share group may have. */
+  readonly shareGroupSizeMax: number;
   /** The assignor of a consumer group whose members request none. */
   readonly defaultAssignor: string;
   /** How long the offsets of a group are kept after its last member has left. */

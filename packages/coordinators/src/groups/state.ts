@@ -40,6 +40,7 @@ export function isMember(
   const group = state.image.groups.get(groupId);
   switch (group?.type) {
     case "consumer":
+    case "share":
       return group.members.has(memberId);
     case "classic":
     case undefined:
@@ -61,6 +62,8 @@ export function stateOf(state: StateView, groupId: string): GroupState {
   switch (group?.type) {
     case "consumer":
       return stateOfConsumerGroup(group);
+    case "share":
+      return group.members.size === 0 ? "Empty" : "Stable";
     case "classic":
     case undefined:
       return stateOfClassicGroup(state, groupId, group);

@@ -10,6 +10,9 @@ export const defaultSettings: GroupSettings & { readonly memberBytesMax: number 
   consumerHeartbeatIntervalMs: 5_000, // group.consumer.heartbeat.interval.ms
   defaultAssignor: "uniform", // group.consumer.assignors
   consumerGroupSizeMax: 0x7fff_ffff, // group.consumer.max.size
+  shareSessionTimeoutMs: 45_000, // group.share.session.timeout.ms
+  shareHeartbeatIntervalMs: 5_000, // group.share.heartbeat.interval.ms
+  shareGroupSizeMax: 200, // group.share.max.size
   memberBytesMax: 256 * 1024 * 1024, // sordini.group.members.max.bytes
   offsetsRetentionMs: 7 * 86_400_000, // offsets.retention.minutes
   offsetsRetentionCheckIntervalMs: 600_000, // offsets.retention.check.interval.ms

@@ -1,10 +1,7 @@
 import { isFailure } from "@sordini/base";
-import type {
-  ConsumerGroupDescription,
-  ConsumerMemberDescription,
-  TopicPartitions,
-} from "@sordini/coordinators";
+import type { ConsumerGroupDescription, ConsumerMemberDescription } from "@sordini/coordinators";
 import { apis, operationsOmitted } from "@sordini/wire";
+import { emptyGroup, withNames } from "../translate/group-descriptions.ts";
 import { refuseEmptyGroupId } from "../translate/group-id.ts";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { outcomeOf, resultAt } from "../translate/outcome.ts";
@@ -45,14 +42,6 @@ export const consumerGroupDescribe = handler({
   },
 });
 
-const emptyGroup = {
-  groupState: "",
-  groupEpoch: 0,
-  assignmentEpoch: 0,
-  assignorName: "",
-  members: [],
-};
-
 /** The numbers by which v1 reports a member's protocol. */
 const memberTypes = { classic: 0, consumer: 1 };
 
@@ -65,12 +54,4 @@ function toMember(member: ConsumerMemberDescription, broker: Context["broker"]) 
     targetAssignment: { topicPartitions: withNames(target, broker) },
     memberType: classicMemberMetadata === null ? memberTypes.consumer : memberTypes.classic,
   };
-}
-
-/** Adds the topic names, and omits topics that were just deleted. */
-function withNames(topics: readonly TopicPartitions[], { metadata }: Context["broker"]) {
-  return topics.flatMap(({ topicId, partitions }) => {
-    const topicName = metadata.topicName(topicId);
-    return topicName === undefined ? [] : [{ topicId, topicName, partitions }];
-  });
 }

@@ -46,11 +46,12 @@ function summaryOf(state: CoordinatorState, groupId: string): ListedGroup {
   const group = state.image.groups.get(groupId);
   switch (group?.type) {
     case "consumer":
+    case "share":
       return {
         groupId,
-        type: "consumer",
+        type: group.type,
         state: stateOf(state, groupId),
-        protocolType: "consumer",
+        protocolType: group.type,
       };
     case "classic":
     case undefined: {

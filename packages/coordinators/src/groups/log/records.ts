@@ -7,6 +7,7 @@ import {
   offsetCommitKey,
   offsetCommitValue,
 } from "./schemas.ts";
+import { shareFormats } from "./share-schemas.ts";
 
 // The records of `__consumer_offsets`. Only the latest value of each key matters, so the topic can
 // be compacted.
@@ -43,6 +44,7 @@ const formats = {
     key: consumer.consumerGroupCurrentMemberAssignmentKey,
     value: consumer.consumerGroupCurrentMemberAssignmentValue,
   },
+  ...shareFormats,
 } as const satisfies Record<string, Format>;
 
 type Kind = keyof typeof formats;
@@ -69,7 +71,7 @@ const kindsByType = new Map<number, Kind>(
   }),
 );
 
-/** Encodes a record in Kafka's format. */
+/** Encodes a record. All but those of share groups have Kafka's format. */
 export function encodeRecord(record: CoordinatorRecord): KeyAndValue {
   const { kind, key, value } = record;
   const format: Format = formats[kind];

@@ -14,6 +14,10 @@ const usualProtocolTypeLength = 32;
  */
 export function offsetBytesOf(image: Image, groupId: string): number {
   const group = image.groups.get(groupId);
+  if (group?.type === "share") {
+    const { topics, partitions, pageBytes } = group;
+    return (1 + topics.size + partitions.size) * entryBytes + pageBytes + 2 * groupId.length;
+  }
   const entries = (image.offsets.get(groupId)?.size ?? 0) + (group === undefined ? 0 : 1);
   if (entries === 0 && !image.offsetBytes.has(groupId)) return 0;
   const length = groupId.length + (group?.type === "classic" ? group.protocolType.length : 0);
@@ -37,11 +41,19 @@ export function checkOffsetMemory(
   );
 }
 
+/** `writeShareState` is never refused, because a group frees its memory by finishing records. */
+const measuredKinds: ReadonlySet<GroupCommand["kind"]> = new Set([
+  "commitOffsets",
+  "shareHeartbeat",
+  "loadShareState",
+  "alterShareOffsets",
+]);
+
 /** A join is estimated from the command, because a rebalance stores its result later. */
 function addedBytesOf(command: GroupCommand, { before, after }: Change): number {
   const { kind, groupId } = command;
   const storedBytes = offsetBytesOf(before, groupId);
-  if (kind === "commitOffsets") return offsetBytesOf(after, groupId) - storedBytes;
+  if (measuredKinds.has(kind)) return offsetBytesOf(after, groupId) - storedBytes;
   if (kind !== "joinGroup" && kind !== "consumerHeartbeat") return 0;
   const bytes = storedBytes === 0 ? entryBytes + 2 * groupId.length : 0;
   if (kind === "consumerHeartbeat") return bytes;
