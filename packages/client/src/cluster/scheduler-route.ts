@@ -1,0 +1,102 @@
+import { alterSchedule, apis, describeSchedule } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
+import type { Body, Response } from "../connection/request.ts";
+import { errorOf, isUnknownTopic } from "../errors.ts";
+import { attemptTimeoutMsMax, coordinatorCallMs } from "../limits.ts";
+import type { Address } from "../runtime/address.ts";
+import { abortable } from "../waiting.ts";
+import { needsSordini } from "./calls.ts";
+import { isRetriableError, type Outcome } from "./coordinators.ts";
+import type { LeadersContext } from "./leader-calls.ts";
+
+type Routed = Outcome & { readonly coordinatorId: number };
+type Send<R> = (address: Address, timeoutMs: number) => Promise<R>;
+
+/** Retries must end well before the coordinator forgets a writer, which takes 15 minutes. */
+const retryMsMax = 5 * 60_000;
+const lookupTimes = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
+
+/**
+ * Sends requests to the broker that coordinates the scheduled records of one topic, and retries
+ * them for requestTimeoutMs. On Apache Kafka, they reject with UNSUPPORTED_VERSION.
+ */
+export class SchedulerRoute {
+  readonly #context: LeadersContext;
+  readonly #topic: string;
+  #coordinator: Address | undefined;
+
+  constructor(context: LeadersContext, topic: string) {
+    this.#context = context;
+    this.#topic = topic;
+  }
+
+  /** Sends AlterSchedule. The coordinator recognizes a retry by its sequence number. */
+  alter(request: Omit<Body<typeof alterSchedule>, "timeoutMs">) {
+    const { connections } = this.#context.brokers;
+    return this.#retry((address, timeoutMs) => {
+      const body = { ...request, timeoutMs: Math.ceil(timeoutMs * 0.8) };
+      return connections.request(address, { api: alterSchedule, body, timeoutMs });
+    });
+  }
+
+  /** Counts the topic's scheduled records. */
+  describe(): Promise<Response<typeof describeSchedule>> {
+    return this.#retry(this.#describeAt);
+  }
+
+  readonly #describeAt: Send<Response<typeof describeSchedule>> = (address, timeoutMs) => {
+    const request = { api: describeSchedule, body: { topic: this.#topic }, timeoutMs };
+    return this.#context.brokers.connections.request(address, request);
+  };
+
+  async #retry<R extends Routed>(send: Send<R>): Promise<R> {
+    const { brokers, signal, wait, topicTimeoutMs, retryMs = Infinity } = this.#context;
+    const { isSordini } = await abortable(brokers.capabilities(), signal);
+    if (!isSordini) throw needsSordini("Delayed delivery");
+    const timeoutMs = Math.min(brokers.requestTimeoutMs, retryMs, retryMsMax);
+    const backoff = new Backoff(this.#context, timeoutMs);
+    const topicSearch = new Backoff(this.#context, topicTimeoutMs);
+    for (;;) {
+      try {
+        return await abortable(this.#attempt(send), signal);
+      } catch (error) {
+        if (!isRetriableError(error)) throw error;
+        if (backoff.isExpired || (isUnknownTopic(error) && topicSearch.isExpired)) throw error;
+        wait?.failed(error);
+        if (this.#coordinator === undefined) brokers.rotate();
+      }
+      await backoff.pause();
+    }
+  }
+
+  async #attempt<R extends Routed>(send: Send<R>): Promise<R> {
+    const { brokers } = this.#context;
+    const address = this.#coordinator ?? (await this.#lookUp());
+    this.#coordinator = undefined;
+    const response = await send(address, Math.min(coordinatorCallMs, brokers.requestTimeoutMs));
+    const { errorCode, errorMessage } = response;
+    this.#coordinator = errorCode === 0 ? address : await this.#addressIn(response);
+    if (errorCode !== 0) throw errorOf(errorCode, errorMessage, { topic: this.#topic });
+    return response;
+  }
+
+  /** Returns the coordinator that some broker names, or else that broker itself. */
+  async #lookUp(): Promise<Address> {
+    const { address, response } = await this.#context.brokers.withAnyBroker(
+      async (at, timeoutMs) => ({ address: at, response: await this.#describeAt(at, timeoutMs) }),
+      lookupTimes,
+    );
+    return (await this.#addressIn(response)) ?? address;
+  }
+
+  async #addressIn({ coordinatorId }: Routed): Promise<Address | undefined> {
+    if (coordinatorId < 0) return undefined;
+    // A cached address may be out of date, and redirections are rare.
+    const { brokers } = await this.#context.brokers.request(
+      apis.metadata,
+      { topics: [] },
+      lookupTimes,
+    );
+    return brokers.find(({ nodeId }) => nodeId === coordinatorId);
+  }
+}

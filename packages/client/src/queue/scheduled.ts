@@ -1,0 +1,178 @@
+import { Fifo, type Millis, randomUuid, utf8Encode } from "@sordini/base";
+import type { RecordBytes } from "@sordini/records";
+import type { alterSchedule } from "@sordini/wire";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { SchedulerRoute } from "../cluster/scheduler-route.ts";
+import type { Body } from "../connection/request.ts";
+import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
+import { abortable, inSeconds } from "../waiting.ts";
+
+/** A serialized record. Its bytes must not change until `schedule` has settled. */
+export interface RecordToSchedule {
+  /** 1 to 255 characters. The record replaces the topic's scheduled record with the same id. */
+  readonly id: string;
+  /** The due time in milliseconds since 1970. It takes precedence over `delayMs`. */
+  readonly atMs?: Millis | undefined;
+  readonly delayMs?: Millis | undefined;
+  /** By default, the broker chooses it at delivery, like the default partitioner. */
+  readonly partition?: number | undefined;
+  readonly key?: RecordBytes | undefined;
+  readonly value: RecordBytes;
+  readonly headers?: readonly { readonly key: string; readonly value: RecordBytes }[] | undefined;
+}
+
+interface CallOptions {
+  /** Rejects the call at once. A change that has already been sent may still take effect. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+type Change = Body<typeof alterSchedule>["changes"][number];
+
+interface Waiting extends CallOptions {
+  readonly change: Change;
+  readonly sizeBytes: number;
+  readonly queuedMs: Millis;
+  readonly resolve: (isRemoved: boolean) => void;
+  readonly reject: (reason: unknown) => void;
+}
+
+/** The broker stores a request as one batch, and reads all of it to deliver one of its records. */
+const requestBytesMax = 64 * 1024;
+const changeOverheadBytes = 128;
+const waitingBytesMax = 256 * 1024 * 1024;
+
+/**
+ * Schedules and cancels the records of one topic (docs/adr/0107). Calls take effect once, in the
+ * order in which they were made, and concurrent calls share requests. On Apache Kafka, they reject
+ * with UNSUPPORTED_VERSION. After a retriable error, a call may or may not have taken effect.
+ */
+export class ScheduledRecords {
+  readonly #context: LeadersContext;
+  readonly #topic: string;
+  readonly #route: SchedulerRoute;
+  readonly #writerId: string;
+  readonly #waiting = new Fifo<Waiting>();
+  #waitingBytes = 0;
+  #sequence = 0;
+  #sending: Promise<void> | null = null;
+
+  constructor(context: LeadersContext, topic: string) {
+    this.#context = context;
+    this.#topic = topic;
+    this.#route = new SchedulerRoute(context, topic);
+    this.#writerId = randomUuid(context.runtime.rng);
+  }
+
+  /** Resolves once the record is durable, to true if it has cancelled an earlier one. */
+  async schedule(record: RecordToSchedule, options: CallOptions = {}): Promise<boolean> {
+    const { id, atMs, delayMs = 0, partition = -1, key = null, value, headers = [] } = record;
+    const time = Math.max(0, Math.ceil(atMs ?? delayMs));
+    // A value that cannot be encoded would fail the other calls of its request.
+    if (!Number.isSafeInteger(time)) throw new RangeError(`Invalid time or delay: ${time} ms`);
+    if ((partition | 0) !== partition) throw new RangeError(`Invalid partition: ${partition}`);
+    const change = {
+      id,
+      ...(atMs === undefined ? { delayMs: time } : { atMs: time }),
+      partition,
+      key: bytesOf(key),
+      value: bytesOf(value),
+      headers: headers.map((header) => ({ key: header.key, value: bytesOf(header.value) })),
+    };
+    return this.#enqueue(change, options);
+  }
+
+  /** Resolves to true if the record was scheduled, and will now certainly not be delivered. */
+  async cancel(id: string, options: CallOptions = {}): Promise<boolean> {
+    return this.#enqueue({ id, isCancel: true }, options);
+  }
+
+  /** Resolves once no call is pending. Never rejects. */
+  async flush(): Promise<void> {
+    await this.#sending;
+  }
+
+  #enqueue(change: Change, { signal }: CallOptions): Promise<boolean> {
+    signal?.throwIfAborted();
+    const { id } = change;
+    if (typeof id !== "string" || id.length === 0 || id.length > 255 || !id.isWellFormed()) {
+      throw new RangeError("The id of a delayed job must be valid text of 1 to 255 characters");
+    }
+    if (this.#waitingBytes >= waitingBytesMax) {
+      throw new SordiniError(
+        "THROTTLING_QUOTA_EXCEEDED",
+        `${this.#waiting.length} delayed jobs with ${this.#waitingBytes} bytes are waiting to be ` +
+          "sent. Await the earlier calls before you add more.",
+        { topic: this.#topic },
+      );
+    }
+    const { promise, resolve, reject } = Promise.withResolvers<boolean>();
+    const sizeBytes = sizeOf(change);
+    const queuedMs = this.#context.runtime.clock.monotonicMs();
+    this.#waiting.push({ change, sizeBytes, queuedMs, signal, resolve, reject });
+    this.#waitingBytes += sizeBytes;
+    this.#sending ??= this.#sendAll();
+    return signal === undefined ? promise : abortable(promise, signal);
+  }
+
+  async #sendAll(): Promise<void> {
+    do {
+      // The calls that the previous response has triggered join the next request.
+      await new Promise<void>((resolve) => this.#context.runtime.timers.soon(resolve));
+      const calls = this.#takeCalls();
+      if (calls.length > 0) await this.#send(calls).catch((error) => this.#fail(calls, error));
+    } while (this.#waiting.length > 0);
+    this.#sending = null;
+  }
+
+  #takeCalls(): Waiting[] {
+    const calls: Waiting[] = [];
+    let bytes = 0;
+    for (let next = this.#waiting.first; next !== undefined; next = this.#waiting.first) {
+      if (bytes > 0 && bytes + next.sizeBytes > requestBytesMax) break;
+      this.#shift();
+      if (next.signal?.aborted) continue;
+      calls.push(next);
+      bytes += next.sizeBytes;
+    }
+    return calls;
+  }
+
+  async #send(calls: readonly Waiting[]): Promise<void> {
+    const topic = this.#topic;
+    const changes = calls.map(({ change }) => change);
+    const request = { topic, writerId: this.#writerId, sequence: this.#sequence++, changes };
+    const { results } = await this.#route.alter(request);
+    calls.forEach(({ resolve, reject }, i) => {
+      const { errorCode = -1, errorMessage, isRemoved = false } = results[i] ?? {};
+      if (errorCode === 0) resolve(isRemoved);
+      else reject(errorOf(errorCode, errorMessage, { topic }));
+    });
+  }
+
+  /** Also fails the calls that have waited too long, so that their timeouts do not add up. */
+  #fail(calls: readonly Waiting[], cause: unknown): void {
+    for (const { reject } of calls) reject(cause);
+    if (!(cause instanceof SordiniError && cause.retriable)) return;
+    const { runtime, brokers } = this.#context;
+    const cutoffMs = runtime.clock.monotonicMs() - brokers.requestTimeoutMs;
+    const message = `Not sent within ${inSeconds(brokers.requestTimeoutMs)}: ${cause.message}`;
+    const error = new TimeoutError(message, { topic: this.#topic, cause });
+    while ((this.#waiting.first?.queuedMs ?? Infinity) <= cutoffMs) this.#shift().reject(error);
+  }
+
+  #shift(): Waiting {
+    const call = this.#waiting.shift() as Waiting;
+    this.#waitingBytes -= call.sizeBytes;
+    return call;
+  }
+}
+
+function bytesOf(bytes: RecordBytes): Uint8Array | null {
+  return typeof bytes === "string" ? utf8Encode(bytes) : bytes;
+}
+
+function sizeOf({ id, key, value, headers = [] }: Change): number {
+  let size = changeOverheadBytes + id.length + (key?.length ?? 0) + (value?.length ?? 0);
+  for (const header of headers) size += 2 + header.key.length + (header.value?.length ?? 0);
+  return size;
+}
