@@ -37,6 +37,7 @@ import { ReplicationSenders } from "./replicate/senders.ts";
 import { TopicCreator } from "./requests/topic-creator.ts";
 import { LazySchemaRegistry } from "./schemas/lazy-registry.ts";
 import { QueueCalls } from "./share/queue-calls.ts";
+import { SharePath } from "./share/share-path.ts";
 import { TransactionExchange } from "./transactions/exchange.ts";
 import { MarkerRouter } from "./transactions/marker-router.ts";
 import { createBudgets } from "./quotas/budgets.ts";
@@ -171,10 +172,11 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
   const { rack, selectsByRack } = options.config;
   const { view, sync } = shared;
   const coordinators = createCoordinators(options, shared, state);
-  const { groups, transactions } = coordinators;
+  const { groups, transactions, queueCalls } = coordinators;
   return {
     ...coordinators,
     fetch: new FetchPath({ ...shared, rack, selectsByRack }),
+    share: new SharePath({ ...options, ...shared, store: queueCalls, leaders: queueCalls }),
     offsets: new OffsetLister(shared),
     backlogs: new BacklogReader(shared),
     deleter: new RecordDeleter(shared),

@@ -13,6 +13,7 @@ export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
 export type { OpenSchemaRegistry } from "./schemas/api.ts";
+export type * from "./share/api.ts";
 export type * from "./transactions/api.ts";
 export type { TransactionDescription } from "@sordini/coordinators/transactions";
 export type * from "./transaction-ports.ts";

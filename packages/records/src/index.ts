@@ -4,6 +4,7 @@ export * from "./check-records.ts";
 export * from "./compression.ts";
 export * from "./content-crc.ts";
 export * from "./control.ts";
+export * from "./extract-records.ts";
 export * from "./header.ts";
 export * from "./inspect.ts";
 export * from "./keep-records.ts";

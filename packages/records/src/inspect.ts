@@ -16,6 +16,7 @@ import {
 } from "./check-records.ts";
 import { type Compression, DecompressedTooLargeError } from "./compression.ts";
 import { type ContentCrc, contentCrcOf, type ContentCrcQuery } from "./content-crc.ts";
+import { type ExtractedRecords, type ExtractQuery, extractRecords } from "./extract-records.ts";
 import { type BatchHeader, batchOverheadBytes, type LocatedBatch } from "./header.ts";
 import { type KeepQuery, keepRecords, type KeptRecords } from "./keep-records.ts";
 import { needsRecompression, type TargetCompression, recompressRecords } from "./recompression.ts";
@@ -34,7 +35,13 @@ export interface OpaqueBatch {
   readonly block: Uint8Array;
 }
 
-export type RecordsQuery = CheckQuery | FindQuery | KeysQuery | KeepQuery | ContentCrcQuery;
+export type RecordsQuery =
+  | CheckQuery
+  | FindQuery
+  | KeysQuery
+  | KeepQuery
+  | ContentCrcQuery
+  | ExtractQuery;
 
 /** Validates the records against the batch header and the topic's rules. */
 export interface CheckQuery {
@@ -62,6 +69,7 @@ interface QueryResults {
   readonly find: FoundRecord | Failure;
   readonly keys: RecordKeys | Failure;
   readonly keep: KeptRecords | Failure;
+  readonly extract: ExtractedRecords | Failure;
   readonly content: ContentCrc | Failure;
 }
 
@@ -175,11 +183,16 @@ function queryRecords(
   recordBytes: Uint8Array,
   header: BatchHeader,
   { query, compression }: Decompression & { readonly query: Exclude<RecordsQuery, CheckQuery> },
-): FoundRecord | RecordKeys | KeptRecords | ContentCrc | Failure {
+): FoundRecord | RecordKeys | KeptRecords | ContentCrc | ExtractedRecords | Failure {
   try {
     if (query.kind === "keys") return keysOf(recordBytes, header, query.secret);
     if (query.kind === "content") return contentCrcOf(recordBytes, header);
     if (query.kind === "find") return find(recordBytes, header, query);
+    if (query.kind === "extract") {
+      // A view would carry all records of the batch to the thread of the caller.
+      const found = extractRecords(recordBytes, header, query);
+      return { ...found, block: new Uint8Array(found.block) };
+    }
     return keepRecords(recordBytes, header, { query, compression });
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;

@@ -9,6 +9,7 @@ import {
   compressionBits,
   crcAtByte,
   type LocatedBatch,
+  recordCountAtByte,
 } from "./header.ts";
 
 // A topic's `compression.type` may require one codec regardless of what the producer used.
@@ -47,7 +48,12 @@ export function recompressRecords(
 export function withBlock(
   bytes: Uint8Array,
   { position }: LocatedBatch,
-  { block, codec, crc32c }: { block: Uint8Array; codec: CompressionCodec; crc32c: Crc32c },
+  {
+    block,
+    codec,
+    crc32c,
+    count,
+  }: { block: Uint8Array; codec: CompressionCodec; crc32c: Crc32c; count?: number },
 ): Uint8Array {
   const batch = new Uint8Array(batchOverheadBytes + block.length);
   batch.set(bytes.subarray(position, position + batchOverheadBytes));
@@ -56,6 +62,7 @@ export function withBlock(
   const others = view.getInt16(attributesAtByte) & ~compressionBits;
   view.setInt32(batchLengthAtByte, batch.length - batchLengthEndsAtByte);
   view.setInt16(attributesAtByte, others | codecNumber(codec));
+  if (count !== undefined) view.setInt32(recordCountAtByte, count);
   view.setUint32(crcAtByte, crc32c(batch.subarray(attributesAtByte)));
   return batch;
 }

@@ -37,6 +37,7 @@ import { alterReplicaLogDirs, listReassignments } from "./reassignment-operation
 import { describeHistory, describeTraffic } from "./traffic-operations.ts";
 import { schemaOperations } from "./schema-operations.ts";
 import * as transactionOperations from "./transaction-operations.ts";
+import { shareFetch } from "./share-records.ts";
 import * as userOperations from "./user-operations.ts";
 
 /** The operation table: everything that a client can request from a broker (docs/adr/0034). */
@@ -62,6 +63,7 @@ export const operations = {
   listReassignments,
   alterReplicaLogDirs,
   listEvents,
+  shareFetch,
 };
 
 export type OperationName = keyof typeof operations;

@@ -24,6 +24,7 @@ import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
 import type { LazySchemaRegistry } from "../schemas/lazy-registry.ts";
+import type { SharePath } from "../share/share-path.ts";
 import type { MarkerWriter } from "../transaction-ports.ts";
 import type { TransactionsApi } from "../transactions/api.ts";
 import type { AclSettings } from "./acl-authorizer.ts";
@@ -56,6 +57,7 @@ export interface BrokerCore extends NodeCore {
   readonly produce: ProduceTarget;
   readonly producerIds: ProducerIds;
   readonly fetch: FetchPath;
+  readonly share: SharePath;
   readonly offsets: OffsetLister;
   readonly backlogs: BacklogReader;
   readonly deleter: RecordDeleter;

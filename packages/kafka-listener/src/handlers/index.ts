@@ -61,6 +61,8 @@ export { listConfigResources } from "./74-list-config-resources.ts";
 export { describeTopicPartitions } from "./75-describe-topic-partitions.ts";
 export { shareGroupHeartbeat } from "./76-share-group-heartbeat.ts";
 export { shareGroupDescribe } from "./77-share-group-describe.ts";
+export { shareFetch } from "./78-share-fetch.ts";
+export { shareAcknowledge } from "./79-share-acknowledge.ts";
 export { addRaftVoter } from "./80-add-raft-voter.ts";
 export { removeRaftVoter } from "./81-remove-raft-voter.ts";
 export { describeShareGroupOffsets } from "./90-describe-share-group-offsets.ts";

@@ -33,4 +33,7 @@ export const acknowledgementBatch = {
   delayMs: privateField(0, int32()),
   /** Whether the member has not started the released records, so that no attempt is counted. */
   isUnstarted: privateField(1, bool()),
+  /** The error with which the records failed, for the headers of their dead letters. */
+  errorName: privateField(2, string()),
+  errorMessage: privateField(3, string()),
 };

@@ -1,0 +1,220 @@
+import {
+  escapedBytesOf,
+  type Failure,
+  failure,
+  isFailure,
+  isRetriable,
+  type Offset,
+} from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
+import { deadLetterHeaders, deadLetterPrefix } from "@sordini/model";
+import {
+  BatchBuilder,
+  type CheckedRecords,
+  iterateRecords,
+  opaqueBatch,
+  permissiveRecordRules,
+  readBatchHeader,
+  type RecordContent,
+  recordBytesOf,
+  type RecordView,
+  withBlock,
+} from "@sordini/records";
+import type { Delivery, RecordRange } from "@sordini/replication";
+import type { TopicState } from "../api.ts";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import { internalTimeoutMs, shareReadBytesMin } from "../limits.ts";
+import type { PartitionLeaders } from "../queue-ports.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import {
+  type Chunk,
+  ChunkReader,
+  type ChunkReaderOptions,
+  isCostlyToSearch,
+} from "./chunk-reader.ts";
+
+export interface DeadLetterOptions extends ChunkReaderOptions {
+  readonly view: ClusterView;
+  readonly clock: ClusterClock;
+  readonly leaders: PartitionLeaders;
+  readonly groupId: string;
+  readonly leader: LeaderReplica;
+  readonly isClosed: () => boolean;
+  /** Called for records whose dead letters have committed, or that no longer need one. */
+  readonly onFinished: (offsets: readonly Offset[]) => void;
+}
+
+interface Target {
+  readonly partition: PartitionRef;
+  readonly batchBytesMax: number;
+}
+
+interface Letter {
+  readonly offset: Offset;
+  readonly content: RecordContent;
+}
+
+const kafkaPrefix = "__dlq.errors.";
+/** Errors are not stored, so a new leader does not know them. */
+const unknownReason = {
+  name: "Failed",
+  message: "The record was rejected, or has reached the group's share.delivery.count.limit",
+};
+
+/**
+ * Copies failed records to the group's dead-letter topic (KIP-1191). Returns the last error, or null
+ * if all are finished. A record that the topic refuses stays pending, and holds back no other.
+ */
+export async function writeDeadLetters(
+  ranges: readonly RecordRange[],
+  options: DeadLetterOptions,
+): Promise<Failure | null> {
+  const { view, groupId, leader, isClosed, onFinished } = options;
+  const topic = view.shareGroupSettings(groupId).deadLetterTopic;
+  const target = topic === null ? null : findTarget(topic, options);
+  if (target !== null && isFailure<Target>(target)) return target;
+  const pending = new Map<Offset, Delivery>();
+  for (const { from, to, delivery } of ranges) {
+    for (let offset = from; offset < to; offset++) pending.set(offset, delivery);
+  }
+  if (target === null) {
+    onFinished([...pending.keys()]);
+    return null;
+  }
+  const reader = new ChunkReader(leader, options);
+  let problem: Failure | null = null;
+  for (const offset of pending.keys()) {
+    if (isClosed()) break;
+    const chunk = await reader.read({
+      offset,
+      isolation: "readUncommitted",
+      recordCount: 0,
+      shouldExtract: isCostlyToSearch,
+    });
+    if (isFailure<Chunk>(chunk)) return chunk;
+    problem = (await append(takeLetters(chunk, pending, options), target, options)) ?? problem;
+    if (problem !== null && isRetriable(problem.error)) break;
+  }
+  return problem;
+}
+
+/** The broker writes with its own rights, so the topic must have opted in. */
+function findTarget(name: string, { view, leader }: DeadLetterOptions): Target | Failure {
+  const topic = view.topicState(name);
+  if (isFailure<TopicState>(topic)) return topic;
+  if (!view.topicSetting(name, "errors.deadletterqueue.group.enable")) {
+    const message = `Set errors.deadletterqueue.group.enable=true on the topic ${name}`;
+    return failure("INVALID_CONFIG", message);
+  }
+  if (topic.topicId === leader.ref.topicId) {
+    return failure("INVALID_CONFIG", `The group consumes its own dead-letter topic ${name}`);
+  }
+  return {
+    partition: { topicId: topic.topicId, partition: leader.ref.partition % topic.partitions.size },
+    batchBytesMax: view.topicSetting(name, "max.message.bytes"),
+  };
+}
+
+/** Removes the offsets at the start of a chunk from `pending`, and returns their dead letters. */
+function takeLetters(
+  chunk: Chunk,
+  pending: Map<Offset, Delivery>,
+  options: DeadLetterOptions,
+): Letter[] {
+  const letters: Letter[] = [];
+  const end = chunk.batches.find(isCostlyToSearch)?.from ?? chunk.to;
+  for (const { from, bytes, header } of chunk.batches) {
+    if (from >= end) break;
+    for (const record of iterateRecords(recordBytesOf(bytes, { position: 0, header }), header)) {
+      const delivery = pending.get(record.offset);
+      if (delivery === undefined) continue;
+      pending.delete(record.offset);
+      letters.push({ offset: record.offset, content: letterOf(record, delivery, options) });
+    }
+  }
+  // Compaction has replaced the remaining records with later values of their keys.
+  const compacted: Offset[] = [];
+  for (const offset of pending.keys()) {
+    if (offset >= end) break;
+    pending.delete(offset);
+    compacted.push(offset);
+  }
+  options.onFinished(compacted);
+  return letters;
+}
+
+/** A dead letter has Kafka's headers. A copy also has its own, and those that `redrive` reads. */
+function letterOf(
+  record: RecordView,
+  { deliveryCount, reason }: Delivery,
+  { view, leader, groupId: group }: DeadLetterOptions,
+): RecordContent {
+  const { name: error, message } = reason ?? unknownReason;
+  const attempts = String(deliveryCount);
+  const origin = {
+    topic: view.topicName(leader.ref.topicId) ?? "",
+    partition: String(leader.ref.partition),
+    offset: String(record.offset),
+    group,
+  };
+  const standard = Object.entries({ ...origin, "delivery.count": attempts, message }).map(
+    ([field, value]) => ({ key: kafkaPrefix + field, value }),
+  );
+  if (!view.shareGroupSettings(group).copiesDeadLetters) return { value: null, headers: standard };
+  const own = record
+    .readHeaders()
+    .filter(({ key }) => !key.startsWith(deadLetterPrefix) && !key.startsWith(kafkaPrefix))
+    .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
+  const fields = { ...origin, timestamp: String(record.timestamp), attempts, error, message };
+  const added = deadLetterHeaders(fields).map(([key, value]) => ({ key, value }));
+  return { key: record.key, value: record.value, headers: [...own, ...standard, ...added] };
+}
+
+async function append(
+  letters: readonly Letter[],
+  target: Target,
+  options: DeadLetterOptions,
+): Promise<Failure | null> {
+  const { leaders, clock, crc32c, isClosed, onFinished } = options;
+  const bytesMax = Math.min(shareReadBytesMin, target.batchBytesMax);
+  let problem: Failure | null = null;
+  for (let start = 0; start < letters.length && !isClosed(); ) {
+    let builder = new BatchBuilder({ bytesMax });
+    const appendNext = () => {
+      const letter = letters[start + builder.count];
+      return letter !== undefined && builder.append(letter.content, clock.wallMs());
+    };
+    while (appendNext());
+    if (builder.count === 0) {
+      // A large record gets a batch of its own, so that only it can be refused.
+      builder = new BatchBuilder({ bytesMax: Infinity });
+      appendNext();
+    }
+    const offsets = letters.slice(start, start + builder.count).map(({ offset }) => offset);
+    start += builder.count;
+    const batch = await compressToFit(builder.build({ crc32c }), target, options);
+    const failed = isFailure<Uint8Array>(batch)
+      ? batch
+      : await leaders.append(target.partition, batch, internalTimeoutMs);
+    if (failed === null) onFinished(offsets);
+    else if (isRetriable(failed.error)) return failed;
+    else problem = failed;
+  }
+  return problem;
+}
+
+/** The original may have fit its topic only when compressed. Every client can read gzip. */
+async function compressToFit(
+  bytes: Uint8Array,
+  { batchBytesMax }: Target,
+  { inspector, crc32c, leader }: DeadLetterOptions,
+): Promise<Uint8Array | Failure> {
+  if (bytes.length <= batchBytesMax) return bytes;
+  const batch = { position: 0, header: readBatchHeader(bytes, 0) };
+  const targetCompression = { codec: "gzip", batchBytesMax } as const;
+  const query = { kind: "check", rules: permissiveRecordRules, targetCompression } as const;
+  const result = await inspector.inspect(opaqueBatch(bytes, batch), query, `queues:${leader.name}`);
+  if (isFailure<CheckedRecords>(result)) return result;
+  return withBlock(bytes, batch, { block: result.block as Uint8Array, codec: "gzip", crc32c });
+}

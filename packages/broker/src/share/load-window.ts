@@ -1,0 +1,83 @@
+import {
+  type Clock,
+  type Failure,
+  failure,
+  isFailure,
+  MalformedError,
+  type Offset,
+} from "@sordini/base";
+import type { ShareGroupSettings, ShareProgress } from "@sordini/model";
+import { ShareWindow } from "@sordini/replication";
+import { boundsOf, readableEnd } from "../fetch/fetch-reader.ts";
+import { highWatermarkNotKnown } from "../fetch/list-offsets.ts";
+import { internalTimeoutMs } from "../limits.ts";
+import type { LoadedShareState, ShareStateStore } from "../queue-ports.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+
+export interface LoadOptions {
+  readonly groupId: string;
+  readonly settings: ShareGroupSettings;
+  readonly store: ShareStateStore;
+  readonly clock: Clock;
+  readonly isClosed: () => boolean;
+}
+
+/**
+ * Makes one attempt to take over a group's state in a partition. A new group's start offset is
+ * durable afterwards, so a record that was delivered once always returns.
+ */
+export async function loadWindow(
+  leader: LeaderReplica,
+  { groupId, settings, store, clock, isClosed }: LoadOptions,
+): Promise<{ readonly window: ShareWindow; readonly stored: LoadedShareState } | Failure> {
+  if (leader.visibleHighWatermark === undefined || leader.lastStable === undefined) {
+    return highWatermarkNotKnown(leader);
+  }
+  const { leaderEpoch } = leader.state;
+  const initialOffset = await initialOffsetOf(leader, settings, clock);
+  if (typeof initialOffset !== "number") return initialOffset;
+  const stored = await store.loadShareState(
+    { kind: "loadShareState", groupId, partition: leader.ref, leaderEpoch, initialOffset },
+    internalTimeoutMs,
+  );
+  if (isFailure<LoadedShareState>(stored)) return stored;
+  if (isClosed()) return failure("NOT_LEADER_OR_FOLLOWER", `${leader.name} has another leader`);
+  const end = validEndOf(leader, stored.progress);
+  try {
+    const window = new ShareWindow(stored, {
+      end,
+      now: clock.monotonicMs(),
+      wallMs: clock.wallMs(),
+    });
+    return { window, stored };
+  } catch (error) {
+    if (!(error instanceof MalformedError)) throw error;
+    return failure("CORRUPT_MESSAGE", `${error.message}. Reset the group's offsets.`);
+  }
+}
+
+async function initialOffsetOf(
+  leader: LeaderReplica,
+  { offsetReset, isolation }: ShareGroupSettings,
+  clock: Clock,
+): Promise<Offset | Failure> {
+  if (offsetReset === "earliest") return leader.logStart;
+  const end = readableEnd(boundsOf(leader), isolation);
+  if (offsetReset === "latest") return end;
+  try {
+    const found = await leader.offsetByTime(Math.max(0, clock.wallMs() - offsetReset), { end });
+    if (found === null) return end;
+    return "error" in found ? found : found.offset;
+  } catch (error) {
+    return leader.toReadError(error);
+  }
+}
+
+/**
+ * Returns the offset up to which the stored state describes this log. After an unclean election,
+ * other records may have replaced those that the group has finished (KIP-320).
+ */
+function validEndOf(leader: LeaderReplica, { lastEpoch }: ShareProgress): Offset {
+  const { end } = leader.endOf(lastEpoch);
+  return end < 0 ? leader.logEnd : Math.min(end, leader.logEnd);
+}

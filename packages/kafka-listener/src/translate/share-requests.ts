@@ -1,0 +1,63 @@
+import { utf8Decode, utf8Encode } from "@sordini/base";
+import type { PartitionFailure, SharePartitionResult, ShareRequest } from "@sordini/broker";
+import type { apis, RequestOf } from "@sordini/wire";
+import type { Substitutes } from "./partition-errors.ts";
+
+// ShareFetch and ShareAcknowledge have the same session fields and acknowledgements.
+
+type Request = RequestOf<typeof apis.shareAcknowledge>;
+type Batch = Request["topics"][number]["partitions"][number]["acknowledgementBatches"][number];
+
+/** The Java consumer treats any error that it does not expect from a partition as fatal. */
+export const shareSubstitutes: Substitutes = {
+  LEADER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",
+  BROKER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",
+  GROUP_AUTHORIZATION_FAILED: "TOPIC_AUTHORIZATION_FAILED",
+};
+
+export const noPartitionError = { errorCode: 0, currentLeader: { leaderId: 0, leaderEpoch: 0 } };
+
+export function toShareRequest(request: Request, fetch: ShareRequest["fetch"]): ShareRequest {
+  return {
+    groupId: request.groupId ?? "",
+    memberId: request.memberId ?? "",
+    sessionEpoch: request.shareSessionEpoch,
+    isRenewal: request.isRenewAck,
+    partitions: request.topics.flatMap(({ topicId, partitions }) =>
+      partitions.map(({ partitionIndex: partition, acknowledgementBatches }) => ({
+        topicId,
+        partition,
+        acknowledgements: acknowledgementBatches.map(withShortError),
+      })),
+    ),
+    fetch,
+  };
+}
+
+/** Groups the results of partitions by topic. */
+export function byTopicId<P>(
+  results: readonly SharePartitionResult[],
+  translate: (result: SharePartitionResult) => P,
+) {
+  return Array.from(
+    Map.groupBy(results, ({ topicId }) => topicId),
+    ([topicId, partitions]) => ({ topicId, partitions: partitions.map(translate) }),
+  );
+}
+
+export function messageOf(failure: PartitionFailure | null): string | null {
+  return failure?.message.slice(0, textLengthMax) ?? null;
+}
+
+const textLengthMax = 1_000;
+
+/** The leader keeps the error in memory, where a slice alone would retain the whole text. */
+function withShortError(batch: Batch): Batch {
+  if (!batch.errorName) return batch;
+  const shorten = (text = "") => utf8Decode(utf8Encode(text.slice(0, textLengthMax)));
+  return {
+    ...batch,
+    errorName: shorten(batch.errorName),
+    errorMessage: shorten(batch.errorMessage),
+  };
+}

@@ -1,0 +1,50 @@
+// A stored page is a sequence of ranges. Each has four unsigned varints: its first offset within
+// the page, its length, its delivery count and its state. A retrying range then has its due time on
+// the wall clock, as a varlong. Locks are not stored, so a new leader finds active records ready,
+// and their last delivery does not count.
+
+import { ByteReader, ByteWriter, MalformedError, type Millis } from "@sordini/base";
+import { offsetsPerSharePage, retryDelayMsMax, type SharePage } from "@sordini/model";
+import { type RecordRange, type RecordState, unlocked } from "./unfinished-ranges.ts";
+
+/** One reading of the monotonic clock and of the wall clock. */
+export interface Instant {
+  readonly now: Millis;
+  readonly wallMs: Millis;
+}
+
+const storedStates: readonly RecordState[] = ["ready", "retrying", "deadLettering"];
+
+export function encodePage(ranges: readonly RecordRange[], { now, wallMs }: Instant): Uint8Array {
+  const writer = new ByteWriter(32);
+  for (const { from, to, delivery } of ranges) {
+    const { state, deliveryCount, untilMs } = delivery;
+    const isActive = state === "active";
+    writer.uvarint(from % offsetsPerSharePage).uvarint(to - from);
+    writer.uvarint(isActive ? deliveryCount - 1 : deliveryCount);
+    writer.uvarint(storedStates.indexOf(isActive ? "ready" : state));
+    if (state === "retrying") writer.varlong(Math.ceil(wallMs + untilMs - now));
+  }
+  return new Uint8Array(writer.written);
+}
+
+/** Throws MalformedError if the page is invalid. */
+export function decodePage({ index, content }: SharePage, { now, wallMs }: Instant): RecordRange[] {
+  const reader = new ByteReader(content);
+  const base = index * offsetsPerSharePage;
+  const ranges: RecordRange[] = [];
+  while (reader.remaining > 0) {
+    const from = base + reader.uvarint();
+    const to = from + reader.uvarint();
+    const deliveryCount = reader.uvarint();
+    const state = storedStates[reader.uvarint()];
+    const isInOrder = from >= (ranges.at(-1)?.to ?? base) && from < to;
+    if (state === undefined || !isInOrder || to > base + offsetsPerSharePage) {
+      throw new MalformedError(`The stored share state has an invalid range at offset ${from}`);
+    }
+    const delayMs =
+      state === "retrying" ? Math.min(reader.varlong() - wallMs, retryDelayMsMax) : Infinity;
+    ranges.push({ from, to, delivery: unlocked(state, deliveryCount, now + delayMs) });
+  }
+  return ranges;
+}
