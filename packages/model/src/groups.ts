@@ -2,7 +2,7 @@
  * A group's protocol. With "consumer" (KIP-848), which this SDK uses, the coordinator assigns
  * partitions. With "classic", a member assigns them.
  */
-export type GroupType = "classic" | "consumer" | "share";
+export type GroupType = "classic" | "consumer";
 
 /**
  * A group's state. A rebalancing "classic" group is in "PreparingRebalance" or

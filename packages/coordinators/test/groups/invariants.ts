@@ -18,7 +18,7 @@ export function checkPlan(before: CoordinatorState, { state, wakeAt }: Plan): vo
     if (group === previous) continue;
     assert(generationOf(previous) <= generationOf(group), "I40: generations must not decrease");
     if (group.type === "classic") checkClassicGroup(group);
-    else {
+    else if (group.type === "consumer") {
       checkConsumerGroup(group);
       const hasBothKinds = group.members.size > 0 && membershipOf(state, groupId).members.size > 0;
       assert(!hasBothKinds, "a consumer group with members must have no classic membership");
@@ -33,7 +33,7 @@ export function checkPlan(before: CoordinatorState, { state, wakeAt }: Plan): vo
 }
 
 function generationOf(group: Group | undefined): number {
-  return group?.type === "consumer" ? group.epoch : (group?.generation ?? 0);
+  return group?.type === "classic" ? group.generation : (group?.epoch ?? 0);
 }
 
 function checkClassicGroup({ members, leader, protocol }: ClassicGroup): void {

@@ -92,6 +92,12 @@ export function renderRecord(
       const name = `${key.group} ${key.topic}-${key.partition}`;
       return value === null ? `${name} is gone` : `${name} at ${value.offset}`;
     }
+    case "shareGroup":
+    case "shareMember":
+    case "shareTopic":
+    case "shareProgress":
+    case "sharePage":
+      return JSON.stringify(record);
     default:
       return unreachable(record);
   }
@@ -144,6 +150,10 @@ export function renderReply(reply: GroupReply, names: Names): string {
       return reply.remaining === 0 ? "ok" : `${reply.remaining} are left`;
     case "done":
       return "ok";
+    case "shareHeartbeat":
+    case "shareOffsets":
+    case "loadShareState":
+      return JSON.stringify(reply);
     default:
       return unreachable(reply);
   }

@@ -13,7 +13,7 @@ import {
 /** One entry of a ListGroups response. */
 export interface ListedGroup {
   readonly groupId: string;
-  readonly type: GroupType;
+  readonly type: GroupType | "share";
   readonly state: GroupState;
   /** The protocol type, or "" for a group that only stores offsets. */
   readonly protocolType: string;
