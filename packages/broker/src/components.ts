@@ -35,6 +35,7 @@ import { ReplicationReceivers } from "./replicate/receivers.ts";
 import { ReplicationThrottle } from "./replicate/replication-throttle.ts";
 import { ReplicationSenders } from "./replicate/senders.ts";
 import { TopicCreator } from "./requests/topic-creator.ts";
+import { Scheduler } from "./scheduler/scheduler.ts";
 import { LazySchemaRegistry } from "./schemas/lazy-registry.ts";
 import { QueueCalls } from "./share/queue-calls.ts";
 import { SharePath } from "./share/share-path.ts";
@@ -58,7 +59,12 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
   const shared = createShared(options, state);
   const paths = createRequestPaths(options, shared, state);
   shared.view.onAclsChanged(() => paths.fetch.recheckPermissions());
-  const coordinators: CoordinatorLifecycle[] = [paths.groups, paths.exchange, paths.schemas];
+  const coordinators: CoordinatorLifecycle[] = [
+    paths.groups,
+    paths.exchange,
+    paths.schemas,
+    paths.scheduler,
+  ];
   return { ...shared, ...paths, coordinators, ...createReplication(options, shared, state) };
 }
 
@@ -164,6 +170,7 @@ function createCoordinators(options: BrokerOptions, shared: Shared, state: Start
     verifier,
     markers,
     queueCalls,
+    scheduler: new Scheduler({ ...coordinatorPorts, leaders: queueCalls }),
     schemas: new LazySchemaRegistry(coordinatorPorts, options.openSchemaRegistry),
   };
 }

@@ -12,6 +12,8 @@ export type * from "./repair-ports.ts";
 export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
+export type { TopicScheduleCounts } from "./scheduler/scheduler.ts";
+export type { RequestedChange, SchedulerFailure } from "./scheduler/types.ts";
 export type { OpenSchemaRegistry } from "./schemas/api.ts";
 export type * from "./share/api.ts";
 export type * from "./transactions/api.ts";

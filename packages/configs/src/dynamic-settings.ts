@@ -3,6 +3,7 @@ import { boolean, clamped, integer, limitsByHost, oneOf, rateOrUnlimited } from 
 import { groupSettings } from "./group-settings.ts";
 import type { ServerSetting, UpdateMode } from "./setting-types.ts";
 import { registrySettings } from "./registry-settings.ts";
+import { schedulerSettings } from "./scheduler-settings.ts";
 import { transactionSettings } from "./transaction-settings.ts";
 import { shareSettings } from "./share-settings.ts";
 
@@ -152,6 +153,7 @@ export const dynamicSettings = {
   ...shareSettings,
   ...transactionSettings,
   ...registrySettings,
+  ...schedulerSettings,
 } as const;
 
 function define<T, F extends string | null>(

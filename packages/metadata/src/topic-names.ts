@@ -2,7 +2,14 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import type { Image } from "./image.ts";
 import { topicNameLengthMax } from "./limits.ts";
 
-const internalTopics: ReadonlySet<string> = new Set(["__consumer_offsets", "__transaction_state"]);
+/** The topic in which the scheduler keeps records until they are due (docs/adr/0107). */
+export const scheduledRecordsTopic = "__scheduled_records";
+
+const internalTopics: ReadonlySet<string> = new Set([
+  "__consumer_offsets",
+  "__transaction_state",
+  scheduledRecordsTopic,
+]);
 
 /** The name of the metadata log, which is reserved and is not a topic. */
 const metadataLog = "__cluster_metadata";

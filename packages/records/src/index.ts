@@ -10,6 +10,7 @@ export * from "./inspect.ts";
 export * from "./keep-records.ts";
 export * from "./key-hash.ts";
 export * from "./limits.ts";
+export * from "./partitioner.ts";
 export * from "./recompression.ts";
 export * from "./record-keys.ts";
 export * from "./records-crc.ts";

@@ -10,6 +10,9 @@ export interface ClusterClockOptions {
   readonly log: LogSink;
 }
 
+/** Delayed heartbeats make the cluster's time less precise than a synchronized local clock. */
+const estimateErrorMs = 1_000;
+
 type TimeStore = Pick<LogDirectory, "clusterTimeMs" | "recordClusterTime">;
 
 /** What the local wall clock is compared with. */
@@ -63,6 +66,22 @@ export class ClusterClock implements Clock {
     const { agreement } = this.#reference;
     if (agreement === "standalone") return false;
     return agreement !== "majority" || this.#errorOf(this.local.wallMs()) !== 0;
+  }
+
+  /**
+   * Returns the earlier and the later of `wallMs` and the majority's time, or null if no majority
+   * has been seen. Unlike `wallMs` alone, this also covers an error that is too small to report.
+   */
+  confirmedTime(): { readonly earliestMs: Millis; readonly latestMs: Millis } | null {
+    const reference = this.#reference;
+    const wallMs = this.wallMs();
+    if (reference.agreement !== "majority" && reference.agreement !== "standalone") return null;
+    const estimateMs = "offsetMs" in reference ? this.monotonicMs() + reference.offsetMs : wallMs;
+    const clusterMs = Math.abs(estimateMs - wallMs) > estimateErrorMs ? estimateMs : wallMs;
+    return {
+      earliestMs: Math.floor(Math.min(wallMs, clusterMs)),
+      latestMs: Math.ceil(Math.max(wallMs, clusterMs)),
+    };
   }
 
   /** The clocks of this broker and of the active controller, if they are wrong or disputed. */

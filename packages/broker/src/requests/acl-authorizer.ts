@@ -8,10 +8,12 @@ import {
   type AddressBits,
   allowsAnyResource,
   anyAddress,
+  clusterResource,
   decideAccess,
   formatRule,
   parseAddress,
   type Resource,
+  scheduledRecordsTopic,
   topicByName,
 } from "@sordini/metadata";
 import type { Caller } from "../admission/caller.ts";
@@ -67,6 +69,9 @@ export class AclAuthorizer implements Authorizer {
       resourceName: resource.name,
     });
     if (decision.isAllowed) {
+      if (readsScheduledRecords(action)) {
+        return this.authorize(caller, { ...action, operation: "alter", resource: clusterResource });
+      }
       if (cache !== undefined) this.#remember(cache, resource.name);
       return true;
     }
@@ -151,4 +156,12 @@ function denialEvent(caller: Caller, action: Action, decision: AclDecision): Aud
     resource: `${action.resource.type}:${bounded(action.resource.name)}`,
     rule: formatRule(decision),
   };
+}
+
+/**
+ * The scheduler's topic holds records of all topics, so a wildcard or a missing ACL must not open
+ * it. A reader also needs Alter on the cluster, with which it could grant itself any permission.
+ */
+function readsScheduledRecords({ operation, resource: { type, name } }: Action): boolean {
+  return operation === "read" && type === "topic" && name === scheduledRecordsTopic;
 }

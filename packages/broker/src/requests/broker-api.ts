@@ -35,6 +35,7 @@ import { type Method, type PipelineOptions, RequestPipeline } from "./pipeline.t
 import * as quotaOperations from "./quota-operations.ts";
 import { alterReplicaLogDirs, listReassignments } from "./reassignment-operations.ts";
 import { describeHistory, describeTraffic } from "./traffic-operations.ts";
+import * as schedulerOperations from "./scheduler-operations.ts";
 import { schemaOperations } from "./schema-operations.ts";
 import * as transactionOperations from "./transaction-operations.ts";
 import { shareFetch } from "./share-records.ts";
@@ -52,6 +53,7 @@ export const operations = {
   ...metadataOperations,
   ...adminOperations,
   ...aclOperations,
+  ...schedulerOperations,
   ...schemaOperations,
   changeQuorum,
   describeMoves,

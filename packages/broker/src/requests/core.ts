@@ -23,6 +23,7 @@ import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
+import type { Scheduler } from "../scheduler/scheduler.ts";
 import type { LazySchemaRegistry } from "../schemas/lazy-registry.ts";
 import type { SharePath } from "../share/share-path.ts";
 import type { MarkerWriter } from "../transaction-ports.ts";
@@ -65,6 +66,7 @@ export interface BrokerCore extends NodeCore {
   readonly groups: GroupsApi;
   readonly queueCalls: PartitionLeaders;
   readonly transactions: TransactionsApi;
+  readonly scheduler: Scheduler;
   readonly schemas: LazySchemaRegistry;
   readonly markers: MarkerWriter;
   readonly matchTopics: MatchTopics;

@@ -44,11 +44,7 @@ import type {
 } from "./api.ts";
 import type { MarkerSender } from "./marker-sender.ts";
 import { transactionSettingsOf } from "./settings.ts";
-import {
-  stateTopicInTransaction,
-  transactionStateTopic,
-  transactionStateTopicSpec,
-} from "./state-topic.ts";
+import { checkTransactionTopic, transactionStateTopicSpec } from "./state-topic.ts";
 import { TransactionShard } from "./transaction-shard.ts";
 import type { Budgets } from "../quotas/budgets.ts";
 import type { Accounting } from "../coordinator/ledger.ts";
@@ -125,8 +121,8 @@ export class TransactionCoordinator implements TransactionsApi {
   }
 
   async addPartitions(request: AddPartitionsRequest, call: Call): Promise<Failure | null> {
-    const isInvalid = request.partitions.some(({ topic }) => topic === transactionStateTopic);
-    if (isInvalid) return stateTopicInTransaction();
+    const [invalid] = request.partitions.flatMap(({ topic }) => checkTransactionTopic(topic) ?? []);
+    if (invalid !== undefined) return invalid;
     const command = { ...request, kind: "addPartitions", connection: call.caller.address } as const;
     const refused = errorOf(await this.#submit(command, call));
     if (refused === null) this.#connections.onAdded(request, call.caller);
@@ -148,7 +144,8 @@ export class TransactionCoordinator implements TransactionsApi {
     if (isFailure<Shard>(shard)) return shard;
     const partition = shard.handler.checkPartition(request.partition);
     if (isFailure<TopicPartition>(partition)) return partition;
-    if (partition.topic === transactionStateTopic) return stateTopicInTransaction();
+    const invalid = checkTransactionTopic(partition.topic);
+    if (invalid !== null) return invalid;
     const command = { ...request, kind: "verifyPartition", partition } as const;
     return errorOf(await this.#submitTo(shard, command, { timeoutMs }));
   }

@@ -2,7 +2,7 @@ import { type Epoch, type Failure, isFailure, type Millis } from "@sordini/base"
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { MarkerRequest, MarkerWriter } from "../transaction-ports.ts";
-import { stateTopicInTransaction, transactionStateTopic } from "./state-topic.ts";
+import { checkTransactionTopic } from "./state-topic.ts";
 
 export interface MarkerRouterOptions extends ReplicaLookup {
   /** Writes to the partitions of ordinary topics. */
@@ -31,7 +31,8 @@ export class MarkerRouter implements MarkerWriter {
     const { view, data, offsets } = this.#options;
     const { partition, leaderEpoch = -1 } = request;
     const topic = view.topicName(partition.topicId);
-    if (topic === transactionStateTopic) return stateTopicInTransaction();
+    const invalid = checkTransactionTopic(topic);
+    if (invalid !== null) return invalid;
     const leader = findLeaderReplica(this.#options, { ...partition, leaderEpoch });
     if (isFailure<LeaderReplica>(leader)) return leader;
     // Without the topic's name, the marker could bypass the coordinator that owns the partition.

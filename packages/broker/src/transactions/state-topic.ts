@@ -1,4 +1,5 @@
 import { type Failure, failure } from "@sordini/base";
+import { scheduledRecordsTopic } from "@sordini/metadata";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { InternalTopicSpec } from "../coordinator/internal-topic.ts";
 
@@ -19,8 +20,9 @@ export function transactionStateTopicSpec(view: ClusterView): InternalTopicSpec 
   };
 }
 
-/** The error for an attempt to make `__transaction_state` part of a transaction. */
-export function stateTopicInTransaction(): Failure {
-  const message = `The internal topic ${transactionStateTopic} cannot be part of a transaction`;
+/** Refuses the internal topics in which a transaction marker would bypass the coordinator. */
+export function checkTransactionTopic(topic: string | undefined): Failure | null {
+  if (topic !== transactionStateTopic && topic !== scheduledRecordsTopic) return null;
+  const message = `The internal topic ${topic} cannot be part of a transaction`;
   return failure("INVALID_TOPIC_EXCEPTION", message);
 }

@@ -1,4 +1,5 @@
-import { utf8Encode, wordAt } from "@sordini/base";
+import { utf8Encode } from "@sordini/base";
+import { defaultPartitionOf } from "@sordini/records";
 import type { Bytes } from "../types/serde.ts";
 
 /**
@@ -6,7 +7,7 @@ import type { Bytes } from "../types/serde.ts";
  * hashed as UTF-8. An empty key is hashed like any other.
  */
 export function partitionOfKey(key: Bytes, partitionCount: number): number {
-  return (murmur2(bytesOf(key)) & 0x7fff_ffff) % partitionCount;
+  return defaultPartitionOf(bytesOf(key), partitionCount);
 }
 
 const shortKeyLengthMax = 64;
@@ -26,26 +27,4 @@ function copyAscii(key: string): boolean {
     scratch[i] = code;
   }
   return true;
-}
-
-/** 32-bit MurmurHash2 with Kafka's seed, as a signed integer. */
-export function murmur2(bytes: Uint8Array): number {
-  const multiplier = 0x5bd1_e995;
-  const length = bytes.length;
-  const wholeEnd = length & ~3;
-  let hash = 0x9747_b28c ^ length;
-  for (let i = 0; i < wholeEnd; i += 4) {
-    let word = Math.imul(wordAt(bytes, i), multiplier);
-    word ^= word >>> 24;
-    hash = Math.imul(hash, multiplier) ^ Math.imul(word, multiplier);
-  }
-  if (wholeEnd < length) {
-    for (let i = length - 1; i >= wholeEnd; i--) {
-      hash ^= (bytes[i] as number) << (8 * (i - wholeEnd));
-    }
-    hash = Math.imul(hash, multiplier);
-  }
-  hash ^= hash >>> 13;
-  hash = Math.imul(hash, multiplier);
-  return hash ^ (hash >>> 15);
 }

@@ -1,6 +1,7 @@
 import { utf8Encode } from "@sordini/base";
+import { murmur2 } from "@sordini/records";
 import { describe, expect, test } from "vitest";
-import { murmur2, partitionOfKey } from "../../src/producer/partitioner.ts";
+import { partitionOfKey } from "../../src/producer/partitioner.ts";
 
 describe("murmur2 matches the Java client", () => {
   // The hash and the partition (out of 12) that Kafka's own client computes.

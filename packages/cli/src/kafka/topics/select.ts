@@ -4,7 +4,12 @@ import { wholeNamePattern } from "../java-pattern.ts";
 import type { TopicsOptions } from "./flags.ts";
 
 /** The topics that Kafka's tools consider internal. */
-const internalTopics = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
+const internalTopics = [
+  "__consumer_offsets",
+  "__transaction_state",
+  "__share_group_state",
+  "__scheduled_records",
+];
 
 /** Returns the sorted names of the topics that `--topic` and `--exclude-internal` select. */
 export async function matchingTopics(admin: Admin, options: TopicsOptions): Promise<string[]> {

@@ -2,6 +2,7 @@ import type { Handler } from "../handler.ts";
 import { call } from "./call.ts";
 import { awaitMemberUpdateHandler, openMemberSessionHandler } from "./member-session.ts";
 import { producerSessionHandler } from "./producer-session.ts";
+import { alterScheduleHandler, describeScheduleHandler } from "./scheduler.ts";
 
 /** The handlers of the APIs that only Sordini has. */
 export const privateHandlers: readonly Handler[] = [
@@ -9,4 +10,6 @@ export const privateHandlers: readonly Handler[] = [
   awaitMemberUpdateHandler,
   call,
   producerSessionHandler,
+  alterScheduleHandler,
+  describeScheduleHandler,
 ];

@@ -1,0 +1,53 @@
+import type { Budget, Failure, Millis, NodeId, RateLimitedLogger } from "@sordini/base";
+import type {
+  JobContent,
+  SchedulerCommand,
+  SchedulerContext,
+  SchedulerRecord,
+  SchedulerReply,
+  SchedulerState,
+} from "@sordini/coordinators/scheduler";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import type { MetadataSync } from "../controller/metadata-sync.ts";
+import type { CoordinatorPorts } from "../coordinator/runtime.ts";
+import type { PartitionLeaders } from "../queue-ports.ts";
+
+export interface SchedulerTypes {
+  readonly state: SchedulerState;
+  readonly command: SchedulerCommand;
+  readonly reply: SchedulerReply;
+  readonly record: SchedulerRecord;
+  readonly context: SchedulerContext;
+}
+
+export interface SchedulerOptions extends CoordinatorPorts {
+  readonly view: ClusterView;
+  readonly sync: MetadataSync;
+  readonly budgets: { readonly scheduledBytes: Budget };
+  readonly leaders: Pick<PartitionLeaders, "append">;
+}
+
+/** What the deliveries of all topics share. */
+export interface DeliveryOptions extends SchedulerOptions {
+  /** The contents that have been read and not yet appended, by topic id. */
+  readonly inFlightBytes: Budget;
+  readonly warnings: RateLimitedLogger;
+}
+
+/** The schema of AlterSchedule in `wire` describes the fields. */
+export interface AlterScheduleRequest {
+  readonly topic: string;
+  readonly writerId: string;
+  readonly sequence: number;
+  readonly changes: readonly RequestedChange[];
+}
+
+export interface RequestedChange extends JobContent {
+  readonly id: string;
+  readonly isCancel: boolean;
+  readonly atMs: Millis;
+  readonly delayMs: Millis;
+}
+
+/** With NOT_COORDINATOR, it names the coordinator if this broker knows it. */
+export type SchedulerFailure = Failure & { readonly coordinatorId?: NodeId };
