@@ -71,7 +71,7 @@ export const groupSettings = {
     doc:
       "The memory for committed offsets that all principals share on each broker. A " +
       "principal that has used its share can update its offsets, but not add offsets or " +
-      "groups. Anonymous clients count as one principal.",
+      "groups. Anonymous clients count as one principal. The progress of share groups counts too.",
   }),
   "offset.metadata.max.bytes": clusterWide("4096", {
     type: clamped(integer("int"), { min: 0 }),

@@ -44,6 +44,18 @@ test.each([
   ["OffsetCommit", apis.offsetCommit, 8, { topics: [{ name, partitions }] }],
   ["OffsetFetch", apis.offsetFetch, 7, { topics: [{ name, partitionIndexes: indexes }] }],
   ["TxnOffsetCommit", apis.txnOffsetCommit, 3, { topics: [{ name, partitions }] }],
+  [
+    "AlterShareGroupOffsets",
+    apis.alterShareGroupOffsets,
+    0,
+    { topics: [{ topicName: name, partitions }] },
+  ],
+  [
+    "DescribeShareGroupOffsets",
+    apis.describeShareGroupOffsets,
+    1,
+    { groups: [{ topics: [{ topicName: name, partitions: indexes }] }] },
+  ],
   ["OffsetDelete", apis.offsetDelete, 0, { groupId: "g", topics: [{ name, partitions }] }],
   [
     "ElectLeaders",

@@ -35,5 +35,7 @@ test.each([
   ["share.auto.offset.reset", "none"],
   ["errors.deadletterqueue.topic.name", "__consumer_offsets"],
 ])("%s=%s is refused", (key, value) => {
-  expect(configure(key, value)).toMatchObject({ reply: { results: [{ error: "INVALID_CONFIG" }] } });
+  expect(configure(key, value)).toMatchObject({
+    reply: { results: [{ error: "INVALID_CONFIG" }] },
+  });
 });

@@ -34,5 +34,5 @@ test("the API table lists every API of the wire package, and the missing ones", 
   for (const { key, name, versions } of Object.values(apis)) {
     expect(table).toContain(`| ${key} | ${name} | ${[...new Set(versions)].join("–")} |`);
   }
-  expect(table).toContain("| 78 | ShareFetch | **no** | 1–2 |");
+  expect(table).toContain("| 88 | StreamsGroupHeartbeat | **no** | 0–1 |");
 });

@@ -30,10 +30,6 @@ const pollMs = 100;
 const otherApis: ReadonlyMap<number, string> = new Map([
   [71, "GetTelemetrySubscriptions"],
   [72, "PushTelemetry"],
-  [76, "ShareGroupHeartbeat"],
-  [77, "ShareGroupDescribe"],
-  [78, "ShareFetch"],
-  [79, "ShareAcknowledge"],
   [83, "InitializeShareGroupState"],
   [84, "ReadShareGroupState"],
   [85, "WriteShareGroupState"],
@@ -41,9 +37,6 @@ const otherApis: ReadonlyMap<number, string> = new Map([
   [87, "ReadShareGroupStateSummary"],
   [88, "StreamsGroupHeartbeat"],
   [89, "StreamsGroupDescribe"],
-  [90, "DescribeShareGroupOffsets"],
-  [91, "AlterShareGroupOffsets"],
-  [92, "DeleteShareGroupOffsets"],
   [93, "StreamsGroupTopologyDescriptionUpdate"],
   [94, "UnregisterController"],
 ]);

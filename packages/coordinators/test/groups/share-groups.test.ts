@@ -2,8 +2,19 @@ import { assert, isFailure, Prng } from "@sordini/base";
 import { metadataVersionRecord, replay } from "@sordini/metadata";
 import { beforeEach, describe, expect, test } from "vitest";
 import {
-  type GroupCommand, type Image, listGroups, type LoadShareState, memberBytesOf, offsetBytesOf, plan, shareBacklogOf, shareGroupOf,
-  shareGroupsOfDeletedTopics, shareGroupSummaries, type ShareHeartbeat, type WriteShareState,
+  type GroupCommand,
+  type Image,
+  listGroups,
+  type LoadShareState,
+  memberBytesOf,
+  offsetBytesOf,
+  plan,
+  shareBacklogOf,
+  shareGroupOf,
+  shareGroupsOfDeletedTopics,
+  shareGroupSummaries,
+  type ShareHeartbeat,
+  type WriteShareState,
 } from "../../src/groups/index.ts";
 import { progressAt } from "../../src/groups/share/group.ts";
 import { smallCluster, uuidOf, withoutTopic, withTopic } from "./cluster.ts";
@@ -13,7 +24,11 @@ const groupId = "jobs";
 const topicId = uuidOf("trains");
 const partition = { topicId, partition: 0 };
 const deleteGroup = { kind: "deleteGroup", groupId } as const;
-const deleteOffsets = { kind: "deleteShareOffsets", groupId, items: [{ topic: "trains" }] } as const;
+const deleteOffsets = {
+  kind: "deleteShareOffsets",
+  groupId,
+  items: [{ topic: "trains" }],
+} as const;
 const client = { rackId: null, clientId: "worker", clientHost: "/10.0.0.1" };
 
 let coordinator: Coordinator;
@@ -40,7 +55,14 @@ function heartbeat(memberEpoch: number, fields: Partial<ShareHeartbeat> = {}): S
 }
 
 function loading(fields: Partial<LoadShareState> = {}): LoadShareState {
-  return { kind: "loadShareState", groupId, partition, leaderEpoch: 0, initialOffset: 7, ...fields };
+  return {
+    kind: "loadShareState",
+    groupId,
+    partition,
+    leaderEpoch: 0,
+    initialOffset: 7,
+    ...fields,
+  };
 }
 
 function loaded(fields: Partial<LoadShareState> = {}) {
@@ -49,7 +71,10 @@ function loaded(fields: Partial<LoadShareState> = {}) {
   return reply;
 }
 
-function write({ stateEpoch }: { stateEpoch: number }, fields: Partial<WriteShareState> = {}): WriteShareState {
+function write(
+  { stateEpoch }: { stateEpoch: number },
+  fields: Partial<WriteShareState> = {},
+): WriteShareState {
   const state = { stateEpoch, sequence: 1, progress: progressAt(20), pages: [page(0, 1)] };
   return { kind: "writeShareState", groupId, partition, ...state, ...fields };
 }
@@ -78,12 +103,18 @@ describe("membership", () => {
     expect(run(heartbeat(0))).toMatchObject({ memberEpoch: 1, assignment });
     expect(run(heartbeat(0, { memberId: "b" }))).toMatchObject({ assignment });
     coordinator.failOver();
-    expect(coordinator.submit(heartbeat(1)).plan).toMatchObject({ records: [], reply: { assignment: null } });
+    expect(coordinator.submit(heartbeat(1)).plan).toMatchObject({
+      records: [],
+      reply: { assignment: null },
+    });
   });
 
   test("a member that has missed responses still gets new partitions", () => {
     run(heartbeat(0));
-    for (const partitions of [[0, 1, 2], [0, 1, 2, 3]]) {
+    for (const partitions of [
+      [0, 1, 2],
+      [0, 1, 2, 3],
+    ]) {
       coordinator.addPartitions("trains", 1);
       run(heartbeat(1));
       expect(run(heartbeat(1))).toMatchObject({ assignment: [{ partitions }] });
@@ -116,7 +147,8 @@ describe("membership", () => {
     pass(40_000);
     coordinator.failOver();
     pass(44_999);
-    for (const command of [reset(0), deleteOffsets, deleteGroup]) expect(errorOf(command)).toBe("NON_EMPTY_GROUP");
+    for (const command of [reset(0), deleteOffsets, deleteGroup])
+      expect(errorOf(command)).toBe("NON_EMPTY_GROUP");
     pass(1);
     expect(errorOf(reset(0))).toBeNull();
     expect(memberBytesOf(coordinator.state, groupId)).toBe(0);
@@ -137,7 +169,11 @@ describe("progress", () => {
   test("a partition that was added later starts at 0", () => {
     coordinator.addPartitions("trains", 1);
     run(heartbeat(1));
-    expect(summaries()[0]?.partitions.map(({ progress }) => progress)).toEqual([null, null, progressAt(0)]);
+    expect(summaries()[0]?.partitions.map(({ progress }) => progress)).toEqual([
+      null,
+      null,
+      progressAt(0),
+    ]);
     expect(loaded({ partition: { topicId, partition: 2 } }).progress.start).toBe(0);
   });
 
@@ -159,26 +195,31 @@ describe("progress", () => {
     expect(errorOf(loading())).toBe("FENCED_LEADER_EPOCH");
   });
 
-  test.each([reset(7), reset(-1), deleteOffsets, deleteGroup])("$kind fences the leader and discards all pages at once", (command) => {
-    const old = loaded();
-    run(write(old, { pages: manyPages }));
-    run(heartbeat(-1));
-    run(command);
-    coordinator.failOver();
-    expect(errorOf(write(old))).toBe("FENCED_STATE_EPOCH");
-    const state = loaded();
-    expect(state).toMatchObject({ progress: progressAt(7), pages: [] });
-    run(write(state, { pages: [page(5, 9)] }));
-    pass(0);
-    expect(loaded().pages).toEqual([page(5, 9)]);
-    expect(compactedLog()).toHaveLength(4);
-  });
+  test.each([reset(7), reset(-1), deleteOffsets, deleteGroup])(
+    "$kind fences the leader and discards all pages at once",
+    (command) => {
+      const old = loaded();
+      run(write(old, { pages: manyPages }));
+      run(heartbeat(-1));
+      run(command);
+      coordinator.failOver();
+      expect(errorOf(write(old))).toBe("FENCED_STATE_EPOCH");
+      const state = loaded();
+      expect(state).toMatchObject({ progress: progressAt(7), pages: [] });
+      run(write(state, { pages: [page(5, 9)] }));
+      pass(0);
+      expect(loaded().pages).toEqual([page(5, 9)]);
+      expect(compactedLog()).toHaveLength(4);
+    },
+  );
 
   test("deleting the topic and then the group leaves no record", () => {
     run(write(loaded(), { pages: manyPages }));
     run(heartbeat(-1));
     coordinator.cluster = withoutTopic(coordinator.cluster, "trains");
-    expect(shareGroupsOfDeletedTopics(coordinator.state.image, coordinator.cluster)).toEqual([groupId]);
+    expect(shareGroupsOfDeletedTopics(coordinator.state.image, coordinator.cluster)).toEqual([
+      groupId,
+    ]);
     run({ kind: "wakeGroup", groupId });
     pass(0);
     expect(compactedLog()).toHaveLength(1);
@@ -205,7 +246,8 @@ describe("progress", () => {
     expect(replyTo(heartbeat(0, { groupId: "new" }))).toMatchObject(refused);
     expect(replyTo(heartbeat(0, { memberId: "b" }), "memberShare")).toMatchObject(refused);
     expect(replyTo(loading({ partition: { topicId, partition: 1 } }))).toMatchObject(refused);
-    for (const command of [write(state), loading(), heartbeat(1), heartbeat(-1)]) expect(replyTo(command)).not.toHaveProperty("error");
+    for (const command of [write(state), loading(), heartbeat(1), heartbeat(-1)])
+      expect(replyTo(command)).not.toHaveProperty("error");
   });
 
   test("the locks of a former leader count as ready", () => {
@@ -234,8 +276,21 @@ test("a new coordinator computes the planned image, however far the log is compa
     const pages = [page(below(3), below(9)), page(3 + below(2), 1), page(5 - below(2) * 5)];
     if (stored?.state) run(write(stored.state, { sequence: stored.state.sequence + 1, pages }));
   };
-  const commands = [heartbeat(0), heartbeat(-1), loading(), loading(), reset(3), deleteOffsets, deleteGroup];
-  const steps = [...commands.map((each) => () => run(each)), writeNext, writeNext, () => pass(30_000)];
+  const commands = [
+    heartbeat(0),
+    heartbeat(-1),
+    loading(),
+    loading(),
+    reset(3),
+    deleteOffsets,
+    deleteGroup,
+  ];
+  const steps = [
+    ...commands.map((each) => () => run(each)),
+    writeNext,
+    writeNext,
+    () => pass(30_000),
+  ];
   for (let step = 0; step < 200; step += 1) {
     steps[below(steps.length)]?.();
     const live = new Set(compactedLog());

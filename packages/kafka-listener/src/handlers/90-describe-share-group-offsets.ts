@@ -4,6 +4,7 @@ import { apis, type RequestOf } from "@sordini/wire";
 import { visibleTopicId } from "../translate/group-descriptions.ts";
 import { refuseEmptyGroupId } from "../translate/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { type Context, handler } from "./handler.ts";
 
 /**
@@ -15,6 +16,8 @@ export const describeShareGroupOffsets = handler({
   versions: [0, 1],
   operations: ["describeShareOffsets"],
   async handle(request, context) {
+    const named = request.groups.flatMap(({ topics }) => topics ?? []);
+    checkTopicNameLengths(named.map((each) => ({ ...each, name: each.topicName })));
     const groupIds = request.groups.map(({ groupId }) => groupId);
     const refused = checkRepeats("group", groupIds);
     const groups = request.groups.map(async (group) => {

@@ -3,6 +3,7 @@ import { apis } from "@sordini/wire";
 import { visibleTopicId } from "../translate/group-descriptions.ts";
 import { refuseEmptyGroupId } from "../translate/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
 /** AlterShareGroupOffsets v0 restarts a share group without members, or creates one. */
@@ -11,6 +12,7 @@ export const alterShareGroupOffsets = handler({
   versions: [0, 0],
   operations: ["alterShareOffsets"],
   async handle({ groupId, topics }, context) {
+    checkTopicNameLengths(topics.map((each) => ({ ...each, name: each.topicName })));
     if (groupId === "") return { ...outcomeOf(refuseEmptyGroupId(context, "read")), responses: [] };
     const items = topics.flatMap(({ topicName: topic, partitions }) =>
       partitions.map((each) => ({

@@ -13,15 +13,15 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     request: "ApiVersions",
     kafka: "Lists all of Kafka's APIs and features",
     sordini:
-      "Omits share and streams groups, UnregisterController, Fetch v18, and " +
+      "Omits streams groups, the share coordinator's APIs, UnregisterController, Fetch v18, and " +
       "AddPartitionsToTxn v4 and v5",
-    reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
+    reason: "Two features are missing. Only Kafka's brokers send the other APIs and versions.",
     patterns: [
       "ApiVersions v* | valid | apiKeys.24.maxVersion: 5 -> 3",
-      "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.{83,84,85,86,87,88,89}: * -> absent",
       "ApiVersions v* | valid | apiKeys.{93,94}: * -> absent",
       "ApiVersions v* | valid | apiKeys.1.maxVersion: 18 -> 17",
-      "ApiVersions v* | valid | *Features.{share,streams}.version: * -> absent",
+      "ApiVersions v* | valid | *Features.streams.version: * -> absent",
     ],
   },
   {

@@ -15,6 +15,7 @@ const supported: Readonly<Record<string, string>> = {
   "TLS and mutual TLS": "With PEM, PKCS#12 and JKS stores, which reload without a restart",
   "SASL authentication": "PLAIN, SCRAM and OAUTHBEARER, with re-authentication (KIP-368)",
   ACLs: "With CIDR hosts and an audit-only mode",
+  "Share groups (KIP-932)": "With lock renewal (KIP-1222) and dead letters (KIP-1191)",
   "Client quotas": "",
   "Adding and removing controllers (KIP-853)": "",
 };
@@ -23,7 +24,6 @@ const missing: Readonly<Record<string, string>> = {
   "Two-phase commit (KIP-939)": "",
   "Kerberos (SASL/GSSAPI)": "Use SCRAM, OAUTHBEARER or mutual TLS",
   "Delegation tokens": "",
-  "Share groups (KIP-932)": "",
   "Streams groups (KIP-1071)": "",
   "Tiered storage": "",
   "Multiple log directories": "Each node has one data directory",

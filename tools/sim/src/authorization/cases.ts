@@ -10,6 +10,8 @@ export interface Targets {
   readonly unusedName: string;
   /** A group without members that has committed an offset in the topic. */
   readonly groupId: string;
+  /** A share group without members that starts at offset 0 of the topic. */
+  readonly shareGroupId: string;
   /** An id whose open transaction includes the topic's partition. */
   readonly transactionalId: string;
   readonly producerId: number;

@@ -4,3 +4,4 @@
 export * from "./cases.ts";
 export * from "./kafka-cases.ts";
 export * from "./variations.ts";
+export { shareResetOf } from "./share-cases.ts";

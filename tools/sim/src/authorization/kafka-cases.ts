@@ -13,6 +13,7 @@ import {
   toBeListed,
   writes,
 } from "./cases.ts";
+import { shareCases } from "./share-cases.ts";
 
 // The permissions in this file are those of Kafka 4.4.0. Do not derive them from Sordini's rules.
 
@@ -379,6 +380,7 @@ const casesByApi: Record<keyof typeof apis, Variant | readonly Variant[]> = {
     listeners: [{ name: "CONTROLLER", host: "127.0.0.1", port: 1 }],
   })),
   removeRaftVoter: reads([onCluster("alter")], () => unknownVoter),
+  ...shareCases,
 };
 
 /** At least one case for every API of `wire`. */

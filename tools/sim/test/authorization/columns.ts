@@ -90,7 +90,7 @@ export function allowedColumns(needs: readonly Need[]): Column[] {
 export function namesOf(type: Permission["type"], targets: Targets): [string, ...string[]] {
   if (type === "topic") return [targets.topic, targets.unusedName];
   if (type === "cluster") return [clusterResource.name];
-  return [type === "group" ? targets.groupId : targets.transactionalId];
+  return type === "group" ? [targets.groupId, targets.shareGroupId] : [targets.transactionalId];
 }
 
 function satisfies({ operation, type }: Permission, { anyOf }: Need): boolean {

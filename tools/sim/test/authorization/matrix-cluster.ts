@@ -2,7 +2,7 @@ import { anonymousPrincipal, assert, isFailure } from "@sordini/base";
 import type { BrokerApi, RequestContext } from "@sordini/broker";
 import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
 import { type Api, apis } from "@sordini/wire";
-import { plainBatch, type Targets } from "../../src/authorization/index.ts";
+import { plainBatch, shareResetOf, type Targets } from "../../src/authorization/index.ts";
 import { keepsAll } from "../../src/cluster/shape.ts";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { errorsIn, GuardedCluster } from "../requests/guarded-cluster.ts";
@@ -61,6 +61,8 @@ export class MatrixCluster {
     const topicData = [{ name, partitionData: [{ records: plainBatch(timestampMs) }] }];
     await this.#send(apis.produce, 9, { acks: -1, timeoutMs: 5_000, topicData });
     await this.#send(apis.offsetCommit, 8, { groupId, topics: [{ name, partitions: [{}] }] });
+    const shareGroupId = `${prefix}-queue`;
+    await this.#send(apis.alterShareGroupOffsets, 0, shareResetOf({ shareGroupId, topic: name }));
     const init = { transactionalId, transactionTimeoutMs: 600_000 };
     const { producerId, producerEpoch } = await this.#send(apis.initProducerId, 2, init);
     await this.#send(apis.addPartitionsToTxn, 3, {
@@ -80,6 +82,7 @@ export class MatrixCluster {
       topicId: created.topics[0]?.topicId ?? "",
       unusedName: `${prefix}-unused`,
       groupId,
+      shareGroupId,
       transactionalId,
       producerId,
       producerEpoch,

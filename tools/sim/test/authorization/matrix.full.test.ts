@@ -136,11 +136,16 @@ describe("a caller without ACLs", () => {
   );
 
   test("S10: gets the same response whether or not the resources exist", async () => {
-    const missing = { topic: "no-topic", groupId: "no-group", transactionalId: "no-worker" };
+    const missing = {
+      topic: "no-topic",
+      groupId: "no-group",
+      shareGroupId: "no-queue",
+      transactionalId: "no-worker",
+    };
     const responseFor = async (row: Row, targets: Targets) => {
       const version = Math.min(...row.versions);
       const response = await send(row, userWithoutAcls, { targets, version });
-      return JSON.stringify(response).replaceAll(/(no|case-\d+)-(topic|group|worker)/g, "$2");
+      return JSON.stringify(response).replaceAll(/(no|case-\d+)-(topic|group|queue|worker)/g, "$2");
     };
     for (const row of refusedRows) {
       const expected = await responseFor(row, untouched);

@@ -44,7 +44,9 @@ test("a share group is described, and listed by its type and state", async () =>
   expect(await send("shareGroupDescribe", { groupIds: ["listed"] })).toMatchObject({
     groups: [{ groupState: "Stable", assignorName: "simple", members: [{ assignment }] }],
   });
-  expect(await send("listGroups", { typesFilter: ["Share"], statesFilter: ["Stable"] })).toMatchObject({
+  expect(
+    await send("listGroups", { typesFilter: ["Share"], statesFilter: ["Stable"] }),
+  ).toMatchObject({
     groups: [{ groupId: "listed", groupType: "share", protocolType: "share" }],
   });
 });
@@ -53,7 +55,10 @@ test("a reset and a deletion are audited, and the lag is never negative", async 
   const groupId = "reset";
   await reset(groupId, 1);
   expect(cluster.audited).toMatchObject([{ detail: "topic jobs, partition 0, offset 1" }]);
-  expect(await offsetsOf(groupId)).toMatchObject([{ startOffset: 1, lag: 2 }, { startOffset: -1, lag: -1 }]);
+  expect(await offsetsOf(groupId)).toMatchObject([
+    { startOffset: 1, lag: 2 },
+    { startOffset: -1, lag: -1 },
+  ]);
   await reset(groupId, 99);
   expect(await offsetsOf(groupId)).toMatchObject([{ startOffset: 99, lag: 0 }, {}]);
   await send("deleteShareGroupOffsets", { groupId, topics: [{ topicName: name }] });
@@ -63,7 +68,8 @@ test("a reset and a deletion are audited, and the lag is never negative", async 
 
 test("a group id has one type until the group is deleted", async () => {
   const groupId = "typed";
-  const commit = () => cluster.kafka(apis.offsetCommit, 9, { groupId, topics: [{ name, partitions: [{}] }] });
+  const commit = () =>
+    cluster.kafka(apis.offsetCommit, 9, { groupId, topics: [{ name, partitions: [{}] }] });
   await reset(groupId, 0);
   expect(errorsIn(await commit())).toEqual(["GROUP_ID_NOT_FOUND"]);
   expect(errorsIn(await send("joinGroup", { groupId }))).toEqual(["INCONSISTENT_GROUP_PROTOCOL"]);

@@ -1,6 +1,7 @@
 import {
   type KafkaCase,
   kafkaCases,
+  shareResetOf,
   type Targets,
   variationsOfRequest,
 } from "@sordini/sim/authorization";
@@ -95,14 +96,17 @@ async function createTargets(session: Session): Promise<Targets> {
   const topic = await createFilledTopic(session);
   const producer = await createProducer(session, 1);
   await session.send(apis.addPartitionsToTxn, addPartitionsRequest(producer, topic));
-  return {
+  const targets = {
     ...producer,
     topic: topic.name,
     topicId: topic.topicId,
     unusedName: session.names.create("unused"),
     groupId: await createEmptyGroup(session, topic),
+    shareGroupId: session.names.create("queue"),
     timestampMs: baseTimeMs,
   };
+  await session.send(apis.alterShareGroupOffsets, shareResetOf(targets));
+  return targets;
 }
 
 /** Sends each case in its oldest and its newest version. */
