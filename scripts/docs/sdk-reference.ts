@@ -44,6 +44,7 @@ export function sdkPage(): string {
     Producing: ["./types/producer.ts", "./producer/partitioner.ts"],
     Consuming: ["./types/consumer.ts"],
     "Consumer groups": ["./types/group.ts"],
+    "Job queues": ["./types/queue.ts"],
     "Topics and serdes": ["./types/topic.ts", "./types/serde.ts", "./serializers.ts"],
     "Schema registry": ["./types/schema-registry.ts", "@sordini/model/schemas"],
     Transactions: ["./types/transaction.ts"],

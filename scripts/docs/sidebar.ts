@@ -16,6 +16,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "With Apache Kafka": "sdk/kafka",
     "Typed topics": "sdk/typed-topics",
     "Avro, Protobuf and JSON Schema": "sdk/schemas",
+    "Job queues": "sdk/queues",
     "Retries and dead letters": "sdk/dead-letters",
     "Logging and tracing": "sdk/observability",
     "Exactly once": "exactly-once",
@@ -40,6 +41,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Protocol differences": "migrate/protocol-differences",
     "Kafka's shell tools": "migrate/kafka-tools",
     "From kafkajs": "migrate/from-kafkajs",
+    "From BullMQ or SQS": "migrate/from-bullmq",
     "From another schema registry": "migrate/from-schema-registry",
   },
   Integrations: {

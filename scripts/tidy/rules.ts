@@ -203,7 +203,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["admission"],
   ],
   client: [
-    ["redrive"],
+    ["redrive", "queue"],
     ["run", "serdes"],
     ["group"],
     ["transactions"],

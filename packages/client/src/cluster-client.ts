@@ -18,6 +18,8 @@ import { guardedLogger, withWaitsLogged } from "./logger.ts";
 import { checkNumbers, closeTimeoutMs, consumerSettings, producerSettings } from "./options.ts";
 import { Preparations } from "./preparation/preparations.ts";
 import { type ProducerContext, RecordProducer } from "./producer/producer.ts";
+import { JobQueue } from "./queue/job-queue.ts";
+import { checkQueue } from "./queue/settings.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import { createSchemaRegistry } from "./registry/schema-registry.ts";
 import type { Runtime } from "./runtime/runtime.ts";
@@ -37,6 +39,8 @@ import type {
   ProducerOptions,
   TransactionalProducerOptions,
 } from "./types/producer.ts";
+import type { Queue, QueueOptions } from "./types/queue.ts";
+import type { Topic } from "./types/topic.ts";
 import type { SchemaRegistry } from "./types/schema-registry.ts";
 import type { TransactionalProducer } from "./types/transaction.ts";
 
@@ -53,6 +57,7 @@ export class ClusterClient implements ClientApi {
   readonly #onWaiting: OnWaiting | undefined;
   readonly #producers = new Set<Producer | TransactionalProducer>();
   readonly #consumers = new Set<RecordConsumer>();
+  readonly #queues = new Set<Pick<JobQueue<Topic>, "stopWorkers" | "close">>();
   readonly #preparations = new Preparations(() => this.#registry());
   readonly #restRegistry: ClientOptions["schemaRegistry"];
   readonly #closed = new AbortController();
@@ -102,13 +107,7 @@ export class ClusterClient implements ClientApi {
     if (isTransactional(options)) {
       return this.#transactionalProducer(transactionalSettings(options));
     }
-    const producer = new RecordProducer({
-      ...this.#producerContext(),
-      settings: this.#withOnWaiting(producerSettings(options)),
-      onClosed: (closed) => this.#producers.delete(closed),
-    });
-    this.#producers.add(producer);
-    return producer;
+    return this.#plainProducer(options);
   }
 
   consumer(options: ConsumerOptions = {}): Consumer {
@@ -135,6 +134,23 @@ export class ClusterClient implements ClientApi {
     return consumer;
   }
 
+  queue<const T extends Topic>(topic: T, options: QueueOptions): Queue<T> {
+    this.#throwIfClosed();
+    const queue: JobQueue<T> = new JobQueue({
+      ...this.#leaders(topicTimeoutMsDefault),
+      topic: checkQueue(topic, options),
+      group: options.group,
+      producer: this.#plainProducer(options.producer ?? {}),
+      preparations: this.#preparations,
+      admin: this.admin(),
+      onWaiting: withWaitsLogged(this.#runtime.log, this.#onWaiting),
+      newProducer: (producerOptions: ProducerOptions) => this.#plainProducer(producerOptions),
+      onClosed: () => this.#queues.delete(queue),
+    });
+    this.#queues.add(queue);
+    return queue;
+  }
+
   admin(): Admin {
     this.#throwIfClosed();
     return lazyAdmin({
@@ -157,14 +173,28 @@ export class ClusterClient implements ClientApi {
     this.#isClosed = true;
     // Consumers close first, because their handlers may still send. One failure must not keep the
     // rest open.
-    await Promise.allSettled([...this.#consumers].map((consumer) => consumer.close({ timeoutMs })));
-    await Promise.allSettled([...this.#producers].map((producer) => producer.close({ timeoutMs })));
+    await Promise.allSettled([
+      ...[...this.#consumers].map((consumer) => consumer.close({ timeoutMs })),
+      ...[...this.#queues].map((queue) => queue.stopWorkers(timeoutMs)),
+    ]);
+    const senders = [...this.#queues, ...this.#producers];
+    await Promise.allSettled(senders.map((sender) => sender.close({ timeoutMs })));
     this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The client is closed"));
     this.#connections.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  #plainProducer(options: ProducerOptions): Producer {
+    const producer = new RecordProducer({
+      ...this.#producerContext(),
+      settings: this.#withOnWaiting(producerSettings(options)),
+      onClosed: (closed) => this.#producers.delete(closed),
+    });
+    this.#producers.add(producer);
+    return producer;
   }
 
   #transactionalProducer(

@@ -1,4 +1,5 @@
 import { type ErrorName, errorName, isRetriable } from "@sordini/base";
+import { retryDelayMsMax } from "@sordini/model";
 
 /** One of Kafka's error names, or an error that only the SDK can raise. */
 export type ErrorCode = ErrorName | SdkErrorCode;
@@ -155,13 +156,34 @@ export class ProducerFencedError extends SordiniError {
 }
 
 /**
- * Throw this from a handler of `consumer.run` when another attempt cannot succeed. The record goes
- * straight to the dead-letter topic. Without one, `run` rejects with this error.
+ * Throw this from a handler when another attempt cannot succeed. The record goes straight to the
+ * dead-letter topic. Without one, `consumer.run` rejects with this error.
  *
  * @example throw new NonRetriableError("The customer does not exist", { cause });
  */
 export class NonRetriableError extends Error {
   override readonly name: string = "NonRetriableError";
+}
+
+/**
+ * Throw this from a handler of `queue.run` to choose the delay before the next attempt. The attempt
+ * still counts as failed. Kafka cannot delay a job, so there it makes `run` reject.
+ *
+ * @example throw new RetryAfter(30_000, { cause });
+ */
+export class RetryAfter extends Error {
+  override readonly name: string = "RetryAfter";
+  readonly delayMs: number;
+
+  /** Throws `INVALID_CONFIG` unless the delay is between 0 and 12 hours. */
+  constructor(delayMs: number, options?: { readonly cause?: unknown }) {
+    super(`The handler requested a retry after ${delayMs} ms`, options);
+    if (!(typeof delayMs === "number" && delayMs >= 0 && delayMs <= retryDelayMsMax)) {
+      const message = `delayMs must be a number from 0 to ${retryDelayMsMax}, got ${delayMs}`;
+      throw new SordiniError("INVALID_CONFIG", message);
+    }
+    this.delayMs = Math.ceil(delayMs);
+  }
 }
 
 /** Returns true if the broker reported that the topic or partition does not exist. */

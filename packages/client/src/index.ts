@@ -23,6 +23,7 @@ export {
   type ItemResult,
   NonRetriableError,
   ProducerFencedError,
+  RetryAfter,
   SerializationError,
   SordiniError,
   TimeoutError,

@@ -9,4 +9,5 @@ export type { Socket, SocketHandlers, Sockets } from "./runtime/sockets.ts";
 export { BrokerConnection } from "./connection/broker-connection.ts";
 export { systemRuntime } from "./runtime/system-runtime.ts";
 export { loadAdmin } from "./lazy-admin.ts";
+export { loadQueueWorker } from "./queue/job-queue.ts";
 export { ExactConnection, type ExactConnectionOptions } from "./connection/exact-connection.ts";

@@ -27,11 +27,14 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   config: ["configEntries"],
   beforeOffset: ["offset"],
   timestampMs: ["timestamp", "time"],
+  delayMs: ["delay", "DelaySeconds"],
+  id: ["jobId"],
   validateOnly: ["dryRun"],
 };
 
 /** Advice on options that belong elsewhere or have no equivalent. */
 const advice: readonly (readonly [names: readonly string[], text: string])[] = [
+  [["priority"], "jobs have no priorities, so use a separate queue for urgent ones"],
   [["ssl"], "use new Client({ tls: true }) or new Client({ tls: { ca, cert, key } })"],
   [["tls", "sasl"], "pass it to new Client(options)"],
   [

@@ -17,6 +17,7 @@ import {
 import { adviceOnOption, suggestOption } from "./option-hints.ts";
 import * as is from "./option-schemas.ts";
 import type { ClientOptions } from "./types/client.ts";
+import type { TopicDefinition } from "./types/topic.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { OutOfRangePolicy, PartitionPosition, ConsumerOptions } from "./types/consumer.ts";
 import type { GroupOptions } from "./types/group.ts";
@@ -260,6 +261,15 @@ export function checkNames(names: readonly unknown[], subject: string): void {
 /** Throws for a string with a lone surrogate, which brokers could not decode as UTF-8. */
 export function checkWellFormed(text: string, subject: string): void {
   if (!text.isWellFormed()) throw invalid(`Invalid Unicode in ${subject}: ${formatValue(text)}`);
+}
+
+/** Validates serdes up front. Otherwise a mistake would dead-letter every record. */
+export function checkSerdes(topic: TopicDefinition): void {
+  for (const side of ["key", "value"] as const) {
+    const serde = topic[side];
+    if (serde === undefined || typeof serde?.deserialize === "function") continue;
+    throw invalid(`Cannot read ${formatValue(topic.name)}: ${notASerde(side, serde)}`);
+  }
 }
 
 /** Returns the message for a topic definition whose key or value is not a serde. */

@@ -18,7 +18,7 @@ import {
   checkIterable,
   closeTimeoutMs,
   invalid,
-  notASerde,
+  checkSerdes,
   checkOptionNames,
   formatValue,
 } from "./options.ts";
@@ -49,7 +49,7 @@ import type {
   TransactionalHandler,
 } from "./types/group.ts";
 import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.ts";
-import type { Topic, TopicDefinition, TopicPartition } from "./types/topic.ts";
+import type { Topic, TopicPartition } from "./types/topic.ts";
 import { abortable } from "./waiting.ts";
 
 export interface ConsumerContext extends Omit<IterationContext, "provider" | "signal" | "onEnd"> {
@@ -356,15 +356,6 @@ function listOf(sources: Sources<Source | RegExp>): readonly (Source | RegExp)[]
     throw invalid(`A source must be ${shapes}, or an array of these, got ${formatValue(source)}`);
   }
   return list;
-}
-
-/** Validates serdes up front. Otherwise a mistake would dead-letter every record. */
-function checkSerdes(topic: TopicDefinition): void {
-  for (const side of ["key", "value"] as const) {
-    const serde = topic[side];
-    if (serde === undefined || typeof serde?.deserialize === "function") continue;
-    throw invalid(`Cannot read ${formatValue(topic.name)}: ${notASerde(side, serde)}`);
-  }
 }
 
 function isNamed(source: Source | RegExp): source is Source {

@@ -18,6 +18,7 @@ const commonSettings: Settings = {
   "default.replication.factor": "3",
   "min.insync.replicas": "2",
   "offsets.topic.num.partitions": "3",
+  "share.coordinator.state.topic.num.partitions": "3",
   "transaction.state.log.num.partitions": "3",
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "500",
   "replica.fetch.backoff.ms": "100",

@@ -3,7 +3,7 @@ import type { Preparations } from "../preparation/preparations.ts";
 import type { PreparationWait, Prepared } from "../preparation/prepared.ts";
 import type { Decoder, RecordSide, SchemaId, SerdeHeaders } from "../types/serde.ts";
 import type { TopicDefinition } from "../types/topic.ts";
-import type { FetchedBatch, RecordDecoders } from "./record.ts";
+import type { FetchedRecord, RecordDecoders } from "./record.ts";
 
 const sides = ["key", "value"] as const;
 
@@ -31,7 +31,11 @@ export class BatchDecoders implements RecordDecoders {
   };
   readonly #missing: MissingDecoder[] = [];
 
-  constructor(batch: FetchedBatch, topic: TopicDefinition, preparations: Preparations) {
+  constructor(
+    batch: { withoutSerdes(): Iterable<FetchedRecord> },
+    topic: TopicDefinition,
+    preparations: Preparations,
+  ) {
     this.#topic = topic;
     try {
       for (const record of batch.withoutSerdes()) {

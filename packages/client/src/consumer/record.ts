@@ -17,11 +17,15 @@ export interface RecordDecoders {
   decode(bytes: Uint8Array, headers: SerdeHeaders, side: RecordSide): unknown;
 }
 
-export interface BatchSource {
+/** What the records of one batch share. */
+export interface RecordSource {
   readonly topicPartition: TopicPartition;
   readonly definition: TopicDefinition | undefined;
   readonly decoders?: RecordDecoders;
   readonly header: BatchHeader;
+}
+
+export interface BatchSource extends RecordSource {
   readonly recordBytes: Uint8Array;
   /** Records below this offset are skipped, because a batch may start before the fetch offset. */
   readonly firstOffset: number;
@@ -142,7 +146,7 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
   declare readonly value: unknown;
   declare readonly headers: RecordHeaders;
   readonly #view: RecordView;
-  readonly #source: BatchSource;
+  readonly #source: RecordSource;
   #key: unknown = unread;
   #value: unknown = unread;
 
@@ -163,7 +167,7 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
     },
   };
 
-  constructor(view: RecordView, source: BatchSource) {
+  constructor(view: RecordView, source: RecordSource) {
     const { topicPartition, definition } = source;
     this.#view = view;
     this.#source = source;
@@ -227,10 +231,10 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
 /** Record headers, which are parsed on first access. */
 class Headers implements RecordHeaders {
   readonly #view: RecordView;
-  readonly #source: BatchSource;
+  readonly #source: RecordSource;
   #parsed: readonly HeaderView[] | null = null;
 
-  constructor(view: RecordView, source: BatchSource) {
+  constructor(view: RecordView, source: RecordSource) {
     this.#view = view;
     this.#source = source;
   }
@@ -304,7 +308,7 @@ function readable(value: unknown): unknown {
  * unchanged.
  */
 export function toCorruptError(
-  { topicPartition, header }: Pick<BatchSource, "topicPartition" | "header">,
+  { topicPartition, header }: Pick<RecordSource, "topicPartition" | "header">,
   error: unknown,
 ): unknown {
   if (!(error instanceof MalformedError)) return error;

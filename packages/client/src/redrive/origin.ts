@@ -24,6 +24,13 @@ const conventions: readonly Convention[] = [
     readPartition: readDecimal,
     prefixes: [deadLetterPrefix],
   },
+  // The dead letters that Kafka's brokers write for share groups (KIP-1191).
+  {
+    topicHeader: "__dlq.errors.topic",
+    partitionHeader: "__dlq.errors.partition",
+    readPartition: readDecimal,
+    prefixes: ["__dlq.errors."],
+  },
   // Kafka Connect, with errors.deadletterqueue.context.headers.enable (KIP-298).
   {
     topicHeader: "__connect.errors.topic",

@@ -44,8 +44,8 @@ export async function planRedrive(
 /**
  * Copies dead letters back to their original topics and partitions, without the headers that
  * describe their failure, and with the current time, except that those of a Streams app keep their
- * original timestamp. It understands the headers of `consumer.run`, Kafka Connect and Spring. It
- * stops at the end that the topic had at its start, and deletes nothing.
+ * original timestamp. It understands the headers of the SDK, Kafka's share groups, Kafka Connect
+ * and Spring. It stops at the end that the topic had at its start, and deletes nothing.
  *
  * The copies are committed in transactions together with the offsets of the group
  * `sordini-redrive-TOPIC`. A later call therefore sends only what no earlier call has sent, even if

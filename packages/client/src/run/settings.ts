@@ -14,7 +14,7 @@ import {
   type TransactionalSettings,
   transactionalSettings,
 } from "../transactions/settings.ts";
-import type { RunOptions, TransactionalRunOptions } from "../types/group.ts";
+import type { RetryOptions, RunOptions, TransactionalRunOptions } from "../types/group.ts";
 
 export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "orderBy">> {
   readonly deadLetter: string | undefined;
@@ -25,7 +25,10 @@ export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "
 }
 
 /** Validates the options of `run` and applies defaults. Throws INVALID_CONFIG. */
-export function runSettings(options: RunOptions): RunSettings {
+export function runSettings(
+  options: RunOptions,
+  defaults: Required<RetryOptions> = { attempts: 1, backoffMs: backoffMsDefault },
+): RunSettings {
   const known = ["concurrency", "orderBy", "retry", "deadLetter", "onError", "signal"];
   const forTransactions = ["transactionTimeoutMs", "commitIntervalMs", "producer"];
   checkOptionNames(options, {
@@ -41,13 +44,13 @@ export function runSettings(options: RunOptions): RunSettings {
   const { deadLetter: topic, onError } = options;
   const deadLetter = typeof topic === "string" ? topic : topic?.name;
   checkTypes({ deadLetter: deadLetter ?? topic }, { deadLetter: is.string });
-  const { concurrency = 1, orderBy = "partition", retry = { attempts: 1 } } = options;
+  const { concurrency = 1, orderBy = "partition", retry = defaults } = options;
   checkOptionNames(retry, {
     subject: "retry",
     known: ["attempts", "backoffMs"],
     required: ["attempts"],
   });
-  const { attempts, backoffMs = backoffMsDefault } = retry;
+  const { attempts, backoffMs = defaults.backoffMs } = retry;
   const [backoffMsFirst = Number.NaN, backoffMsMax = backoffMsFirst] = [backoffMs].flat();
   checkNumbers({ concurrency }, { concurrency: 1 });
   if (attempts !== Number.POSITIVE_INFINITY) checkNumbers({ attempts }, { attempts: 1 });

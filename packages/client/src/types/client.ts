@@ -2,8 +2,10 @@ import type { Admin } from "./admin.ts";
 import type { Consumer, ConsumerOptions } from "./consumer.ts";
 import type { ClientLogger } from "./diagnostics.ts";
 import type { Producer, ProducerOptions, TransactionalProducerOptions } from "./producer.ts";
+import type { Queue, QueueOptions } from "./queue.ts";
 import type { SchemaRegistry, SchemaRegistryOptions } from "./schema-registry.ts";
 import type { SaslOptions, TlsOptions } from "./security.ts";
+import type { Topic } from "./topic.ts";
 import type { TransactionalProducer } from "./transaction.ts";
 import type { OnWaiting } from "./waiting.ts";
 
@@ -66,10 +68,12 @@ export interface ClientApi extends AsyncDisposable {
   producer(options?: ProducerOptions): Producer;
   /** Creates a consumer. Throws `INVALID_CONFIG` or `INVALID_GROUP_ID` for an invalid option. */
   consumer(options?: ConsumerOptions): Consumer;
+  /** Opens a job queue on an existing topic. Throws if an option is unknown or invalid. */
+  queue<const T extends Topic>(topic: T, options: QueueOptions): Queue<T>;
   /** Creates an admin client. */
   admin(): Admin;
   /** Returns the cluster's schema registry. */
   schemaRegistry(): SchemaRegistry;
-  /** Closes all consumers (which commit first), producers (which flush first) and connections. */
+  /** Closes all consumers and queues, then all producers (which flush first) and connections. */
   close(options?: { readonly timeoutMs?: number }): Promise<void>;
 }

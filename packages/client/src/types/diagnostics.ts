@@ -18,7 +18,7 @@ export interface ClientLogger {
  * the caller's async context, and `asyncEnd` once the record is acknowledged or has failed.
  *
  * In a `run` with a `transactionalId`, `tx.send` only collects the record. Its `asyncEnd` follows
- * at once, without a `result`.
+ * at once, without a `result`. A delayed job has no `result` either.
  */
 export interface SendEvent {
   readonly topic: string;
@@ -39,8 +39,8 @@ export interface SendEvent {
 
 /**
  * The event of `tracingChannel("sordini:process")`, one for each call of a handler by
- * `consumer.run`. The handler runs inside the stores that are bound to `start`, and `asyncEnd` is
- * published when it has finished.
+ * `consumer.run` or `queue.run`. The handler runs inside the stores that are bound to `start`, and
+ * `asyncEnd` is published when it has finished.
  */
 export interface ProcessEvent {
   readonly group: string;

@@ -99,7 +99,10 @@ export interface ConsumerOffset extends TopicPartition {
 export interface HandlerContext {
   /** The attempt number, starting at 1. */
   readonly attempt: number;
-  /** Aborted if the partition is lost. Another member may then be processing the same record. */
+  /**
+   * Aborted if the partition or a job's lock is lost, or if a job times out. Another member may
+   * then be processing the same record.
+   */
   readonly signal: AbortSignal;
 }
 
@@ -191,7 +194,7 @@ export interface DeadLetterReason {
   readonly attempts?: number;
 }
 
-/** The retry policy of `consumer.run()`. */
+/** The retry policy of `consumer.run()` and `queue.run()`, which has its own defaults. */
 export interface RetryOptions {
   /** The total number of attempts, including the first. Use Infinity to retry until success. */
   readonly attempts: number;

@@ -10,7 +10,7 @@ export interface QueueOptions {
    * limit and the dead-letter topic belong to the group, so give each queue a group of its own.
    */
   readonly group: string;
-  /** Options for the producer that adds jobs, such as `compression`. */
+  /** Options for the producer that adds the jobs without a delay, such as `compression`. */
   readonly producer?: BatchingOptions | undefined;
 }
 
@@ -52,7 +52,8 @@ export interface QueueRunOptions {
   readonly retry?: RetryOptions;
   /**
    * The topic for jobs that fail their last attempt. It is created if it is missing. Dead letters
-   * have the same headers as those of `consumer.run`. Default: `dlq.` followed by the group.
+   * have the same headers as those of `consumer.run`. Default: the topic in the group's configs, or
+   * else `dlq.` followed by the group.
    */
   readonly deadLetter?: Topic;
   /**
@@ -85,7 +86,7 @@ export interface JobCounts {
 
 /**
  * A durable job queue on a topic. Any number of workers share its jobs, in no particular order.
- * Each job runs at least once.
+ * A job is delivered until it succeeds or becomes a dead letter, so it can run more than once.
  */
 export interface Queue<T extends Topic = string> extends AsyncDisposable {
   /**
@@ -111,7 +112,7 @@ export interface Queue<T extends Topic = string> extends AsyncDisposable {
    */
   run(handler: Handler<Job<T>>, options?: QueueRunOptions): Promise<void>;
 
-  /** Counts the jobs in each state. The counts may be a fraction of a second old. */
+  /** Counts the jobs, as of a fraction of a second ago. Rejects if a count is unavailable. */
   counts(options?: SendOptions): Promise<JobCounts>;
 
   /**

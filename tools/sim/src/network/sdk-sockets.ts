@@ -1,6 +1,7 @@
 import { joinBytes, type NodeId } from "@sordini/base";
 import {
   loadAdmin,
+  loadQueueWorker,
   type Socket,
   type SocketHandlers,
   type Sockets,
@@ -12,7 +13,7 @@ import { AcceptedSocket, type KafkaEndpoint } from "./kafka-socket.ts";
 import type { Network } from "./network.ts";
 
 // An import during a run would take real time, so the run would not be deterministic.
-await loadAdmin();
+await Promise.all([loadAdmin(), loadQueueWorker()]);
 
 export interface SimulatedSocketsOptions {
   readonly network: {

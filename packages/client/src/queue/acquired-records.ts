@@ -1,0 +1,85 @@
+import { ByteReader, MalformedError, recordBatchBytesMax } from "@sordini/base";
+import { nodeCompression } from "@sordini/compression";
+import { systemCrc32c } from "@sordini/compression/crc";
+import {
+  batchOverheadBytes,
+  isBatchIntact,
+  iterateBatches,
+  type LocatedBatch,
+  recordBytesOf,
+  RecordView,
+} from "@sordini/records";
+import { BatchDecoders, needsDecoders } from "../consumer/batch-decoders.ts";
+import { FetchedRecord, type RecordSource, toCorruptError } from "../consumer/record.ts";
+import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
+import { Wait, WaitReporter } from "../wait-reporter.ts";
+import type { QueueContext } from "./context.ts";
+import type { Lock } from "./locks.ts";
+
+type Context = QueueContext & { readonly signal: AbortSignal };
+
+/**
+ * Returns the records of `locks`, which belong to one partition and are in offset order. An offset
+ * has no record if it is a transaction marker or was compacted. Waits for the schema registry if
+ * necessary. Rejects with CORRUPT_MESSAGE for a corrupt batch.
+ */
+export async function readAcquired(
+  context: Context,
+  locks: readonly Lock[],
+  bytes: Uint8Array,
+): Promise<FetchedRecord[]> {
+  const { topicPartition } = (locks[0] as Lock).owner;
+  const records: FetchedRecord[] = [];
+  let index = 0;
+  const firstAcquiredFrom = (offset: number): number => {
+    while (index < locks.length && (locks[index] as Lock).offset < offset) index++;
+    return locks[index]?.offset ?? Infinity;
+  };
+  for (const batch of iterateBatches(bytes)) {
+    const { header } = batch;
+    if (firstAcquiredFrom(header.baseOffset) >= header.nextOffset || header.isControl) continue;
+    let source: RecordSource = { topicPartition, header, definition: context.topic };
+    const views: RecordView[] = [];
+    try {
+      const plain = decompress(bytes, batch);
+      const reader = new ByteReader(plain instanceof Promise ? await plain : plain);
+      for (let left = header.recordCount; left > 0 && index < locks.length; left--) {
+        const view = new RecordView(reader, header);
+        if (firstAcquiredFrom(view.offset) === view.offset) views.push(view);
+      }
+    } catch (error) {
+      throw toCorruptError(source, error);
+    }
+    if (needsDecoders(context.topic)) source = await withDecoders(context, source, views);
+    for (const view of views) records.push(new FetchedRecord(view, source));
+  }
+  return records;
+}
+
+function decompress(bytes: Uint8Array, batch: LocatedBatch): Uint8Array | Promise<Uint8Array> {
+  const { position, header } = batch;
+  if (!isBatchIntact(bytes, position, systemCrc32c)) {
+    throw new MalformedError("the CRC-32C does not match");
+  }
+  const bytesMax = recordBatchBytesMax;
+  const block = bytes.subarray(position + batchOverheadBytes, position + header.sizeBytes);
+  const codec = header.compression;
+  if (isForOffLoop(codec, block)) return decompressOffLoop(codec, { bytes: block, bytesMax });
+  return recordBytesOf(bytes, batch, { compression: nodeCompression, bytesMax });
+}
+
+async function withDecoders(
+  { runtime, topic, preparations, signal, onWaiting }: Context,
+  source: RecordSource,
+  views: readonly RecordView[],
+): Promise<RecordSource> {
+  const raw = { ...source, definition: undefined };
+  const withoutSerdes = () => views.map((view) => new FetchedRecord(view, raw));
+  const decoders = new BatchDecoders({ withoutSerdes }, topic, preparations);
+  if (!decoders.isComplete) {
+    const wait = new Wait(runtime.clock);
+    const options = { runtime, wait, signal, timeoutMs: Infinity, sinceMs: wait.sinceMs };
+    await new WaitReporter(runtime, onWaiting).during(wait, decoders.complete(options));
+  }
+  return { ...source, decoders };
+}

@@ -1,0 +1,36 @@
+import type { Millis } from "@sordini/base";
+import type { FetchedRecord } from "../consumer/record.ts";
+import type { HandlerContext } from "../types/group.ts";
+import type { Lock } from "./locks.ts";
+
+/** One delivery of a job to this worker. */
+export class Attempt {
+  readonly lock: Lock;
+  readonly record: FetchedRecord;
+  state: "waiting" | "running" | "failing" | "ended" = "waiting";
+  /** When the attempt began to wait for a slot, or to run. */
+  sinceMs: Millis;
+  #controller: AbortController | null = null;
+
+  constructor(lock: Lock, record: FetchedRecord) {
+    this.lock = lock;
+    this.record = record;
+    this.sinceMs = lock.sinceMs;
+  }
+
+  /** It is created on first use, because it costs more than the rest of a job. */
+  get controller(): AbortController {
+    return (this.#controller ??= new AbortController());
+  }
+
+  /** Returns the handler's second argument. Its `signal` is an own property, for spread syntax. */
+  context(): HandlerContext {
+    const getSignal = (): AbortSignal => this.controller.signal;
+    return {
+      attempt: this.lock.attempt,
+      get signal() {
+        return getSignal();
+      },
+    };
+  }
+}

@@ -1,0 +1,98 @@
+import { inspect } from "node:util";
+import { acknowledgeTypes } from "@sordini/model";
+import { needsSordini } from "../cluster/calls.ts";
+import { NonRetriableError, RetryAfter, SerializationError } from "../errors.ts";
+import { waitingAgainMs } from "../limits.ts";
+import { deadLetterOf, deadLetterOptions } from "../run/dead-letters.ts";
+import type { Producer } from "../types/producer.ts";
+import { abortable, pause, within, withJitter } from "../waiting.ts";
+import type { Attempt } from "./attempt.ts";
+import type { QueueContext } from "./context.ts";
+import { type Outcome, outcomes } from "./locks.ts";
+import type { WorkerSettings } from "./settings.ts";
+import type { FailurePolicy } from "./setup.ts";
+
+export interface FailedJobsOptions {
+  /** Its signal is aborted when the worker abandons its jobs. */
+  readonly context: QueueContext & { readonly signal: AbortSignal };
+  readonly settings: WorkerSettings;
+  readonly policy: FailurePolicy;
+  /** Stops the worker. */
+  readonly onFailed: (error: unknown) => void;
+}
+
+const errorTextLengthMax = 1_000;
+
+/** Reports a failed attempt, and decides between a retry and a dead letter. */
+export class FailedJobs {
+  readonly #options: FailedJobsOptions;
+  #producer: Producer | null = null;
+
+  constructor(options: FailedJobsOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves to the acknowledgement for the attempt. Rejects if the worker abandons its jobs. */
+  async handle(failed: Attempt, error: unknown): Promise<Outcome> {
+    const { context, settings, policy, onFailed } = this.#options;
+    const { runtime, group, signal } = context;
+    const { topic, partition, offset } = failed.record;
+    const { attempt } = failed.lock;
+    const isFinal = error instanceof NonRetriableError || error instanceof SerializationError;
+    const isLast = isFinal || attempt >= policy.attempts;
+    const details = { topic, partition, offset, attempt, isLast };
+    runtime.log?.warn({ group, ...details, err: error }, "A handler failed");
+    const { onError, maxProcessingMs } = settings;
+    if (onError !== undefined) {
+      const report = async (): Promise<unknown> => onError(error, details);
+      await within(runtime, abortable(report().catch(onFailed), signal), maxProcessingMs);
+    }
+    if (!isLast) return { type: acknowledgeTypes.release, delayMs: this.#delayMs(attempt, error) };
+    if (!policy.isSordini) return this.#produceLetter(failed, error);
+    const { name, message } = error instanceof Error ? error : new Error(inspect(error));
+    return {
+      type: acknowledgeTypes.reject,
+      errorName: toText(name),
+      errorMessage: toText(message),
+    };
+  }
+
+  /** Does not flush, because the job of a pending dead letter is delivered again. */
+  async close(): Promise<void> {
+    await this.#producer?.close({ timeoutMs: 0 });
+  }
+
+  #delayMs(attempt: number, error: unknown): number {
+    const { context, settings, policy, onFailed } = this.#options;
+    if (error instanceof RetryAfter) {
+      if (!policy.isSordini && error.delayMs > 0) onFailed(needsSordini("RetryAfter"));
+      return error.delayMs;
+    }
+    const doubledMs = settings.backoffMsFirst * 2 ** Math.min(attempt - 1, 53);
+    return Math.ceil(withJitter(context.runtime.rng, Math.min(doubledMs, settings.backoffMsMax)));
+  }
+
+  /** Keeps the lock until the letter is stored, since Kafka drops a job after a few releases. */
+  async #produceLetter({ record, lock }: Attempt, error: unknown): Promise<Outcome> {
+    const { runtime, group, signal, newProducer } = this.#options.context;
+    const { deadLetter: topic, attempts: attemptsMax } = this.#options.policy;
+    const attempts = Math.min(lock.attempt, attemptsMax);
+    while (!lock.isLost) {
+      signal.throwIfAborted();
+      this.#producer ??= newProducer(deadLetterOptions);
+      try {
+        await this.#producer.send(topic, deadLetterOf(record, { group, error, attempts }));
+        return outcomes.accept;
+      } catch (err) {
+        runtime.log?.warn({ group, topic, err }, "Could not write a dead letter");
+        await pause(runtime, waitingAgainMs, signal);
+      }
+    }
+    return outcomes.unstarted;
+  }
+}
+
+function toText(detail: unknown): string {
+  const text = typeof detail === "string" ? detail : inspect(detail);
+  return text.slice(0, errorTextLengthMax).toWellFormed();
+}

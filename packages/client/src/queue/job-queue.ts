@@ -1,0 +1,159 @@
+import { SordiniError } from "../errors.ts";
+import * as is from "../option-schemas.ts";
+import { checkIterable, checkTypes, closeTimeoutMs } from "../options.ts";
+import type { Handler } from "../types/group.ts";
+import type {
+  CloseOptions,
+  Producer,
+  RecordFor,
+  RecordMetadata,
+  SendOptions,
+} from "../types/producer.ts";
+import type {
+  AddedJob,
+  AddJobOptions,
+  AddJobsOptions,
+  Job,
+  JobCounts,
+  Queue,
+  QueueRunOptions,
+} from "../types/queue.ts";
+import type { Topic } from "../types/topic.ts";
+import { abortable, within } from "../waiting.ts";
+import type { QueueContext } from "./context.ts";
+import { DelayedJobs } from "./delayed-jobs.ts";
+import { checkJobId, isDelayed, workerSettings } from "./settings.ts";
+import { Shutdown } from "./shutdown.ts";
+import type { runWorker, WorkerOptions } from "./worker.ts";
+
+export interface JobQueueOptions extends QueueContext {
+  /** Adds the jobs that have no delay. */
+  readonly producer: Producer;
+  readonly onClosed: () => void;
+}
+
+/** Null until `loadQueueWorker` has finished. */
+let loaded: typeof runWorker | null = null;
+
+/** Loads the worker's code. The simulator calls it in advance, as an import takes real time. */
+export async function loadQueueWorker(): Promise<typeof runWorker> {
+  loaded ??= (await import("./worker.ts")).runWorker;
+  return loaded;
+}
+
+/** Implements `Queue`. */
+export class JobQueue<T extends Topic> implements Queue<T> {
+  readonly #context: JobQueueOptions;
+  readonly #delayed: DelayedJobs;
+  readonly #delayedCalls = new Set<Promise<unknown>>();
+  readonly #workers = new Map<Shutdown, Promise<void>>();
+  /** A stopping queue still accepts jobs, because running handlers may add some. */
+  #state: "open" | "stopping" | "closed" = "open";
+
+  constructor(options: JobQueueOptions) {
+    this.#context = options;
+    this.#delayed = new DelayedJobs(options);
+  }
+
+  async add(job: RecordFor<T>, options?: AddJobOptions): Promise<AddedJob> {
+    if (this.#state === "closed") throw queueClosed();
+    if (options !== undefined && isDelayed(options, "add")) {
+      return this.#track(this.#delayed.add(job, options), options);
+    }
+    const { producer, topic } = this.#context;
+    return toAdded(await producer.send(topic as T, job, options));
+  }
+
+  async addMany(jobs: Iterable<RecordFor<T>>, options: AddJobsOptions = {}): Promise<AddedJob[]> {
+    if (this.#state === "closed") throw queueClosed();
+    checkIterable(jobs, "jobs");
+    if (isDelayed(options, "addMany")) {
+      return this.#track(this.#delayed.addMany(jobs, options), options);
+    }
+    const { producer, topic } = this.#context;
+    return (await producer.sendMany(topic as T, jobs, options)).map(toAdded);
+  }
+
+  async cancel(id: string, options: SendOptions = {}): Promise<boolean> {
+    if (this.#state === "closed") throw queueClosed();
+    checkJobId(id);
+    return this.#track(this.#delayed.cancel(id, options), options);
+  }
+
+  async run(handler: Handler<Job<T>>, options: QueueRunOptions = {}): Promise<void> {
+    if (this.#state !== "open") throw queueClosed();
+    checkTypes({ handler: handler ?? null }, { handler: is.callback });
+    const context = this.#context;
+    const settings = workerSettings(options);
+    const { signal } = options;
+    signal?.throwIfAborted();
+    const shutdown = new Shutdown(context.runtime.clock);
+    const stop = (): void => shutdown.request();
+    signal?.addEventListener("abort", stop);
+    const worker = { context, settings, shutdown, handler } as WorkerOptions;
+    const running = loadQueueWorker().then((run) => run(worker));
+    this.#workers.set(shutdown, running);
+    try {
+      await running;
+    } finally {
+      this.#workers.delete(shutdown);
+      signal?.removeEventListener("abort", stop);
+    }
+    shutdown.throwIfFailed();
+    signal?.throwIfAborted();
+  }
+
+  async counts({ signal }: SendOptions = {}): Promise<JobCounts> {
+    const { admin, group, topic } = this.#context;
+    const queue = await abortable(admin.describeQueue(group, { topics: [topic.name] }), signal);
+    const ready = queue.ready ?? queue.unfinished;
+    if (ready === null || (queue.scheduled === null && (await admin.isSordini()))) {
+      const cause = queue.partitions.find(({ error }) => error !== null)?.error ?? undefined;
+      const reason = cause?.message ?? (queue.warnings.join(" ") || "a count is not known yet");
+      const message = `Cannot count the jobs of topic "${topic.name}": ${reason}`;
+      throw new SordiniError(cause?.code ?? "COORDINATOR_NOT_AVAILABLE", message, { cause });
+    }
+    return {
+      ready,
+      active: queue.active ?? 0,
+      retrying: queue.retrying ?? 0,
+      scheduled: queue.scheduled ?? 0,
+      dead: (queue.dead ?? 0) + (queue.deadLettering ?? 0),
+    };
+  }
+
+  /** The first half of `close`. Each worker reports its failure through its own `run`. */
+  async stopWorkers(timeoutMs: number): Promise<void> {
+    if (this.#state === "open") this.#state = "stopping";
+    for (const shutdown of this.#workers.keys()) shutdown.request(timeoutMs);
+    await Promise.allSettled(this.#workers.values());
+  }
+
+  async close(options: CloseOptions = {}): Promise<void> {
+    const { runtime, producer, onClosed } = this.#context;
+    const timeoutMs = closeTimeoutMs(options);
+    await this.stopWorkers(timeoutMs);
+    this.#state = "closed";
+    const scheduled = within(runtime, Promise.allSettled(this.#delayedCalls), timeoutMs);
+    await Promise.all([producer.close({ timeoutMs }), scheduled]);
+    this.#delayed.close();
+    onClosed();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #track<Result>(call: Promise<Result>, { signal }: SendOptions): Promise<Result> {
+    this.#delayedCalls.add(call);
+    return abortable(call, signal).finally(() => this.#delayedCalls.delete(call));
+  }
+}
+
+function toAdded({ partition, offset }: RecordMetadata): AddedJob {
+  return { id: `${partition}:${offset}` };
+}
+
+function queueClosed(): SordiniError {
+  return new SordiniError("CLIENT_CLOSED", "The queue is closed");
+}

@@ -1,0 +1,77 @@
+import { retryDelayMsMax } from "@sordini/model";
+import { groupSettings } from "../group/settings.ts";
+import { maxProcessingMsDefault } from "../limits.ts";
+import * as is from "../option-schemas.ts";
+import {
+  checkNumbers,
+  checkOptionNames,
+  checkSerdes,
+  checkTypes,
+  formatValue,
+  invalid,
+} from "../options.ts";
+import { type RunSettings, runSettings } from "../run/settings.ts";
+import type { AddJobOptions, QueueOptions, QueueRunOptions } from "../types/queue.ts";
+import type { Topic, TopicDefinition } from "../types/topic.ts";
+
+const attemptsDefault = 5;
+const attemptsMax = 1_000;
+const backoffMsDefault = [1_000, 60_000] as const;
+const addTypes = { delayMs: is.between(0, Number.MAX_SAFE_INTEGER), signal: is.signal };
+
+export interface WorkerSettings extends RunSettings {
+  readonly maxProcessingMs: number;
+  /** The policy as the application gave it. On Kafka, only the defaults may be adapted. */
+  readonly retry: QueueRunOptions["retry"];
+}
+
+/** Validates the options of `queue.run` and applies defaults. Throws INVALID_CONFIG. */
+export function workerSettings(options: QueueRunOptions): WorkerSettings {
+  const known = ["concurrency", "retry", "deadLetter", "maxProcessingMs", "onError", "signal"];
+  checkOptionNames(options, { subject: "a queue's run", known });
+  const { maxProcessingMs = maxProcessingMsDefault, ...shared } = options;
+  checkNumbers({ maxProcessingMs }, { maxProcessingMs: 1 });
+  const settings = runSettings(shared, { attempts: attemptsDefault, backoffMs: backoffMsDefault });
+  checkTypes(
+    { attempts: settings.attempts, backoffMs: settings.backoffMsMax },
+    { attempts: is.between(1, attemptsMax), backoffMs: is.between(0, retryDelayMsMax) },
+  );
+  return { ...settings, maxProcessingMs, retry: options.retry };
+}
+
+/** Validates the arguments of `client.queue`. Throws INVALID_CONFIG or INVALID_GROUP_ID. */
+export function checkQueue(topic: Topic, options: QueueOptions): TopicDefinition {
+  const definition = typeof topic === "string" ? { name: topic } : topic;
+  if (typeof definition?.name !== "string") {
+    throw invalid(`A topic must be a name or { name, key, value }, got ${formatValue(topic)}`);
+  }
+  checkSerdes(definition);
+  const known = ["group", "producer"];
+  checkOptionNames(options, { subject: "a queue", known, required: ["group"] });
+  groupSettings({ group: options.group });
+  return definition;
+}
+
+/** Validates the options of a method, and returns whether they ask for a delay. */
+export function isDelayed(options: AddJobOptions, subject: "add" | "addMany"): boolean {
+  const known = ["delayMs", "at", "signal", ...(subject === "add" ? ["id"] : [])];
+  checkOptionNames(options, { subject, known });
+  checkTypes(options, addTypes);
+  const { id, delayMs, at } = options;
+  if (id !== undefined) checkJobId(id);
+  if (at === undefined) {
+    if (id !== undefined && delayMs === undefined) {
+      throw invalid("id requires delayMs or at, because only a delayed job can be found by its id");
+    }
+    return delayMs !== undefined;
+  }
+  if (delayMs !== undefined) throw invalid("Pass either delayMs or at, not both");
+  if (Number.isFinite(at?.getTime?.())) return true;
+  throw invalid(`at must be a valid Date, got ${formatValue(at)}`);
+}
+
+/** Throws INVALID_CONFIG unless `id` can identify a delayed job. */
+export function checkJobId(id: unknown): void {
+  if (typeof id === "string" && id.length >= 1 && id.length <= 255 && id.isWellFormed()) return;
+  throw invalid(`A job's id must be text of 1 to 255 characters, got ${formatValue(id)}`);
+}

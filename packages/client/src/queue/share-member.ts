@@ -1,0 +1,97 @@
+import { randomUuid } from "@sordini/base";
+import { apis } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
+import { findCoordinator, throwIfError } from "../cluster/coordinators.ts";
+import { SordiniError } from "../errors.ts";
+import { CoordinatorChannel } from "../group/coordinator-channel.ts";
+import { attemptTimeoutMsMax } from "../limits.ts";
+import { Wait } from "../wait-reporter.ts";
+import { abortable, pause } from "../waiting.ts";
+import type { QueueContext } from "./context.ts";
+
+/** Kafka assigns nothing until it has initialized the group's partitions. */
+const unassignedPollMs = 200;
+const rejoinErrors = new Set(["UNKNOWN_MEMBER_ID", "FENCED_MEMBER_EPOCH", "GROUP_ID_NOT_FOUND"]);
+
+/**
+ * Keeps a worker in its share group. The worker fetches from all partitions whatever its
+ * assignment, so that no job waits for a busy or dead member (docs/adr/0108).
+ */
+export class ShareMember {
+  readonly id: string;
+  /** Whether the group has ever assigned a partition, which shows that it is initialized. */
+  hasJoined = false;
+  /** Null while heartbeats succeed. */
+  wait: Wait | null = null;
+  readonly #context: QueueContext;
+  #channel: CoordinatorChannel | null = null;
+  #epoch = 0;
+
+  constructor(context: QueueContext) {
+    this.#context = context;
+    this.id = randomUuid(context.runtime.rng);
+  }
+
+  /** Sends heartbeats until the signal is aborted or an error is final. Then leaves and rejects. */
+  async run(signal: AbortSignal, onHeartbeat: () => void): Promise<void> {
+    const { runtime, brokers } = this.#context;
+    const backoff = new Backoff({ runtime, signal });
+    try {
+      for (;;) {
+        try {
+          const intervalMs = await abortable(this.#heartbeat(signal), signal);
+          onHeartbeat();
+          backoff.reset();
+          await pause(runtime, this.hasJoined ? intervalMs : unassignedPollMs, signal);
+        } catch (error) {
+          if (signal.aborted || !(error instanceof SordiniError)) throw error;
+          if (this.#epoch > 0 && rejoinErrors.has(error.code)) this.#epoch = 0;
+          else if (!error.retriable) throw error;
+          (this.wait ??= new Wait(runtime.clock)).failed(error);
+          this.#channel?.close(error);
+          brokers.rotate();
+          await backoff.pause();
+        }
+      }
+    } finally {
+      await this.#leave();
+    }
+  }
+
+  async #heartbeat(signal: AbortSignal): Promise<number> {
+    const { runtime, brokers, group: groupId, topic } = this.#context;
+    if (this.#channel?.isOpen !== true) {
+      const address = await findCoordinator({ runtime, brokers, signal }, { groupId });
+      signal.throwIfAborted();
+      const events = { onReplaced: () => {}, onClosed: () => {} };
+      this.#channel = new CoordinatorChannel({ runtime, brokers, groupId, address, ...events });
+      await this.#channel.ready();
+      signal.throwIfAborted();
+    }
+    const response = await this.#channel.send(apis.shareGroupHeartbeat, {
+      groupId,
+      memberId: this.id,
+      memberEpoch: this.#epoch,
+      subscribedTopicNames: [topic.name],
+    });
+    const { memberEpoch, assignment, heartbeatIntervalMs } = throwIfError(response);
+    if (this.#epoch === 0) {
+      runtime.log?.info({ group: groupId, memberId: this.id }, "Joined a share group");
+    }
+    this.#epoch = memberEpoch;
+    this.wait = null;
+    this.hasJoined ||= (assignment?.topicPartitions.length ?? 0) > 0;
+    return heartbeatIntervalMs;
+  }
+
+  async #leave(): Promise<void> {
+    if (this.#channel === null) return;
+    const { runtime, group } = this.#context;
+    const { connection } = this.#channel;
+    const body = { groupId: group, memberId: this.id, memberEpoch: -1 };
+    await connection
+      .request({ api: apis.shareGroupHeartbeat, body, timeoutMs: attemptTimeoutMsMax })
+      .catch((err: unknown) => runtime.log?.debug({ group, err }, "Could not leave a share group"));
+    connection.close();
+  }
+}

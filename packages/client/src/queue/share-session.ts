@@ -1,0 +1,337 @@
+import type { Millis } from "@sordini/base";
+import { apis } from "@sordini/wire";
+import { isRetriableError, throwIfError } from "../cluster/coordinators.ts";
+import type { Leader } from "../cluster/metadata.ts";
+import type { BrokerConnection } from "../connection/broker-connection.ts";
+import type { Response } from "../connection/request.ts";
+import { errorOf } from "../errors.ts";
+import {
+  attemptTimeoutMsMax,
+  fetchResponseBytesMax,
+  fetchWaitMsDefault,
+  shortFetchWaitMs,
+  silentBrokerMs,
+} from "../limits.ts";
+import type { QueueContext } from "./context.ts";
+import { type Lock, outcomes, PartitionLocks, toBatches } from "./locks.ts";
+import { checkConfigsAt } from "./setup.ts";
+
+/** What a worker's sessions share. */
+export interface SessionHost {
+  readonly context: QueueContext;
+  readonly memberId: string;
+  readonly isSordini: boolean;
+  /** Receives the new locks of one partition in offset order, and the batches of their records. */
+  readonly onAcquired: (locks: readonly Lock[], bytes: Uint8Array) => void;
+  readonly onLost: (locks: readonly Lock[], reason: string) => void;
+  /** Called when the session may be able to send another request. */
+  readonly onChange: () => void;
+  readonly onFailed: (error: unknown) => void;
+}
+
+/** What a request asks for, in addition to sending the acknowledgements that are due. */
+export interface Demand {
+  readonly records: number;
+  /** Whether the fetch waits at the broker until there is a record. */
+  readonly waits: boolean;
+  /** Whether slots are set aside for the records. */
+  readonly reserves: boolean;
+}
+
+interface Round extends Demand {
+  readonly sentMs: Millis;
+  readonly partitions: readonly PartitionLocks[];
+  readonly acknowledged: Map<PartitionLocks, readonly Lock[]>;
+}
+
+type Fetched = Response<typeof apis.shareFetch>["responses"][number]["partitions"][number];
+
+export const noDemand: Demand = { records: 0, waits: false, reserves: false };
+const responseTimeoutMs = 15_000;
+/** Longer than a broker keeps the locks of a closed connection. */
+const releaseDelayMs = 250;
+const exactAcquireMode = 1;
+/** Kafka reads `maxBytes` however few records it acquires. */
+const kafkaBytes = { base: 64 << 10, perRecord: 1 << 10 };
+
+/** A worker's share session with one leader, on a connection of its own (KIP-932). */
+export class ShareSession {
+  readonly partitions = new Map<number, PartitionLocks>();
+  /** Whether the last fetch has acquired a record. */
+  isBusy = true;
+  fetchedMs = -Infinity;
+  readonly #host: SessionHost;
+  readonly #topicId: string;
+  readonly #leader: Leader;
+  /** The requests that await their responses, in order. */
+  #rounds: Round[] = [];
+  /** The partitions that the broker has in the session. */
+  #added = new Set<number>();
+  #connection: BrokerConnection | null = null;
+  #state: "disconnected" | "opening" | "open" | "closed" = "disconnected";
+  #disconnectedMs = -Infinity;
+  #epoch = 0;
+  #lockDurationMs = Infinity;
+
+  constructor(host: SessionHost, topicId: string, leader: Leader) {
+    this.#host = host;
+    this.#topicId = topicId;
+    this.#leader = leader;
+  }
+
+  get hasLocks(): boolean {
+    return [...this.partitions.values()].some(({ isEmpty }) => !isEmpty);
+  }
+
+  get hasDue(): boolean {
+    return this.#usable().some(({ hasDue }) => hasDue);
+  }
+
+  get isWaiting(): boolean {
+    return this.#rounds.length > 0;
+  }
+
+  /** On Sordini, a second request ends the wait of the first. */
+  get canSend(): boolean {
+    if (this.#state !== "open") return false;
+    const [first, second] = this.#rounds;
+    if (first === undefined) return this.#usable().length > 0;
+    return this.#host.isSordini && first.waits && second === undefined;
+  }
+
+  /** Returns the slots that are set aside. A broker that does not respond loses them. */
+  reserved(nowMs: Millis): number {
+    let slots = 0;
+    for (const { reserves, records, sentMs } of this.#rounds) {
+      if (reserves && nowMs - sentMs < silentBrokerMs) slots += records;
+    }
+    return slots;
+  }
+
+  /** Sets the partitions that this broker leads. */
+  assign(led: ReadonlySet<number>): void {
+    const { context, onLost } = this.#host;
+    for (const [partition, locks] of this.partitions) {
+      if (led.has(partition)) continue;
+      this.partitions.delete(partition);
+      locks.loseAll("the partition's leader has changed");
+    }
+    for (const partition of led) {
+      if (this.partitions.has(partition)) continue;
+      const topicPartition = { topic: context.topic.name, partition };
+      const options = { runtime: context.runtime, topicPartition, onLost };
+      this.partitions.set(partition, new PartitionLocks(options));
+    }
+  }
+
+  /** Renews and expires locks, and connects if necessary. Call it regularly. */
+  maintain(nowMs: Millis): void {
+    const outageMs = this.#state === "open" ? 0 : nowMs - this.#disconnectedMs;
+    for (const locks of this.partitions.values()) {
+      if (outageMs > silentBrokerMs) locks.loseAll("the connection to the leader was lost");
+      locks.maintain({ nowMs, durationMs: this.#lockDurationMs });
+    }
+    if (this.#state !== "disconnected" || this.#usable().length === 0) return;
+    // A new session keeps all locks, including those of a response that never arrived.
+    if (this.hasLocks || outageMs >= releaseDelayMs) void this.#open();
+  }
+
+  /** Sends one request. Requires `canSend`. */
+  send(demand: Demand): void {
+    const connection = this.#connection as BrokerConnection;
+    const acknowledged: Round["acknowledged"] = new Map();
+    for (const each of this.#usable()) if (each.hasDue) acknowledged.set(each, each.takeDue());
+    const isRenewAck = [...acknowledged.values()].some((locks) =>
+      locks.some(({ sent }) => sent === outcomes.renew),
+    );
+    // A request that renews a lock cannot acquire records (KIP-1222).
+    const round = this.#begin(isRenewAck ? noDemand : demand, acknowledged);
+    const sent =
+      round.records > 0
+        ? this.#fetch(connection, round)
+        : this.#acknowledge(connection, round, isRenewAck);
+    sent.then(this.#host.onChange, (error: unknown) => this.#onError(connection, error));
+  }
+
+  /** Closes the session, which releases the remaining locks. Never rejects. */
+  async close(): Promise<void> {
+    const connection = this.#connection;
+    const isIdle = this.#state === "open" && !this.isWaiting;
+    this.#state = "closed";
+    this.#connection = null;
+    for (const locks of this.partitions.values()) locks.loseAll("the worker has stopped");
+    if (isIdle) {
+      const { context, memberId } = this.#host;
+      const body = { groupId: context.group, memberId, shareSessionEpoch: -1, topics: [] };
+      const request = { api: apis.shareAcknowledge, body, timeoutMs: attemptTimeoutMsMax };
+      // If this fails, the end of the connection closes the session.
+      await connection?.request(request).catch(() => {});
+    }
+    connection?.close();
+  }
+
+  async #open(): Promise<void> {
+    const { brokers, metadata, group } = this.#host.context;
+    const address = metadata.addressOf(this.#leader.nodeId) ?? this.#leader.address;
+    let connection: BrokerConnection | null = null;
+    this.#state = "opening";
+    this.#epoch = 0;
+    this.#added.clear();
+    try {
+      const onClosed = (error: unknown): void => this.#onError(connection, error);
+      this.#connection = connection = brokers.connections.open(address, { onClosed });
+      await checkConfigsAt(connection, group);
+      if (connection !== this.#connection) return;
+      await this.#fetch(connection, this.#begin(noDemand, new Map()));
+      if (connection !== this.#connection) return;
+      this.#state = "open";
+      this.#host.onChange();
+    } catch (error) {
+      this.#onError(connection, error);
+    }
+  }
+
+  #usable(): PartitionLocks[] {
+    const nowMs = this.#host.context.runtime.clock.monotonicMs();
+    return [...this.partitions.values()].filter(({ retryAtMs }) => retryAtMs <= nowMs);
+  }
+
+  #begin({ records, waits, reserves }: Demand, acknowledged: Round["acknowledged"]): Round {
+    const sentMs = this.#host.context.runtime.clock.monotonicMs();
+    const round = { records, waits, reserves, sentMs, acknowledged, partitions: this.#usable() };
+    this.#rounds.push(round);
+    if (records > 0) this.fetchedMs = sentMs;
+    return round;
+  }
+
+  #nextEpoch(): number {
+    const epoch = this.#epoch;
+    this.#epoch = epoch === 2 ** 31 - 1 ? 1 : epoch + 1;
+    return epoch;
+  }
+
+  #topicsOf(named: readonly PartitionLocks[], { acknowledged }: Round) {
+    const partitions = named.map((each) => ({
+      partitionIndex: each.topicPartition.partition,
+      acknowledgementBatches: toBatches(acknowledged.get(each) ?? []),
+    }));
+    return partitions.length === 0 ? [] : [{ topicId: this.#topicId, partitions }];
+  }
+
+  #fetchBody(round: Round) {
+    const { context, memberId, isSordini } = this.#host;
+    const { partitions, acknowledged, records, waits } = round;
+    const before = this.#added;
+    this.#added = new Set(partitions.map(({ topicPartition }) => topicPartition.partition));
+    const forgotten = [...before].filter((partition) => !this.#added.has(partition));
+    const named = partitions.filter(
+      (each) => acknowledged.has(each) || !before.has(each.topicPartition.partition),
+    );
+    // On Kafka, the next acknowledgement has to wait for the end of this fetch.
+    const isShort = (!isSordini && this.hasLocks) || partitions.length < this.partitions.size;
+    const waitMs = isShort ? 3 * shortFetchWaitMs : fetchWaitMsDefault;
+    const bytes = isSordini ? Infinity : kafkaBytes.base + records * kafkaBytes.perRecord;
+    return {
+      groupId: context.group,
+      memberId,
+      shareSessionEpoch: this.#nextEpoch(),
+      maxWaitMs: waits ? waitMs : 0,
+      minBytes: 1,
+      maxBytes: Math.min(bytes, fetchResponseBytesMax),
+      maxRecords: records,
+      batchSize: records,
+      shareAcquireMode: exactAcquireMode,
+      topics: this.#topicsOf(named, round),
+      forgottenTopicsData:
+        forgotten.length === 0 ? [] : [{ topicId: this.#topicId, partitions: forgotten }],
+      isInterruptible: true,
+    };
+  }
+
+  async #fetch(connection: BrokerConnection, round: Round): Promise<void> {
+    const body = this.#fetchBody(round);
+    const request = { api: apis.shareFetch, body, timeoutMs: responseTimeoutMs, minVersion: 2 };
+    const response = await connection.request(request);
+    if (connection !== this.#connection) return;
+    const { responses, acquisitionLockTimeoutMs } = throwIfError(response);
+    if (acquisitionLockTimeoutMs > 0) this.#lockDurationMs = acquisitionLockTimeoutMs;
+    const results = responses[0]?.partitions ?? [];
+    const acknowledgements = results.map((result) => ({
+      partitionIndex: result.partitionIndex,
+      errorCode: result.acknowledgeErrorCode,
+      errorMessage: result.acknowledgeErrorMessage,
+    }));
+    this.#end(round, acknowledgements);
+    for (const result of results) this.#receive(result);
+    if (round.records === 0) return;
+    this.isBusy = results.some(({ acquiredRecords }) => acquiredRecords.length > 0);
+    for (const each of round.partitions) if (each.retryAtMs <= round.sentMs) each.wait = null;
+  }
+
+  async #acknowledge(connection: BrokerConnection, round: Round, isRenewAck: boolean) {
+    const body = {
+      groupId: this.#host.context.group,
+      memberId: this.#host.memberId,
+      shareSessionEpoch: this.#nextEpoch(),
+      isRenewAck,
+      topics: this.#topicsOf([...round.acknowledged.keys()], round),
+    };
+    const request = { api: apis.shareAcknowledge, body, timeoutMs: responseTimeoutMs };
+    const response = await connection.request(request);
+    if (connection !== this.#connection) return;
+    const { responses, acquisitionLockTimeoutMs } = throwIfError(response);
+    if (acquisitionLockTimeoutMs > 0) this.#lockDurationMs = acquisitionLockTimeoutMs;
+    this.#end(round, responses[0]?.partitions ?? []);
+  }
+
+  /** Applies the results of the round's acknowledgements. */
+  #end(
+    { acknowledged, sentMs }: Round,
+    results: readonly Pick<Fetched, "partitionIndex" | "errorCode" | "errorMessage">[],
+  ): void {
+    this.#rounds.shift();
+    const failures = results.filter(({ errorCode }) => errorCode !== 0);
+    for (const [owner, locks] of acknowledged) {
+      const { topicPartition } = owner;
+      const failure = failures.find((each) => each.partitionIndex === topicPartition.partition);
+      if (failure === undefined) owner.confirm(locks, sentMs);
+      else owner.refuse(locks, errorOf(failure.errorCode, failure.errorMessage, topicPartition));
+    }
+  }
+
+  #receive({ partitionIndex, errorCode, errorMessage, acquiredRecords, records }: Fetched): void {
+    const { runtime, metadata } = this.#host.context;
+    const owner = this.partitions.get(partitionIndex);
+    if (owner === undefined) return;
+    if (errorCode !== 0) {
+      metadata.refreshSoon();
+      return owner.fail(errorOf(errorCode, errorMessage, owner.topicPartition));
+    }
+    const sinceMs = runtime.clock.monotonicMs();
+    const locks: Lock[] = [];
+    for (const range of acquiredRecords.toSorted((a, b) => a.firstOffset - b.firstOffset)) {
+      const delivery = { attempt: range.deliveryCount, sinceMs };
+      for (let offset = range.firstOffset; offset <= range.lastOffset; offset++) {
+        locks.push(owner.acquire(offset, delivery));
+      }
+    }
+    if (locks.length > 0) this.#host.onAcquired(locks, records);
+  }
+
+  #onError(connection: BrokerConnection | null, error: unknown): void {
+    if (connection !== this.#connection) return;
+    const { runtime, metadata, group } = this.#host.context;
+    if (this.#state === "open") this.#disconnectedMs = runtime.clock.monotonicMs();
+    this.#state = "disconnected";
+    this.#connection = null;
+    this.#rounds = [];
+    connection?.close();
+    for (const locks of this.partitions.values()) locks.resendAll();
+    if (!isRetriableError(error)) return this.#host.onFailed(error);
+    const { nodeId } = this.#leader;
+    runtime.log?.debug({ group, nodeId, err: error }, "Reopening a share session");
+    for (const locks of this.partitions.values()) locks.fail(error);
+    metadata.refreshAfterFailover(nodeId);
+    this.#host.onChange();
+  }
+}

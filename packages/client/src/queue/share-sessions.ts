@@ -1,0 +1,109 @@
+import type { Millis } from "@sordini/base";
+import type { Stuck } from "../wait-reporter.ts";
+import { noDemand, type SessionHost, ShareSession } from "./share-session.ts";
+
+/** How long a leader can be passed over for one whose fetch would carry acknowledgements. */
+const fairnessMs = 50;
+const recordsPerFetchMax = 2_000;
+
+/** A worker's sessions with all leaders of its topic. It divides the free slots among them. */
+export class ShareSessions {
+  readonly #host: SessionHost;
+  readonly #concurrency: number;
+  /** By topic id and node id. */
+  readonly #sessions = new Map<string, ShareSession>();
+  /** The partitions without a leader. */
+  #offline = new Map<number, Stuck>();
+
+  constructor(host: SessionHost, concurrency: number) {
+    this.#host = host;
+    this.#concurrency = concurrency;
+  }
+
+  /** Whether every acknowledgement is confirmed, and no fetch can acquire more records. */
+  get isSettled(): boolean {
+    return [...this.#sessions.values()].every(({ hasLocks, isWaiting }) => !hasLocks && !isWaiting);
+  }
+
+  *stuck(): Generator<Stuck> {
+    yield* this.#offline.values();
+    for (const { partitions } of this.#sessions.values()) {
+      for (const { wait } of partitions.values()) if (wait !== null) yield* wait.stuck;
+    }
+  }
+
+  /** Follows the cached metadata to new leaders, added partitions and a recreated topic. */
+  route(): void {
+    const { metadata, runtime, topic: definition } = this.#host.context;
+    const topic = metadata.topic(definition.name);
+    if (topic === undefined) return;
+    const nowMs = runtime.clock.monotonicMs();
+    const routes = new Map<string, Set<number>>();
+    const offline = new Map<number, Stuck>();
+    for (const { partition } of topic.partitions) {
+      const leader = metadata.leaderOf(topic, partition);
+      if (leader === undefined) {
+        const target = { topic: topic.name, partition };
+        const sinceMs = this.#offline.get(partition)?.sinceMs ?? nowMs;
+        offline.set(partition, { target, sinceMs, attempts: 0, error: null });
+        continue;
+      }
+      const key = `${topic.topicId} ${leader.nodeId}`;
+      routes.set(key, (routes.get(key) ?? new Set<number>()).add(partition));
+      if (this.#sessions.has(key)) continue;
+      this.#sessions.set(key, new ShareSession(this.#host, topic.topicId, leader));
+    }
+    this.#offline = offline;
+    for (const [key, session] of this.#sessions) {
+      session.assign(routes.get(key) ?? new Set());
+      session.maintain(nowMs);
+      if (routes.has(key)) continue;
+      this.#sessions.delete(key);
+      void session.close();
+    }
+  }
+
+  maintain(nowMs: Millis): void {
+    for (const session of this.#sessions.values()) session.maintain(nowMs);
+    if (this.#offline.size > 0) this.#host.context.metadata.refreshSoon();
+  }
+
+  /**
+   * Sends the acknowledgements that are due, and fetches jobs for `freeSlots`. With several
+   * leaders, the busy ones share the slots and respond at once. An idle one gets a waiting fetch
+   * for a single record, which reserves no slot and so cannot starve the others.
+   */
+  send(freeSlots: number): void {
+    const nowMs = this.#host.context.runtime.clock.monotonicMs();
+    const all = [...this.#sessions.values()];
+    const isSingle = all.length === 1;
+    const share = Math.ceil(this.#concurrency / all.filter(({ isBusy }) => isBusy).length);
+    let available = all.reduce((left, session) => left - session.reserved(nowMs), freeSlots);
+    const rankOf = ({ hasDue, fetchedMs }: ShareSession): number =>
+      hasDue ? Math.min(fetchedMs, nowMs - fairnessMs) : fetchedMs;
+    for (const session of all.sort((a, b) => rankOf(a) - rankOf(b) || 0)) {
+      const { hasDue } = session;
+      if (!session.canSend || (session.isWaiting && !hasDue)) continue;
+      const reserves = isSingle || session.isBusy;
+      const wanted = reserves ? Math.min(available, share) : Math.min(freeSlots, 1);
+      const records = Math.min(wanted, recordsPerFetchMax);
+      if (records > 0) {
+        session.send({ records, reserves, waits: isSingle || !session.isBusy });
+        if (reserves) available -= records;
+      } else if (hasDue) session.send(noDemand);
+    }
+  }
+
+  /** Ends the fetches that wait at a Sordini broker. */
+  interrupt(): void {
+    for (const session of this.#sessions.values()) {
+      if (session.isWaiting && session.canSend) session.send(noDemand);
+    }
+  }
+
+  async close(): Promise<void> {
+    const sessions = [...this.#sessions.values()];
+    this.#sessions.clear();
+    await Promise.all(sessions.map((session) => session.close()));
+  }
+}

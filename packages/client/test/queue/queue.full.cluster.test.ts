@@ -1,0 +1,210 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { setTimeout } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { Client } from "../../src/index.ts";
+import { avro } from "../../src/serdes/avro.ts";
+import { createQueue, deadLetters, forever, lacksQueues, numbered } from "./support.ts";
+
+let cluster: TestCluster;
+let client: Client;
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 3, settings: { "default.replication.factor": "3" } });
+  client = new Client({ bootstrap: cluster.bootstrap });
+});
+
+afterAll(async () => {
+  await client.close({ timeoutMs: 0 });
+  await cluster.close();
+});
+
+/** Starts a worker process, and resolves once it holds `count` jobs. */
+async function startWorker(name: string, count: number) {
+  const program = fileURLToPath(new URL("./worker-process.ts", import.meta.url));
+  const child = spawn(process.execPath, [program, cluster.bootstrap, name], {
+    stdio: ["pipe", "pipe", "inherit"],
+  });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  let started = 0;
+  createInterface(child.stdout).on("line", () => started++);
+  await expect.poll(() => started).toBe(count);
+  return child;
+}
+
+describe.skipIf(lacksQueues)("workers", () => {
+  test.each([
+    { workers: 1, concurrency: 20 },
+    { workers: 5, concurrency: 4 },
+  ])("$workers of them fill their $concurrency slots from one batch", async (options) => {
+    await using jobs = (await createQueue(client, 3)).open();
+    await jobs.addMany(numbered(40));
+    const gate = Promise.withResolvers<void>();
+    const seen: unknown[] = [];
+    const { workers, concurrency } = options;
+    for (let i = 0; i < workers; i++) {
+      void jobs.run(({ value }) => seen.push(value) && gate.promise, { concurrency });
+    }
+    await expect.poll(() => seen.length).toBe(20);
+    const active = isKafka ? 0 : 20;
+    await expect.poll(() => jobs.counts()).toMatchObject({ active, ready: 40 - active });
+    gate.resolve();
+    await expect.poll(() => new Set(seen).size).toBe(40);
+    expect(seen).toHaveLength(40);
+  });
+
+  test.skipIf(isKafka)("return the jobs that they cannot start, without an attempt", async () => {
+    const jobs = (await createQueue(client, 3)).open();
+    const attempts: number[] = [];
+    const work = () => jobs.run(({ value }, { attempt }) => value === -1 || hold(attempt));
+    const hold = (attempt: number) => attempts.push(attempt) && forever();
+    await jobs.add({ value: -1 });
+    void work();
+    await expect.poll(() => jobs.counts()).toMatchObject({ active: 0, ready: 0 });
+    await jobs.addMany(numbered(3, 3));
+    void work();
+    void work();
+    await expect.poll(() => attempts).toEqual([1, 1, 1]);
+    await jobs.close({ timeoutMs: 0 });
+  });
+
+  test.skipIf(isKafka)("hold neither a slot nor a lock during a backoff", async () => {
+    await using jobs = (await createQueue(client)).open();
+    await jobs.addMany(numbered(25));
+    void jobs.run(
+      ({ offset }) => {
+        if (offset < 5) throw new Error("failed");
+      },
+      { concurrency: 5, retry: { attempts: 3, backoffMs: 3_600_000 } },
+    );
+    await expect.poll(() => jobs.counts()).toMatchObject({ ready: 0, active: 0, retrying: 5 });
+  });
+
+  test("repeat only the slow job after a restart", async () => {
+    const { open } = await createQueue(client);
+    const first = open();
+    await first.addMany(numbered(500));
+    let finished = 0;
+    void first.run(({ value }) => (value === 0 ? forever() : finished++), { concurrency: 20 });
+    await expect.poll(() => finished).toBe(499);
+    await first.close({ timeoutMs: 500 });
+    await using second = open();
+    await second.add({ value: 500 });
+    const seen: unknown[] = [];
+    void second.run(({ value }) => seen.push(value));
+    await expect.poll(() => seen).toEqual([0, 500]);
+  });
+
+  test("fail only the job that times out", async () => {
+    const { name, open } = await createQueue(client);
+    await using jobs = open();
+    await jobs.addMany(numbered(3));
+    const signals: AbortSignal[] = [];
+    void jobs.run(({ value }, { signal }) => signals.push(signal) && value === 0 && forever(), {
+      maxProcessingMs: 100,
+      retry: { attempts: 2, backoffMs: 0 },
+    });
+    await expect.poll(() => signals).toHaveLength(4);
+    const letter = { value: "0", attempts: "2", message: expect.stringMatching(/maxProcessingMs/) };
+    await expect.poll(() => deadLetters(client, name)).toMatchObject([letter]);
+    expect(signals.filter(({ aborted }) => aborted)).toHaveLength(2);
+  });
+
+  test("renew the lock of a long job, and find an added partition", async () => {
+    const { name, open } = await createQueue(client);
+    const lockMs = isKafka ? 15_000 : 2_000;
+    const change = { key: "share.record.lock.duration.ms", value: String(lockMs) };
+    await client.admin().alterConfigs([{ resource: { type: "group", name }, ...change }]);
+    await using jobs = open();
+    await jobs.add({ value: 1.5 * lockMs });
+    const attempts: number[] = [];
+    let finished = 0;
+    void jobs.run(
+      async ({ value }, { attempt, signal }) => {
+        attempts.push(attempt);
+        await setTimeout(value ?? 0, null, { signal });
+        finished++;
+      },
+      { concurrency: 2 },
+    );
+    await expect.poll(() => attempts).toEqual([1]);
+    await client.admin().createPartitions([{ name, count: 2 }]);
+    await jobs.add({ value: 0, partition: 1 });
+    await expect.poll(() => finished).toBe(2);
+    expect(attempts).toEqual([1, 1]);
+  });
+
+  test.skipIf(isKafka)("decode registry serdes, also for delayed jobs", async () => {
+    const value = avro({ type: "record", name: "Mail", fields: [{ name: "to", type: "string" }] });
+    const { name } = await createQueue(client);
+    await using jobs = client.queue({ name, value }, { group: name });
+    await jobs.addMany([{ value: { to: "ada" } }, { value: { to: "bob" } }], { delayMs: 1 });
+    await jobs.add({ value: { to: "eve" } });
+    const seen = new Set<unknown>();
+    void jobs.run((job) => seen.add(job.value?.to));
+    await expect.poll(() => seen).toEqual(new Set(["ada", "bob", "eve"]));
+  });
+});
+
+describe.skipIf(lacksQueues)("after a kill", () => {
+  test("a worker's jobs return in under a second", async () => {
+    const { name, open } = await createQueue(client, 3);
+    await using jobs = open();
+    await jobs.addMany(numbered(6));
+    const child = await startWorker(name, 6);
+    const times: number[] = [];
+    void jobs.run(() => times.push(performance.now()), { concurrency: 6 });
+    await jobs.add({ value: 6, partition: 0 });
+    await expect.poll(() => times).toHaveLength(1);
+    const killedMs = performance.now();
+    child.kill("SIGKILL");
+    await expect.poll(() => times).toHaveLength(7);
+    expect(Math.max(...times) - killedMs).toBeLessThan(isKafka ? 60_000 : 1_000);
+  });
+
+  test("a job that keeps losing its worker becomes a dead letter", async () => {
+    const { name, open } = await createQueue(client);
+    await using jobs = open();
+    await jobs.add({ key: "poison", value: 1 });
+    for (let attempt = 1; attempt <= 2; attempt++) {
+      const child = await startWorker(name, 1);
+      child.kill("SIGKILL");
+      await once(child, "exit");
+    }
+    void jobs.run(() => {}, { retry: { attempts: 2 } });
+    const letter = { key: "poison", value: "1", attempts: "2" };
+    await expect.poll(() => deadLetters(client, name)).toMatchObject([letter]);
+  });
+
+  test("of the coordinator, which also leads a partition, no job is lost", async () => {
+    const { name, open } = await createQueue(client, 3);
+    await using jobs = open();
+    await jobs.addMany(numbered(3, 3));
+    const gate = Promise.withResolvers<void>();
+    const signals: AbortSignal[] = [];
+    const done = new Set<unknown>();
+    void jobs.run(
+      async ({ value }, { signal }) => {
+        signals.push(signal);
+        await gate.promise;
+        if (!signal.aborted) done.add(value);
+      },
+      { concurrency: 10 },
+    );
+    await expect.poll(() => signals).toHaveLength(3);
+    await jobs.addMany(numbered(300, 3).slice(3));
+    const admin = client.admin();
+    const { coordinator } = await admin.describeQueue(name);
+    const { brokers } = await admin.describeCluster();
+    const nodeId = brokers.find(({ port }) => port === coordinator.port)?.nodeId;
+    await cluster.nodes.find((node) => node.nodeId === nodeId)?.kill();
+    await expect.poll(() => signals.some(({ aborted }) => aborted)).toBe(true);
+    gate.resolve();
+    await expect.poll(() => done.size).toBe(300);
+    await expect.poll(() => jobs.counts()).toMatchObject({ ready: 0, active: 0, dead: 0 });
+    await jobs.close();
+  });
+});
