@@ -50,6 +50,10 @@ import { profileList } from "./commands/profile-list.ts";
 import { profileSet } from "./commands/profile-set.ts";
 import { profileShow } from "./commands/profile-show.ts";
 import { profileUse } from "./commands/profile-use.ts";
+import { queueDelete } from "./commands/queue-delete.ts";
+import { queueDescribe } from "./commands/queue-describe.ts";
+import { queueList } from "./commands/queue-list.ts";
+import { queueReset } from "./commands/queue-reset.ts";
 import { quorumAdd } from "./commands/quorum-add.ts";
 import { quorumRecover } from "./commands/quorum-recover.ts";
 import { quorumRemove } from "./commands/quorum-remove.ts";
@@ -133,6 +137,12 @@ function administration(context: Context): Command[] {
       groupReset(context),
       groupDeleteOffsets(context),
       groupDelete(context),
+    ]),
+    noun("queue", "Inspect, purge and delete job queues (share groups).", [
+      queueList(context),
+      queueDescribe(context),
+      queueReset(context),
+      queueDelete(context),
     ]),
     noun("schema", "Manage the subjects and schemas of the schema registry.", [
       schemaList(context),

@@ -89,7 +89,7 @@ function timesOf(partitions: readonly GroupPartitionLag[]): string[] {
 }
 
 /** Formats an assignment as `orders:0,2;refunds:1`. */
-function assignmentText(assignment: readonly TopicPartition[]): string {
+export function assignmentText(assignment: readonly TopicPartition[]): string {
   return [...Map.groupBy(assignment, ({ topic }) => topic)]
     .map(
       ([topic, partitions]) => `${topic}:${partitions.map(({ partition }) => partition).join(",")}`,

@@ -100,6 +100,8 @@ async function valuesOf(
     values = await lookUp((admin) => topicNames(admin, typed));
   } else if (kinds.includes("group")) {
     values = await lookUp(async (admin) => (await admin.listGroups()).map(({ group }) => group));
+  } else if (kinds.includes("queue")) {
+    values = await lookUp(async (admin) => (await admin.listQueues()).queues.map(({ group }) => group));
   } else if (kinds.includes("profile")) {
     values = new ProfileStore(context).names();
   }

@@ -67,6 +67,7 @@ export const commandAliases: ReadonlyMap<string, string> = new Map([
   ["ls", "list"],
   ["rm", "delete"],
   ["consumer-groups", "group"],
+  ["share-groups", "queue"],
   ["transactions", "txn"],
 ]);
 

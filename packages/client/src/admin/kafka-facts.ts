@@ -65,7 +65,7 @@ export async function inspectKafka(
 }
 
 /** A health check must not wait for a whole request timeout during an outage. */
-async function withShortTimeout<Value>(
+export async function withShortTimeout<Value>(
   { runtime }: LeadersContext,
   name: string,
   call: Promise<Value>,

@@ -9,7 +9,8 @@ export type { HealthCheck, HealthOptions, SkippedHealthChecks, StopObstacle } fr
 export interface ClusterHealth {
   /**
    * "unhealthy" if there is a critical finding or a warning. Otherwise "healthy" if every check was
-   * made, and "unknown" if some were skipped. The checks that Kafka lacks do not count there.
+   * made, and "unknown" if some were skipped. The checks that Kafka lacks do not count there,
+   * and neither do skipped checks of queues.
    */
   readonly status: "healthy" | "unhealthy" | "unknown";
   /** The most severe findings come first. */
@@ -121,6 +122,7 @@ export interface HealthAdmin {
   /**
    * Checks the nodes, the quorum, the partitions, the disks and the transactions. All checks need
    * Describe on the cluster; without it, only brokers and visible partitions are checked.
+   * On Sordini, it also checks the queues that you may describe.
    */
   checkHealth(options?: HealthOptions): Promise<ClusterHealth>;
   /**

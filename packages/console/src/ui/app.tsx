@@ -14,6 +14,8 @@ import { TransactionsPage } from "./pages/cluster/transactions-page.tsx";
 import { OverviewPage } from "./pages/overview/overview-page.tsx";
 import { GroupPage } from "./pages/groups/group-page.tsx";
 import { GroupsPage } from "./pages/groups/groups-page.tsx";
+import { QueuePage } from "./pages/queues/queue-page.tsx";
+import { QueuesPage } from "./pages/queues/queues-page.tsx";
 import { SubjectPage } from "./pages/schemas/subject-page.tsx";
 import { SubjectsPage } from "./pages/schemas/subjects-page.tsx";
 import { AclsPage } from "./pages/security/acls-page.tsx";
@@ -40,6 +42,8 @@ const views: { readonly [V in View]: ComponentType<ViewProps<V>> } = {
   topicConfigs: TopicConfigsPage,
   groups: GroupsPage,
   group: GroupPage,
+  queues: QueuesPage,
+  queue: QueuePage,
   apps: AppsPage,
   app: AppPage,
   topicMessages: MessagesPage,

@@ -5,6 +5,7 @@ import { checkClocks } from "./clock-rules.ts";
 import { checkConfigs, checkRefusals } from "./config-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
+import { checkQueues, checkSchedules } from "./queue-rules.ts";
 import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
 import { nodes, sentence } from "./wording.ts";
 
@@ -42,6 +43,8 @@ export function assessHealth(
     ...checkDisks(reports, diskUsedPercentMax),
     ...checkLogs(reports),
     ...checkQuarantines(reports),
+    ...checkSchedules(reports),
+    ...checkQueues(facts.queues ?? []),
   ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));
   const skipped = [...skippedForSource(source), ...skippedOnBrokers(brokers)];
   if (findings.some(({ severity }) => severity !== "info")) {

@@ -10,6 +10,8 @@ export interface ClusterFacts {
   readonly partitions: readonly PartitionGroup[];
   /** The partitions whose replicas share a host although another host could take one of them. */
   readonly sharingHosts?: Sample | undefined;
+  /** The share groups that the caller may describe. */
+  readonly queues?: readonly QueueFacts[];
 }
 
 /** Where the metadata in the facts came from, and so how far it can be trusted. */
@@ -83,6 +85,10 @@ export interface BrokerReport extends ConfigReport {
   readonly corruptReplicas: Sample;
   /** The partitions that it leads and that a hanging transaction blocks. */
   readonly hangingTransactions: Sample;
+  /** The number of share groups that it coordinates. */
+  readonly queueCount?: number;
+  /** The topics for which it holds a record that is late by more than `scheduleOverdueMs`. */
+  readonly overdueSchedules?: Sample;
 }
 
 export interface DirectoryFacts {
@@ -115,4 +121,31 @@ export interface PartitionGroup extends Sample {
   readonly isr: readonly NodeId[];
   /** The effective `min.insync.replicas`, or null if it is unknown. */
   readonly minIsr: number | null;
+}
+
+/** A share group. The collector reports a value that it could not read as a skipped check. */
+export interface QueueFacts {
+  readonly group: string;
+  readonly workers: number;
+  /** The number of unfinished jobs. */
+  readonly waiting: number;
+  readonly expired: number;
+  readonly topics: readonly {
+    readonly name: string;
+    readonly oldestAgeMs: Millis;
+    /** Infinity unless the topic is known to delete records by age. */
+    readonly retentionMs: Millis;
+    readonly messageBytesMax: number;
+  }[];
+  /** True if a partition had dead letters to write in two readings, and wrote none in between. */
+  readonly isDeadLetteringStuck: boolean;
+  /** Null if it is unknown. Its `config` is null if the topic does not exist. */
+  readonly deadLetterTopic: {
+    readonly name: string;
+    readonly config: {
+      readonly acceptsDeadLetters: boolean;
+      readonly isCompacted: boolean;
+      readonly messageBytesMax: number;
+    } | null;
+  } | null;
 }

@@ -15,7 +15,7 @@ export interface SkippedHealthChecks {
 }
 
 /** One of the things that `checkHealth` checks. */
-export type HealthCheck = "brokers" | "quorum" | "partitions" | "disks" | "logs" | "transactions";
+export type HealthCheck = "brokers" | "quorum" | "partitions" | "disks" | "logs" | "transactions" | "queues";
 
 /** A reason not to stop a node now. */
 export interface StopObstacle {

@@ -91,6 +91,8 @@ async function measure(
   onlyTopics?: readonly string[],
 ): Promise<QueueDescription[]> {
   const { isSordini } = await context.brokers.capabilities();
+  // The cached metadata may lack partitions that were added recently.
+  await context.metadata.tryRefresh();
   const positions = await Promise.all(groups.map((each) => positionsOf(context, each, onlyTopics)));
   const backlogOf = await measureBacklogs(context, positions.flat());
   return groups.map(({ group, workers, coordinator }, index) => {

@@ -2,7 +2,7 @@ import { errorName, quoted } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { throwIfError, withCoordinator } from "../../cluster/coordinators.ts";
 import type { LeadersContext } from "../../cluster/leader-calls.ts";
-import { flattenTopics, groupByTopic } from "../../cluster/topic-partitions.ts";
+import { expandPartitions, flattenTopics, groupByTopic, indexByPartition, partitionName } from "../../cluster/topic-partitions.ts";
 import type { Response } from "../../connection/request.ts";
 import { SordiniError } from "../../errors.ts";
 import * as is from "../../option-schemas.ts";
@@ -68,7 +68,13 @@ function toWorker(member: Member): QueueWorker {
 export const startOffsetStore: OffsetStore = {
   async read(context, group) {
     const { stored } = await readShareGroup(context, group);
-    return stored.map((each) => ({ ...each, offset: each.startOffset, metadata: "" }));
+    // A purge must also cover the partitions from which no worker has fetched yet.
+    await context.metadata.tryRefresh();
+    const all = await expandPartitions(context, [...new Set(stored.map(({ topic }) => topic))]);
+    const byName = indexByPartition(stored);
+    return all.map((each) => {
+      return { ...each, offset: byName.get(partitionName(each))?.startOffset ?? -1, metadata: "" };
+    });
   },
   members: async (context, group) => (await readShareGroup(context, group)).workers,
   write: alterStartOffsets,

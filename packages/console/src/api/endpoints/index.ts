@@ -7,6 +7,7 @@ import { moveEndpoints } from "./moves.ts";
 import { overviewEndpoints } from "./overview.ts";
 import { groupEndpoints } from "./groups.ts";
 import { messagesEndpoints } from "./messages.ts";
+import { queueEndpoints } from "./queues.ts";
 import { schemaEndpoints } from "./schemas.ts";
 import { securityEndpoints } from "./security.ts";
 import { shellEndpoints } from "./shell.ts";
@@ -20,6 +21,7 @@ export const endpoints = {
   ...historyEndpoints,
   ...topicEndpoints,
   ...groupEndpoints,
+  ...queueEndpoints,
   ...appEndpoints,
   ...clusterEndpoints,
   ...eventEndpoints,

@@ -9,6 +9,8 @@ const paths = {
   topicConfigs: "topics/:topic/configs",
   groups: "groups",
   group: "groups/:group",
+  queues: "queues",
+  queue: "queues/:group",
   apps: "apps",
   app: "apps/:app",
   brokers: "cluster/brokers",

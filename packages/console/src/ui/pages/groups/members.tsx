@@ -52,7 +52,7 @@ function assignmentCell({ assignment, targetAssignment }: MemberDescription) {
 }
 
 /** `orders: 0, 2; refunds: 1` */
-function formatAssignment(assignment: readonly TopicPartition[]): string {
+export function formatAssignment(assignment: readonly TopicPartition[]): string {
   const topics = Array.from(
     Map.groupBy(assignment, ({ topic }) => topic),
     ([topic, partitions]) => `${topic}: ${partitions.map(({ partition }) => partition).join(", ")}`,

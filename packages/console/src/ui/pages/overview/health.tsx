@@ -17,6 +17,7 @@ import { formatCount } from "../../text/format.ts";
 const brokers = { label: "Show brokers", href: link("brokers") };
 const quorum = { label: "Show quorum", href: link("quorum") };
 const topics = { label: "Show topics", href: link("topics") };
+const queues = { label: "Show queues", href: link("queues") };
 const moves = { label: "Show moves", href: link("moves") };
 
 /** The view in which each kind of problem can be examined or fixed. */
@@ -49,6 +50,11 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "brokers-in-maintenance": brokers,
   "replicas-share-hosts": moves,
   "brokers-draining": moves,
+  "dead-letters-blocked": queues,
+  "jobs-expiring": queues,
+  "jobs-expired": queues,
+  "queues-without-workers": queues,
+  "scheduled-jobs-overdue": topics,
 };
 
 const severities = {

@@ -1,0 +1,39 @@
+import type { Command } from "commander";
+import type { QueueDescription } from "@sordini/client";
+import { watchableCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { Exit, exitCodes } from "../errors.ts";
+import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
+import { backlogColumns } from "../output/queue-columns.ts";
+import type { Column } from "../output/table.ts";
+import type { WatchOptions } from "../watch.ts";
+
+interface Options extends WatchOptions {
+  readonly output: OutputFormat;
+}
+
+const columns: readonly Column<QueueDescription>[] = [
+  { title: "QUEUE", value: ({ group }) => group },
+  { title: "TOPICS", value: ({ topics }) => topics.join(",") || null },
+  { title: "WORKERS", value: ({ workers }) => workers.length, align: "right" },
+  { title: "SCHEDULED", value: ({ scheduled }) => scheduled, align: "right" },
+  ...backlogColumns,
+];
+
+/** `sordini queue list` */
+export function queueList(context: Context): Command {
+  return watchableCommand("list", {
+    summary: "List the queues with their workers, their jobs and the age of the oldest job.",
+    examples: ["sordini queue list --watch", "sordini queue list -o json | jq -r .[].group"],
+  })
+    .addOption(outputOption())
+    .action(async ({ output, watch }: Options, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        const { queues, complete, warnings } = await admin.listQueues();
+        await printListing(context, output, { items: queues, columns });
+        printWarnings(context, warnings);
+        // The exit code tells a script that the list is incomplete.
+        if (!complete && watch !== true) throw new Exit(exitCodes.error);
+      });
+    });
+}

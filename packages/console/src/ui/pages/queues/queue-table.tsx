@@ -1,0 +1,52 @@
+import type { QueueBacklog } from "@sordini/client";
+import { ListChecks } from "lucide-preact";
+import type { Output } from "../../client/calls.ts";
+import { isSordini } from "../../client/features.ts";
+import { type Column, EmptyState, numberColumn, Table, textColumn } from "../../components/index.ts";
+import { link } from "../../routing/links.ts";
+import { formatTimeLag } from "../groups/lag.tsx";
+
+type Row = Output<"queues.list">["queues"][number];
+
+export function QueueTable({ queues, urlPrefix = "" }: { queues: readonly Row[]; urlPrefix?: string }) {
+  const columns: Column<Row>[] = [
+    {
+      id: "name",
+      header: "Name",
+      sortBy: ({ group }) => group,
+      cell: ({ group }) => <a href={link("queue", { group })}>{group}</a>,
+    },
+    textColumn("Topics", ({ topics }) => topics.join(", "), { width: 160, wideOnly: true }),
+    numberColumn("Workers", (row) => row.workers, { width: 88, optional: true }),
+    numberColumn("Scheduled", (row) => row.scheduled, { wideOnly: true, sordiniOnly: true }),
+    ...backlogColumns(),
+  ];
+  const empty = (
+    <EmptyState title="No queues" icon={ListChecks}>
+      A queue is a share group. It appears here once a worker joins it, if you may describe it.
+    </EmptyState>
+  );
+  return (
+    <Table
+      label="Queues"
+      rows={queues}
+      columns={columns}
+      rowKey={({ group }) => group}
+      filterBy={({ group, topics }) => [group, ...topics].join(" ")}
+      urlPrefix={urlPrefix}
+      empty={empty}
+    />
+  );
+}
+
+/** The columns that a queue and its partitions have in common. */
+export function backlogColumns(): Column<QueueBacklog>[] {
+  if (!isSordini()) return [numberColumn("Unfinished", (row) => row.unfinished, { width: 110 })];
+  return [
+    numberColumn("Ready", (row) => row.ready, { width: 92 }),
+    numberColumn("Active", (row) => row.active, { width: 80, optional: true }),
+    numberColumn("Retrying", (row) => row.retrying, { width: 88, wideOnly: true }),
+    numberColumn("Dead", (row) => row.dead, { width: 80, optional: true }),
+    numberColumn("Oldest", (row) => row.oldestAgeMs, { width: 108, format: formatTimeLag }),
+  ];
+}

@@ -1,0 +1,81 @@
+import { type Millis, quoted } from "@sordini/base";
+import type { BrokerReport, QueueFacts } from "./facts.ts";
+import { type Finding, finding, type FindingCode } from "./findings.ts";
+import { listed, merged, sampleOf } from "./wording.ts";
+
+/** A scheduled record counts as overdue this long after its time, which outlasts a failover. */
+export const scheduleOverdueMs: Millis = 60_000;
+
+/** A queue without workers is reported once a job has waited this long. */
+const unattendedMs: Millis = 5 * 60_000;
+
+/** A job is about to expire once it has reached this share of its topic's `retention.ms`. */
+const expiringShare = 0.8;
+
+/** The findings that need `ClusterFacts.queues`, which only a client collects. */
+export const queueFindingCodes: readonly FindingCode[] = [
+  "dead-letters-blocked",
+  "jobs-expiring",
+  "jobs-expired",
+  "queues-without-workers",
+];
+
+/** Finds the queues that lose jobs or make no progress. */
+export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
+  const sample = (detailOf: (queue: QueueFacts) => string | null) =>
+    sampleOf(
+      queues.flatMap((queue) => {
+        const detail = detailOf(queue);
+        return detail === null ? [] : `${quoted(queue.group)} (${detail})`;
+      }),
+    );
+  const blocked = sample((queue) => (queue.isDeadLetteringStuck ? likelyCause(queue) : null));
+  const expiring = sample(({ topics }) => {
+    const topic = topics.find((each) => each.oldestAgeMs > expiringShare * each.retentionMs);
+    return topic === undefined ? null : `topic ${topic.name}`;
+  });
+  const expired = sample((queue) => (queue.expired > 0 ? `${queue.expired} removed` : null));
+  const unattended = sample(({ workers, waiting, topics }) => {
+    const isOld = topics.some(({ oldestAgeMs }) => oldestAgeMs > unattendedMs);
+    return workers === 0 && waiting > 0 && isOld ? `${waiting} waiting` : null;
+  });
+  return [
+    ...finding("dead-letters-blocked", blocked, {
+      message: `Queues cannot write their dead letters: ${listed(blocked)}`,
+      advice: "Fix the dead-letter topic. The brokers keep the jobs, and retry while a worker runs.",
+    }),
+    ...finding("jobs-expiring", expiring, {
+      message: `Retention is about to remove unfinished jobs of queues: ${listed(expiring)}`,
+      advice: "Raise the topic's `retention.ms`, add workers, or delete a queue that is not used.",
+    }),
+    ...finding("jobs-expired", expired, {
+      message: `Retention or a deletion has removed unfinished jobs of queues: ${listed(expired)}`,
+      advice: "Add these jobs again, and raise the topic's retention. A reset clears the count.",
+    }),
+    ...finding("queues-without-workers", unattended, {
+      message: `Queues have old jobs and no worker: ${listed(unattended)}`,
+      advice: "Start a worker, or remove a queue that is not used with `sordini queue delete`.",
+    }),
+  ];
+}
+
+/** Finds the topics whose scheduled records are not being delivered. */
+export function checkSchedules(reports: readonly BrokerReport[]): Finding[] {
+  const overdue = merged(reports.flatMap(({ overdueSchedules }) => overdueSchedules ?? []));
+  return finding("scheduled-jobs-overdue", overdue, {
+    message: `Scheduled jobs are more than a minute late: ${listed(overdue)}`,
+    advice: "Check that these topics accept writes. The brokers keep the jobs, and log the error.",
+  });
+}
+
+function likelyCause({ deadLetterTopic: topic, topics }: QueueFacts): string {
+  if (topic === null) return "the brokers log the error";
+  const { name, config } = topic;
+  if (config === null) return `topic ${name} does not exist`;
+  if (!config.acceptsDeadLetters) return `topic ${name} needs errors.deadletterqueue.group.enable=true`;
+  if (config.isCompacted) return `topic ${name} is compacted, so it refuses jobs without a key`;
+  if (topics.some(({ messageBytesMax }) => messageBytesMax > config.messageBytesMax)) {
+    return `max.message.bytes of topic ${name} may be too low`;
+  }
+  return `topic ${name} may be unavailable; the brokers log the error`;
+}
