@@ -330,3 +330,49 @@ tests:
             exp_annotations:
               summary: Group g is stuck in 1 partitions of t.
               runbook: docs/operations/monitoring.md#sordiniconsumerstuck
+
+  - name: a broken queue fires its alerts, and a busy one does not
+    interval: 1m
+    input_series:
+      - series: sordini_queue_workers{job="sordini",queue="broken"}
+        values: "0x15"
+      - series: sordini_queue_workers{job="sordini",queue="busy"}
+        values: "2x15"
+      - series: sordini_queue_oldest_job_age_seconds{job="sordini",queue="broken",topic="t"}
+        values: "900x15"
+      - series: sordini_queue_oldest_job_age_seconds{job="sordini",queue="busy",topic="t"}
+        values: "900x15"
+      - series: sordini_queue_dead_lettering_jobs{job="sordini",queue="broken",topic="t"}
+        values: "3x15"
+      - series: sordini_queue_dead_lettering_jobs{job="sordini",queue="busy",topic="t"}
+        values: "3x15"
+      - series: sordini_queue_dead_jobs{job="sordini",queue="broken",topic="t"}
+        values: "1x15"
+      - series: sordini_queue_dead_jobs{job="sordini",queue="busy",topic="t"}
+        values: "1+5x15"
+      - series: sordini_queue_expired_jobs{job="sordini",queue="broken",topic="t"}
+        values: "0x5 4x9"
+      - series: sordini_queue_expired_jobs{job="sordini",queue="busy",topic="t"}
+        values: "4x15"
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: SordiniQueueWithoutWorkers
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, queue: broken }
+            exp_annotations:
+              summary: Queue broken has old jobs and no worker.
+              runbook: docs/operations/monitoring.md#sordiniqueuewithoutworkers
+      - eval_time: 12m
+        alertname: SordiniDeadLettersBlocked
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, queue: broken, topic: t }
+            exp_annotations:
+              summary: Queue broken cannot write 3 dead letters.
+              runbook: docs/operations/monitoring.md#sordinideadlettersblocked
+      - eval_time: 12m
+        alertname: SordiniJobsExpired
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini, queue: broken, topic: t }
+            exp_annotations:
+              summary: Queue broken has lost unfinished jobs of t.
+              runbook: docs/operations/monitoring.md#sordinijobsexpired

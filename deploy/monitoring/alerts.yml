@@ -28,8 +28,8 @@ groups:
           summary: Cluster {{ $labels.job }} has {{ $value }} active controllers instead of 1.
           runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
 
-      # This covers every finding of `sordini cluster health`, with the finding's own severity. A
-      # warning must last about five minutes, so that a restart does not fire.
+      # This covers the findings of `sordini cluster health`, with their own severities. A warning
+      # must last about five minutes, so that a restart does not fire. Queues have alerts below.
       - alert: SordiniUnhealthy
         expr: |
           max by (job, code, severity) (
@@ -132,3 +132,40 @@ groups:
           summary: >-
             Group {{ $labels.consumergroup }} reads {{ $labels.topic }} slower than it is written.
           runbook: docs/operations/monitoring.md#sordiniconsumerlaggrowing
+
+  # Every term reads a range, so that one failed scrape does not restart the wait.
+  - name: sordini-queues
+    rules:
+      - alert: SordiniQueueWithoutWorkers
+        expr: |
+          max by (job, queue) (
+            last_over_time(sordini_queue_oldest_job_age_seconds{job=~"sordini.*"}[2m])
+          ) > 300
+          and max by (job, queue) (max_over_time(sordini_queue_workers[2m])) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Queue {{ $labels.queue }} has old jobs and no worker.
+          runbook: docs/operations/monitoring.md#sordiniqueuewithoutworkers
+
+      # A healthy queue may always have dead letters in flight, but then its dead jobs increase.
+      - alert: SordiniDeadLettersBlocked
+        expr: |
+          max by (job, queue, topic) (
+            min_over_time(sordini_queue_dead_lettering_jobs{job=~"sordini.*"}[2m])
+          ) > 0
+          and max by (job, queue, topic) (changes(sordini_queue_dead_jobs[2m])) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Queue {{ $labels.queue }} cannot write {{ $value }} dead letters.
+          runbook: docs/operations/monitoring.md#sordinideadlettersblocked
+
+      - alert: SordiniJobsExpired
+        expr: |
+          max by (job, queue, topic) (delta(sordini_queue_expired_jobs{job=~"sordini.*"}[60m])) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Queue {{ $labels.queue }} has lost unfinished jobs of {{ $labels.topic }}.
+          runbook: docs/operations/monitoring.md#sordinijobsexpired

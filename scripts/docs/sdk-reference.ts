@@ -52,6 +52,7 @@ export function sdkPage(): string {
     "Health and lag": ["./types/health-admin.ts"],
     ACLs: ["./types/acl-admin.ts"],
     "Group administration": ["./types/group-admin.ts"],
+    "Queue administration": ["./types/queue-admin.ts"],
     "Transaction administration": ["./types/transaction-admin.ts"],
     "User administration": ["./types/user-admin.ts"],
     "Quota administration": ["./types/quota-admin.ts"],

@@ -65,6 +65,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     Quotas: "operations/quotas",
     "Health and lag": "operations/health",
     "Why a consumer lags": "operations/consumer-lag",
+    Queues: "operations/queues",
     "Restart and upgrade": "operations/restart",
     "Add a broker": "operations/add-a-broker",
     "Use every core": "operations/several-brokers",

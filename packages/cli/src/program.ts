@@ -101,6 +101,7 @@ export function createProgram(context: Context): Command {
   program.addCommand(produce(context)).addCommand(consume(context)).addCommand(offsets(context));
   program.commandsGroup("Administration:");
   for (const command of administration(context)) program.addCommand(command);
+  for (const command of accessAndSettings(context)) program.addCommand(command);
   program.commandsGroup("Operations:");
   for (const command of operations(context)) program.addCommand(command);
   program.commandsGroup("Compatibility:");
@@ -166,6 +167,11 @@ function administration(context: Context): Command[] {
       streamsDescribe(context),
       streamsReset(context),
     ]),
+  ];
+}
+
+function accessAndSettings(context: Context): Command[] {
+  return [
     noun("user", "Manage the users that log in with a password.", [
       userList(context),
       userSet(context),

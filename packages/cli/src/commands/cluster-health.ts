@@ -53,7 +53,9 @@ function describe(health: ClusterHealth): string {
   return [`${headingOf(health)}\n`, ...findings, ...skipped].join("\n");
 }
 
-function headingOf({ status, findings }: ClusterHealth): string {
+function headingOf({ status, findings, skipped }: ClusterHealth): string {
+  const skipsQueues = skipped.some(({ checks }) => checks.includes("queues"));
+  if (status === "healthy" && skipsQueues) return "healthy, but not all queues were checked";
   if (status === "healthy") return "healthy: all checks passed";
   if (status === "unknown") return "unknown: no problem was found, but some checks were skipped";
   const countOf = (wanted: HealthFinding["severity"]) =>

@@ -1,5 +1,6 @@
 import { Command } from "commander";
 import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
 import { kafkaTools, type ToolEntry } from "../kafka/tools.ts";
 
 /** `sordini kafka TOOL` */
@@ -8,7 +9,18 @@ export function kafka(context: Context): Command {
     .description("Run one of Kafka's shell tools, with its flags and output.")
     .enablePositionalOptions();
   for (const entry of kafkaTools) command.addCommand(toolCommand(entry, context));
-  return command;
+  return command.addCommand(shareGroupsHint(), { hidden: true });
+}
+
+function shareGroupsHint(): Command {
+  return new Command("share-groups")
+    .description("Use `sordini queue` instead.")
+    .helpOption(false)
+    .allowUnknownOption()
+    .argument("[flags...]")
+    .action(() => {
+      throw new UserError("kafka-share-groups.sh is not built in. Use `sordini queue`, or run Kafka's own script.");
+    });
 }
 
 /** The tool parses its own flags, including `--help`, so Commander passes every word on. */

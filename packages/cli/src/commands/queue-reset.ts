@@ -56,7 +56,9 @@ export function queueReset(context: Context): Command {
         // A mistyped name must not create a queue.
         if (!create) await admin.describeQueue(queue);
         const reset = admin.resetQueue(queue, { to, topics }, { validateOnly: dryRun });
-        await printEach(reset, (items) => printListing(context, output, { items, columns, heading }));
+        await printEach(reset, (items) =>
+          printListing(context, output, { items, columns, heading }),
+        );
       });
     });
 }

@@ -101,7 +101,9 @@ async function valuesOf(
   } else if (kinds.includes("group")) {
     values = await lookUp(async (admin) => (await admin.listGroups()).map(({ group }) => group));
   } else if (kinds.includes("queue")) {
-    values = await lookUp(async (admin) => (await admin.listQueues()).queues.map(({ group }) => group));
+    values = await lookUp(async (admin) =>
+      (await admin.listQueues()).queues.map(({ group }) => group),
+    );
   } else if (kinds.includes("profile")) {
     values = new ProfileStore(context).names();
   }

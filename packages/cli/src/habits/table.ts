@@ -32,6 +32,7 @@ export interface OptionHint {
 }
 
 export const optionHints: readonly OptionHint[] = [
+  { flag: "--reset-offsets", command: "queue", advice: "use `sordini queue reset`" },
   { flag: "--reset-offsets", command: "group", advice: "use `sordini group reset`" },
   { flag: "--alter", command: "config", advice: "use `sordini config set` or `config delete`" },
   {

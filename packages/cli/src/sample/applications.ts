@@ -10,6 +10,7 @@ import {
   flightRecord,
   flightsTopic,
   groups,
+  refundsTopic,
 } from "./topics.ts";
 
 export type Application = (client: ClientApi, signal: AbortSignal) => Promise<void>;
@@ -61,4 +62,28 @@ export const billSlowly: Application = async (client, signal) => {
     concurrency: flightPartitions,
     signal,
   });
+};
+
+/** Schedules a refund every second. */
+export const requestRefunds: Application = async (client, signal) => {
+  await using queue = client.queue(refundsTopic, { group: groups.queue });
+  for (;;) {
+    for (const value of flights) {
+      await queue.add({ value }, { delayMs: 10_000, signal });
+      await setTimeout(1000, undefined, { signal });
+    }
+  }
+};
+
+/** Works on the queue of refunds. Some jobs need a retry, and a few become dead letters. */
+export const payRefunds: Application = async (client, signal) => {
+  await using queue = client.queue(refundsTopic, { group: groups.queue });
+  await queue.run(
+    async ({ offset }, { attempt }) => {
+      await setTimeout(800);
+      const fails = offset % 100 === 3 || (offset % 5 === 0 && attempt === 1);
+      if (fails) throw new Error("The sample simulates a failure of this job.");
+    },
+    { concurrency: 3, retry: { attempts: 2, backoffMs: [10_000, 10_000] }, signal },
+  );
 };

@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { Client, type ClientOptions } from "@sordini/client";
 import { isRetriable, messageOf } from "../errors.ts";
-import { type Application, billSlowly, notifyOfDelays, sendFlights } from "./applications.ts";
+import { type Application, billSlowly, notifyOfDelays, payRefunds, requestRefunds, sendFlights } from "./applications.ts";
 import { fill } from "./fill.ts";
 import { groups } from "./topics.ts";
 
@@ -38,6 +38,8 @@ export class Sample implements AsyncDisposable {
       this.#runWithRetries(sendFlights, "the sample's producer has stopped"),
       this.#runWithRetries(notifyOfDelays, `the sample's group ${groups.keepingUp} has stopped`),
       this.#runWithRetries(billSlowly, `the sample's group ${groups.lagging} has stopped`),
+      this.#runWithRetries(requestRefunds, "the sample has stopped adding jobs"),
+      this.#runWithRetries(payRefunds, `the sample's queue ${groups.queue} has stopped`),
     ]);
   }
 

@@ -42,7 +42,8 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
   return [
     ...finding("dead-letters-blocked", blocked, {
       message: `Queues cannot write their dead letters: ${listed(blocked)}`,
-      advice: "Fix the dead-letter topic. The brokers keep the jobs, and retry while a worker runs.",
+      advice:
+        "Fix the dead-letter topic. The brokers keep the jobs, and retry while a worker runs.",
     }),
     ...finding("jobs-expiring", expiring, {
       message: `Retention is about to remove unfinished jobs of queues: ${listed(expiring)}`,
@@ -72,7 +73,8 @@ function likelyCause({ deadLetterTopic: topic, topics }: QueueFacts): string {
   if (topic === null) return "the brokers log the error";
   const { name, config } = topic;
   if (config === null) return `topic ${name} does not exist`;
-  if (!config.acceptsDeadLetters) return `topic ${name} needs errors.deadletterqueue.group.enable=true`;
+  if (!config.acceptsDeadLetters)
+    return `topic ${name} needs errors.deadletterqueue.group.enable=true`;
   if (config.isCompacted) return `topic ${name} is compacted, so it refuses jobs without a key`;
   if (topics.some(({ messageBytesMax }) => messageBytesMax > config.messageBytesMax)) {
     return `max.message.bytes of topic ${name} may be too low`;

@@ -15,7 +15,14 @@ export interface SkippedHealthChecks {
 }
 
 /** One of the things that `checkHealth` checks. */
-export type HealthCheck = "brokers" | "quorum" | "partitions" | "disks" | "logs" | "transactions" | "queues";
+export type HealthCheck =
+  | "brokers"
+  | "quorum"
+  | "partitions"
+  | "disks"
+  | "logs"
+  | "transactions"
+  | "queues";
 
 /** A reason not to stop a node now. */
 export interface StopObstacle {

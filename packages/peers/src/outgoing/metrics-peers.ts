@@ -43,7 +43,7 @@ export class MetricsPeers {
       lastCommitAgeMs: lastCommitAgeMs < 0 ? null : lastCommitAgeMs,
       topics,
     }));
-    return { groups, omittedCount: response.omittedCount };
+    return { groups, queues: response.queues, omittedCount: response.omittedCount };
   }
 
   /** See `BrokerStatistics.describeBacklogs`. */

@@ -17,9 +17,13 @@ export function metricsPeerHandlers(
   return {
     async reportGroups(request) {
       requireCluster(request.clusterId);
-      const { groups, omittedCount } = await statistics.reportGroups();
+      const { groups, queues = [], omittedCount } = await statistics.reportGroups();
       return {
         omittedCount,
+        queues: queues.map((queue) => ({
+          ...queue,
+          topics: queue.topics.map((topic) => ({ ...topic, partitions: [...topic.partitions] })),
+        })),
         groups: groups.map((group) => ({
           ...group,
           lastCommitAgeMs: group.lastCommitAgeMs ?? -1,

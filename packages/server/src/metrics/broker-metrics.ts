@@ -15,6 +15,7 @@ import {
   type PartitionRow,
   partitionRowsOf,
 } from "./partition-lines.ts";
+import { queueLines } from "./queue-lines.ts";
 import type { Recorder } from "./recorder.ts";
 import { replicaLines, replicaRowsOf } from "./replica-lines.ts";
 import { type Lines, single } from "./text.ts";
@@ -95,6 +96,7 @@ export class BrokerMetrics {
     );
     yield* partitionLines([...leaders, ...leaderless]);
     yield* groupLines([groups], { image, known });
+    yield* queueLines([groups], { image, known });
     yield* single("sordini_metrics_missing_brokers", known.missingBrokerCount);
     yield* recorder.counters(image);
   }
@@ -113,7 +115,9 @@ export class BrokerMetrics {
       offsetsOf: (state) => known.offsetsOf(state),
     });
     yield* partitionLines(rows);
-    yield* groupLines([groups, ...known.otherReports()], { image, known });
+    const reports = [groups, ...known.otherReports()];
+    yield* groupLines(reports, { image, known });
+    yield* queueLines(reports, { image, known });
     yield* single("sordini_metrics_missing_brokers", known.missingBrokerCount);
   }
 

@@ -77,6 +77,19 @@ const groups = {
   ),
 };
 
+const ofQueueTopic = ["queue", "topic"] as const;
+
+const queues = {
+  sordini_queue_workers: gauge("The number of members of the share group.", ["queue"]),
+  sordini_queue_ready_jobs: gauge("The jobs that a worker could take now.", ofQueueTopic),
+  sordini_queue_active_jobs: gauge("The jobs that workers hold.", ofQueueTopic),
+  sordini_queue_retrying_jobs: gauge("The jobs that wait for their backoff to end.", ofQueueTopic),
+  sordini_queue_dead_lettering_jobs: gauge("The jobs that have failed for good, and are not in the dead-letter topic yet.", ofQueueTopic),
+  sordini_queue_dead_jobs: gauge("The jobs that have failed for good since the queue was last reset.", ofQueueTopic),
+  sordini_queue_expired_jobs: gauge("The unfinished jobs that retention or a deletion has removed since the last reset.", ofQueueTopic),
+  sordini_queue_oldest_job_age_seconds: gauge("The age of the first unfinished job, or 0 if there is none.", ofQueueTopic),
+};
+
 const freshness = {
   sordini_metrics_missing_brokers: gauge(
     "The number of brokers whose offsets this response needs but lacks, because they have not " +
@@ -288,6 +301,12 @@ export const metricSections: readonly MetricSection[] = [
     metrics: groups,
   },
   {
+    title: "Queues",
+    reportedBy: "The coordinator of each share group reports these.",
+    isClusterWide: true,
+    metrics: queues,
+  },
+  {
     title: "Missing values",
     reportedBy: "Every broker reports these.",
     isClusterWide: true,
@@ -334,6 +353,7 @@ export const metrics = {
   ...cluster,
   ...partitions,
   ...groups,
+  ...queues,
   ...freshness,
   ...replication,
   ...traffic,

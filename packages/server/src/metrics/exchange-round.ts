@@ -3,6 +3,7 @@ import {
   type Backlog,
   type BacklogQuery,
   chunksOf,
+  currentShareCounts,
   endOfLog,
   type GroupReport,
   offsetsTopic,
@@ -10,6 +11,7 @@ import {
   runInSlices,
 } from "@sordini/broker";
 import { type Image, partitionOf, type PartitionRef, topicByName } from "@sordini/metadata";
+import type { ShareCounts } from "@sordini/model";
 import { backlogQueriesMax } from "@sordini/peers/rpc";
 import { yieldToEventLoop } from "@sordini/storage";
 import { ageSearchMsMax } from "./limits.ts";
@@ -34,12 +36,20 @@ export interface Lag {
   readonly ageMs: Millis | null;
 }
 
+/** A share group's jobs in one partition, with the age of the oldest if it is known. */
+export interface QueueBacklog {
+  readonly counts: ShareCounts;
+  readonly ageMs: Millis | null;
+}
+
 /** The results of one round. Values that a broker did not report are absent. */
 export interface Collected {
   /** The report of each coordinator. */
   readonly reports: ReadonlyMap<NodeId, GroupReport>;
   /** The lag of each group, by group id. */
   readonly lags: ReadonlyMap<string, ByPartition<Lag>>;
+  /** The jobs of each share group, by group id. */
+  readonly queues: ReadonlyMap<string, ByPartition<QueueBacklog>>;
   /** It is filled only for the scope "cluster". */
   readonly offsets: ByPartition<PartitionOffsets>;
 }
@@ -96,9 +106,12 @@ export async function collect(
   );
   const plan = new QueryPlan(image);
   if (scope === "cluster") await runInSlices(plan.addPartitions(image.topics.keys()), timers);
-  for (const report of reports.values()) await runInSlices(plan.addGroups(report), timers);
+  for (const report of reports.values()) {
+await runInSlices(plan.addGroups(report), timers);
+await runInSlices(plan.addQueues(report), timers);
+}
   await Promise.all([...plan.byLeader].map(([leader, queries]) => send(leader, queries, options)));
-  return { reports, lags: plan.lags, offsets: plan.offsets };
+  return { reports, lags: plan.lags, queues: plan.queues, offsets: plan.offsets };
 }
 
 /** Collects the offsets of these topics' partitions from their leaders, which read no logs. */
@@ -121,6 +134,7 @@ interface Query extends BacklogQuery {
 class QueryPlan {
   readonly byLeader = new Map<NodeId, Query[]>();
   readonly lags = new Map<string, ByPartition<Lag>>();
+  readonly queues = new Map<string, ByPartition<QueueBacklog>>();
   readonly offsets = new ByPartition<PartitionOffsets>();
   readonly #image: Image;
 
@@ -150,6 +164,24 @@ class QueryPlan {
             lags.set({ topicId, partition }, lag);
           };
           if (offset >= 0) this.#add({ topicId, partition, offset, onBacklog });
+          yield;
+        }
+      }
+      yield;
+    }
+  }
+
+  *addQueues({ queues = [] }: GroupReport): Steps<void> {
+    for (const { groupId, topics } of queues) {
+      const backlogs = new ByPartition<QueueBacklog>();
+      this.queues.set(groupId, backlogs);
+      for (const { topicId, partitions } of topics) {
+        for (const [partition, progress] of partitions.entries()) {
+          const onBacklog = (backlog: Backlog): void => {
+            const counts = currentShareCounts(progress, backlog);
+            backlogs.set({ topicId, partition }, { counts, ageMs: backlog.ageMs });
+          };
+          this.#add({ topicId, partition, offset: Math.max(0, progress.start), onBacklog });
           yield;
         }
       }

@@ -1,7 +1,7 @@
 import type { NodeId, Offset } from "@sordini/base";
-import type { BrokerStatistics, GroupReport, PartitionOffsets } from "@sordini/broker";
+import { type BrokerStatistics, currentShareCounts, type GroupReport, type PartitionOffsets, type QueuePartitionProgress } from "@sordini/broker";
 import { type Image, partitionOf, type PartitionRef } from "@sordini/metadata";
-import { type Collected, coordinatorsOf, type Lag, lagBehind } from "./exchange-round.ts";
+import { type Collected, coordinatorsOf, type Lag, lagBehind, type QueueBacklog } from "./exchange-round.ts";
 
 export interface KnownOffsetsOptions {
   readonly nodeId: NodeId;
@@ -54,6 +54,16 @@ export class KnownOffsets {
     if (current === null) return earlier ?? this.#recordMissing(ref);
     const records = lagBehind(current, committed);
     return { records, ageMs: records === 0 ? 0 : (earlier?.ageMs ?? null) };
+  }
+
+  /** Like `lagOf`, for a share group. */
+  queueBacklogOf(groupId: string, ref: PartitionRef, progress: QueuePartitionProgress): QueueBacklog | null {
+    const { local, collected } = this.#options;
+    const earlier = collected.queues.get(groupId)?.get(ref);
+    const current = local.offsetsOf(ref);
+    if (current === null) return earlier ?? this.#recordMissing(ref);
+    const ageMs = lagBehind(current, progress.start) === 0 ? 0 : (earlier?.ageMs ?? null);
+    return { counts: currentShareCounts(progress, current), ageMs };
   }
 
   #recordMissing(ref: PartitionRef): null {

@@ -24,6 +24,7 @@ import { listMatchingGroups } from "../groups.ts";
 import { settled } from "../items.ts";
 import { maxOf, sumOf } from "../totals.ts";
 import { Warnings } from "../warnings.ts";
+import { countScheduled } from "./schedules.ts";
 import {
   checkTopicNames,
   readShareGroup,
@@ -94,17 +95,25 @@ async function measure(
   // The cached metadata may lack partitions that were added recently.
   await context.metadata.tryRefresh();
   const positions = await Promise.all(groups.map((each) => positionsOf(context, each, onlyTopics)));
-  const backlogOf = await measureBacklogs(context, positions.flat());
+  const all = positions.flat();
+  const allTopics = all.map(({ topic }) => topic);
+  const [backlogOf, schedules] = await Promise.all([
+    measureBacklogs(context, all),
+    countScheduled(context, allTopics),
+  ]);
   return groups.map(({ group, workers, coordinator }, index) => {
     const partitions = (positions[index] ?? []).map((each) => toPartition(each, backlogOf(each)));
     const topics = [...new Set(partitions.map(({ topic }) => topic))];
     const warnings = new Warnings();
     for (const { error } of partitions) warnings.add("Some counts are unknown", error);
+    const scheduled = topics.map((topic) =>
+      warnings.valueOrNull(schedules.get(topic) ?? 0, "The number of scheduled jobs is unknown"),
+    );
     return {
       group,
       topics,
       ...totalBacklog(partitions),
-      scheduled: isSordini ? null : 0,
+      scheduled: sumOf(scheduled),
       workers,
       partitions,
       coordinator,

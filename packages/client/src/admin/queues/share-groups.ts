@@ -2,7 +2,13 @@ import { errorName, quoted } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { throwIfError, withCoordinator } from "../../cluster/coordinators.ts";
 import type { LeadersContext } from "../../cluster/leader-calls.ts";
-import { expandPartitions, flattenTopics, groupByTopic, indexByPartition, partitionName } from "../../cluster/topic-partitions.ts";
+import {
+  expandPartitions,
+  flattenTopics,
+  groupByTopic,
+  indexByPartition,
+  partitionName,
+} from "../../cluster/topic-partitions.ts";
 import type { Response } from "../../connection/request.ts";
 import { SordiniError } from "../../errors.ts";
 import * as is from "../../option-schemas.ts";

@@ -33,6 +33,6 @@ export const queueEndpoints = {
   ),
 };
 
-function toRow({ partitions: _, workers, ...queue }: QueueDescription) {
-  return { ...queue, workers: workers.length };
+function toRow({ partitions, workers, ...queue }: QueueDescription) {
+  return { ...queue, partitions: partitions.length, workers: workers.length };
 }

@@ -4,7 +4,24 @@ import { useState } from "preact/hooks";
 import type { Output } from "../../client/calls.ts";
 import { isSordini } from "../../client/features.ts";
 import { useQuery } from "../../client/hooks.ts";
-import { Badge, Button, Card, ChangeDialog, type Column, EmptyState, LinkButton, Notice, numberColumn, Page, QueryView, Stat, Stats, Table, textColumn, Warnings } from "../../components/index.ts";
+import {
+  Badge,
+  Button,
+  Card,
+  ChangeDialog,
+  type Column,
+  EmptyState,
+  LinkButton,
+  Notice,
+  numberColumn,
+  Page,
+  QueryView,
+  Stat,
+  Stats,
+  Table,
+  textColumn,
+  Warnings,
+} from "../../components/index.ts";
 import { link, type ViewProps } from "../../routing/links.ts";
 import { cli } from "../../text/cli.ts";
 import { formatCount, formatNumber, partitionName } from "../../text/format.ts";
@@ -45,7 +62,8 @@ export function QueuePage({ group }: ViewProps<"queue">) {
 }
 
 function WorkersBadge({ queue: { workers, unfinished } }: { queue: Queue }) {
-  if (workers.length === 0) return <Badge tone={unfinished ? "warning" : "neutral"}>No workers</Badge>;
+  if (workers.length === 0)
+    return <Badge tone={unfinished ? "warning" : "neutral"}>No workers</Badge>;
   return <Badge tone="success">{formatCount(workers.length, "worker")}</Badge>;
 }
 
@@ -109,7 +127,9 @@ function Partitions({ queue: { partitions, warnings } }: { queue: Queue }) {
       id: "partition",
       header: "Partition",
       cell: ({ topic, partition }) => (
-        <a href={link("topicMessages", { topic, partition })}>{partitionName({ topic, partition })}</a>
+        <a href={link("topicMessages", { topic, partition })}>
+          {partitionName({ topic, partition })}
+        </a>
       ),
     },
     numberColumn("Start offset", (row) => row.startOffset, { width: 120, wideOnly: true }),
@@ -121,7 +141,13 @@ function Partitions({ queue: { partitions, warnings } }: { queue: Queue }) {
   return (
     <Card title="Jobs by partition" flush>
       <Warnings sentences={warnings} />
-      <Table label="Partitions" rows={partitions} columns={columns} rowKey={partitionName} empty={empty} />
+      <Table
+        label="Partitions"
+        rows={partitions}
+        columns={columns}
+        rowKey={partitionName}
+        empty={empty}
+      />
     </Card>
   );
 }
@@ -141,7 +167,14 @@ function Workers({ workers }: { workers: readonly QueueWorker[] }) {
   );
   return (
     <Card title="Workers" flush>
-      <Table label="Workers" rows={workers} columns={workerColumns} rowKey={({ memberId }) => memberId} urlPrefix="workers-" empty={empty} />
+      <Table
+        label="Workers"
+        rows={workers}
+        columns={workerColumns}
+        rowKey={({ memberId }) => memberId}
+        urlPrefix="workers-"
+        empty={empty}
+      />
     </Card>
   );
 }

@@ -2,13 +2,25 @@ import type { QueueBacklog } from "@sordini/client";
 import { ListChecks } from "lucide-preact";
 import type { Output } from "../../client/calls.ts";
 import { isSordini } from "../../client/features.ts";
-import { type Column, EmptyState, numberColumn, Table, textColumn } from "../../components/index.ts";
+import {
+  type Column,
+  EmptyState,
+  numberColumn,
+  Table,
+  textColumn,
+} from "../../components/index.ts";
 import { link } from "../../routing/links.ts";
 import { formatTimeLag } from "../groups/lag.tsx";
 
 type Row = Output<"queues.list">["queues"][number];
 
-export function QueueTable({ queues, urlPrefix = "" }: { queues: readonly Row[]; urlPrefix?: string }) {
+export function QueueTable({
+  queues,
+  urlPrefix = "",
+}: {
+  queues: readonly Row[];
+  urlPrefix?: string;
+}) {
   const columns: Column<Row>[] = [
     {
       id: "name",

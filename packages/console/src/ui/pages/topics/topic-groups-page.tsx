@@ -18,7 +18,11 @@ export function TopicGroupsPage({ topic }: ViewProps<"topicGroups">) {
   );
   return (
     <TopicPage topic={topic}>
-      {queues.length > 0 && (<Card title="Queues" flush><QueueTable queues={queues} urlPrefix="queues-" /></Card>)}
+      {queues.length > 0 && (
+        <Card title="Queues" flush>
+          <QueueTable queues={queues} urlPrefix="queues-" />
+        </Card>
+      )}
       <Card flush>
         <QueryView query={query}>
           {(summaries) => <GroupTable topic={topic} summaries={summaries} empty={empty} />}
