@@ -6,8 +6,8 @@ import type { Cluster } from "@sordini/testing";
 const pauseMs = 100;
 
 /**
- * Creates the topics, a quota and the group "stuck", which has no member. The topic "strict" needs
- * every broker, and "fragile" has its only replica on `fragileBroker`.
+ * Creates the topics, a quota, a queue and the group "stuck", which has no member. The topic
+ * "strict" needs every broker, and "fragile" has its only replica on `fragileBroker`.
  */
 export async function prepareCluster(client: Client, fragileBroker: number): Promise<void> {
   const admin = client.admin();
@@ -18,6 +18,9 @@ export async function prepareCluster(client: Client, fragileBroker: number): Pro
     { name: "fragile", assignments: [{ partition: 0, replicas: [fragileBroker] }] },
   ]);
   await admin.alterQuotas([{ entity: { clientId: "greedy" }, limits: { producerByteRate: 1024 } }]);
+  await admin.resetQueue("idle", { topics: ["strict"], to: "earliest" });
+  await using queue = client.queue("strict", { group: "idle" });
+  await queue.add({ value: "tomorrow" }, { delayMs: 86_400_000 });
   await admin.resetGroupOffsets("stuck", { topics: ["backlog"], to: "earliest" });
 }
 

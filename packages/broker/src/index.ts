@@ -68,6 +68,7 @@ export type {
 export { eventEntriesPerResponseMax } from "./controller/event-collector.ts";
 export * from "./statistics/broker-statistics.ts";
 export type * from "./statistics/group-progress.ts";
+export * from "./statistics/queue-progress.ts";
 export { runInSlices } from "./statistics/run-in-slices.ts";
 export { checkRepeats } from "./coordinator/repeats.ts";
 export type { ShareOffset } from "./requests/share-group-operations.ts";

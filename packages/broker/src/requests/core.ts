@@ -12,6 +12,7 @@ import type { BacklogReader } from "../fetch/backlogs.ts";
 import type { FetchPath } from "../fetch/fetch.ts";
 import type { OffsetLister } from "../fetch/list-offsets.ts";
 import type { GroupsApi } from "../groups/api.ts";
+import type { Groups } from "../groups/groups.ts";
 import type { MatchTopics } from "../groups/resolved-patterns.ts";
 import type { TrafficSource } from "../meter.ts";
 import type { ConnectionTable } from "../ports.ts";
@@ -63,7 +64,7 @@ export interface BrokerCore extends NodeCore {
   readonly backlogs: BacklogReader;
   readonly deleter: RecordDeleter;
   readonly moves: MoveReporter;
-  readonly groups: GroupsApi;
+  readonly groups: GroupsApi & Pick<Groups, "committedStates">;
   readonly queueCalls: PartitionLeaders;
   readonly transactions: TransactionsApi;
   readonly scheduler: Scheduler;

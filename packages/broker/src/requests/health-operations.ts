@@ -7,6 +7,7 @@ import {
   examplesMax,
   type PartitionGroup,
   type Sample,
+  scheduleOverdueMs,
 } from "@sordini/model/health";
 import {
   brokerModeOf,
@@ -110,6 +111,8 @@ export const describeBrokerHealth = operation<
       offlineReplicas,
       corruptReplicas,
       hangingTransactions,
+      queueCount: await countQueues(core, pause),
+      overdueSchedules: sampleOverdueSchedules(core, mayName),
       ...sampleQuarantined(described, core.view.image, mayName),
     };
   },
@@ -215,6 +218,25 @@ async function groupPartitions(
 function hangingTransactionStart({ replica, producers }: Partition, idleSinceMs: number) {
   const oldest = replica.role === "leader" ? producers?.table?.oldestTransaction() : undefined;
   return oldest !== undefined && oldest.lastAppendMs <= idleSinceMs ? oldest.firstOffset : null;
+}
+
+async function countQueues({ groups }: BrokerCore, pause: HandlerScope["pause"]): Promise<number> {
+  let count = 0;
+  for (const { image } of groups.committedStates()) {
+    await mapInSlices(image.groups.values(), pause, ({ type }) => {
+      if (type === "share") count += 1;
+    });
+  }
+  return count;
+}
+
+function sampleOverdueSchedules({ scheduler, clock }: BrokerCore, mayName: InspectionRequest["mayName"]): Sample {
+  const sample = emptySample();
+  for (const { topic, overdue, nextDueMs } of scheduler.localCounts()) {
+    if (overdue === 0 || clock.wallMs() - nextDueMs <= scheduleOverdueMs) continue;
+    addTo(sample, `${topic} (${overdue} due)`, () => mayName?.(topic) ?? true);
+  }
+  return sample;
 }
 
 function sampleQuarantined(

@@ -4,18 +4,24 @@ import {
   type CoordinatorState,
   groupIdsOf,
   membershipOf,
+  shareGroupOf,
   type TopicOffsets,
 } from "@sordini/coordinators";
 import { type Image, topicByName, type TopicImage } from "@sordini/metadata";
 import { groupReportCostMax } from "../limits.ts";
+import { type QueueProgress, queueTopicsOf } from "./queue-progress.ts";
 
 /** The cost of a group in a report, in addition to 1 for each partition. */
 const costPerGroup = 10;
+/** A share group reports more numbers for each partition than a consumer group. */
+const queueCostFactor = 2;
 const usualIdLengthMax = 256;
 
 /** The groups of one coordinator. */
 export interface GroupReport {
   readonly groups: readonly GroupProgress[];
+  /** The share groups, which are not among `groups`. */
+  readonly queues?: readonly QueueProgress[];
   /** The number of groups that did not fit within `groupReportCostMax`. */
   readonly omittedCount: number;
 }
@@ -49,14 +55,21 @@ export function* reportGroups(
   context: ReportContext,
 ): Steps<GroupReport> {
   const groups: GroupProgress[] = [];
+  const queues: QueueProgress[] = [];
   let omittedCount = 0;
   let remainingCost = groupReportCostMax;
   for (const state of states) {
     for (const groupId of groupIdsOf(state.image)) {
       const topics = consumedTopicsOf(state, groupId, context.cluster);
-      const cost = costOf(groupId, topics);
+      const queue = shareGroupOf(state.image, groupId);
+      const queueTopics = queue?.topics.keys().flatMap((id) => context.cluster.topics.get(id) ?? []);
+      const cost = queueTopics === undefined ? costOf(groupId, topics.map(({ topic }) => topic)) : queueCostFactor * costOf(groupId, queueTopics);
       if (cost > remainingCost) {
         omittedCount += 1;
+      } else if (queue !== undefined) {
+        remainingCost -= cost;
+        const memberCount = queue.members.size;
+        queues.push({ groupId, memberCount, topics: queueTopicsOf(queue, context.cluster) });
       } else {
         remainingCost -= cost;
         const commits = yield* commitsIn(topics, context.wallMs);
@@ -65,7 +78,7 @@ export function* reportGroups(
       yield;
     }
   }
-  return { groups, omittedCount };
+  return { groups, queues, omittedCount };
 }
 
 interface ConsumedTopic {
@@ -83,8 +96,8 @@ function consumedTopicsOf(state: CoordinatorState, groupId: string, cluster: Ima
 }
 
 /** Every series of a group repeats its id, so an unusually long id multiplies the cost. */
-function costOf(groupId: string, topics: readonly ConsumedTopic[]): number {
-  const partitionCount = topics.reduce((sum, { topic }) => sum + topic.partitions.size, 0);
+function costOf(groupId: string, topics: readonly TopicImage[]): number {
+  const partitionCount = topics.reduce((sum, topic) => sum + topic.partitions.size, 0);
   return (costPerGroup + partitionCount) * Math.ceil((groupId.length + 1) / usualIdLengthMax);
 }
 

@@ -15,7 +15,7 @@ import {
   type PartitionRow,
   partitionRowsOf,
 } from "./partition-lines.ts";
-import { queueLines } from "./queue-lines.ts";
+import { queueLines, scheduleLines } from "./queue-lines.ts";
 import type { Recorder } from "./recorder.ts";
 import { replicaLines, replicaRowsOf } from "./replica-lines.ts";
 import { type Lines, single } from "./text.ts";
@@ -97,6 +97,7 @@ export class BrokerMetrics {
     yield* partitionLines([...leaders, ...leaderless]);
     yield* groupLines([groups], { image, known });
     yield* queueLines([groups], { image, known });
+    yield* scheduleLines(statistics.schedules());
     yield* single("sordini_metrics_missing_brokers", known.missingBrokerCount);
     yield* recorder.counters(image);
   }

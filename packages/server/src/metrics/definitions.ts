@@ -90,6 +90,11 @@ const queues = {
   sordini_queue_oldest_job_age_seconds: gauge("The age of the first unfinished job, or 0 if there is none.", ofQueueTopic),
 };
 
+const schedules = {
+  sordini_scheduled_jobs: gauge("The scheduled records that have not been delivered.", ["topic"]),
+  sordini_scheduled_jobs_late_seconds: gauge("How long ago the earliest of them was due, or 0 if none is due.", ["topic"]),
+};
+
 const freshness = {
   sordini_metrics_missing_brokers: gauge(
     "The number of brokers whose offsets this response needs but lacks, because they have not " +
@@ -307,6 +312,12 @@ export const metricSections: readonly MetricSection[] = [
     metrics: queues,
   },
   {
+    title: "Scheduled jobs",
+    reportedBy: "The broker that holds a topic's scheduled records reports these.",
+    isClusterWide: false,
+    metrics: schedules,
+  },
+  {
     title: "Missing values",
     reportedBy: "Every broker reports these.",
     isClusterWide: true,
@@ -354,6 +365,7 @@ export const metrics = {
   ...partitions,
   ...groups,
   ...queues,
+  ...schedules,
   ...freshness,
   ...replication,
   ...traffic,

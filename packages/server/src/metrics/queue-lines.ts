@@ -1,5 +1,5 @@
 import type { Steps } from "@sordini/base";
-import type { GroupReport, QueueProgress, QueueTopicProgress } from "@sordini/broker";
+import { type GroupReport, noShareCounts, type QueueTopicProgress, type ScheduleStatistics } from "@sordini/broker";
 import type { Image } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
 import type { QueueBacklog } from "./exchange-round.ts";
@@ -15,18 +15,17 @@ interface TopicRow extends QueueBacklog {
   readonly labels: Labels<"queue" | "topic">;
 }
 
-const noJobs: ShareCounts = { ready: 0, active: 0, retrying: 0, deadLettering: 0, dead: 0, expired: 0 };
-const states = Object.keys(noJobs) as (keyof ShareCounts)[];
+const states = Object.keys(noShareCounts) as (keyof ShareCounts)[];
 
 /** Writes the metrics of share groups. If two reports have the same group, the first is used. */
 export function* queueLines(reports: readonly GroupReport[], context: QueueContext): Lines {
-  const queues = new Map<string, QueueProgress & { readonly labels: Labels<"queue"> }>();
+  const queues = new Map<string, { labels: Labels<"queue">; memberCount: number }>();
   const rows: TopicRow[] = [];
   for (const queue of reports.flatMap((report) => report.queues ?? [])) {
     yield;
     if (queues.has(queue.groupId)) continue;
     const labels = labelsOf({ queue: queue.groupId });
-    queues.set(queue.groupId, { ...queue, labels });
+    queues.set(queue.groupId, { labels, memberCount: queue.memberCount });
     for (const progress of queue.topics) {
       const topic = context.image.topics.get(progress.topicId)?.name;
       if (topic === undefined) continue; // The topic was deleted after the report.
@@ -44,13 +43,20 @@ export function* queueLines(reports: readonly GroupReport[], context: QueueConte
   yield* family("sordini_queue_oldest_job_age_seconds", rows, ({ ageMs }) => ageMs && ageMs / 1000);
 }
 
+/** Writes the metrics of delayed delivery. */
+export function* scheduleLines(schedules: readonly ScheduleStatistics[]): Lines {
+  const rows = schedules.map((each) => ({ ...each, labels: labelsOf({ topic: each.topic }) }));
+  yield* family("sordini_scheduled_jobs", rows, ({ scheduled }) => scheduled);
+  yield* family("sordini_scheduled_jobs_late_seconds", rows, ({ lateMs }) => lateMs / 1000);
+}
+
 /** Returns null if a partition is unknown, because a partial sum would look like progress. */
 function* totalOf(
   groupId: string,
   { topicId, partitions }: QueueTopicProgress,
   { known }: QueueContext,
 ): Steps<QueueBacklog | null> {
-  const counts = { ...noJobs };
+  const counts = { ...noShareCounts };
   let ageMs: number | null = 0;
   for (const [partition, progress] of partitions.entries()) {
     yield;

@@ -54,7 +54,7 @@ export async function describeQueue(
 /** See `Admin.listQueues`. */
 export async function listQueues(callerContext: LeadersContext): Promise<QueueListing> {
   const context = { ...callerContext, retryMs: surveyRetryMs };
-  const { lists, error } = await listMatchingGroups(context, isShareGroup);
+  const { lists, error } = await listMatchingGroups(context, ({ type }) => type === "share");
   const missing = new Warnings();
   missing.add("Some queues may be missing", error);
   const read = lists.map(({ items }) => {
@@ -74,10 +74,6 @@ export async function listQueues(callerContext: LeadersContext): Promise<QueueLi
   const queues = groups.length === 0 ? [] : await measure(context, groups);
   const warnings = new Set([...missing.sentences, ...queues.flatMap((each) => each.warnings)]);
   return { queues, complete: missing.sentences.length === 0, warnings: [...warnings] };
-}
-
-function isShareGroup({ type }: { readonly type: string }): boolean {
-  return type === "share";
 }
 
 interface Position extends TopicPartition {

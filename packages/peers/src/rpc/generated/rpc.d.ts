@@ -5838,6 +5838,9 @@ export namespace sordini {
                 /** ReportGroupsResponse omittedCount. */
                 omittedCount: number;
 
+                /** ReportGroupsResponse queues. */
+                queues: sordini.peer.v1.ReportedQueue.$Properties[];
+
                 /**
                  * Creates a new ReportGroupsResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -5875,6 +5878,9 @@ export namespace sordini {
 
                     /** ReportGroupsResponse omittedCount */
                     omittedCount?: (number|null);
+
+                    /** ReportGroupsResponse queues */
+                    queues?: (sordini.peer.v1.ReportedQueue.$Properties[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6036,6 +6042,261 @@ export namespace sordini {
 
                 /** Shape of a ReportedOffsets. */
                 type $Shape = sordini.peer.v1.ReportedOffsets.$Properties;
+            }
+
+            /**
+             * Properties of a ReportedQueue.
+             * @deprecated Use sordini.peer.v1.ReportedQueue.$Properties instead.
+             */
+            interface IReportedQueue extends sordini.peer.v1.ReportedQueue.$Properties {
+            }
+
+            /** Represents a ReportedQueue. */
+            class ReportedQueue {
+
+                /**
+                 * Constructs a new ReportedQueue.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportedQueue.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportedQueue groupId. */
+                groupId: string;
+
+                /** ReportedQueue memberCount. */
+                memberCount: number;
+
+                /** ReportedQueue topics. */
+                topics: sordini.peer.v1.ReportedQueueTopic.$Properties[];
+
+                /**
+                 * Creates a new ReportedQueue instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportedQueue instance
+                 */
+                static create(properties: sordini.peer.v1.ReportedQueue.$Shape): sordini.peer.v1.ReportedQueue & sordini.peer.v1.ReportedQueue.$Shape;
+                static create(properties?: sordini.peer.v1.ReportedQueue.$Properties): sordini.peer.v1.ReportedQueue;
+
+                /**
+                 * Encodes the specified ReportedQueue message. Does not implicitly {@link sordini.peer.v1.ReportedQueue.verify|verify} messages.
+                 * @param message ReportedQueue message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportedQueue.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportedQueue message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportedQueue & sordini.peer.v1.ReportedQueue.$Shape} ReportedQueue
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedQueue & sordini.peer.v1.ReportedQueue.$Shape;
+            }
+
+            namespace ReportedQueue {
+
+                /** Properties of a ReportedQueue. */
+                interface $Properties {
+
+                    /** ReportedQueue groupId */
+                    groupId?: (string|null);
+
+                    /** ReportedQueue memberCount */
+                    memberCount?: (number|null);
+
+                    /** ReportedQueue topics */
+                    topics?: (sordini.peer.v1.ReportedQueueTopic.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportedQueue. */
+                type $Shape = sordini.peer.v1.ReportedQueue.$Properties;
+            }
+
+            /**
+             * Properties of a ReportedQueueTopic.
+             * @deprecated Use sordini.peer.v1.ReportedQueueTopic.$Properties instead.
+             */
+            interface IReportedQueueTopic extends sordini.peer.v1.ReportedQueueTopic.$Properties {
+            }
+
+            /** Represents a ReportedQueueTopic. */
+            class ReportedQueueTopic {
+
+                /**
+                 * Constructs a new ReportedQueueTopic.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportedQueueTopic.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportedQueueTopic topicId. */
+                topicId: string;
+
+                /** ReportedQueueTopic partitions. */
+                partitions: sordini.peer.v1.ReportedQueuePartition.$Properties[];
+
+                /**
+                 * Creates a new ReportedQueueTopic instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportedQueueTopic instance
+                 */
+                static create(properties: sordini.peer.v1.ReportedQueueTopic.$Shape): sordini.peer.v1.ReportedQueueTopic & sordini.peer.v1.ReportedQueueTopic.$Shape;
+                static create(properties?: sordini.peer.v1.ReportedQueueTopic.$Properties): sordini.peer.v1.ReportedQueueTopic;
+
+                /**
+                 * Encodes the specified ReportedQueueTopic message. Does not implicitly {@link sordini.peer.v1.ReportedQueueTopic.verify|verify} messages.
+                 * @param message ReportedQueueTopic message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportedQueueTopic.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportedQueueTopic message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportedQueueTopic & sordini.peer.v1.ReportedQueueTopic.$Shape} ReportedQueueTopic
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedQueueTopic & sordini.peer.v1.ReportedQueueTopic.$Shape;
+            }
+
+            namespace ReportedQueueTopic {
+
+                /** Properties of a ReportedQueueTopic. */
+                interface $Properties {
+
+                    /** ReportedQueueTopic topicId */
+                    topicId?: (string|null);
+
+                    /** ReportedQueueTopic partitions */
+                    partitions?: (sordini.peer.v1.ReportedQueuePartition.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportedQueueTopic. */
+                type $Shape = sordini.peer.v1.ReportedQueueTopic.$Properties;
+            }
+
+            /**
+             * Properties of a ReportedQueuePartition.
+             * @deprecated Use sordini.peer.v1.ReportedQueuePartition.$Properties instead.
+             */
+            interface IReportedQueuePartition extends sordini.peer.v1.ReportedQueuePartition.$Properties {
+            }
+
+            /** Represents a ReportedQueuePartition. */
+            class ReportedQueuePartition {
+
+                /**
+                 * Constructs a new ReportedQueuePartition.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportedQueuePartition.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportedQueuePartition start. */
+                start: number;
+
+                /** ReportedQueuePartition next. */
+                next: number;
+
+                /** ReportedQueuePartition ready. */
+                ready: number;
+
+                /** ReportedQueuePartition active. */
+                active: number;
+
+                /** ReportedQueuePartition retrying. */
+                retrying: number;
+
+                /** ReportedQueuePartition deadLettering. */
+                deadLettering: number;
+
+                /** ReportedQueuePartition dead. */
+                dead: number;
+
+                /** ReportedQueuePartition expired. */
+                expired: number;
+
+                /**
+                 * Creates a new ReportedQueuePartition instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportedQueuePartition instance
+                 */
+                static create(properties: sordini.peer.v1.ReportedQueuePartition.$Shape): sordini.peer.v1.ReportedQueuePartition & sordini.peer.v1.ReportedQueuePartition.$Shape;
+                static create(properties?: sordini.peer.v1.ReportedQueuePartition.$Properties): sordini.peer.v1.ReportedQueuePartition;
+
+                /**
+                 * Encodes the specified ReportedQueuePartition message. Does not implicitly {@link sordini.peer.v1.ReportedQueuePartition.verify|verify} messages.
+                 * @param message ReportedQueuePartition message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportedQueuePartition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportedQueuePartition message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportedQueuePartition & sordini.peer.v1.ReportedQueuePartition.$Shape} ReportedQueuePartition
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedQueuePartition & sordini.peer.v1.ReportedQueuePartition.$Shape;
+            }
+
+            namespace ReportedQueuePartition {
+
+                /** Properties of a ReportedQueuePartition. */
+                interface $Properties {
+
+                    /** ReportedQueuePartition start */
+                    start?: (number|null);
+
+                    /** ReportedQueuePartition next */
+                    next?: (number|null);
+
+                    /** ReportedQueuePartition ready */
+                    ready?: (number|null);
+
+                    /** ReportedQueuePartition active */
+                    active?: (number|null);
+
+                    /** ReportedQueuePartition retrying */
+                    retrying?: (number|null);
+
+                    /** ReportedQueuePartition deadLettering */
+                    deadLettering?: (number|null);
+
+                    /** ReportedQueuePartition dead */
+                    dead?: (number|null);
+
+                    /** ReportedQueuePartition expired */
+                    expired?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportedQueuePartition. */
+                type $Shape = sordini.peer.v1.ReportedQueuePartition.$Properties;
             }
 
             /**

@@ -1,0 +1,119 @@
+import { Client, NonRetriableError } from "@sordini/client";
+import { type Cluster, startCluster } from "@sordini/testing";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { runInProcess } from "./support/console.ts";
+
+let cluster: Cluster;
+let client: Client;
+
+beforeAll(async () => {
+  const settings = { "offsets.topic.num.partitions": "1" };
+  cluster = await startCluster({ brokers: 2, http: true, settings });
+  client = new Client({ bootstrap: cluster.bootstrap });
+});
+afterAll(async () => {
+  await client?.close();
+  await cluster?.close();
+});
+
+const patient = { timeout: 30_000, interval: 200 };
+
+async function run(line: string): Promise<string> {
+  const options = { bootstrap: cluster.bootstrap, stdin: "" };
+  const { stdout, stderr } = await runInProcess(line.split(" "), options);
+  return stdout + stderr;
+}
+
+async function scrapeAll(path: string): Promise<string[]> {
+  return Promise.all(cluster.nodes.map(async ({ httpUrl }) => (await fetch(httpUrl + path)).text()));
+}
+
+async function findings(): Promise<Record<string, string>> {
+  const health = await client.admin().checkHealth();
+  return Object.fromEntries(health.findings.map(({ code, message }) => [code, message]));
+}
+
+test("a queue without workers is counted, reported, purged and deleted", async () => {
+  const admin = client.admin();
+  await run("topic create scans --partitions 2 --config retention.ms=3600000");
+  await using producer = client.producer();
+  const old = { value: "scan", partition: 0, timestampMs: Date.now() - 3_000_000 };
+  await producer.sendMany("scans", [old, old, old]);
+  expect(await run("queue describe scanner")).toContain('Queue "scanner" not found');
+  expect(await run("queue describe scanner --topic scans")).toMatch(/3 ready, .* oldest 30\d\ds/);
+  expect(await run("queue reset scanner --topic scans --to earliest")).toContain("not found");
+  await run("queue reset scanner --create --topic scans --to earliest");
+  await admin.deleteRecords([{ topic: "scans", partition: 0, beforeOffset: 1 }]);
+
+  expect(await run("queue list")).toMatch(/scanner +scans +0 +0 +2 +2 +0 +0 +0 +30\d\ds/);
+  expect(await findings()).toMatchObject({
+    "jobs-expiring": expect.stringContaining('"scanner" (topic scans)'),
+    "jobs-expired": expect.stringContaining('"scanner" (1 removed)'),
+    "queues-without-workers": expect.stringContaining('"scanner" (2 waiting)'),
+  });
+  for (const series of [
+    'sordini_queue_workers{queue="scanner"} 0\n',
+    'sordini_queue_ready_jobs{queue="scanner",topic="scans"} 2\n',
+    'sordini_queue_expired_jobs{queue="scanner",topic="scans"} 1\n',
+    'sordini_queue_oldest_job_age_seconds{queue="scanner",topic="scans"} 3',
+  ]) {
+    const onEach = cluster.nodes.map(() => expect.stringContaining(series));
+    await expect.poll(() => scrapeAll("/metrics/cluster"), patient).toEqual(onEach);
+  }
+
+  await run("queue reset scanner --to latest --dry-run");
+  expect((await admin.describeQueue("scanner")).ready).toBe(2);
+  await run("queue reset scanner --to latest");
+  const purged = JSON.parse(await run("queue describe scanner -o json")) as unknown;
+  expect(purged).toMatchObject({ unfinished: 0, expired: 0, oldestAgeMs: 0 });
+  expect(Object.values(await findings()).join()).not.toContain("scanner");
+  expect(await run("queue delete scanner --topic scans")).toContain("removed topic scans");
+  expect((await admin.describeQueue("scanner")).topics).toEqual([]);
+  expect(await run("queue delete scanner")).toBe("deleted queue scanner\n");
+  expect(await admin.listQueues()).toEqual({ queues: [], complete: true, warnings: [] });
+});
+
+test("queues and consumer groups are not taken for each other", async () => {
+  await run("topic create orders");
+  await run("queue reset packer --create --topic orders --to earliest");
+  await run("group reset billing --create --topic orders --to earliest");
+  expect(await run("queue delete billing")).toContain("not found");
+  expect(await run("group list --names")).toBe("billing\n");
+  expect(await run("group describe packer")).toContain("share group");
+  expect((await client.admin().summarizeTopics()).warnings).toEqual([]);
+  expect((await scrapeAll("/metrics")).join()).not.toContain('consumergroup="packer"');
+  expect(await run("kafka share-groups --list")).toContain("sordini queue");
+});
+
+test("every state is shown, and health says why dead letters are not written", async () => {
+  await run("topic create emails --partitions 1");
+  const held = Promise.withResolvers<void>();
+  await using queue = client.queue("emails", { group: "mailer" });
+  using _ = { [Symbol.dispose]: held.resolve };
+  const running = queue.run(
+    ({ offset }) => {
+      if (offset === 0) return held.promise;
+      throw offset === 1 ? new Error("Try later") : new NonRetriableError("No such address");
+    },
+    { concurrency: 3, retry: { attempts: 3, backoffMs: [600_000, 600_000] } },
+  );
+  await queue.addMany([{ value: "slow" }, { value: "retried" }, { value: "dead" }]);
+  await queue.add({ value: "later" }, { delayMs: 600_000 });
+  const summary = () => run("queue describe mailer");
+  await expect.poll(summary, patient).toContain("1 worker, 0 ready, 1 active, 1 retrying, 1 scheduled, 1 dead");
+  expect((await scrapeAll("/metrics")).join()).toContain('sordini_scheduled_jobs{topic="emails"} 1');
+  expect(await run("queue reset mailer --to latest")).toContain("has active members");
+
+  await run("config set --group mailer errors.deadletterqueue.topic.name=failed");
+  await queue.add({ value: "blocked" });
+  const cause = async () => (await findings())["dead-letters-blocked"] ?? "";
+  await expect.poll(cause, patient).toContain("topic failed does not exist");
+  await run("topic create failed");
+  await expect.poll(cause, patient).toContain("needs errors.deadletterqueue.group.enable=true");
+  await run("config set --topic failed errors.deadletterqueue.group.enable=true");
+  await expect.poll(summary, patient).toContain("2 dead");
+  expect(await cause()).toBe("");
+  held.resolve();
+  await queue.close();
+  await running;
+});
