@@ -25,7 +25,9 @@ async function run(line: string): Promise<string> {
 }
 
 async function scrapeAll(path: string): Promise<string[]> {
-  return Promise.all(cluster.nodes.map(async ({ httpUrl }) => (await fetch(httpUrl + path)).text()));
+  return Promise.all(
+    cluster.nodes.map(async ({ httpUrl }) => (await fetch(httpUrl + path)).text()),
+  );
 }
 
 async function findings(): Promise<Record<string, string>> {
@@ -100,8 +102,12 @@ test("every state is shown, and health says why dead letters are not written", a
   await queue.addMany([{ value: "slow" }, { value: "retried" }, { value: "dead" }]);
   await queue.add({ value: "later" }, { delayMs: 600_000 });
   const summary = () => run("queue describe mailer");
-  await expect.poll(summary, patient).toContain("1 worker, 0 ready, 1 active, 1 retrying, 1 scheduled, 1 dead");
-  expect((await scrapeAll("/metrics")).join()).toContain('sordini_scheduled_jobs{topic="emails"} 1');
+  await expect
+    .poll(summary, patient)
+    .toContain("1 worker, 0 ready, 1 active, 1 retrying, 1 scheduled, 1 dead");
+  expect((await scrapeAll("/metrics")).join()).toContain(
+    'sordini_scheduled_jobs{topic="emails"} 1',
+  );
   expect(await run("queue reset mailer --to latest")).toContain("has active members");
 
   await run("config set --group mailer errors.deadletterqueue.topic.name=failed");

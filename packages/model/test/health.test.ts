@@ -233,3 +233,43 @@ describe("assessStop", () => {
     expect(obstaclesOf({ ...deadVoter, ...down, ...offline }, 3)).toEqual([]);
   });
 });
+
+describe("queues", () => {
+  const topic = { name: "emails", oldestAgeMs: 600_000, retentionMs: Infinity, messageBytesMax: 9 };
+  const queue = {
+    group: "mailer",
+    workers: 1,
+    waiting: 5,
+    expired: 0,
+    topics: [topic],
+    isDeadLetteringStuck: false,
+    deadLetterTopic: null,
+  };
+
+  test("a backlog alone is no finding, and a missing worker is only a note", () => {
+    expect(assessHealth({ ...healthy, queues: [queue] }).findings).toEqual([]);
+    expect(assessHealth({ ...healthy, queues: [{ ...queue, workers: 0 }] })).toMatchObject({
+      status: "healthy",
+      findings: [{ code: "queues-without-workers" }],
+    });
+  });
+
+  test.each([
+    [{ isCompacted: true }, "is compacted"],
+    [{ messageBytesMax: 8 }, "max.message.bytes"],
+    [{}, "may be unavailable"],
+  ])("blocked dead letters are explained by the topic's config %o", (more, cause) => {
+    const config = { acceptsDeadLetters: true, isCompacted: false, messageBytesMax: 9, ...more };
+    const stuck = { ...queue, isDeadLetteringStuck: true, deadLetterTopic: { name: "d", config } };
+    expect(assessHealth({ ...healthy, queues: [stuck] }).findings[0]?.message).toContain(cause);
+  });
+
+  test("overdue scheduled jobs make the cluster unhealthy, even without a queue", () => {
+    const overdueSchedules = { count: 1, examples: ["emails (3 due)"] };
+    const facts = { ...healthy, ...withBroker3(reporting({ overdueSchedules })) };
+    expect(assessHealth(facts)).toMatchObject({
+      status: "unhealthy",
+      findings: [{ code: "scheduled-jobs-overdue" }],
+    });
+  });
+});

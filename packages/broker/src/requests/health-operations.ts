@@ -230,10 +230,13 @@ async function countQueues({ groups }: BrokerCore, pause: HandlerScope["pause"])
   return count;
 }
 
-function sampleOverdueSchedules({ scheduler, clock }: BrokerCore, mayName: InspectionRequest["mayName"]): Sample {
+function sampleOverdueSchedules(
+  { scheduler, clock }: BrokerCore,
+  mayName: InspectionRequest["mayName"],
+): Sample {
   const sample = emptySample();
   for (const { topic, overdue, nextDueMs } of scheduler.localCounts()) {
-    if (overdue === 0 || clock.wallMs() - nextDueMs <= scheduleOverdueMs) continue;
+    if (nextDueMs === null || clock.wallMs() - nextDueMs <= scheduleOverdueMs) continue;
     addTo(sample, `${topic} (${overdue} due)`, () => mayName?.(topic) ?? true);
   }
   return sample;

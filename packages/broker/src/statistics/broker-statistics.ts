@@ -130,8 +130,8 @@ export class BrokerStatistics {
   /** Describes the topics whose scheduled records this broker coordinates. */
   schedules(): readonly ScheduleStatistics[] {
     const { scheduler, clock } = this.#options;
-    return scheduler.localCounts().map(({ topic, scheduled, overdue, nextDueMs }) => {
-      return { topic, scheduled, lateMs: overdue === 0 ? 0 : clock.wallMs() - nextDueMs };
+    return scheduler.localCounts().map(({ topic, scheduled, nextDueMs }) => {
+      return { topic, scheduled, lateMs: Math.max(0, clock.wallMs() - (nextDueMs ?? Infinity)) };
     });
   }
 

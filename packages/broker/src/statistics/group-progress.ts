@@ -62,8 +62,16 @@ export function* reportGroups(
     for (const groupId of groupIdsOf(state.image)) {
       const topics = consumedTopicsOf(state, groupId, context.cluster);
       const queue = shareGroupOf(state.image, groupId);
-      const queueTopics = queue?.topics.keys().flatMap((id) => context.cluster.topics.get(id) ?? []);
-      const cost = queueTopics === undefined ? costOf(groupId, topics.map(({ topic }) => topic)) : queueCostFactor * costOf(groupId, queueTopics);
+      const queueTopics = queue?.topics
+        .keys()
+        .flatMap((id) => context.cluster.topics.get(id) ?? []);
+      const cost =
+        queueTopics === undefined
+          ? costOf(
+              groupId,
+              topics.map(({ topic }) => topic),
+            )
+          : queueCostFactor * costOf(groupId, queueTopics);
       if (cost > remainingCost) {
         omittedCount += 1;
       } else if (queue !== undefined) {

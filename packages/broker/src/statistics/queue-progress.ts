@@ -24,7 +24,14 @@ export interface QueuePartitionProgress extends ShareCounts {
 }
 
 /** The counts of an empty queue. */
-export const noShareCounts: ShareCounts = { ready: 0, active: 0, retrying: 0, deadLettering: 0, dead: 0, expired: 0 };
+export const noShareCounts: ShareCounts = {
+  ready: 0,
+  active: 0,
+  retrying: 0,
+  deadLettering: 0,
+  dead: 0,
+  expired: 0,
+};
 
 /** Returns the stored progress of a share group in each of its topics. */
 export function queueTopicsOf(group: ShareGroup, cluster: Image): QueueTopicProgress[] {

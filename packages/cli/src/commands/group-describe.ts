@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import type {
+  Admin,
   GroupLag,
   GroupPartitionLag,
   MemberDescription,
@@ -7,7 +8,7 @@ import type {
 } from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context, Terminal } from "../context.ts";
-import { oneLine } from "../errors.ts";
+import { isSdkError, oneLine, UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { throwFailed } from "../output/items.ts";
 import { inWholeSeconds } from "../output/lag.ts";
@@ -25,13 +26,24 @@ export function groupDescribe(context: Context): Command {
     .addOption(outputOption())
     .action(async (name: string, { output }: { output: OutputFormat }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        for (const group of await admin.describeGroupLag([name])) {
+        for (const group of await describeOrExplain(admin, name)) {
           const text = (): string => describe(group, context.stdout);
           await printObject(context, output, { object: group, text });
           throwFailed(group.partitions);
         }
       });
     });
+}
+
+async function describeOrExplain(admin: Admin, name: string): Promise<GroupLag[]> {
+  try {
+    return await admin.describeGroupLag([name]);
+  } catch (error) {
+    if (!isSdkError(error) || error.code !== "GROUP_ID_NOT_FOUND") throw error;
+    // The hint is optional, so its failure must not hide the actual error.
+    if ((await admin.describeQueue(name).catch(() => null)) === null) throw error;
+    throw new UserError(`Group "${name}" is a share group. Use \`sordini queue describe\`.`);
+  }
 }
 
 function describe(described: GroupLag, stdout: Terminal): string {

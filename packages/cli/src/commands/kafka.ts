@@ -19,7 +19,9 @@ function shareGroupsHint(): Command {
     .allowUnknownOption()
     .argument("[flags...]")
     .action(() => {
-      throw new UserError("kafka-share-groups.sh is not built in. Use `sordini queue`, or run Kafka's own script.");
+      throw new UserError(
+        "kafka-share-groups.sh is not built in. Use `sordini queue`, or run Kafka's own script.",
+      );
     });
 }
 

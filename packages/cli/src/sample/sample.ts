@@ -1,7 +1,14 @@
 import { setTimeout } from "node:timers/promises";
 import { Client, type ClientOptions } from "@sordini/client";
 import { isRetriable, messageOf } from "../errors.ts";
-import { type Application, billSlowly, notifyOfDelays, payRefunds, requestRefunds, sendFlights } from "./applications.ts";
+import {
+  type Application,
+  billSlowly,
+  notifyOfDelays,
+  payRefunds,
+  requestRefunds,
+  sendFlights,
+} from "./applications.ts";
 import { fill } from "./fill.ts";
 import { groups } from "./topics.ts";
 

@@ -72,7 +72,8 @@ export function checkSchedules(reports: readonly BrokerReport[]): Finding[] {
 function likelyCause({ deadLetterTopic: topic, topics }: QueueFacts): string {
   if (topic === null) return "the brokers log the error";
   const { name, config } = topic;
-  if (topics.some((each) => each.name === name)) return `it reads its own dead-letter topic ${name}`;
+  if (topics.some((each) => each.name === name))
+    return `it reads its own dead-letter topic ${name}`;
   if (config === null) return `topic ${name} does not exist`;
   if (!config.acceptsDeadLetters)
     return `topic ${name} needs errors.deadletterqueue.group.enable=true`;

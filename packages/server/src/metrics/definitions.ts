@@ -84,15 +84,30 @@ const queues = {
   sordini_queue_ready_jobs: gauge("The jobs that a worker could take now.", ofQueueTopic),
   sordini_queue_active_jobs: gauge("The jobs that workers hold.", ofQueueTopic),
   sordini_queue_retrying_jobs: gauge("The jobs that wait for their backoff to end.", ofQueueTopic),
-  sordini_queue_dead_lettering_jobs: gauge("The jobs that have failed for good, and are not in the dead-letter topic yet.", ofQueueTopic),
-  sordini_queue_dead_jobs: gauge("The jobs that have failed for good since the queue was last reset.", ofQueueTopic),
-  sordini_queue_expired_jobs: gauge("The unfinished jobs that retention or a deletion has removed since the last reset.", ofQueueTopic),
-  sordini_queue_oldest_job_age_seconds: gauge("The age of the first unfinished job, or 0 if there is none.", ofQueueTopic),
+  sordini_queue_dead_lettering_jobs: gauge(
+    "The jobs that have failed for good, and are not in the dead-letter topic yet.",
+    ofQueueTopic,
+  ),
+  sordini_queue_dead_jobs: gauge(
+    "The jobs that have failed for good since the queue was last reset.",
+    ofQueueTopic,
+  ),
+  sordini_queue_expired_jobs: gauge(
+    "The unfinished jobs that retention or a deletion has removed since the last reset.",
+    ofQueueTopic,
+  ),
+  sordini_queue_oldest_job_age_seconds: gauge(
+    "The age of the first unfinished job, or 0 if there is none.",
+    ofQueueTopic,
+  ),
 };
 
 const schedules = {
   sordini_scheduled_jobs: gauge("The scheduled records that have not been delivered.", ["topic"]),
-  sordini_scheduled_jobs_late_seconds: gauge("How long ago the earliest of them was due, or 0 if none is due.", ["topic"]),
+  sordini_scheduled_jobs_late_seconds: gauge(
+    "How long ago the earliest of them was due, or 0 if none is due.",
+    ["topic"],
+  ),
 };
 
 const freshness = {

@@ -107,9 +107,9 @@ export async function collect(
   const plan = new QueryPlan(image);
   if (scope === "cluster") await runInSlices(plan.addPartitions(image.topics.keys()), timers);
   for (const report of reports.values()) {
-await runInSlices(plan.addGroups(report), timers);
-await runInSlices(plan.addQueues(report), timers);
-}
+    await runInSlices(plan.addGroups(report), timers);
+    await runInSlices(plan.addQueues(report), timers);
+  }
   await Promise.all([...plan.byLeader].map(([leader, queries]) => send(leader, queries, options)));
   return { reports, lags: plan.lags, queues: plan.queues, offsets: plan.offsets };
 }

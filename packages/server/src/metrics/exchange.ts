@@ -22,7 +22,12 @@ export interface ExchangeOptions extends RoundOptions {
   readonly onIdle: () => void;
 }
 
-const nothing: Collected = { reports: new Map(), lags: new Map(), queues: new Map(), offsets: new ByPartition() };
+const nothing: Collected = {
+  reports: new Map(),
+  lags: new Map(),
+  queues: new Map(),
+  offsets: new ByPartition(),
+};
 const never = Number.NEGATIVE_INFINITY;
 
 /**

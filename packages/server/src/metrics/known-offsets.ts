@@ -1,7 +1,19 @@
 import type { NodeId, Offset } from "@sordini/base";
-import { type BrokerStatistics, currentShareCounts, type GroupReport, type PartitionOffsets, type QueuePartitionProgress } from "@sordini/broker";
+import {
+  type BrokerStatistics,
+  currentShareCounts,
+  type GroupReport,
+  type PartitionOffsets,
+  type QueuePartitionProgress,
+} from "@sordini/broker";
 import { type Image, partitionOf, type PartitionRef } from "@sordini/metadata";
-import { type Collected, coordinatorsOf, type Lag, lagBehind, type QueueBacklog } from "./exchange-round.ts";
+import {
+  type Collected,
+  coordinatorsOf,
+  type Lag,
+  lagBehind,
+  type QueueBacklog,
+} from "./exchange-round.ts";
 
 export interface KnownOffsetsOptions {
   readonly nodeId: NodeId;
@@ -57,7 +69,11 @@ export class KnownOffsets {
   }
 
   /** Like `lagOf`, for a share group. */
-  queueBacklogOf(groupId: string, ref: PartitionRef, progress: QueuePartitionProgress): QueueBacklog | null {
+  queueBacklogOf(
+    groupId: string,
+    ref: PartitionRef,
+    progress: QueuePartitionProgress,
+  ): QueueBacklog | null {
     const { local, collected } = this.#options;
     const earlier = collected.queues.get(groupId)?.get(ref);
     const current = local.offsetsOf(ref);

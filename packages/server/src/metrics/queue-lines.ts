@@ -1,5 +1,10 @@
 import type { Steps } from "@sordini/base";
-import { type GroupReport, noShareCounts, type QueueTopicProgress, type ScheduleStatistics } from "@sordini/broker";
+import {
+  type GroupReport,
+  noShareCounts,
+  type QueueTopicProgress,
+  type ScheduleStatistics,
+} from "@sordini/broker";
 import type { Image } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
 import type { QueueBacklog } from "./exchange-round.ts";

@@ -54,7 +54,10 @@ export async function describeQueue(
 /** See `Admin.listQueues`. */
 export async function listQueues(callerContext: LeadersContext): Promise<QueueListing> {
   const context = { ...callerContext, retryMs: surveyRetryMs };
-  const { lists, error } = await listMatchingGroups(context, ({ type }) => type === "share");
+  const { lists, error } = await listMatchingGroups(
+    context,
+    ({ type }) => (type as string) === "share",
+  );
   const missing = new Warnings();
   missing.add("Some queues may be missing", error);
   const read = lists.map(({ items }) => {
