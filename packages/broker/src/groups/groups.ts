@@ -33,6 +33,7 @@ import {
   shareGroupOf,
   sharePartitionsOf,
   type SharePartitionSummary,
+  shareStateOf,
   stateOf,
 } from "@sordini/coordinators";
 import { compareText, type TopicDelta, type TopicPartition } from "@sordini/metadata";
@@ -319,6 +320,14 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
   }
 
   async writeShareState(request: WriteShareState, timeoutMs: Millis): Promise<Failure | null> {
+    if (request.pages.length === 0) {
+      // The leader may only check its state epoch, which a deposed coordinator must not confirm.
+      const state = await this.#runtime.read(request.groupId, { timeoutMs, isLinearizable: true });
+      if (isFailure<CoordinatorState>(state)) return state;
+      const stored = shareStateOf(shareGroupOf(state.image, request.groupId), request.partition);
+      if (stored?.stateEpoch === request.stateEpoch && stored.sequence >= request.sequence)
+        return null;
+    }
     const call = this.#runtime.newCall(timeoutMs);
     void this.#runtime.submit(request, call);
     const reply = await call.reply;

@@ -84,8 +84,10 @@ function toQueueFields(request: QueueRequest): CallMessage {
       return { loadShareState: { groupId, leaderEpoch, initialOffset } };
     }
     case "writeShareState": {
-      const { groupId, sequence } = request;
-      return { writeShareState: { groupId, sequence, state: toStateMessage(request) } };
+      const { groupId, sequence, leaderEpoch = 0 } = request;
+      return {
+        writeShareState: { groupId, sequence, leaderEpoch, state: toStateMessage(request) },
+      };
     }
     case "append":
       return { append: { batch: request.batch } };
@@ -105,7 +107,8 @@ function queueRequestOf(call: ReceivedCall): QueueRequest | null {
   if (write?.state) {
     const sequence = quantity(write.sequence, "sequence");
     const state = fromStateMessage(write.state);
-    return { kind: "writeShareState", partition, groupId: write.groupId, sequence, ...state };
+    const { groupId, leaderEpoch } = write;
+    return { kind: "writeShareState", partition, groupId, leaderEpoch, sequence, ...state };
   }
   if (append) return { kind: "append", partition, batch: append.batch };
   return readOffsets ? { kind: "readOffsets", partition } : null;

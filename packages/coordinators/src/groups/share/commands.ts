@@ -84,6 +84,8 @@ export interface LoadedShareState {
 /** Stores the progress and the changed pages atomically. */
 export interface WriteShareState extends SharePartitionRef {
   readonly kind: "writeShareState";
+  /** The leader's current epoch, if it has been re-elected since the load and has kept its locks. */
+  readonly leaderEpoch?: Epoch;
   readonly stateEpoch: number;
   /**
    * Counts the writes since the load, from 1. A write whose number is not above the stored one

@@ -56,7 +56,8 @@ export function planWriteShareState(draft: Draft, command: WriteShareState): Don
       content.length === 0 ? null : { resetId: state.resetId, content: new Uint8Array(content) };
     draft.add({ kind: "sharePage", key: { groupId, topicId, partition, index }, value });
   }
-  const value = { ...state, sequence, progress };
+  const leaderEpoch = Math.max(state.leaderEpoch, command.leaderEpoch ?? 0);
+  const value = { ...state, leaderEpoch, sequence, progress };
   draft.add({ kind: "shareProgress", key: { groupId, topicId, partition }, value });
   return done;
 }

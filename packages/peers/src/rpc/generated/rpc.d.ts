@@ -5006,6 +5006,9 @@ export namespace sordini {
                 /** WriteShareState state. */
                 state?: (sordini.peer.v1.ShareState.$Properties|null);
 
+                /** WriteShareState leaderEpoch. */
+                leaderEpoch: number;
+
                 /**
                  * Creates a new WriteShareState instance using the specified properties.
                  * @param [properties] Properties to set
@@ -5046,6 +5049,9 @@ export namespace sordini {
 
                     /** WriteShareState state */
                     state?: (sordini.peer.v1.ShareState.$Properties|null);
+
+                    /** WriteShareState leaderEpoch */
+                    leaderEpoch?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -7336,6 +7336,7 @@ export const sordini = $root.sordini = (() => {
                 WriteShareState.prototype.groupId = "";
                 WriteShareState.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 WriteShareState.prototype.state = null;
+                WriteShareState.prototype.leaderEpoch = 0;
 
                 WriteShareState.create = function(properties) {
                     return new WriteShareState(properties);
@@ -7354,6 +7355,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(16).int64(message.sequence);
                     if (message.state != null && $Object.hasOwnProperty.call(message, "state"))
                         $root.sordini.peer.v1.ShareState.encode(message.state, writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.leaderEpoch != null && $Object.hasOwnProperty.call(message, "leaderEpoch") && message.leaderEpoch !== 0)
+                        writer.uint32(32).int32(message.leaderEpoch);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -7409,6 +7412,15 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.state = $root.sordini.peer.v1.ShareState.decode(reader, reader.size(), $undefined, _depth + 1, message.state);
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.leaderEpoch = value;
+                                else
+                                    delete message.leaderEpoch;
                                 continue;
                             }
                         }
