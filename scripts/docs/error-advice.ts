@@ -411,6 +411,17 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "A record took longer than `maxProcessingMs`. The consumer has left its group.",
     "Give the handler's calls timeouts, or raise the limit.",
   ],
+  INVALID_RECORD_STATE: [
+    "A member of a share group acknowledged a record whose lock it does not hold.",
+    "The record may be delivered again. Renew locks, or raise `share.record.lock.duration.ms`.",
+  ],
+  SHARE_SESSION_NOT_FOUND: ["The share session does not exist.", handled],
+  INVALID_SHARE_SESSION_EPOCH: ["The share session's epoch is wrong.", handled],
+  SHARE_SESSION_LIMIT_REACHED: [
+    "The broker has too many share sessions.",
+    "Close some consumers, or raise `group.share.max.share.sessions`.",
+  ],
+  FENCED_STATE_EPOCH: ["A share group's progress was reset, or has a new leader.", internal],
   TLS_HANDSHAKE_FAILED: [
     "One side did not accept the other's certificate, or only one side uses TLS.",
     "Correct the `tls` option or the certificate, as the message says.",

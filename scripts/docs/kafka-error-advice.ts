@@ -46,10 +46,6 @@ export const kafkaErrorAdvice = {
   UNKNOWN_SUBSCRIPTION_ID: ["A telemetry subscription is outdated (Kafka only).", unused],
   TELEMETRY_TOO_LARGE: ["A client's metrics are too large (Kafka only).", unused],
   INVALID_REGISTRATION: ["The controller refused a broker's registration (Kafka only).", readLog],
-  INVALID_RECORD_STATE: ["A share group's record cannot be acknowledged (Kafka only).", unused],
-  SHARE_SESSION_NOT_FOUND: ["The share session does not exist (Kafka only).", unused],
-  INVALID_SHARE_SESSION_EPOCH: ["The share session's epoch is wrong (Kafka only).", unused],
-  FENCED_STATE_EPOCH: ["A share group's state epoch is outdated (Kafka only).", internal],
   INVALID_VOTER_KEY: ["A request reached another voter than it names (Kafka only).", readLog],
   STREAMS_INVALID_TOPOLOGY: ["A streams group's topology is invalid (Kafka only).", unused],
   STREAMS_INVALID_TOPOLOGY_EPOCH: [
@@ -57,7 +53,6 @@ export const kafkaErrorAdvice = {
     unused,
   ],
   STREAMS_TOPOLOGY_FENCED: ["A streams group's topology is outdated (Kafka only).", unused],
-  SHARE_SESSION_LIMIT_REACHED: ["The broker has too many share sessions (Kafka only).", unused],
   GROUP_DELETION_FAILED: ["The group could not be deleted (Kafka only).", readLog],
   STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: [
     "The description of a streams group's topology could not be updated (Kafka only).",

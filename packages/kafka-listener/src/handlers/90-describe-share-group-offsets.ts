@@ -8,8 +8,8 @@ import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { type Context, handler } from "./handler.ts";
 
 /**
- * DescribeShareGroupOffsets v0-1 returns the first unfinished offset of each partition, and since v1
- * the lag. Both are -1 without progress, even if the group or the topic does not exist.
+ * DescribeShareGroupOffsets v0-1 returns the first unfinished offset of each partition, and since
+ * v1 the lag. Both are -1 without progress, even if the group or the topic does not exist.
  */
 export const describeShareGroupOffsets = handler({
   api: apis.describeShareGroupOffsets,

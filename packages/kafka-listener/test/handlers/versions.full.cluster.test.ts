@@ -45,6 +45,8 @@ const offset = { partition: 0, partitionIndex: 0, index: 0 };
 
 const settings = { resourceType: 2, resourceName: "plain" };
 const group = { groupId: "group", memberId: "unknown", generationId: 1 };
+const worker = { groupId: "queue", memberId: "worker" };
+const idleQueue = { groupId: "idle-queue", topics: [{ topicName: "plain", partitions: [offset] }] };
 const voter = { clusterId: "other-cluster", voterId: 7, voterDirectoryId: zeroUuid };
 
 type Requests = Readonly<Record<number, () => object | Promise<object>>>;
@@ -227,8 +229,18 @@ const requests: Requests = {
   64: () => ({ brokerId: 7 }),
   74: () => ({ resourceTypes: [] }),
   75: () => ({ topics: [{ name: "plain" }] }),
+  76: () => ({ ...worker, subscribedTopicNames: ["plain"] }),
+  77: () => ({ groupIds: ["queue"] }),
+  78: () => ({ ...worker, topics: [{ topicId, partitions: [offset] }] }),
+  79: async () => {
+    await errorsOf(apis.shareFetch, 1);
+    return { ...worker, shareSessionEpoch: 1 };
+  },
   80: () => ({ ...voter, timeoutMs: 1000, listeners: [] }),
   81: () => voter,
+  90: () => ({ groups: [{ groupId: "queue", topics: null }] }),
+  91: () => idleQueue,
+  92: () => idleQueue,
 };
 
 /** The error that each request is expected to get, if any. */

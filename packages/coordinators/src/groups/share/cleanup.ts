@@ -45,7 +45,7 @@ export function shareGroupsOfDeletedTopics(image: Image, cluster: ClusterImage):
     .map(([groupId]) => groupId);
 }
 
-/** The progress goes before its pages, because a missing page means that its records are finished. */
+/** The progress goes before its pages, because a missing page stands for finished records. */
 function* tombstonesOf(
   groupId: string,
   group: ShareGroup,

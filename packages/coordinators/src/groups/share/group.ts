@@ -10,7 +10,7 @@ import type { ShareProgress } from "@sordini/model";
 import type { TopicPartitions } from "../assignment.ts";
 
 /**
- * A share group (KIP-932). Every member is assigned all partitions of its topics, so the group never
+ * A share group (KIP-932). Every member gets all partitions of its topics, so the group never
  * rebalances, and a dead member holds up no partition. The group and its progress never expire.
  */
 export interface ShareGroup {
@@ -18,7 +18,7 @@ export interface ShareGroup {
   /** Increases whenever a member joins, leaves or changes. */
   readonly epoch: number;
   readonly members: PersistentMap<string, ShareMember>;
-  /** The partition count of each topic when the group first used it. Later partitions start at 0. */
+  /** The partition count of each topic when the group first used it. Later ones start at 0. */
   readonly topics: PersistentMap<TopicId, number>;
   readonly partitions: PersistentMap<PartitionKey, SharePartition>;
   /** Index: the sum of the members' footprints. */
