@@ -64,12 +64,14 @@ class Comparison {
     const hasCapacity = () => entries.filter(isUnfinished).length < context.unfinishedMax;
     const locks = locksMax - entries.filter(({ state }) => state === "active").length;
     const canAcquire = locks > 0 && (ready >= 0 || hasCapacity());
-    expect(this.window.firstAcquirable(Infinity, context)?.from).toBe(
+    expectEqual(
+      this.window.firstAcquirable(Infinity, context)?.from,
       canAcquire ? firstOffset + first : undefined,
     );
     const base = first - (first % batchLength);
     const expected: [number, number][] = [];
-    for (let i = base; i < base + batchLength && locks > 0; i++) {
+    for (let i = base; i < base + batchLength; i++) {
+      if (locks <= 0) break;
       if (isExact && expected.length >= Math.min(wanted, locks)) break;
       if (i === entries.length && hasCapacity()) entries.push({ state: "ready", count: 0 });
       if (entries[i]?.state !== "ready") continue;
@@ -86,7 +88,7 @@ class Comparison {
       .flatMap(({ from, to, deliveryCount }) =>
         Array.from({ length: to - from }, (_, i) => [from + i, deliveryCount]),
       );
-    expect(actual).toEqual(expected);
+    expectEqual(actual, expected);
   }
 
   acknowledge(
@@ -105,7 +107,7 @@ class Comparison {
     });
     const { from, to } = spanOf(first, types.length);
     const batch = { ...fields, firstOffset: from, lastOffset: to - 1 };
-    expect(this.window.acknowledge(member, [batch], context) === null).toBe(isValid);
+    expectEqual(this.window.acknowledge(member, [batch], context) === null, isValid);
     for (const [i, type] of types.entries()) {
       const entry = entries[first + i];
       if (!isValid || entry?.state !== "active") continue;
@@ -172,11 +174,10 @@ class Comparison {
   check(): void {
     const counts = { ...noCounts };
     for (const { state } of this.entries) if (state !== "finished") counts[state] += 1;
-    expect([this.window.start, this.window.next, this.window.counts]).toEqual([
-      firstOffset + this.start,
-      firstOffset + this.entries.length,
-      counts,
-    ]);
+    expectEqual(
+      [this.window.start, this.window.next, this.window.counts],
+      [firstOffset + this.start, firstOffset + this.entries.length, counts],
+    );
   }
 
   #retry(entry: Entry, ownMs = 0): void {
@@ -190,6 +191,10 @@ class Comparison {
   #fail(entry: Entry): void {
     entry.state = this.context.settings.deadLetterTopic === null ? "dead" : "deadLettering";
   }
+}
+
+function expectEqual(actual: unknown, expected: unknown): void {
+  expect(actual).toEqual(expected);
 }
 
 function isUnfinished({ state }: Entry): boolean {
