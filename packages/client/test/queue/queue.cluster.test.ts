@@ -32,6 +32,16 @@ test("invalid options are refused", async () => {
   await expect(jobs.add(job)).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
 });
 
+test("a redrive understands the dead letters of Kafka's brokers", async () => {
+  const [origin, letters] = [await createQueue(client, 2), await createQueue(client)];
+  const headers = { "__dlq.errors.topic": origin.name, "__dlq.errors.partition": "1" };
+  await client.producer().send(letters.topic, { value: 7, headers });
+  await redrive(client, { topic: letters.name });
+  await using consumer = client.consumer({ from: "earliest" });
+  const { value } = await consumer.subscribe(origin.topic)[Symbol.asyncIterator]().next();
+  expect(value).toMatchObject({ partition: 1, value: 7, headers: { size: 0 } });
+});
+
 test.runIf(lacksQueues)("an old Kafka is refused", async () => {
   await using jobs = (await createQueue(client)).open();
   await expect(jobs.run(() => {})).rejects.toThrow(/Kafka 4.2/);

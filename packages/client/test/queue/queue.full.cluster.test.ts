@@ -200,11 +200,36 @@ describe.skipIf(lacksQueues)("after a kill", () => {
     const { coordinator } = await admin.describeQueue(name);
     const { brokers } = await admin.describeCluster();
     const nodeId = brokers.find(({ port }) => port === coordinator.port)?.nodeId;
-    await cluster.nodes.find((node) => node.nodeId === nodeId)?.kill();
+    const killed = cluster.nodes.find((node) => node.nodeId === nodeId);
+    await killed?.kill();
     await expect.poll(() => signals.some(({ aborted }) => aborted)).toBe(true);
     gate.resolve();
     await expect.poll(() => done.size).toBe(300);
     await expect.poll(() => jobs.counts()).toMatchObject({ ready: 0, active: 0, dead: 0 });
-    await jobs.close();
+    await killed?.start();
   });
+});
+
+test.skipIf(lacksQueues)("a worker names each missing ACL, and changes nothing twice", async () => {
+  await using secured = await startCluster({ brokers: 1, secure: true });
+  await using superUser = new Client(secured.clientOptions);
+  const { name, open } = await createQueue(superUser);
+  const user = await secured.security.createUser(name, { consume: [name], groups: [name] });
+  await using restricted = new Client(user.clientOptions);
+  const jobs = open(restricted);
+  const run = () => jobs.run(() => void jobs.close());
+  await expect(run()).rejects.toThrow(/Grant DescribeConfigs on that group/);
+  const acl = { principal: user.principal, operation: "describeConfigs" } as const;
+  await superUser.admin().createAcls([
+    { ...acl, resourceType: "group", resourceName: name },
+    { ...acl, resourceType: "topic", resourceName: "*" },
+  ]);
+  await expect(run()).rejects.toThrow(`sordini topic create dlq.${name} --config`);
+  const config = { "errors.deadletterqueue.group.enable": "true" };
+  await superUser.admin().createTopics([{ name: `dlq.${name}`, config }]);
+  await expect(run()).rejects.toThrow(`--group ${name} share.auto.offset.reset=earliest`);
+  const privileged = open();
+  await privileged.addMany(numbered(2));
+  await privileged.run(() => void privileged.close());
+  await run();
 });
