@@ -76,7 +76,7 @@ function write(
   fields: Partial<WriteShareState> = {},
 ): WriteShareState {
   const state = { stateEpoch, sequence: 1, progress: progressAt(20), pages: [page(0, 1)] };
-  return { kind: "writeShareState", groupId, partition, ...state, ...fields };
+  return { kind: "writeShareState", groupId, partition, leaderEpoch: 0, ...state, ...fields };
 }
 
 function reset(offset: number): GroupCommand {
@@ -250,10 +250,13 @@ describe("progress", () => {
       expect(replyTo(command)).not.toHaveProperty("error");
   });
 
-  test("the locks of a former leader count as ready", () => {
+  test("the locks of a former leader count as ready, unless it was re-elected", () => {
     const progress = { ...progressAt(20), counts: { ...progressAt(0).counts, active: 3 } };
-    run(write(loaded({ leaderEpoch: -1 }), { progress }));
+    const state = loaded({ leaderEpoch: -1 });
+    run(write(state, { progress, leaderEpoch: -1 }));
     expect(summaries()[0]?.partitions[0]?.progress?.counts).toMatchObject({ ready: 3, active: 0 });
+    run(write(state, { progress, sequence: 2 }));
+    expect(summaries()[0]?.partitions[0]?.progress).toEqual(progress);
   });
 });
 
