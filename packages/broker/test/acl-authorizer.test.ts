@@ -110,3 +110,15 @@ describe("in audit-only mode", () => {
     expect(events).toEqual([]);
   });
 });
+
+test("a wildcard alone does not reveal the scheduled records of all topics", () => {
+  const { authorizer, view } = authorizerWith();
+  const action = { ...read, resource: topicResource("__scheduled_records") };
+  const allow = (acl: Partial<Acl>) => {
+    view.image = replayAll(view.image, [{ kind: "aclCreated", v: 1, acl: { ...aliceReads, ...acl } }]);
+  };
+  allow({ resourceName: "*" });
+  expect(authorizer.authorize(alice, action)).toBe(false);
+  allow({ resourceType: "cluster", resourceName: clusterResource.name, operation: "alter" });
+  expect(authorizer.authorize(alice, action)).toBe(true);
+});

@@ -5,6 +5,7 @@ const topicsByBudget = {
   groupOffsetBytes: "__consumer_offsets",
   transactionalIdBytes: "__transaction_state",
   openTransactions: "__transaction_state",
+  scheduledBytes: "__scheduled_records",
   schemaBytes: "_schemas",
 };
 

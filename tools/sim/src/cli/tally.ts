@@ -80,6 +80,8 @@ const activities: Readonly<Record<string, string>> = {
   "cluster accesses denied": "cluster accesses denied",
   "records delivered to restricted clients": "records delivered to restricted clients",
   "batches of the throttled user accepted": "batches of the throttled user accepted",
+  "scheduled records delivered": "scheduled records delivered",
+  "scheduled records removed": "scheduled records removed",
   "schemas registered": "schemas registered",
   "incompatible schemas refused": "registry errors INCOMPATIBLE_SCHEMA",
   "schemas read by id": "schemas read by id",

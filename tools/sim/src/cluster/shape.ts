@@ -109,6 +109,8 @@ export interface Shape extends MoveShape {
   readonly isSecure: boolean;
   /** The number of clients that change the schema registry. With 0 the run does not use it. */
   readonly registryWriters: number;
+  /** The number of clients that schedule records for later delivery. */
+  readonly scheduleWriters: number;
   /** True if another registry writes to `_schemas` as well. */
   readonly hasForeignRegistry: boolean;
   /** True if a run with the registry also has producers and a consumer with the Avro serde. */
@@ -173,6 +175,7 @@ export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape
     checksConnectionsStrictly: chance.isHit(0.4),
     timeoutGraceMs: chance.pick([1, 1, 100]),
     looksLikeKafka3: chance.isHit(0.25),
+    scheduleWriters: chance.isHit(1 / 6) ? 2 : 0,
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
     controller: { ...random.controller, autoJoin, ...overrides.controller },
@@ -196,7 +199,7 @@ export function withValidReplication(shape: Shape): Shape {
 /** Most values are typical, and each is occasionally extreme. */
 function drawValues(
   chance: Chance,
-): Omit<Shape, "hosts" | "checksConnectionsStrictly" | "timeoutGraceMs" | "looksLikeKafka3"> {
+): Omit<Shape, "hosts" | "checksConnectionsStrictly" | "timeoutGraceMs" | "looksLikeKafka3" | "scheduleWriters"> {
   const controllers = chance.pick([1, 3, 3, 3, 3, 5]);
   const brokers = chance.pick([1, 2, 3, 3, 3, 3, 4, 5]);
   const replicationFactor = Math.min(brokers, chance.pick([1, 2, 3, 3, 3]));
@@ -302,6 +305,7 @@ export function withManyPartitions(shape: Shape): Shape {
     isSecure: false,
     moveIntervalMs: 0,
     registryWriters: 0,
+    scheduleWriters: 0,
     streamsHosts: 0,
   };
   const cleaning = { cleanerBackoffMs: 0 };

@@ -48,6 +48,9 @@ import { countChanges } from "./metadata-changes.ts";
 import type { Shape } from "./shape.ts";
 import { ReplacedError, DiskSpaceFreedError, type NodeSecurity, SimNode } from "./sim-node.ts";
 
+/** The topic for which clients schedule records. */
+export const delayedTopic = "delayed";
+
 export interface SimClusterOptions {
   readonly world: World;
   readonly shape: Shape;
@@ -84,7 +87,7 @@ export class SimCluster implements ClusterView, Listeners {
   /** The batches of the topics whose committed records the checkers follow. */
   readonly appended = new AppendedBatches(({ topicId }) => {
     const name = this.image.topics.get(topicId)?.name ?? "";
-    return name === offsetsTopic || name === schemasTopic || isAppTopic(name);
+    return [offsetsTopic, schemasTopic, delayedTopic].includes(name) || isAppTopic(name);
   });
   readonly clusterId: Uuid;
   readonly machines = new Map<NodeId, SimNode>();

@@ -5,7 +5,7 @@ import {
   partitionOf,
   partitionsOf,
   type PartitionState,
-  topicByName,
+  scheduledRecordsTopic, topicByName,
   topicsOf,
 } from "@sordini/metadata";
 import type { Chance } from "../chance.ts";
@@ -85,7 +85,7 @@ const deposition: Fault = {
   weight: 4,
   inject(nemesis, chance) {
     const { image, network, shape } = nemesis.cluster;
-    const topics = [offsetsTopic, transactionStateTopic, schemasTopic].flatMap(
+    const topics = [offsetsTopic, transactionStateTopic, schemasTopic, scheduledRecordsTopic].flatMap(
       (it) => topicByName(image, it) ?? [],
     );
     if (topics.length === 0) return null;

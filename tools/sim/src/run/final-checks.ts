@@ -54,6 +54,7 @@ export class FinalChecks {
       await this.#awaitRepairs();
       await this.#checkTransactions();
       await this.#checkRegistry();
+      await this.#checkScheduler();
       await this.#checkConvergence();
       await this.#checkKeys();
     }
@@ -174,6 +175,15 @@ export class FinalChecks {
     void registry.check().then(() => (isDone = true));
     const describeFailure = () => "no schema can be registered, or a record cannot be decoded";
     await this.#simulation.runUntil(deadlines.registry, () => isDone, describeFailure);
+  }
+
+  async #checkScheduler(): Promise<void> {
+    const { scheduler } = this.#simulation.workloads;
+    if (scheduler === null) return;
+    let isDone = false;
+    void scheduler.check().then(() => (isDone = true));
+    const describeFailure = () => scheduler.outstanding;
+    await this.#simulation.runUntil(deadlines.scheduler, () => isDone, describeFailure);
   }
 
   async #checkKeys(): Promise<void> {

@@ -114,6 +114,10 @@ async function start(simulation: Simulation): Promise<void> {
     const prepared = workloads.streams.prepare();
     await simulation.complete(prepared, () => "the topics of the Streams app were not created");
   }
+  if (workloads.scheduler !== null) {
+    const prepared = workloads.scheduler.prepare();
+    await simulation.complete(prepared, () => "the topics of the scheduler were not created");
+  }
   cluster.startSpares();
   workloads.start();
   void raiseProducerBound(cluster, scenario.faultsMs);

@@ -116,6 +116,7 @@ const simplifications: readonly Simplify[] = [
   disable("moveIntervalMs"),
   disable("spareBrokers"),
   fewer("registryWriters", 0),
+  fewer("scheduleWriters", 0),
   fewer("streamsHosts", 0),
   fewer("sdks", 0),
   fewer("kafkaRounds", 0),
@@ -147,6 +148,7 @@ function without(feature: "isSecure" | "looksLikeKafka3" | "hasCopartitionedGrou
 
 type Count =
   | "registryWriters"
+  | "scheduleWriters"
   | "streamsHosts"
   | "sdks"
   | "kafkaRounds"

@@ -43,6 +43,7 @@ export const deadlines = {
   operations: { invariant: "L4", msMax: 60_000 },
   groups: { invariant: "L5", msMax: 30_000 },
   transactions: { invariant: "L6", msMax: 40_000 },
+  scheduler: { invariant: "L18", msMax: 30_000 },
   registry: { invariant: "L14", msMax: 30_000 },
   // A crashed instance may leave a transaction open until its timeout of 60 seconds.
   streams: { invariant: "L15", msMax: 90_000 },

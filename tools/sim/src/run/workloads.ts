@@ -16,6 +16,7 @@ import { MoveOperator } from "../workload/moves/move-operator.ts";
 import { RecordDeletions } from "../workload/record-deletions.ts";
 import type { Recorder } from "../workload/recorder.ts";
 import { RecurringLoad } from "../workload/recurring-load.ts";
+import { SchedulerLoad } from "../workload/scheduler/scheduler-load.ts";
 import { RegistryLoad } from "../workload/schemas/registry-load.ts";
 import { SdkLoad } from "../workload/sdk-load.ts";
 import type { ClusterSecurity } from "../workload/security/cluster-security.ts";
@@ -54,6 +55,7 @@ export class Workloads {
   readonly security: SecurityLoad | null;
   readonly operator: MoveOperator | null;
   readonly registry: RegistryLoad | null;
+  readonly scheduler: SchedulerLoad | null;
   readonly streams: StreamsLoad | null;
   /** All but `recurring`, which ends by itself, and `operator`, which ends with the faults. */
   readonly #stoppable: readonly Workload[];
@@ -117,7 +119,9 @@ export class Workloads {
     this.registry = shape.registryWriters > 0 ? new RegistryLoad(cluster, truth) : null;
     const streamsOptions = { cluster, replication, isLost: truth.isLost };
     this.streams = shape.streamsHosts > 0 ? new StreamsLoad(streamsOptions) : null;
-    this.#stoppable = [...stoppable, this.registry, this.streams].filter((each) => each !== null);
+    this.scheduler = shape.scheduleWriters > 0 ? new SchedulerLoad(cluster, truth) : null;
+    const optional = [this.registry, this.streams, this.scheduler];
+    this.#stoppable = [...stoppable, ...optional].filter((each) => each !== null);
   }
 
   /** True once `stop` has been called. */

@@ -1,8 +1,10 @@
 import {
+  alterSchedule,
   type Api,
   apis,
   awaitMemberUpdate,
   callApi,
+  describeSchedule,
   openMemberSession,
   producerSession,
 } from "@sordini/wire";
@@ -129,11 +131,31 @@ const sessionCases = [
   ),
 ];
 
+let scheduleSequence = 0;
+
+const schedulerCases = [
+  caseOf(
+    alterSchedule,
+    writes([onTopic("write")], ({ topic }) => ({
+      topic,
+      writerId: "matrix",
+      sequence: scheduleSequence++,
+      timeoutMs: 5_000,
+      changes: [{ id: "job", delayMs: 86_400_000 }],
+    })),
+  ),
+  caseOf(
+    describeSchedule,
+    reads([onTopic("describe")], ({ topic }) => ({ topic })),
+  ),
+];
+
 /** Every private API, and every API of Kafka with the private fields of its response. */
 export const privateCases: readonly PrivateCase[] = [
   ...calls,
   ...fieldCases,
   ...sessionCases,
+  ...schedulerCases,
   ...kafkaCases
     .filter(({ api }) => api !== apis.apiVersions)
     .map((each) => caseOf(each.api, each, `SDK: ${each.name}`)),

@@ -33,6 +33,7 @@ test("every operation is audited, unless it reads or is part of producing or con
       "addOffsetsToTransaction",
       "addPartitionsToTransaction",
       "alterReplicaLogDirs",
+      "alterSchedule",
       "autoCreateTopics",
       "consumerHeartbeat",
       "endTransaction",

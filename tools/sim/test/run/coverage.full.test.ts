@@ -17,6 +17,7 @@ const preconditions: readonly (readonly [name: RegExp, isMet: (shape: Shape) => 
   [/Streams|changelog|repartition/, (shape) => shape.streamsHosts > 0],
   [/schema|foreign record/, (shape) => shape.registryWriters > 0],
   [/foreign record/, (shape) => shape.hasForeignRegistry],
+  [/scheduled records/, (shape) => shape.scheduleWriters > 0],
   [/decoded/, (shape) => shape.usesSerdes],
   [
     /(?<!Streams )transaction|Txn|zombies|markers|last epoch|exactly once|^aborted|^committed/,

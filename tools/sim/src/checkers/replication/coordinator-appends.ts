@@ -1,4 +1,5 @@
 import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
+import { scheduledRecordsTopic } from "@sordini/metadata";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
@@ -13,7 +14,7 @@ export class CoordinatorAppends implements ReplicaRule {
     if (now.logEnd <= before.logEnd || now.leaderEpoch !== before.leaderEpoch) return;
     const isUnderMinIsr = ({ isr, minInSyncReplicas }: ReplicaFacts) =>
       isr.length < Math.min(minInSyncReplicas, replica.replicationFactor);
-    const isInternal = [offsetsTopic, transactionStateTopic].some((it) =>
+    const isInternal = [offsetsTopic, transactionStateTopic, scheduledRecordsTopic].some((it) =>
       model.name.startsWith(it),
     );
     if (!isInternal || ![before, now].every(isUnderMinIsr)) return;

@@ -1,0 +1,130 @@
+import { utf8Decode } from "@sordini/base";
+import {
+  clockErrorMsMax,
+  partitionsOf,
+  type PartitionState,
+  scheduledRecordsTopic,
+  topicByName,
+} from "@sordini/metadata";
+import { InvariantViolation } from "../../checkers/cluster-view.ts";
+import type { CommittedLog } from "../../checkers/committed-log.ts";
+import { type ScheduledRecord, ScheduleHistory } from "../../checkers/schedule-history.ts";
+import { delayedTopic, type SimCluster } from "../../cluster/sim-cluster.ts";
+import { ClusterClient } from "../cluster-client.ts";
+import type { PartitionTruth } from "../groups/sdk-group.ts";
+import { delayedPartitions, ScheduleWriter } from "./schedule-writer.ts";
+
+/** With the default settings, a run would end long before the first compaction. */
+const compactionConfigs = {
+  "segment.ms": "100",
+  "min.cleanable.dirty.ratio": "0.01",
+  "delete.retention.ms": "200",
+};
+const pollMs = 20;
+/** The short delays have ended this long after the writers have stopped. */
+const drainMs = 3_000;
+
+/** The clients of delayed delivery, and the checks of I90 to I92 and L18. */
+export class SchedulerLoad {
+  readonly #client: ClusterClient;
+  readonly #truth: PartitionTruth;
+  readonly #history = new ScheduleHistory((record) => this.#mayBeDue(record));
+  readonly #writers: readonly [ScheduleWriter, ...ScheduleWriter[]];
+  readonly #logs: readonly CommittedLog[];
+  #isChecked = false;
+
+  constructor(cluster: SimCluster, truth: PartitionTruth) {
+    this.#client = new ClusterClient(cluster);
+    this.#truth = truth;
+    const newWriter = () => new ScheduleWriter(new ClusterClient(cluster), this.#history);
+    const others = Array.from({ length: cluster.shape.scheduleWriters - 1 }, newWriter);
+    this.#writers = [newWriter(), ...others];
+    this.#logs = Array.from({ length: delayedPartitions }, (_, partition) =>
+      truth.follow(() => this.#partitionsOf(delayedTopic)[partition]),
+    );
+  }
+
+  /** Says why `check` has not resolved yet. */
+  get outstanding(): string {
+    if (this.#writers.some(({ isBusy }) => isBusy)) return "the scheduler accepts no request";
+    return `not delivered: ${this.#history.undelivered.map(({ name }) => name).join(", ")}`;
+  }
+
+  /** Creates the topics. Call it before `start`, while there are no faults. */
+  async prepare(): Promise<void> {
+    const { cluster, process } = this.#client;
+    const { replicationFactor } = cluster.shape;
+    const sizes = { partitions: delayedPartitions, replicationFactor, assignments: [] };
+    const configs = [{ key: "max.message.bytes", value: "200" }];
+    const topics = [{ name: delayedTopic, ...sizes, configs }];
+    while (this.#partitionsOf(delayedTopic).length === 0) {
+      await this.#client.submit({ kind: "createTopics", topics, validateOnly: false }, 1_000);
+      await process.sleep(pollMs);
+    }
+    await this.#writers[0].cancel(["first"]);
+    if (cluster.shape.cleanerBackoffMs === 0) return;
+    const resource = { type: "topic", name: scheduledRecordsTopic } as const;
+    const entries = Object.entries(compactionConfigs);
+    const changes = entries.map(([key, value]) => ({ resource, key, value }));
+    await this.#client.submit({ kind: "alterConfigs", changes, validateOnly: false }, 1_000);
+  }
+
+  start(): void {
+    for (const writer of this.#writers) writer.start();
+    void this.#waitUntil(() => this.#isChecked);
+  }
+
+  stop(): void {
+    for (const writer of this.#writers) writer.stop();
+  }
+
+  /**
+   * Resolves once every record has been delivered, or has been cancelled because it is due after
+   * the run. It gives up if a partition was lost with a disk. Rejects with a violation.
+   */
+  async check(): Promise<void> {
+    const { process, cluster } = this.#client;
+    const history = this.#history;
+    this.stop();
+    await this.#waitUntil(() => this.#writers.every(({ isBusy }) => !isBusy));
+    const endMs = process.wallMs() + drainMs;
+    const isDrained = () => history.undelivered.every(({ dueMs }) => dueMs > endMs);
+    // If most clocks were ahead, even a short delay can end after the run.
+    await this.#waitUntil(() => isDrained() || (cluster.clockSkewMs > 0 && process.wallMs() > endMs));
+    const ids = history.undelivered.map(({ id }) => id);
+    if (ids.length > 0 && !this.#isLost) void this.#writers[0].cancel(ids);
+    await this.#waitUntil(() => history.undelivered.length === 0);
+    this.#isChecked = true;
+    if (!this.#isLost) cluster.counts.add("runs with all scheduled records checked");
+  }
+
+  async #waitUntil(condition: () => boolean): Promise<void> {
+    do {
+      await this.#client.process.sleep(pollMs);
+      this.#logs.forEach((log, partition) => {
+        for (const { value } of log().flat()) {
+          if (value === null) throw new InvariantViolation("I90", "a record has lost its value");
+          this.#history.onDelivered(utf8Decode(value), partition);
+          this.#client.cluster.counts.add("scheduled records delivered");
+        }
+      });
+    } while (!condition() && !this.#isLost);
+  }
+
+  #mayBeDue({ dueMs, isDelay }: ScheduledRecord): boolean {
+    const { cluster, process } = this.#client;
+    // A broker whose clock is wrong starts a delay at the cluster's time, which reaches it late.
+    const lagMs = isDelay && cluster.world.hasClockFaults ? clockErrorMsMax : 0;
+    return process.wallMs() + lagMs + cluster.clockSkewMs >= dueMs;
+  }
+
+  get #isLost(): boolean {
+    const names = [delayedTopic, scheduledRecordsTopic];
+    return names.flatMap((name) => this.#partitionsOf(name)).some(this.#truth.isLost);
+  }
+
+  #partitionsOf(name: string): readonly PartitionState[] {
+    const topic = topicByName(this.#client.cluster.image, name);
+    return topic === undefined ? [] : partitionsOf(topic);
+  }
+}
