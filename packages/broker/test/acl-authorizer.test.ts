@@ -115,7 +115,9 @@ test("a wildcard alone does not reveal the scheduled records of all topics", () 
   const { authorizer, view } = authorizerWith();
   const action = { ...read, resource: topicResource("__scheduled_records") };
   const allow = (acl: Partial<Acl>) => {
-    view.image = replayAll(view.image, [{ kind: "aclCreated", v: 1, acl: { ...aliceReads, ...acl } }]);
+    view.image = replayAll(view.image, [
+      { kind: "aclCreated", v: 1, acl: { ...aliceReads, ...acl } },
+    ]);
   };
   allow({ resourceName: "*" });
   expect(authorizer.authorize(alice, action)).toBe(false);

@@ -39,7 +39,7 @@ class Coordinator {
     }
     const batch = { kind: "data", records: [...this.log.values()] } as const;
     this.state = { image: machine.replay(machine.emptyState.image, [batch]) };
-    expect(textOf(this.state)).toBe(textOf(plan.state));
+    expectSame(this.state, plan.state);
     return plan;
   }
 
@@ -53,6 +53,10 @@ class Coordinator {
     const { reply } = this.run({ kind: "advance", topicId, nowMs, delivered });
     return isFailure(reply) ? [] : (reply.claimed ?? []);
   }
+}
+
+function expectSame(loaded: SchedulerState, planned: SchedulerState): void {
+  expect(textOf(loaded)).toBe(textOf(planned));
 }
 
 function textOf({ image }: SchedulerState): string {
@@ -98,7 +102,7 @@ test("a retry gets the original results, and a delayed copy changes nothing", ()
   expect(coordinator.schedule.byId.size).toBe(0);
 });
 
-test("at the limit, new ids and endless writers are refused, but not replacing or cancelling", () => {
+test("the limit refuses new ids and endless writers, but not replacing or cancelling", () => {
   const coordinator = new Coordinator();
   coordinator.alter([put("a"), put("b")]);
   coordinator.limit = 0;

@@ -196,10 +196,17 @@ export function withValidReplication(shape: Shape): Shape {
   return { ...shape, replicationFactor, minInsync: Math.min(shape.minInsync, replicationFactor) };
 }
 
+type DrawnLast =
+  | "hosts"
+  | "checksConnectionsStrictly"
+  | "timeoutGraceMs"
+  | "looksLikeKafka3"
+  | "scheduleWriters";
+
 /** Most values are typical, and each is occasionally extreme. */
 function drawValues(
   chance: Chance,
-): Omit<Shape, "hosts" | "checksConnectionsStrictly" | "timeoutGraceMs" | "looksLikeKafka3" | "scheduleWriters"> {
+): Omit<Shape, DrawnLast> {
   const controllers = chance.pick([1, 3, 3, 3, 3, 5]);
   const brokers = chance.pick([1, 2, 3, 3, 3, 3, 4, 5]);
   const replicationFactor = Math.min(brokers, chance.pick([1, 2, 3, 3, 3]));

@@ -5,7 +5,8 @@ import {
   partitionOf,
   partitionsOf,
   type PartitionState,
-  scheduledRecordsTopic, topicByName,
+  scheduledRecordsTopic,
+  topicByName,
   topicsOf,
 } from "@sordini/metadata";
 import type { Chance } from "../chance.ts";
@@ -85,9 +86,12 @@ const deposition: Fault = {
   weight: 4,
   inject(nemesis, chance) {
     const { image, network, shape } = nemesis.cluster;
-    const topics = [offsetsTopic, transactionStateTopic, schemasTopic, scheduledRecordsTopic].flatMap(
-      (it) => topicByName(image, it) ?? [],
-    );
+    const topics = [
+      offsetsTopic,
+      transactionStateTopic,
+      schemasTopic,
+      scheduledRecordsTopic,
+    ].flatMap((it) => topicByName(image, it) ?? []);
     if (topics.length === 0) return null;
     const { leader } = chance.pick(topics.flatMap((topic) => partitionsOf(topic)));
     if (leader === -1) return null;

@@ -15,6 +15,7 @@ import { inspectSegments, inspectSidecars } from "../checkers/segment-files.ts";
 import { isAppTopic } from "../checkers/streams/app.ts";
 import { checkAbortedIndexes } from "../checkers/transactions/aborted-index.ts";
 import { hasManyPartitions, rackOf } from "../cluster/shape.ts";
+import { delayedTopic } from "../cluster/sim-cluster.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { expiringTopic } from "../workload/expiring-producers.ts";
 import { keyedTopic } from "../workload/keyed-load.ts";
@@ -28,6 +29,7 @@ import { activePartitions } from "./workloads.ts";
 const convergenceMsMax = 30_000;
 /** The ordinary history does not track the records of these topics. */
 const unrecordedTopics = new Set([
+  delayedTopic,
   keyedTopic,
   expiringTopic,
   schemasTopic,

@@ -106,8 +106,8 @@ export class ScheduleWriter extends LoadLoop {
       api.alterSchedule(request, context),
     );
     const reply = result.outcome === "responded" ? result.reply : null;
-    const isServed = reply !== null && !isFailure(reply);
-    this.#coordinatorId = isServed ? broker : (reply as SchedulerFailure | null)?.coordinatorId;
+    const refusal: SchedulerFailure | null = reply !== null && isFailure(reply) ? reply : null;
+    this.#coordinatorId = reply !== null && refusal === null ? broker : refusal?.coordinatorId;
     return reply;
   }
 }

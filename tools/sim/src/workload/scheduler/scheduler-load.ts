@@ -90,7 +90,9 @@ export class SchedulerLoad {
     const endMs = process.wallMs() + drainMs;
     const isDrained = () => history.undelivered.every(({ dueMs }) => dueMs > endMs);
     // If most clocks were ahead, even a short delay can end after the run.
-    await this.#waitUntil(() => isDrained() || (cluster.clockSkewMs > 0 && process.wallMs() > endMs));
+    await this.#waitUntil(
+      () => isDrained() || (cluster.clockSkewMs > 0 && process.wallMs() > endMs),
+    );
     const ids = history.undelivered.map(({ id }) => id);
     if (ids.length > 0 && !this.#isLost) void this.#writers[0].cancel(ids);
     await this.#waitUntil(() => history.undelivered.length === 0);

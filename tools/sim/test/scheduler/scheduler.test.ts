@@ -1,0 +1,167 @@
+import { utf8Decode } from "@sordini/base";
+import { coordinatorPartitionOf } from "@sordini/broker";
+import { type NewTopic, partitionOfKey } from "@sordini/client";
+import { scheduledRecordsTopic, topicByName } from "@sordini/metadata";
+import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import { expect, test } from "vitest";
+import { keepsAll, type Shape } from "../../src/cluster/shape.ts";
+import { createSdk } from "../../src/workload/sdk-client.ts";
+import { SmallCluster } from "../cluster/small-cluster.ts";
+
+// These tests run the real SDK and listener against brokers in memory, in virtual time.
+
+const single = { brokers: 1, replicationFactor: 1, combined: true };
+const tomorrow = { delayMs: 86_400_000 };
+const resource = { type: "topic", name: "jobs" } as const;
+
+async function start(shape: Partial<Shape>, topic: Partial<NewTopic> = {}) {
+  const small = await SmallCluster.started({
+    controllers: 1,
+    retention: keepsAll,
+    messageBytesMax: 1 << 20,
+    segmentBytes: 1 << 20,
+    compression: "producer",
+    timestampType: "CreateTime",
+    ...shape,
+  });
+  const { cluster } = small;
+  const process = cluster.newClient();
+  const sdk = createSdk(cluster, process, { worksWithKafka: true });
+  const run = async <T>(promise: Promise<T>): Promise<T> => {
+    let isSettled = false;
+    void Promise.allSettled([promise]).then(() => (isSettled = true));
+    await small.until(() => isSettled);
+    return promise;
+  };
+  const admin = sdk.admin();
+  await run(admin.createTopics([{ name: "jobs", ...topic }]));
+  const topicOf = (name: string) => topicByName(cluster.image, name);
+  const coordinator = () => {
+    const shard = coordinatorPartitionOf(topicOf("jobs")?.topicId ?? "", 2);
+    return cluster.node(topicOf(scheduledRecordsTopic)?.partitions.get(shard)?.leader ?? -1);
+  };
+  const read = async (partition = 0) => {
+    const leader = topicOf("jobs")?.partitions.get(partition)?.leader ?? -1;
+    const replicas = [...(cluster.brokerAt(leader)?.replicas ?? [])];
+    const log = replicas.find(({ name }) => name === `jobs-${partition}`)?.log;
+    const records: ReturnType<typeof parse> = [];
+    if (!log) throw new Error(`jobs-${partition} has no leader`);
+    for (let offset = 0; offset < log.logEnd; ) {
+      const request = { offset, bytesMax: 1 << 20, end: log.logEnd };
+      const { recordSets, nextOffset } = await run(Promise.resolve(log.read(request)));
+      records.push(...recordSets.flatMap(parse));
+      offset = nextOffset;
+    }
+    return records;
+  };
+  const values = async (partition = 0) => (await read(partition)).map(({ value }) => value);
+  const queue = sdk.queue("jobs", { group: "g" });
+  return { small, process, sdk, admin, queue, run, topicOf, coordinator, read, values };
+}
+
+function parse(bytes: Uint8Array) {
+  return [...iterateBatches(bytes)]
+    .flatMap((batch) => [...iterateRecords(recordBytesOf(bytes, batch), batch.header)])
+    .map((record) => ({
+      value: record.value && utf8Decode(record.value),
+      timestamp: record.timestamp,
+      headers: record.readHeaders().map(({ key }) => key),
+    }));
+}
+
+test("a record arrives on time in its key's partition, and calls keep their order", async () => {
+  const { small, process, queue, run, read, topicOf } = await start(single, { partitions: 5 });
+  expect(await run(queue.counts())).toMatchObject({ scheduled: 0 });
+  expect(topicOf(scheduledRecordsTopic)).toBeUndefined();
+  const at = new Date(process.wallMs() + 2_000);
+  const add = (id: string, value: string) =>
+    queue.add({ key: "k", value, headers: { trace: "1" } }, { id, at });
+  const calls = [add("a", "old"), add("a", "new"), add("b", "b"), queue.cancel("b")];
+  expect((await run(Promise.all(calls))).at(-1)).toBe(true);
+  expect(await run(queue.counts())).toMatchObject({ scheduled: 1 });
+  await small.pass(2_100);
+  const records = await read(partitionOfKey("k", 5));
+  expect(records).toMatchObject([{ value: "new", headers: ["trace"] }]);
+  expect(records[0]?.timestamp).toBeGreaterThanOrEqual(at.getTime());
+  expect(records[0]?.timestamp).toBeLessThan(at.getTime() + 100);
+  expect(await run(queue.cancel("a"))).toBe(false);
+  expect(await run(queue.counts())).toMatchObject({ scheduled: 0 });
+});
+
+test("an offline partition delays no other, and its records survive a failover", async () => {
+  const assignments = [1, 2, 3].map((id) => ({ partition: id - 1, replicas: [id] }));
+  const { small, queue, run, values, coordinator } = await start({}, { assignments });
+  await run(queue.cancel("first"));
+  const first = coordinator();
+  const other = (first.nodeId % 3) + 1;
+  const [online, offline] = [first.nodeId - 1, other - 1];
+  const names = Array.from({ length: 700 }, (_, i) => `${i}`);
+  const stuck = names.map((value) => ({ value, partition: offline }));
+  await run(queue.addMany([...stuck, { value: "free", partition: online }], { delayMs: 500 }));
+  small.cluster.node(other).kill();
+  await small.pass(700);
+  expect(await values(online)).toEqual(["free"]);
+  await small.pass(1_000);
+  first.kill();
+  small.cluster.node(other).start();
+  await run(queue.add({ value: "last", partition: offline }, { delayMs: 1 }));
+  await small.pass(2_000);
+  expect(new Set(await values(offline))).toEqual(new Set([...names, "last"]));
+});
+
+test("a topic's rules apply when scheduling, and a later change loses nothing", async () => {
+  const config = { "cleanup.policy": "compact" };
+  const { small, admin, queue, run, values } = await start(single, { config });
+  const limit = (value: string) =>
+    run(admin.alterConfigs([{ resource, key: "max.message.bytes", value }]));
+  const large = { key: "a", value: "x".repeat(500) };
+  await expect(run(queue.add({ value: "v" }, tomorrow))).rejects.toThrow("needs a key");
+  await run(queue.addMany([large, { key: "b", value: "small" }], { delayMs: 1_000 }));
+  await limit("200");
+  await expect(run(queue.add(large, tomorrow))).rejects.toThrow("max.message.bytes");
+  await small.pass(1_100);
+  expect(await values()).toEqual(["small"]);
+  await limit("2000");
+  await small.pass(10_000);
+  expect(await values()).toEqual(["small", large.value]);
+});
+
+test("new ids are refused at the memory limit, and deleting the topic frees it", async () => {
+  const { small, sdk, admin, queue, run, coordinator } = await start(single);
+  const setting = { key: "sordini.scheduler.max.bytes", value: "1024" };
+  await run(admin.alterConfigs([{ resource: { type: "cluster", name: "" }, ...setting }]));
+  const add = (id: string) => queue.add({ value: id }, { id, ...tomorrow });
+  await expect(run(Promise.all("abcdefghij".split("").map(add)))).rejects.toThrow(setting.key);
+  await run(add("a"));
+  expect(await run(queue.cancel("b"))).toBe(true);
+  const forged = sdk.producer().send(scheduledRecordsTopic, { key: "k", value: "v" });
+  await expect(run(forged)).rejects.toMatchObject({ code: "INVALID_TOPIC_EXCEPTION" });
+  const budget = coordinator().broker?.statistics.budgets["scheduledBytes"];
+  expect(budget?.used).toBeGreaterThan(0);
+  await run(admin.deleteTopics(["jobs"]));
+  await small.until(() => budget?.used === 0);
+});
+
+test.each([5_000, -5_000])(
+  "a clock that is %d ms off delivers nothing early",
+  async (wallOffsetMs) => {
+    const { small, process, queue, run, values, coordinator } = await start({});
+    await run(queue.cancel("first"));
+    const machine = coordinator().process as typeof process;
+    machine.clock = { rate: 1, wallOffsetMs };
+    await run(queue.add({ value: "at" }, { at: new Date(process.wallMs() + 1_000) }));
+    await run(queue.add({ value: "delay" }, { delayMs: 1_000 }));
+    await small.pass(300);
+    machine.clock = { rate: 1, wallOffsetMs: 0 };
+    await small.pass(300);
+    expect(await values()).toEqual([]);
+  },
+);
+
+test("on Apache Kafka, a delay fails with a clear error", async () => {
+  const { queue, run } = await start({ ...single, looksLikeKafka3: true });
+  await expect(run(queue.add({ value: "v" }, tomorrow))).rejects.toMatchObject({
+    code: "UNSUPPORTED_VERSION",
+    message: expect.stringContaining("needs a Sordini cluster") as string,
+  });
+});
