@@ -110,7 +110,7 @@ const hints: ReadonlyMap<string, string> = new Map([
   ["INVALID_REPLICATION_FACTOR", "`sordini cluster info` shows the brokers"],
   ["NETWORK_EXCEPTION", "set -b HOST:PORT or SORDINI_BOOTSTRAP; `sordini dev` starts a cluster"],
   ["OFFSET_OUT_OF_RANGE", "see `sordini offsets TOPIC`"],
-  ["GROUP_ID_NOT_FOUND", "see `sordini group list`"],
+  ["GROUP_ID_NOT_FOUND", "see `sordini group list` and `sordini queue list`"],
   ["TRANSACTIONAL_ID_NOT_FOUND", "see `sordini txn list`"],
   ["NON_EMPTY_GROUP", "`sordini group describe GROUP` lists the members"],
   ["TOPIC_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],

@@ -156,7 +156,8 @@ const replication = {
   kafka_cluster_partition_replicascount: gauge("The number of assigned replicas.", ofPartition),
   sordini_health_finding: gauge(
     "How many nodes, disks or partitions a finding of `sordini cluster health` affects, or 0. " +
-      "Each broker reports its own disks and logs, and the first three also report the cluster.",
+      "Each broker reports its own disks and logs, and the first three also report the cluster. " +
+      "The findings about a queue are left out, because queues have their own metrics.",
     ["code", "severity"],
   ),
   sordini_broker_fenced: gauge("1 if this broker may not lead partitions, and otherwise 0."),

@@ -1,4 +1,4 @@
-import { severities } from "@sordini/model/health";
+import { queueFindingCodes, severities } from "@sordini/model/health";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import {
   collectedAgeMsMax,
@@ -134,10 +134,12 @@ test("no round starts after the broker has closed its metrics", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("every kind of health finding has a series, which follows the background checks", async () => {
+test("every finding that a broker checks has a series, which follows the background checks", async () => {
   using broker = coordinator();
   const counts = () => broker.scrape().values("sordini_health_finding");
-  const codes = Object.keys(severities);
+  const codes = Object.keys(severities).filter(
+    (code) => !queueFindingCodes.some((each) => each === code),
+  );
   expect(counts()).toEqual([]);
   await finishRound();
   expect(counts()).toEqual(codes.map(() => 0));

@@ -101,7 +101,9 @@ function DeadLetters({ queue: { group, deadLettering } }: { queue: Queue }) {
         <QueryView query={query}>
           {({ deadLetterTopic: topic, copiesRecords }) =>
             topic === null ? (
-              <p>The queue has no dead-letter topic, so a job that fails for good is skipped.</p>
+              <p>
+                The group names no dead-letter topic, so the brokers skip jobs that fail for good.
+              </p>
             ) : (
               <p>
                 Jobs that fail for good go to <a href={link("topicMessages", { topic })}>{topic}</a>
