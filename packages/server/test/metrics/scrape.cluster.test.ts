@@ -34,6 +34,9 @@ beforeAll(async () => {
   await producer.sendMany(topic, records);
   const offsets = [10, 7, 2].map((offset, partition) => ({ topic, partition, offset }));
   await admin.resetGroupOffsets(consumergroup, { offsets });
+  await admin.resetQueue("packer", { offsets });
+  await using queue = client.queue(topic, { group: "packer" });
+  await queue.add({ value }, { delayMs: 3_600_000 });
 });
 afterAll(async () => {
   await client.close();
@@ -62,7 +65,8 @@ async function whenComplete(scrapeOnce: () => Promise<Samples>): Promise<Samples
   const lacking = async () => {
     samples = await scrapeOnce();
     const ages = samples.values("sordini_consumergroup_lag_seconds");
-    return samples.sum("sordini_metrics_missing_brokers") + 3 - ages.length;
+    const queueAges = samples.values("sordini_queue_oldest_job_age_seconds");
+    return samples.sum("sordini_metrics_missing_brokers") + 4 - ages.length - queueAges.length;
   };
   await expect.poll(lacking, patiently).toBe(0);
   return samples;
@@ -81,6 +85,8 @@ function expectExporterSeries(samples: Samples): void {
   expect(ofGroup("kafka_consumergroup_lag")).toEqual([0, 3, 8, -1]);
   expect(ofGroup("kafka_consumergroup_lag_sum")).toEqual([11]);
   expect(ofGroup("kafka_consumergroup_members")).toEqual([0]);
+  // All 10 records of the partition without progress count as ready.
+  expect(samples.values("sordini_queue_ready_jobs", { queue: "packer", topic })).toEqual([21]);
   const hours = ofGroup("sordini_consumergroup_lag_seconds").map((each) => each / recordAgeSeconds);
   expect(hours).toEqual([0, expect.closeTo(1, 1), expect.closeTo(1, 1)]);
 }
