@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 
-test("importing the SDK loads neither the admin nor the registry's HTTP client", () => {
+test("importing the SDK loads no admin, queue worker or HTTP client", () => {
   const script = `
     import { registerHooks } from "node:module";
     registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
@@ -9,5 +9,5 @@ test("importing the SDK loads neither the admin nor the registry's HTTP client",
     new Client({ bootstrap: "unused:1", schemaRegistry: { url: "http://unused" } }).admin();`;
   const output = execFileSync(process.execPath, ["--input-type=module", "-e", script]).toString();
   expect(output).toContain("cluster-client.ts");
-  expect(output.match(/src\/(admin\/|health\/|registry\/(rest|http)).*/g)).toBeNull();
+  expect(output.match(/src\/(admin\/|health\/|queue\/worker|registry\/(rest|http)).*/g)).toBeNull();
 });
