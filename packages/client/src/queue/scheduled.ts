@@ -86,11 +86,6 @@ export class ScheduledRecords {
     return this.#enqueue({ id, isCancel: true }, options);
   }
 
-  /** Resolves once no call is pending. Never rejects. */
-  async flush(): Promise<void> {
-    await this.#sending;
-  }
-
   #enqueue(change: Change, { signal }: CallOptions): Promise<boolean> {
     signal?.throwIfAborted();
     const { id } = change;

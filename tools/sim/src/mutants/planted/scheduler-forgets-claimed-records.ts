@@ -4,7 +4,12 @@ import { schedulerFocus } from "../scheduler-focus.ts";
 export default {
   name: "scheduler-forgets-claimed-records",
   what: "A new coordinator does not deliver the records that its predecessor has claimed.",
-  focus: schedulerFocus,
+  // Without replication, a partition stays offline for longer, and its records stay claimed.
+  focus: {
+    shape: { ...schedulerFocus.shape, replicationFactor: 1 },
+    faults: ["kill"],
+    intervalMs: 300,
+  },
   breaks: ["I90", "L18"],
   edits: [
     {
