@@ -54,7 +54,7 @@ export class ScheduledRecords {
   readonly #waiting = new Fifo<Waiting>();
   #waitingBytes = 0;
   #sequence = 0;
-  #sending: Promise<void> | null = null;
+  #isSending = false;
 
   constructor(context: LeadersContext, topic: string) {
     this.#context = context;
@@ -105,18 +105,19 @@ export class ScheduledRecords {
     const queuedMs = this.#context.runtime.clock.monotonicMs();
     this.#waiting.push({ change, sizeBytes, queuedMs, signal, resolve, reject });
     this.#waitingBytes += sizeBytes;
-    this.#sending ??= this.#sendAll();
+    if (!this.#isSending) void this.#sendAll();
     return signal === undefined ? promise : abortable(promise, signal);
   }
 
   async #sendAll(): Promise<void> {
+    this.#isSending = true;
     do {
       // The calls that the previous response has triggered join the next request.
       await new Promise<void>((resolve) => this.#context.runtime.timers.soon(resolve));
       const calls = this.#takeCalls();
       if (calls.length > 0) await this.#send(calls).catch((error) => this.#fail(calls, error));
     } while (this.#waiting.length > 0);
-    this.#sending = null;
+    this.#isSending = false;
   }
 
   #takeCalls(): Waiting[] {

@@ -204,9 +204,7 @@ type DrawnLast =
   | "scheduleWriters";
 
 /** Most values are typical, and each is occasionally extreme. */
-function drawValues(
-  chance: Chance,
-): Omit<Shape, DrawnLast> {
+function drawValues(chance: Chance): Omit<Shape, DrawnLast> {
   const controllers = chance.pick([1, 3, 3, 3, 3, 5]);
   const brokers = chance.pick([1, 2, 3, 3, 3, 3, 4, 5]);
   const replicationFactor = Math.min(brokers, chance.pick([1, 2, 3, 3, 3]));

@@ -57,7 +57,8 @@ export class ScheduleWriter extends LoadLoop {
   #drawChange(): Change {
     const { process, chance } = this.#client;
     const isNew = chance.isHit(0.5);
-    const id = `${this.#writerId}.${isNew ? ++this.#idCount : this.#idCount - chance.between(0, 3)}`;
+    const index = isNew ? ++this.#idCount : this.#idCount - chance.between(0, 3);
+    const id = `${this.#writerId}.${index}`;
     if (!isNew && chance.isHit(0.6)) return cancellationOf(id);
     const name = `${id}/${this.#recordCount++}`;
     const delayMs = chance.isHit(0.1) ? longDelayMs : chance.between(0, chance.pick([200, 1_500]));
