@@ -112,7 +112,7 @@ function recordsIn(recordSets: readonly Uint8Array[]) {
   );
 }
 
-test("a new leader keeps accepts and backoffs, and returns the other delivered records", async () => {
+test("a new leader keeps accepts and backoffs, and returns the other records", async () => {
   const { cluster, add, member } = await start({ "share.auto.offset.reset": "latest" });
   const first = member("first");
   await add("old");
@@ -129,7 +129,7 @@ test("a new leader keeps accepts and backoffs, and returns the other delivered r
   expect(cluster.time.monotonicMs()).toBeGreaterThanOrEqual(dueMs);
 });
 
-test("a closed connection wakes another member, and a silent one keeps its renewed lock", async () => {
+test("a closed connection wakes another member, and a silent one keeps its lock", async () => {
   const { cluster, add, member } = await start();
   const [killed, silent, waiting] = [member("killed"), member("silent"), member("waiting")];
   await add("a", "b");
@@ -229,7 +229,7 @@ test("a dead letter waits for its topic, survives a failover and keeps its heade
   });
 });
 
-test("a dead letter that is too large holds back no other, and is written once it fits", async () => {
+test("an oversized dead letter holds back no other, and is written once it fits", async () => {
   const { cluster, add, member } = await start(deadLetters);
   const failed = await cluster.topic("failed", {
     configs: { ...optIn, "max.message.bytes": "2000" },

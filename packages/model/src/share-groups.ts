@@ -22,7 +22,7 @@ export interface ShareGroupSettings {
   readonly isolation: "readCommitted" | "readUncommitted";
   /** `share.renew.acknowledge.enable`. */
   readonly allowsRenewal: boolean;
-  /** `sordini.share.retry.backoff.ms`: the delay after the first failed delivery. It then doubles. */
+  /** `sordini.share.retry.backoff.ms`: the first delay, which doubles with each failure. */
   readonly backoffMs: Millis;
   /** `sordini.share.retry.backoff.max.ms`. */
   readonly backoffMsMax: Millis;

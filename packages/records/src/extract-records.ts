@@ -2,7 +2,7 @@ import { ByteReader, type Crc32c, type Offset } from "@sordini/base";
 import type { BatchHeader, LocatedBatch } from "./header.ts";
 import { withBlock } from "./recompression.ts";
 
-/** Requests the uncompressed records of a batch whose offsets are at least `from` and below `to`. */
+/** Requests the uncompressed records whose offsets are at least `from` and below `to`. */
 export interface ExtractQuery {
   readonly kind: "extract";
   readonly from: Offset;

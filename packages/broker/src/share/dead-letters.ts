@@ -63,7 +63,7 @@ const unknownReason = {
 };
 
 /**
- * Copies failed records to the group's dead-letter topic (KIP-1191). Returns the last error, or null
+ * Copies failed records to the dead-letter topic (KIP-1191). Returns the last error, or null
  * if all are finished. A record that the topic refuses stays pending, and holds back no other.
  */
 export async function writeDeadLetters(

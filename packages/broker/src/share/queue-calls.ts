@@ -96,7 +96,7 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
     const request = { caller: brokerItself, timeoutMs, acks: -1, partitions };
     return new Promise((resolve) => {
       this.#options.produce.produce(request, (_, result) => {
-        resolve("error" in result ? result : null);
+        resolve(isFailure(result) ? result : null);
       });
     });
   }

@@ -87,8 +87,8 @@ export class SharePath {
   }
 
   /**
-   * Applies the acknowledgements, waits until they are durable, and then fetches. It fails as a whole
-   * with INVALID_REQUEST, SHARE_SESSION_NOT_FOUND, INVALID_SHARE_SESSION_EPOCH or
+   * Applies the acknowledgements, waits until they are durable, and then fetches. It fails as a
+   * whole with INVALID_REQUEST, SHARE_SESSION_NOT_FOUND, INVALID_SHARE_SESSION_EPOCH or
    * SHARE_SESSION_LIMIT_REACHED, and has then applied no acknowledgement.
    */
   async serve(
@@ -142,7 +142,7 @@ export class SharePath {
   }: ShareRequest): Failure | null {
     const { view } = this.#host;
     if ([groupId, memberId].some(({ length }) => length === 0 || length > groupTextLengthMax)) {
-      const message = `The group id and the member id must have 1 to ${groupTextLengthMax} characters`;
+      const message = `A group id or member id must have 1 to ${groupTextLengthMax} characters`;
       return failure("INVALID_REQUEST", message);
     }
     if (sessionEpoch !== openingEpoch) return null;

@@ -46,7 +46,7 @@ export interface StoredWindow {
   readonly pages: readonly SharePage[];
 }
 
-/** Errors of members are kept for this many pending dead letters. Further ones get a general one. */
+/** Beyond this many pending dead letters, a general error replaces that of the member. */
 export const reasonsKeptMax = 4_096;
 
 const limitReached = {

@@ -84,7 +84,7 @@ export interface LoadedShareState {
 /** Stores the progress and the changed pages atomically. */
 export interface WriteShareState extends SharePartitionRef {
   readonly kind: "writeShareState";
-  /** The leader's current epoch, if it has been re-elected since the load and has kept its locks. */
+  /** The leader's current epoch, if it has been re-elected and has kept its locks. */
   readonly leaderEpoch?: Epoch;
   readonly stateEpoch: number;
   /**
