@@ -49,7 +49,7 @@ export class WaitingJobs {
     return atMs;
   }
 
-  /** Removes and returns the jobs for one round. A partition that has failed is tried with one. */
+  /** Removes and returns the jobs for one round. A failing partition gets only one job. */
   take(nowMs: Millis): Job[] {
     const taken: Job[] = [];
     let bytes = 0;

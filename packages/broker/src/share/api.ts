@@ -33,7 +33,7 @@ export interface ShareFetch {
   readonly recordsMax: number;
   /** If false, `recordsMax` is rounded up to the end of a batch (KIP-1206). */
   readonly isExact: boolean;
-  /** An acquired range with this many records ends with its batch. */
+  /** Kafka's BatchSize: a range with this many records is not extended into the next batch. */
   readonly recordsPerRange: number;
   /** Receives a function that ends the wait for records. */
   readonly onWaiting?: ((endWait: () => void) => void) | undefined;

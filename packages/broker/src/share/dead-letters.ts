@@ -144,7 +144,7 @@ function takeLetters(
   return letters;
 }
 
-/** A dead letter has Kafka's headers. A copy also has its own, and those that `redrive` reads. */
+/** Adds Kafka's headers. A copy also gets the record's headers and those that `redrive` reads. */
 function letterOf(
   record: RecordView,
   { deliveryCount, reason }: Delivery,

@@ -254,7 +254,7 @@ const notStoredYet = failure(
   "The group coordinator has not stored the acknowledgements in time. It may still store them.",
 );
 const noMemory = unavailable({
-  message: "The share groups on this broker have too many unfinished records to serve another one",
+  message: "This broker cannot load another share partition until more records are finished",
 });
 
 function keyOf(groupId: string, ref: PartitionRef): string {

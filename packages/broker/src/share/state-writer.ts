@@ -9,7 +9,7 @@ import {
 } from "../limits.ts";
 import type { LoadedShareState, SharePartitionRef, ShareStateStore } from "../queue-ports.ts";
 
-/** Orders the arrivals of requests and the starts of calls. A clock could give both one time. */
+/** Orders the arrivals of requests and the starts of calls. Their timestamps could be equal. */
 export class EventCounter {
   #last = 0;
 

@@ -52,7 +52,7 @@ export function checkQueue(topic: Topic, options: QueueOptions): TopicDefinition
   return definition;
 }
 
-/** Validates the options of a method, and returns whether they ask for a delay. */
+/** Validates the options of `add` or `addMany`, and returns whether they specify a delay. */
 export function isDelayed(options: AddJobOptions, subject: "add" | "addMany"): boolean {
   const known = ["delayMs", "at", "signal", ...(subject === "add" ? ["id"] : [])];
   checkOptionNames(options, { subject, known });

@@ -48,7 +48,7 @@ type Fetched = Response<typeof apis.shareFetch>["responses"][number]["partitions
 
 export const noDemand: Demand = { records: 0, waits: false, reserves: false };
 const responseTimeoutMs = 15_000;
-/** Longer than a broker keeps the locks of a closed connection. */
+/** The wait before reconnecting, so that the broker first releases the old session's locks. */
 const releaseDelayMs = 250;
 const exactAcquireMode = 1;
 /** Kafka reads `maxBytes` however few records it acquires. */

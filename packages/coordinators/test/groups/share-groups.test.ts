@@ -12,8 +12,8 @@ import {
   shareBacklogOf,
   shareGroupOf,
   shareGroupsOfDeletedTopics,
-  shareGroupSummaries,
   type ShareHeartbeat,
+  sharePartitionsOf,
   type WriteShareState,
 } from "../../src/groups/index.ts";
 import { progressAt } from "../../src/groups/share/group.ts";
@@ -41,7 +41,11 @@ const run = (request: Request) => coordinator.submit(request).plan.reply;
 const pass = (ms: number) => [...coordinator.pass(ms)];
 const page = (index: number, ...bytes: number[]) => ({ index, content: Uint8Array.from(bytes) });
 const manyPages = Array.from({ length: 2_500 }, (_, index) => page(index, 1));
-const summaries = () => [...shareGroupSummaries(coordinator.state, coordinator.cluster)];
+
+function summaries() {
+  const group = shareGroupOf(coordinator.state.image, groupId);
+  return group === undefined ? [] : sharePartitionsOf(group, coordinator.cluster);
+}
 
 function errorOf(request: Request) {
   const reply = run(request);
@@ -169,11 +173,7 @@ describe("progress", () => {
   test("a partition that was added later starts at 0", () => {
     coordinator.addPartitions("trains", 1);
     run(heartbeat(1));
-    expect(summaries()[0]?.partitions.map(({ progress }) => progress)).toEqual([
-      null,
-      null,
-      progressAt(0),
-    ]);
+    expect(summaries().map(({ progress }) => progress)).toEqual([null, null, progressAt(0)]);
     expect(loaded({ partition: { topicId, partition: 2 } }).progress.start).toBe(0);
   });
 
@@ -254,9 +254,9 @@ describe("progress", () => {
     const progress = { ...progressAt(20), counts: { ...progressAt(0).counts, active: 3 } };
     const state = loaded({ leaderEpoch: -1 });
     run(write(state, { progress, leaderEpoch: -1 }));
-    expect(summaries()[0]?.partitions[0]?.progress?.counts).toMatchObject({ ready: 3, active: 0 });
+    expect(summaries()[0]?.progress?.counts).toMatchObject({ ready: 3, active: 0 });
     run(write(state, { progress, sequence: 2 }));
-    expect(summaries()[0]?.partitions[0]?.progress).toEqual(progress);
+    expect(summaries()[0]?.progress).toEqual(progress);
   });
 });
 

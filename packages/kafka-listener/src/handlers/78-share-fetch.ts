@@ -61,7 +61,7 @@ function checkFields(request: Request, { broker, caller }: Context): Failure | n
     broker.checkPermission(caller, "read", { type: "group", name: request.groupId ?? "" }) ??
     failure("INVALID_REQUEST", message);
   if (isRenewAck && [maxWaitMs, minBytes, maxBytes, maxRecords].some((each) => each !== 0)) {
-    return invalid("With IsRenewAck, MaxWaitMs, MinBytes, MaxBytes and MaxRecords must be 0");
+    return invalid("MaxWaitMs, MinBytes, MaxBytes and MaxRecords must be 0 if IsRenewAck is set");
   }
   if (mode === 0 || mode === recordLimitMode) return null;
   return invalid(`ShareAcquireMode must be 0 or 1, but is ${mode}`);

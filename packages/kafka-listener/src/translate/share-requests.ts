@@ -17,6 +17,7 @@ export const shareSubstitutes: Substitutes = {
 
 export const noPartitionError = { errorCode: 0, currentLeader: { leaderId: 0, leaderEpoch: 0 } };
 
+/** Translates either request for the broker. `fetch` is null for ShareAcknowledge. */
 export function toShareRequest(request: Request, fetch: ShareRequest["fetch"]): ShareRequest {
   return {
     groupId: request.groupId ?? "",
@@ -45,6 +46,7 @@ export function byTopicId<P>(
   );
 }
 
+/** Returns a partition's error message, shortened to 1,000 characters, or null. */
 export function messageOf(failure: PartitionFailure | null): string | null {
   return failure?.message.slice(0, textLengthMax) ?? null;
 }

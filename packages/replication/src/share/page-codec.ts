@@ -15,6 +15,7 @@ export interface Instant {
 
 const storedStates: readonly RecordState[] = ["ready", "retrying", "deadLettering"];
 
+/** Encodes the ranges of one page, which must be in offset order. */
 export function encodePage(ranges: readonly RecordRange[], { now, wallMs }: Instant): Uint8Array {
   const writer = new ByteWriter(32);
   for (const { from, to, delivery } of ranges) {

@@ -134,7 +134,7 @@ test("no round starts after the broker has closed its metrics", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("every finding that a broker checks has a series, which follows the background checks", async () => {
+test("each of a broker's findings has a series, which follows the background checks", async () => {
   using broker = coordinator();
   const counts = () => broker.scrape().values("sordini_health_finding");
   const codes = Object.keys(severities).filter(

@@ -30,15 +30,6 @@ export interface ShareGroupDescription {
   })[];
 }
 
-export interface ShareGroupSummary {
-  readonly groupId: string;
-  readonly memberCount: number;
-  /** The topics that the current members subscribe to, sorted by name. */
-  readonly subscribedTopics: readonly string[];
-  /** All partitions of the topics that the group has used, sorted by topic and number. */
-  readonly partitions: readonly SharePartitionSummary[];
-}
-
 export interface SharePartitionSummary extends PartitionRef {
   readonly topic: string;
   /** The leader epoch in which the progress was stored, or 0. */
@@ -58,23 +49,6 @@ export function describeShareGroup(
     .sort(([a], [b]) => compareText(a, b))
     .map(([memberId, member]) => ({ ...member, memberId, assigned: assignedTo(member) }));
   return { state: stateOf(state, groupId), epoch: group.epoch, members };
-}
-
-/** Yields the members and the progress of each share group, in no particular order. */
-export function* shareGroupSummaries(
-  { image }: CoordinatorState,
-  cluster: ClusterImage,
-): Generator<ShareGroupSummary> {
-  for (const [groupId, group] of image.groups) {
-    if (group.type !== "share") continue;
-    const names = group.members.values().flatMap((member) => member.subscribedTopicNames);
-    yield {
-      groupId,
-      memberCount: group.members.size,
-      subscribedTopics: [...new Set(names)].sort(compareText),
-      partitions: sharePartitionsOf(group, cluster),
-    };
-  }
 }
 
 /** Returns the group's progress in all partitions of the existing topics that it has used. */

@@ -18,7 +18,7 @@ export interface ShareGroup {
   /** Increases whenever a member joins, leaves or changes. */
   readonly epoch: number;
   readonly members: PersistentMap<string, ShareMember>;
-  /** The partition count of each topic when the group first used it. Later ones start at 0. */
+  /** Each topic's partition count at its first use. Partitions added later start at offset 0. */
   readonly topics: PersistentMap<TopicId, number>;
   readonly partitions: PersistentMap<PartitionKey, SharePartition>;
   /** Index: the sum of the members' footprints. */
@@ -42,7 +42,7 @@ export interface ShareMember {
 }
 
 export interface SharePartition extends PartitionRef {
-  /** Null if the progress has been deleted and some pages have not been yet. */
+  /** Null if the progress has been deleted but some of its pages remain. */
   readonly state: SharePartitionState | null;
   readonly pages: PersistentMap<number, { readonly resetId: number; readonly content: Uint8Array }>;
 }
