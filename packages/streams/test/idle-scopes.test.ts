@@ -118,3 +118,21 @@ test("timers in another branch do not make a window trust one wrong timestamp", 
   }
   expect(driver.read(out).map(({ value }) => value)).toEqual(["2", "1"]);
 });
+
+test("two joins with one table after a keyBy both see it, without later input", async () => {
+  const events = text("events");
+  const define = ({ stream }: Sources) => {
+    const table = byValue(stream(quiet), "updates").count("counts");
+    byValue(stream(events), "moved")
+      .leftJoin(table, (_, count) => String(count))
+      .to(out);
+    stream(busy).leftJoin(table, String).to(shared);
+  };
+  const driver = testDriver(topology("app", define), { partitions: 2 });
+  driver.pause();
+  await driver.send(quiet, { key: "k", value: "k", timestampMs: 1_000 });
+  await driver.send(events, { key: "k", value: "k", timestampMs: 1_100 });
+  await driver.send(events, { key: "k", value: "k", timestampMs: 2_000 });
+  await driver.resume();
+  expect(driver.read(out).map(({ value }) => value)).toEqual(["1", "1"]);
+});

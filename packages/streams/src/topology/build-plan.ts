@@ -36,9 +36,7 @@ export function buildPlan(
   };
   const result = define(sources as unknown as Sources);
   const tableSources = builder.finish(options);
-  if (options.time !== "stream-time") {
-    orderTableJoins(graph, splitIntoSubtopologies(graph, tableSources));
-  }
+  if (options.time !== "stream-time") orderTableJoins(graph);
   const subtopologies = planTime(graph, splitIntoSubtopologies(graph, tableSources), options);
   graph.seal();
   const tables = queryableTablesOf(graph, result);

@@ -26,7 +26,7 @@ export function planIdleGroups(
   for (const node of operators) {
     const dependents = operators.filter((each) => upstreamNodesOf(graph, [each]).includes(node));
     const group = ownGroupOf(graph, node, dependents);
-    if (!followsOthers(shared, topicsOf(graph, [node]), group)) continue;
+    if (!needsOwnScope(shared, topicsOf(graph, [node]), group)) continue;
     Object.assign(node, { time: { ...timeUseOf(node), scope: group.scope } });
     ownGroups.set(group.scope, group);
     const carriers = recordSourcesOf(graph, [node]).map(({ topicName }) => topicName);
@@ -96,14 +96,16 @@ function ownGroupOf(graph: Graph, node: PlanNode, dependents: readonly PlanNode[
   return { scope, topics, streams, spansPartitions, hasTimers };
 }
 
-/** Whether the shared watermark of `topics` can follow a partition outside of `allowed`. */
-function followsOthers(
+/** Whether the shared watermark of some topics would behave differently from that of `allowed`. */
+function needsOwnScope(
   shared: readonly IdleGroup[],
   topics: readonly string[],
-  allowed: TimeGroup,
+  allowed: IdleGroup,
 ): boolean {
   const groupsOf = (names: readonly string[]) =>
     shared.filter((group) => group.topics.some((topic) => names.includes(topic)));
+  // A shared group never passes the last record of one of its own topics, which would then wait.
+  if (groupsOf(allowed.streams).some((group) => groupsOf(topics).includes(group))) return true;
   return reachable(groupsOf(topics), ({ streams }) => groupsOf(streams)).some(
     (group) =>
       (group.spansPartitions && !allowed.spansPartitions) ||

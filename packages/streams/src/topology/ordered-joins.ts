@@ -3,13 +3,12 @@
 // table's updates and the stream's records both wait in stores for the watermark of those operators
 // (docs/adr/0098).
 
-import type { OperatorNode, PlanNode, Subtopology } from "../contracts/plan.ts";
+import type { OperatorNode, PlanNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
 import type { KeyCodec } from "../operators/keys.ts";
 import { orderInput } from "../operators/ordered-input.ts";
 import type { Graph } from "./graph.ts";
-import { joinsWithUnsortedTable } from "./time-plan.ts";
-import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+import { inputsOf, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 import { checkedValueCodec } from "./validation.ts";
 
 interface Ordering {
@@ -21,8 +20,7 @@ interface Ordering {
 }
 
 /** Orders the inputs of each join whose table can be updated out of order, and of that table. */
-export function orderTableJoins(graph: Graph, parts: readonly Subtopology[]): void {
-  const unsorted = joinsWithUnsortedTable(graph, parts);
+export function orderTableJoins(graph: Graph): void {
   const ordered = new Set<PlanNode>();
   const joinCounts = new Map<string, number>();
   for (const { node, keys, stores } of graph.tableJoins) {
@@ -32,9 +30,7 @@ export function orderTableJoins(graph: Graph, parts: readonly Subtopology[]): vo
         (each) => each.kind === "operator" && each.store === store.definition.name,
       ) as PlanNode,
     }));
-    const unordered = tables.filter(
-      ({ owner }) => unsorted.includes(node) || isFedOutOfOrder(graph, owner),
-    );
+    const unordered = tables.filter(({ owner }) => isFedOutOfOrder(graph, owner));
     if (unordered.length === 0) continue;
     for (const { store, owner } of unordered) {
       if (ordered.has(owner)) continue;
@@ -54,12 +50,13 @@ export function orderTableJoins(graph: Graph, parts: readonly Subtopology[]): vo
   }
 }
 
+/** Only a table that reads one of the user's topics directly receives its updates in order. */
 function isFedOutOfOrder(graph: Graph, table: PlanNode): boolean {
-  const hasClock = (node: PlanNode) => timeUseOf(node).spanMs !== undefined;
-  // Inputs that are combined before a repartition topic are sorted when that topic is read.
-  const local = reachable([table], ({ inputs }) => inputs);
-  return (
-    local.some(({ inputs }) => inputs.length > 1) || upstreamNodesOf(graph, [table]).some(hasClock)
+  return upstreamNodesOf(graph, [table]).some(
+    (node) =>
+      node.inputs.length > 1 ||
+      timeUseOf(node).spanMs !== undefined ||
+      (node.kind === "source" && node.isRepartition),
   );
 }
 

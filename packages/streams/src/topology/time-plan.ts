@@ -34,7 +34,7 @@ export function planTime(
   }
   const sorted = findSortedSources(parts);
   const sortedOf = (part: Subtopology) => part.sources.filter((source) => sorted.has(source));
-  const meetingNodes = meetingNodesOf(graph, parts);
+  const meetingNodes = [...[...clocked, ...joins].map((node) => [node]), ...parts.map(sortedOf)];
   const meetings = meetingNodes.map((nodes) => sourcesOf(graph, nodes));
   const timed = new Set(meetings.flat());
   const groups = groupTopics(meetings, sourcesOf(graph, clocked.filter(needsOrder)));
@@ -72,38 +72,6 @@ export function planTime(
       },
     };
   });
-}
-
-/**
- * Returns the joins whose table is built from a repartition topic that may be read out of order.
- * Either it is not sorted, or a topic that is unrelated to the join can advance the sort.
- */
-export function joinsWithUnsortedTable(graph: Graph, parts: readonly Subtopology[]): PlanNode[] {
-  const sorted = findSortedSources(parts);
-  const meetings = meetingNodesOf(graph, parts).map((nodes) => sourcesOf(graph, nodes));
-  const groups = groupTopics(meetings, []);
-  const topicsOf = (nodes: PlanNode[]) => sourcesOf(graph, nodes).map(({ topicName }) => topicName);
-  return graph.nodes.filter((join) => {
-    if (!timeUseOf(join).joinsTable) return false;
-    const table = tableSourcesOf(graph.nodes, join);
-    const repartitions = table.filter(({ isRepartition }) => isRepartition);
-    const related = topicsOf([join, ...table]);
-    const followed = topicsOf(repartitions).flatMap((topic) => groups.get(topic)?.topics ?? []);
-    return (
-      repartitions.some((source) => !sorted.has(source)) ||
-      followed.some((topic) => !related.includes(topic))
-    );
-  });
-}
-
-/** Returns each operator that uses time, and the sources that each subtopology sorts together. */
-function meetingNodesOf(graph: Graph, parts: readonly Subtopology[]): PlanNode[][] {
-  const sorted = findSortedSources(parts);
-  const operators = graph.nodes.filter(
-    (node) => timeUseOf(node).spanMs !== undefined || timeUseOf(node).joinsTable,
-  );
-  const sorts = parts.map(({ sources }) => sources.filter((source) => sorted.has(source)));
-  return [...operators.map((node) => [node]), ...sorts];
 }
 
 function checkOptions(options: TopologyOptions): void {

@@ -12,8 +12,6 @@ export interface TimedReader {
   readonly nextOffset: number;
   /** Whether the next record must wait for slower partitions. */
   readonly isPaused?: boolean;
-  /** For a user's topic, the time that the partition's own records have reached. */
-  readonly recordsTimeMs?: number;
   /** Returns the input's watermark in a scope, as of the last `peek`. */
   watermarkIn(scope: string): number;
   /**

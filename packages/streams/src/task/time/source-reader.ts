@@ -64,6 +64,7 @@ export class SourceReader implements TimedReader {
     return this.input.position;
   }
 
+  /** The time that the partition's own records have reached. */
   get recordsTimeMs(): number {
     return this.#timeMs;
   }

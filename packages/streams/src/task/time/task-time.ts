@@ -223,9 +223,12 @@ export class TaskTime {
       return new SortingReader({ ...options, partition, store, entries: entriesOf(store) });
     }
     const upstream = timed === undefined ? null : new UpstreamWatermarks(storeOf(timed.store));
-    const mergesByTime = subtopology.nodes.some(
-      (node) => node.kind === "operator" && (node.time?.needsOrder || node.time?.joinsTable),
-    );
+    // The records for a sorted topic need their own event times as sort times.
+    const mergesByTime =
+      this.#hasSortedSink ||
+      subtopology.nodes.some(
+        (node) => node.kind === "operator" && (node.time?.needsOrder || node.time?.joinsTable),
+      );
     return new RepartitionReader({ ...options, upstream, mergesByTime });
   }
 }

@@ -10,6 +10,7 @@ import type { Feed } from "../stage.ts";
 import type { TimedReader } from "./reader.ts";
 import { RepartitionReader } from "./repartition-reader.ts";
 import { SortingReader } from "./sorting-reader.ts";
+import type { SourceReader } from "./source-reader.ts";
 
 /**
  * Feeds the first stage with the records of all inputs, by their sort times. Whenever a watermark
@@ -100,13 +101,10 @@ export class WatermarkFeed implements Feed {
     const reader = this.#readers[index] as TimedReader;
     let untilMs = Infinity;
     for (const position of this.#tables[index] as readonly number[]) {
-      const table = this.#readers[position] as TimedReader;
-      if (table instanceof SortingReader) {
-        const next = this.#nextMs[index] === Infinity ? null : reader;
-        untilMs = Math.min(untilMs, this.#completeBeforeMs(next) - 1);
-      } else if (this.#nextMs[position] === Infinity && !hasWaitedFor(reader, table)) {
+      const table = this.#readers[position] as SourceReader;
+      if (this.#nextMs[position] === Infinity && !hasWaitedFor(reader, table)) {
         // The table's watermark may have followed an unrelated topic while the table was idle.
-        untilMs = Math.min(untilMs, table.recordsTimeMs ?? table.watermarkIn(sharedScope));
+        untilMs = Math.min(untilMs, table.recordsTimeMs);
       }
     }
     return untilMs;

@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/streams/src/topology/idle-groups.ts",
-      fragment: "!followsOthers(shared, topicsOf(graph, [node]), group)",
+      fragment: "!needsOwnScope(shared, topicsOf(graph, [node]), group)",
       replacement: "true",
     },
   ],
