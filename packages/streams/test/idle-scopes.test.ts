@@ -136,3 +136,25 @@ test("two joins with one table after a keyBy both see it, without later input", 
   await driver.resume();
   expect(driver.read(out).map(({ value }) => value)).toEqual(["1", "1"]);
 });
+
+test.each([1, 2, 3])(
+  "sorting for timers makes no record late in a window (seed %i)",
+  async (seed) => {
+    const define = ({ stream }: Sources) => {
+      const events = stream(quiet);
+      const twice = byValue(events.merge(byValue(events, "first")), "second");
+      twice.process<never, string>("timers", { onRecord() {}, onTimer() {} }).to(shared);
+      counted(twice).to(out);
+      counted(events.merge(stream(busy)), "both").to(shared);
+    };
+    const driver = testDriver(topology("app", define), { partitions: 2, seed });
+    await driver.send(busy, { key: "a", value: "a", timestampMs: 50_000 });
+    driver.pause();
+    for (const timestampMs of [1_000, 3_000]) {
+      await driver.send(quiet, { key: "a", value: "a", timestampMs });
+    }
+    await driver.resume();
+    await driver.advanceTime(100_000);
+    expect(driver.read(out).map(({ value }) => value)).toEqual(["2", "2"]);
+  },
+);

@@ -17,6 +17,7 @@ const timedSteps: readonly StepName[] = [
   "sessionTable",
   "timerTable",
   "mergedTable",
+  "loopedTable",
 ];
 
 /** Every operator that depends on time after zero, one and two repartitions, and some mixtures. */

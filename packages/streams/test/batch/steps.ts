@@ -174,6 +174,14 @@ const mergedTable: Step = {
     countedTable(unchanged).batch(input, { ...context, others: merge.batch(input, context) }),
 };
 
+/** Joins with a table that the stream feeds through a `keyBy` back into its own subtopology. */
+const loopedTable: Step = {
+  needsOrder: true,
+  build: (input, context) =>
+    input.leftJoin(keyBy.build(input, context).count(context.name).map(String), pairOf),
+  batch: (input, context) => countedTable(keyBy).batch(input, { ...context, others: input }),
+};
+
 export const steps = {
   filter,
   mapAsync,
@@ -194,6 +202,7 @@ export const steps = {
   sessionTable: countedTable(sessions),
   timerTable: countedTable(timers),
   mergedTable,
+  loopedTable,
 } satisfies Record<string, Step>;
 
 export type StepName = keyof typeof steps;
