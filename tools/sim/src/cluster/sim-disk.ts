@@ -47,6 +47,9 @@ export interface IoMs {
 /** A disk on which only syncs, renames and removals take time. */
 export const instantIo: IoMs = { probability: 0, max: 0, spike: 0, spikeProbability: 0 };
 
+/** The syncs of the fastest disk that a shape can have. */
+export const fastSync: SyncMs = { min: 0.1, max: 0.5, spike: 20, spikeProbability: 0 };
+
 /** A long delay for one operation. */
 export interface Hold {
   readonly matches: (operation: FileOperation) => boolean;
@@ -184,6 +187,12 @@ export class SimDisk {
     this.#slowdownMs = 0;
     for (const resume of this.#hung ?? []) resume();
     this.#hung = null;
+  }
+
+  /** Makes this disk one of the fastest that a shape can have, for the rest of the run. */
+  speedUp(): void {
+    this.#syncMs = fastSync;
+    this.#ioMs = instantIo;
   }
 
   heal(): void {

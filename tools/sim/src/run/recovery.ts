@@ -123,8 +123,11 @@ export class Recovery {
     if (streams === null) return;
     const isOverloaded = watchOverload(cluster, deadlines.streams);
     const onPoll = (): void => {
-      if (isOverloaded(this.#isAnyWaitingForDisk(streams.partitions)))
-        workloads.stopAllButCoordinated();
+      if (!isOverloaded(this.#isAnyWaitingForDisk(streams.partitions))) return;
+      workloads.stopAllButCoordinated();
+      // The app alone can saturate slow disks with a tiny journal. A large commit then outlasts the
+      // simulator's short request and session timeouts, and each retry writes it again.
+      for (const { disk } of cluster.machines.values()) disk.speedUp();
     };
     let isFinished = false;
     void streams.finish(onPoll).then(() => (isFinished = true));
