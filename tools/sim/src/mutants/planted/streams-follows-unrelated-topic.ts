@@ -1,10 +1,15 @@
+import { fastSync } from "../../cluster/sim-disk.ts";
 import type { Mutant } from "../mutant.ts";
 import { streamsFocus } from "../streams-focus.ts";
 
 export default {
   name: "streams-follows-unrelated-topic",
   what: "The windows of an idle stream follow a topic that the stream meets only in its table.",
-  focus: streamsFocus,
+  // The raised watermarks must be committed while the input is silent.
+  focus: {
+    ...streamsFocus,
+    shape: { ...streamsFocus.shape, syncMs: fastSync, delayedCallShare: 0 },
+  },
   breaks: ["I82", "L15"],
   edits: [
     {

@@ -77,17 +77,24 @@ export class AppLogs {
       appTopics.promotions,
       ...repartitionTopics,
     ]) {
-      for (const partition of appPartitions) {
-        const commit = this.commitsOf(topic).findLast((each) => each.partition === partition);
-        const committed = commit?.offset ?? 0;
-        const last = this.read(topic, partition).at(-1)?.offset ?? -1;
-        if (committed > last) continue;
-        return `the app is at offset ${committed} of ${topic}-${partition}, which ends at ${last}`;
-      }
+      const backlog = this.backlogOf(topic);
+      if (backlog !== undefined) return backlog;
     }
     const logs = [...this.#logs, [offsetsTopic, this.#group] as const];
     const [name] = logs.find(([, log]) => log.hasOpenTransaction) ?? [];
     return name && `a transaction is open in ${name}`;
+  }
+
+  /** Describes a record of one topic whose offset the app has not committed, if there is one. */
+  backlogOf(topic: string): string | undefined {
+    for (const partition of appPartitions) {
+      const commit = this.commitsOf(topic).findLast((each) => each.partition === partition);
+      const committed = commit?.offset ?? 0;
+      const last = this.read(topic, partition).at(-1)?.offset ?? -1;
+      if (committed > last) continue;
+      return `the app is at offset ${committed} of ${topic}-${partition}, which ends at ${last}`;
+    }
+    return undefined;
   }
 }
 

@@ -81,8 +81,8 @@ export class StreamsLoad {
     this.#options = options;
     this.#client = new ClusterClient(cluster);
     this.#feeder = new Feeder(cluster);
-    this.#visitFeeder = new VisitFeeder(cluster);
     this.#logs = new AppLogs(cluster, { appended: cluster.appended, replication });
+    this.#visitFeeder = new VisitFeeder(cluster, this.#logs);
     const hostOptions = {
       cluster,
       chance: this.#client.chance,

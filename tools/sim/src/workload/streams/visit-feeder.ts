@@ -12,12 +12,16 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { createSdk } from "../sdk-client.ts";
+import type { AppLogs } from "./app-logs.ts";
 
 const pages = ["a1", "a2", "d1", "d2"];
 /** Bounds the cost of a run whose cluster recovers slowly. */
 const visitsMax = 120;
 const firstTimeMs = 1_000;
 const promotionLeadMs = 5_000;
+/** Covers the instances' `idlePartitionMs`, two of their polls and a commit. */
+const silenceMs = 1_500;
+const pollMs = 100;
 /** With a shorter span of event time, no window would close, and no result could be compared. */
 const spanMsMin = 2 * visitSettings.periodMs;
 
@@ -28,6 +32,7 @@ const spanMsMin = 2 * visitSettings.periodMs;
 export class VisitFeeder extends LoadLoop {
   readonly #client: ClusterClient;
   readonly #producer: Producer;
+  readonly #logs: AppLogs;
   /** The id of the only visit whose time is wrong but in the past. Many runs end before it. */
   readonly #futureId: number;
   readonly #hasPromotions: boolean;
@@ -38,8 +43,9 @@ export class VisitFeeder extends LoadLoop {
   #isSending = false;
   #isStopping = false;
 
-  constructor(cluster: SimCluster) {
+  constructor(cluster: SimCluster, logs: AppLogs) {
     super();
+    this.#logs = logs;
     this.#client = new ClusterClient(cluster);
     const sdk = createSdk(cluster, this.#client.process, { requestTimeoutMs: 2_000 });
     // A send that fails ends the input, so the timeout outlasts the faults.
@@ -68,9 +74,27 @@ export class VisitFeeder extends LoadLoop {
   protected override async next(): Promise<void> {
     const { chance, process } = this.#client;
     await process.sleep(chance.within(0, 400));
-    if (this.#isStopping && this.#eventTimeMs - firstTimeMs >= spanMsMin) this.stop();
+    if (this.isStopped) return;
+    const isSufficient = this.#isStopping && this.#eventTimeMs - firstTimeMs >= spanMsMin;
+    if (!isSufficient && this.#nextId < visitsMax) return this.#sendSome();
+    if (this.#hasPromotions) await this.#resumeAfterSilence();
+    this.stop();
+  }
+
+  /**
+   * Stays silent until the idle partitions have followed the promotions. It then adds visits to the
+   * last windows, which must still be open, and closes those windows.
+   */
+  async #resumeAfterSilence(): Promise<void> {
+    const { process } = this.#client;
+    while (!this.isStopped && this.#logs.backlogOf(appTopics.promotions) !== undefined) {
+      await process.sleep(pollMs);
+    }
+    await process.sleep(silenceMs);
+    if (this.isStopped) return;
+    await this.#awaitSends(pages.map((page) => this.#sendVisit(page, false)));
+    this.#eventTimeMs += spanMsMin;
     if (!this.isStopped) await this.#sendSome();
-    if (this.#nextId >= visitsMax) this.stop();
   }
 
   async #sendSome(): Promise<void> {
@@ -79,18 +103,24 @@ export class VisitFeeder extends LoadLoop {
       this.#partitions = chance.isHit(0.5) ? appPartitions : [chance.pick(appPartitions)];
     }
     this.#eventTimeMs += chance.between(0, visitSettings.sizeMs);
-    this.#isSending = true;
     const isClockWrong = chance.isHit(0.08);
-    const sends = Array.from({ length: chance.between(1, 5) }, () => this.#sendVisit(isClockWrong));
+    const sends = Array.from({ length: chance.between(1, 5) }, () =>
+      this.#sendVisit(chance.pick(pages), isClockWrong),
+    );
     if (chance.isHit(0.4)) sends.push(this.#sendTitle(appTopics.titles, this.#eventTimeMs));
     if (this.#hasPromotions && chance.isHit(0.4)) {
       sends.push(this.#sendTitle(appTopics.promotions, this.#eventTimeMs + promotionLeadMs));
     }
+    await this.#awaitSends(sends);
+  }
+
+  async #awaitSends(sends: readonly Promise<void>[]): Promise<void> {
+    this.#isSending = true;
     await Promise.all(sends);
     this.#isSending = false;
   }
 
-  #sendVisit(isClockWrong: boolean): Promise<void> {
+  #sendVisit(page: string, isClockWrong: boolean): Promise<void> {
     const { chance } = this.#client;
     const id = this.#nextId++;
     const delayMs = chance.pick([0, 0, 7, visitSettings.graceMs]);
@@ -99,7 +129,7 @@ export class VisitFeeder extends LoadLoop {
       id,
       // A record that is ahead of the wall clock confirms no jump, so both kinds may be adjacent.
       timeMs: isClockWrong ? beyondWallClockMs + id : ownMs,
-      page: chance.pick(pages),
+      page,
       isPurchase: chance.isHit(0.3),
     };
     const record = { value: JSON.stringify(visit), partition: chance.pick(this.#partitions) };
