@@ -107,7 +107,7 @@ export interface ReadResult {
 export interface PartitionLog {
   readonly id: LogId;
   readonly config: LogConfig;
-  /** The log start offset. It never decreases (I43). */
+  /** The first offset on this disk, the local start. It never decreases (I43). */
   readonly logStart: Offset;
   /** The log end offset, which the next record gets. It includes queued appends. */
   readonly logEnd: Offset;

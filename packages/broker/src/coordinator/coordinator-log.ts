@@ -63,7 +63,7 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     this.#leader = options.leader;
     this.#leadership = new LeadershipCheck(options.leader, options);
     this.#image = options.emptyImage;
-    this.#replayedEnd = this.#leader.logStart;
+    this.#replayedEnd = this.#leader.localStart;
     this.#inheritedEnd = this.#leader.logEnd;
   }
 

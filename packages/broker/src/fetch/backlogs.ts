@@ -115,7 +115,7 @@ async function firstTimestamp(
   let offset = from;
   for (let reads = 0; reads < backlogReadsMax; reads++) {
     // Retention may have raised the log start during the previous read.
-    offset = Math.max(offset, leader.logStart);
+    offset = Math.max(offset, leader.localStart);
     if (offset >= Math.min(end, leader.logEnd)) break;
     // The first batch is nearly always the right one, so the first read takes only that.
     const read = await leader.read({ offset, bytesMax: reads === 0 ? 1 : backlogReadBytes, end });
@@ -128,7 +128,7 @@ async function firstTimestamp(
       }
     }
     // An empty read means that compaction has left a gap up to the end.
-    if (read.sizeBytes === 0 && offset >= leader.logStart) return "noRecord";
+    if (read.sizeBytes === 0 && offset >= leader.localStart) return "noRecord";
     offset = read.nextOffset;
   }
   return offset >= end ? "noRecord" : "unknown";

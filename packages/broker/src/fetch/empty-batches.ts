@@ -3,7 +3,7 @@ import { baseOffsetAt, batchSizeAt, nextOffsetAt, recordCountAt } from "@sordini
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 
-type Log = Pick<ReadableReplica, "read" | "logStart" | "logEnd">;
+type Log = Pick<ReadableReplica, "read" | "localStart" | "logEnd">;
 
 /**
  * Reads from the log for a consumer, omitting batches without records.
@@ -33,7 +33,7 @@ async function readAfterEmptyBatches(
 ): Promise<ReadResult> {
   const { end } = request;
   const isReadable = (offset: Offset) =>
-    offset >= log.logStart && offset < Math.min(end, log.logEnd);
+    offset >= log.localStart && offset < Math.min(end, log.logEnd);
   let last = empty;
   let skippedBytes = empty.sizeBytes;
   while (skippedBytes < chunkBytesMax && isReadable(last.nextOffset)) {

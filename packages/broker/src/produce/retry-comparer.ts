@@ -19,7 +19,7 @@ export interface Retry {
 }
 
 export interface ComparisonSource {
-  readonly log: Pick<ReadableReplica, "read" | "logStart" | "logEnd" | "toReadError">;
+  readonly log: Pick<ReadableReplica, "read" | "localStart" | "logEnd" | "toReadError">;
   /** False once the leadership has ended. The log is then not read, and the result is ignored. */
   isWanted(): boolean;
 }
@@ -69,7 +69,7 @@ async function readBatch(
   log: ComparisonSource["log"],
   offset: Offset,
 ): Promise<OpaqueBatch | Failure | null> {
-  if (offset < log.logStart || offset >= log.logEnd) return null;
+  if (offset < log.localStart || offset >= log.logEnd) return null;
   try {
     const [bytes] = (await log.read({ offset, bytesMax: 1, end: offset + 1 })).recordSets;
     if (bytes === undefined) return null;

@@ -408,6 +408,10 @@ export class FollowerReplica implements Role, ReadableReplica {
   // Fetch from follower (KIP-392).
 
   get logStart(): Offset {
+    return this.#partition.logStartOf(this.#log);
+  }
+
+  get localStart(): Offset {
     return this.#log.logStart;
   }
 
@@ -433,7 +437,7 @@ export class FollowerReplica implements Role, ReadableReplica {
    * verify that error with the leader, but kafkajs resets its offset immediately.
    */
   knowsOffset(offset: Offset): boolean {
-    const isOnlyOnLeader = offset >= this.#leaderStart && offset < this.logStart;
+    const isOnlyOnLeader = offset >= this.#leaderStart && offset < this.localStart;
     return this.isReplicating && offset <= this.highWatermark && !isOnlyOnLeader;
   }
 

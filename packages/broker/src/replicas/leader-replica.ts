@@ -180,7 +180,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   onProgress(): void {
     const log = this.#log;
-    this.#waiters.onWritten(log.writtenEnd, log.logStart);
+    this.#waiters.onWritten(log.writtenEnd, this.logStart);
     if (logStartRaised(this.#state, log.logStart)) {
       this.followers.onLeaderChanged();
       for (const observer of this.#observers) observer.onLogStartRaised?.();
@@ -298,6 +298,10 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   // Fetch and ListOffsets.
 
   get logStart(): Offset {
+    return this.#partition.logStartOf(this.#log);
+  }
+
+  get localStart(): Offset {
     return this.#log.logStart;
   }
 

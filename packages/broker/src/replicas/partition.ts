@@ -114,6 +114,11 @@ export class Partition implements ReplicaView {
     return this.role.state;
   }
 
+  /** Returns the log start that clients see. Storage and replication know only the local start. */
+  logStartOf(log: PartitionLog): Offset {
+    return log.logStart;
+  }
+
   /** Every replica has cleaned its log below this offset (docs/adr/0029). */
   get tombstoneRemovalEnd(): Offset {
     return this.replica.role === "offline" ? 0 : this.replica.tombstoneBounds.removalEnd;

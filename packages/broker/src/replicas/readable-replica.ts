@@ -9,7 +9,10 @@ import type { AbortedBatches } from "./aborted-batches.ts";
  */
 export interface ReadableReplica {
   readonly name: string;
+  /** The first offset that clients can read. DeleteRecords and lag also refer to it. */
   readonly logStart: Offset;
+  /** The first offset on this broker's disk, below which `read` must not be called. */
+  readonly localStart: Offset;
   readonly logEnd: Offset;
   /** Records below this offset are committed and may be read. */
   readonly highWatermark: Offset;
