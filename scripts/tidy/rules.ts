@@ -24,7 +24,17 @@ export const pureLibraries = [
   "valibot",
 ];
 
-const cores = ["base", "model", "records", "raft", "configs", "metadata", "replication", "storage"];
+const cores = [
+  "base",
+  "model",
+  "records",
+  "raft",
+  "configs",
+  "metadata",
+  "replication",
+  "storage",
+  "remote",
+];
 
 const listeners = ["peers", "kafka-listener"];
 
@@ -42,7 +52,8 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   replication: { purity: "pure", imports: ["base", "model"] },
   coordinators: { purity: "pure", imports: ["base", "model", "metadata", "wire"] },
   storage: { purity: "ported", imports: ["base", "model", "records"] },
-  "storage-testing": { purity: "ported", imports: ["base", "model", "storage"] },
+  remote: { purity: "ported", imports: ["base", "model", "records"] },
+  "storage-testing": { purity: "ported", imports: ["base", "model", "storage", "remote"] },
   pipeline: { purity: "ported", imports: ["base", "model"] },
   controller: {
     purity: "ported",
@@ -57,6 +68,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "metadata",
       "replication",
       "storage",
+      "remote",
       "pipeline",
       "coordinators",
     ],
@@ -123,6 +135,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "records",
       "compression",
       "storage",
+      "remote",
       "security",
       "streams",
       "wire",

@@ -1,0 +1,113 @@
+// A data object has unchanged record batches, followed by a footer. The batches are divided into
+// blocks, each of which is downloaded and verified as a whole. A block's checksum also covers the
+// base offsets and leader epochs, which the CRC of a batch leaves out.
+
+import type { Crc32c, Millis, Offset } from "@sordini/base";
+import type { AbortedTransaction } from "@sordini/model";
+import { iterateBatches } from "@sordini/records";
+import * as v from "valibot";
+import { corruptObject, decodeDocument, encodeDocument, quantity } from "./documents.ts";
+import type { Extent, PartitionSource, PartitionTarget } from "./manifest.ts";
+import { callOptionsFor } from "./object-store.ts";
+
+const blockSchema = v.object({
+  /** The offset after the block's last batch. */
+  to: quantity,
+  position: quantity,
+  length: quantity,
+  maxTimestampMs: v.number(),
+  checksum: quantity,
+});
+
+const footerSchema = v.object({
+  blocks: v.array(blockSchema),
+  /** Every aborted transaction that has a batch in the object, even if its marker comes later. */
+  aborted: v.array(
+    v.object({ producerId: quantity, firstOffset: quantity, markerOffset: quantity }),
+  ),
+});
+
+export type Block = Readonly<v.InferOutput<typeof blockSchema>>;
+export type Footer = Readonly<v.InferOutput<typeof footerSchema>>;
+
+/** Collects consecutive reads of a log below its last stable offset, without copying them. */
+export class DataObjectBuilder {
+  readonly #crc32c: Crc32c;
+  readonly #blockBytes: number;
+  readonly #parts: Uint8Array[] = [];
+  readonly #blocks: v.InferOutput<typeof blockSchema>[] = [];
+  readonly #aborted = new Map<Offset, AbortedTransaction>();
+  #sizeBytes = 0;
+
+  /** A block ends with the record set that takes it to `blockBytes`. */
+  constructor({ crc32c, blockBytes }: { readonly crc32c: Crc32c; readonly blockBytes: number }) {
+    this.#crc32c = crc32c;
+    this.#blockBytes = blockBytes;
+  }
+
+  get sizeBytes(): number {
+    return this.#sizeBytes;
+  }
+
+  /** Adds whole batches, and the aborted transactions to which any of them belongs. */
+  add(recordSets: readonly Uint8Array[], aborted: readonly AbortedTransaction[]): void {
+    for (const { producerId, firstOffset, markerOffset } of aborted) {
+      this.#aborted.set(markerOffset, { producerId, firstOffset, markerOffset });
+    }
+    for (const bytes of recordSets) {
+      let block = this.#blocks.at(-1);
+      if (block === undefined || block.length >= this.#blockBytes) {
+        block = { to: 0, position: this.#sizeBytes, length: 0, maxTimestampMs: -1, checksum: 0 };
+        this.#blocks.push(block);
+      }
+      for (const { header } of iterateBatches(bytes)) {
+        block.to = header.nextOffset;
+        block.maxTimestampMs = Math.max(block.maxTimestampMs, header.maxTimestamp);
+      }
+      block.length += bytes.length;
+      block.checksum = this.#crc32c(bytes, block.checksum);
+      this.#sizeBytes += bytes.length;
+      this.#parts.push(bytes);
+    }
+  }
+
+  /** Stores the object, which covers the given offsets. Rejects with an ObjectStoreError. */
+  async put(
+    { store, prefix, crc32c }: PartitionTarget,
+    fields: Pick<Extent, "file" | "from" | "to"> & { readonly uploadedAtMs: Millis },
+  ): Promise<Extent> {
+    const name = prefix + fields.file;
+    const blocks = this.#blocks;
+    const bytes = this.#sizeBytes;
+    const footer = encodeDocument(
+      { blocks, aborted: [...this.#aborted.values()] },
+      { name, crc32c },
+    );
+    await store.put(name, [...this.#parts, footer], callOptionsFor(bytes + footer.length));
+    const maxTimestampMs = Math.max(-1, ...blocks.map((block) => block.maxTimestampMs));
+    return { ...fields, level: 0, bytes, footerBytes: footer.length, maxTimestampMs };
+  }
+}
+
+/** Downloads and verifies the footer of a data object. Rejects with an ObjectStoreError. */
+export async function getFooter(
+  { store, prefix, crc32c }: PartitionSource,
+  extent: Extent,
+): Promise<Footer> {
+  const name = prefix + extent.file;
+  const range = { position: extent.bytes, length: extent.footerBytes };
+  const bytes = await store.get(name, { ...callOptionsFor(range.length), range });
+  return decodeDocument(bytes, footerSchema, { name, crc32c });
+}
+
+/** Downloads and verifies the batches of one block. Rejects with an ObjectStoreError. */
+export async function getBlock(
+  { store, prefix, crc32c }: PartitionSource,
+  extent: Extent,
+  block: Block,
+): Promise<Uint8Array> {
+  const name = prefix + extent.file;
+  const bytes = await store.get(name, { ...callOptionsFor(block.length), range: block });
+  if (bytes.length === block.length && crc32c(bytes) === block.checksum) return bytes;
+  throw corruptObject(name, `the block at position ${block.position} has a wrong checksum`);
+}

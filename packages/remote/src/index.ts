@@ -1,0 +1,5 @@
+export * from "./data-object.ts";
+export * from "./documents.ts";
+export * from "./manifest.ts";
+export * from "./names.ts";
+export * from "./object-store.ts";

@@ -1,0 +1,137 @@
+import type { Millis, Offset } from "@sordini/base";
+import * as v from "valibot";
+import {
+  getDocument,
+  putDocument,
+  quantity,
+  type ReadPorts,
+  type WritePorts,
+} from "./documents.ts";
+import { filePattern } from "./names.ts";
+
+const extentSchema = v.object({
+  /** The name of the object, below the partition's prefix. */
+  file: v.pipe(v.string(), v.regex(filePattern)),
+  /** 0 for a data object. A page lists extents of the level below its own. */
+  level: quantity,
+  from: quantity,
+  to: quantity,
+  /** The size of the record batches. */
+  bytes: quantity,
+  /** The size of the footer that follows the batches of a data object. */
+  footerBytes: quantity,
+  /** The largest timestamp of a batch, or -1. */
+  maxTimestampMs: v.number(),
+  /** When the newest batch was uploaded. Retention uses it for records without timestamps. */
+  uploadedAtMs: v.number(),
+});
+
+const pageSchema = v.object({ extents: v.array(extentSchema) });
+
+const manifestSchema = v.object({
+  topic: v.string(),
+  /** The pointer's values when the manifest was written, from which a lost pointer is rebuilt. */
+  logStart: quantity,
+  end: quantity,
+  isTiered: v.boolean(),
+  /** The leader epochs of the offsets from `logStart` to `end`. */
+  epochs: v.array(v.object({ epoch: quantity, start: quantity })),
+  /** They are in offset order, and each begins where the previous one ends. */
+  extents: v.array(extentSchema),
+});
+
+/** The offsets from `from` up to, but excluding, `to`. Compaction may have left gaps in them. */
+export type Extent = Readonly<v.InferOutput<typeof extentSchema>>;
+
+/** Lists the objects of a partition. Its size is logarithmic in their number. */
+export type Manifest = Readonly<v.InferOutput<typeof manifestSchema>>;
+
+/** The ports, and the prefix of the partition that they access. */
+export type PartitionSource = ReadPorts & { readonly prefix: string };
+export type PartitionTarget = WritePorts & { readonly prefix: string };
+
+export function getManifest(source: PartitionSource, file: string): Promise<Manifest> {
+  return getDocument(source, source.prefix + file, manifestSchema);
+}
+
+export function putManifest(
+  target: PartitionTarget,
+  file: string,
+  manifest: Manifest,
+): Promise<void> {
+  return putDocument(target, target.prefix + file, manifest);
+}
+
+/** Returns the extents that a page lists. */
+export async function getPage(source: PartitionSource, page: Extent): Promise<readonly Extent[]> {
+  return (await getDocument(source, source.prefix + page.file, pageSchema)).extents;
+}
+
+export interface AppendOptions {
+  readonly target: PartitionTarget;
+  readonly newPageName: () => string;
+  /** The number of extents in a page. */
+  readonly pageLength: number;
+}
+
+/** Adds a data object to a manifest's extents, and stores the pages that this fills. */
+export async function appendExtent(
+  before: readonly Extent[],
+  added: Extent,
+  { target, newPageName, pageLength }: AppendOptions,
+): Promise<Extent[]> {
+  const all = [...before, added];
+  for (let level = 0; ; level++) {
+    const extents = all.slice(-pageLength);
+    if (extents.filter((each) => each.level === level).length < pageLength) return all;
+    const file = newPageName();
+    await putDocument(target, target.prefix + file, { extents });
+    all.splice(-pageLength, pageLength, {
+      file,
+      level: level + 1,
+      from: (extents[0] as Extent).from,
+      to: added.to,
+      bytes: extents.reduce((sum, { bytes }) => sum + bytes, 0),
+      footerBytes: 0,
+      maxTimestampMs: Math.max(...extents.map(({ maxTimestampMs }) => maxTimestampMs)),
+      uploadedAtMs: added.uploadedAtMs,
+    });
+  }
+}
+
+/**
+ * Removes the extents below a log start. Afterwards the first extent is a data object, so that
+ * retention can see its size and age.
+ */
+export async function trimExtents(
+  source: PartitionSource,
+  extents: readonly Extent[],
+  logStart: Offset,
+): Promise<Extent[]> {
+  const kept = extents.filter(({ to }) => to > logStart);
+  const [first, ...rest] = kept;
+  if (first === undefined || first.level === 0) return kept;
+  return trimExtents(source, [...(await getPage(source, first)), ...rest], logStart);
+}
+
+export interface WalkOptions {
+  /** Skips the extents that end at or below this offset. */
+  readonly from?: Offset;
+  /** Skips the extents whose records are all older. */
+  readonly timestampMs?: Millis;
+  /** Reads a page, usually with `getPage` or from a cache. */
+  readonly readPage: (page: Extent) => Promise<readonly Extent[]>;
+}
+
+/** Yields pages and data objects in offset order. A page precedes the extents that it lists. */
+export async function* walkExtents(
+  extents: readonly Extent[],
+  options: WalkOptions,
+): AsyncGenerator<Extent> {
+  const { from = 0, timestampMs = -Infinity, readPage } = options;
+  for (const extent of extents) {
+    if (extent.to <= from || extent.maxTimestampMs < timestampMs) continue;
+    yield extent;
+    if (extent.level > 0) yield* walkExtents(await readPage(extent), options);
+  }
+}
