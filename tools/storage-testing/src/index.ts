@@ -4,3 +4,4 @@ export * from "./contract/random-files.ts";
 export * from "./contract/random-key-value.ts";
 export { type FileOperation, MemoryFiles } from "./memory/memory-files.ts";
 export * from "./memory/memory-key-value.ts";
+export * from "./memory/memory-object-store.ts";
