@@ -1,3 +1,5 @@
+export * from "./backup.ts";
+export * from "./backup-store.ts";
 export * from "./data-object.ts";
 export * from "./documents.ts";
 export * from "./manifest.ts";

@@ -1,0 +1,119 @@
+// A backup is plain data, so that it can be restored into any cluster (docs/adr/0111).
+
+import * as v from "valibot";
+import { quantity } from "./documents.ts";
+import { filePattern } from "./names.ts";
+
+const text = v.string();
+const settings = v.record(text, text);
+
+export const backupPartitionSchema = v.object({
+  /** Null if nothing has been uploaded. */
+  manifest: v.nullable(v.pipe(text, v.regex(filePattern))),
+  logStart: quantity,
+  /** The backup has the offsets from `logStart` up to, but excluding, this one. */
+  end: quantity,
+  bytes: quantity,
+});
+
+const topicSchema = v.object({
+  name: text,
+  topicId: text,
+  replicationFactor: quantity,
+  /** The settings of the topic itself. */
+  configs: settings,
+  /** The inherited settings that decide which records the topic keeps. */
+  inheritedConfigs: settings,
+  partitions: v.array(backupPartitionSchema),
+});
+
+export const shareStateSchema = v.object({
+  progress: v.object({
+    start: quantity,
+    next: quantity,
+    counts: v.object({
+      ready: quantity,
+      active: quantity,
+      retrying: quantity,
+      deadLettering: quantity,
+      dead: quantity,
+      expired: quantity,
+    }),
+  }),
+  /** The content is hexadecimal. */
+  pages: v.array(v.object({ index: quantity, content: text })),
+});
+
+export const backupGroupSchema = v.object({
+  groupId: text,
+  offsets: v.array(
+    v.object({ topicId: text, partition: quantity, offset: quantity, metadata: text }),
+  ),
+  shares: v.array(v.object({ topicId: text, partition: quantity, ...shareStateSchema.entries })),
+});
+
+export const backupUserSchema = v.object({
+  user: text,
+  /** The credential with the latest password is the last one. */
+  credentials: v.array(
+    v.object({
+      mechanism: text,
+      salt: text,
+      iterations: quantity,
+      storedKey: text,
+      serverKey: text,
+      isSuperseded: v.optional(v.boolean()),
+    }),
+  ),
+});
+
+const headerEntries = {
+  id: text,
+  clusterId: text,
+  /** The backup has everything that was committed before this time, apart from its `problems`. */
+  createdAtMs: quantity,
+  /** What the backup lacks, as sentences. It is complete if there are none. */
+  problems: v.array(text),
+};
+
+export const backupSchema = v.object({
+  ...headerEntries,
+  topics: v.array(topicSchema),
+  groups: v.array(backupGroupSchema),
+  /** The dynamic settings of the cluster and of groups. */
+  configs: v.array(
+    v.object({ type: v.picklist(["cluster", "group"]), name: text, values: settings }),
+  ),
+  users: v.array(backupUserSchema),
+  acls: v.array(
+    v.object({
+      resourceType: text,
+      resourceName: text,
+      patternType: text,
+      principal: text,
+      host: text,
+      operation: text,
+      permission: text,
+    }),
+  ),
+  quotas: v.array(
+    v.object({
+      entity: v.array(v.object({ type: text, name: v.nullable(text) })),
+      values: v.record(text, v.number()),
+    }),
+  ),
+});
+
+/** The content of a completion marker. It has only the first few problems. */
+export const backupSummarySchema = v.object({
+  ...headerEntries,
+  topicCount: quantity,
+  groupCount: quantity,
+  bytes: quantity,
+});
+
+export type Backup = v.InferOutput<typeof backupSchema>;
+export type BackupTopic = v.InferOutput<typeof topicSchema>;
+export type BackupPartition = v.InferOutput<typeof backupPartitionSchema>;
+export type BackupGroup = v.InferOutput<typeof backupGroupSchema>;
+export type BackupUser = v.InferOutput<typeof backupUserSchema>;
