@@ -1,7 +1,7 @@
 import type { NodeId, TopicId } from "@sordini/base";
 import { decodeRecords } from "./codec.ts";
 import type { ConfigDelta, MetadataDelta, PartitionDelta, TopicDelta } from "./delta.ts";
-import { compareText, configResourceKey, configsOf, type Image, type TopicImage } from "./image.ts";
+import { compareText, configResourceKey, configsOf, type Image, type PartitionRef, type TopicImage } from "./image.ts";
 import type { ConfigResource, MetadataRecord } from "./records.ts";
 import { replayGroup, groupRecords } from "./replay.ts";
 import type { CommittedEntry } from "./session.ts";
@@ -58,6 +58,7 @@ class Touched {
   readonly brokers = new Set<NodeId>();
   readonly topics = new Map<TopicId, Set<number>>();
   readonly configs = new Map<string, { resource: ConfigResource; keys: Set<string> }>();
+  readonly pointers: PartitionRef[] = [];
 
   addRecord(image: Image, record: MetadataRecord): void {
     switch (record.kind) {
@@ -86,6 +87,12 @@ class Touched {
       case "configSet":
         this.#keys(record.resource).add(record.key);
         break;
+      case "remotePointerSet":
+        this.pointers.push(record);
+        break;
+      case "objectStoreSet":
+        this.#addPointers(image);
+        break;
       default: // Other record kinds do not appear in a delta.
     }
   }
@@ -97,6 +104,13 @@ class Touched {
       for (const { partition } of topic.partitions.values()) partitions.add(partition);
     }
     for (const { resource } of image.configs.values()) this.#addConfigs(image, resource);
+    this.#addPointers(image);
+  }
+
+  #addPointers({ remote }: Image): void {
+    for (const topic of remote.pointers.values()) {
+      for (const record of topic.values()) this.pointers.push(record);
+    }
   }
 
   #addConfigs(image: Image, resource: ConfigResource): void {
@@ -139,7 +153,8 @@ function compare(images: Images, touched: Touched): MetadataDelta {
   const configs = [...touched.configs]
     .sort((a, b) => compareText(a[0], b[0]))
     .flatMap(([, { resource, keys }]) => compareConfigs(images, { resource, keys }));
-  return { topics, brokers, configs };
+  const { pointers } = touched;
+  return { topics, brokers, configs, ...(pointers.length > 0 && { pointers }) };
 }
 
 function compareTopic(

@@ -1,4 +1,5 @@
 import type { BrokerEpoch, Epoch, Failure, NodeId, TopicId, Uuid } from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
 import type { LeaderlessPartition } from "./log-comparison.ts";
 import type { PartitionState } from "./records.ts";
 import type { Registration } from "./session.ts";
@@ -7,7 +8,7 @@ import type { Registration } from "./session.ts";
 // them. The admin commands are in `admin/`.
 
 /** Commands that a broker sends on its own behalf. */
-export type LeaderCommand = AlterPartition | AllocateProducerIds;
+export type LeaderCommand = AlterPartition | AllocateProducerIds | CommitPointers | AdoptObjectStore;
 
 /** Commands that the controller submits when a broker registers, sends a heartbeat or times out. */
 export type BrokerCommand =
@@ -73,6 +74,37 @@ export interface AllocateProducerIdsReply {
   readonly kind: "allocateProducerIds";
   readonly firstProducerId: number;
   readonly count: number;
+}
+
+/** Identifies and authenticates a broker's process, as in AlterPartition. */
+export type BrokerProcess = Pick<AlterPartition, "brokerId" | "brokerEpoch" | "incarnationId">;
+
+/** A leader changes the remote pointers of its partitions. It may be resent. */
+export interface CommitPointers extends BrokerProcess {
+  readonly kind: "commitPointers";
+  readonly storeId: Uuid;
+  readonly changes: readonly PointerChange[];
+}
+
+export interface PointerChange {
+  readonly topicId: TopicId;
+  readonly partition: number;
+  readonly leaderEpoch: Epoch;
+  /** It must follow the current revision: the change is a compare-and-set (I93). */
+  readonly revision: number;
+  readonly pointer: RemotePointer;
+}
+
+/** Makes the store with this marker the cluster's, if `previousStoreId` is still current. */
+export interface AdoptObjectStore extends BrokerProcess {
+  readonly kind: "adoptObjectStore";
+  readonly storeId: Uuid;
+  readonly previousStoreId: Uuid | null;
+}
+
+/** The broker reads the outcome from the metadata, as it must if the reply is lost. */
+export interface RemoteReply<Kind> {
+  readonly kind: Kind;
 }
 
 // --------------------------------------------------------------------------------- broker sessions

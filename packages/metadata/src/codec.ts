@@ -184,6 +184,18 @@ const replicaDefaults = v.object(
   { minInsyncReplicas: count, isSynced: flag },
   "a minimum ISR with a durability",
 );
+const pointer = v.object(
+  {
+    manifest: v.pipe(text, v.regex(/^[\w.-]{1,100}$/, "a file name")),
+    sequence: count,
+    logStart: count,
+    end: count,
+    lastEpoch: integer(-1, "a leader epoch or -1"),
+    bytes: count,
+    isTiered: flag,
+  },
+  "a remote pointer",
+);
 
 const brokerFields = { brokerId: count, brokerEpoch: count };
 const partitionFields = { topicId: uuid, partition: count };
@@ -255,6 +267,8 @@ const layouts: {
   },
   scramCredentialRemoved: { user: text, mechanism: scramMechanism },
   scramCredentialIdGiven: { lastCredentialId: count },
+  objectStoreSet: { storeId: uuid, deletedTopics: list(uuid) },
+  remotePointerSet: { ...partitionFields, revision: count, pointer },
   aclCreated: { acl },
   aclDeleted: { acl },
   balancingSet: { enabled: flag },

@@ -10,6 +10,7 @@ import type {
   FenceBrokerReply,
   LeaderCommand,
   RegisterBrokerReply,
+  RemoteReply,
   ShutDownBrokerReply,
   UnfenceBrokerReply,
 } from "./broker-commands.ts";
@@ -36,6 +37,8 @@ export type ReplyTo<C extends Command> = CommandReplies[C["kind"]];
 export interface CommandReplies extends AdminReplies {
   readonly alterPartition: AlterPartitionReply;
   readonly allocateProducerIds: AllocateProducerIdsReply;
+  readonly commitPointers: RemoteReply<"commitPointers">;
+  readonly adoptObjectStore: RemoteReply<"adoptObjectStore">;
   readonly registerBroker: RegisterBrokerReply;
   readonly unfenceBroker: UnfenceBrokerReply;
   readonly fenceBroker: FenceBrokerReply;

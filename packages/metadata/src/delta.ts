@@ -1,5 +1,5 @@
 import type { NodeId, TopicId } from "@sordini/base";
-import type { BrokerImage } from "./image.ts";
+import type { BrokerImage, PartitionRef } from "./image.ts";
 import type { ConfigResource, PartitionState } from "./records.ts";
 
 // A delta is the net change between two images, so it omits a topic that was created and deleted in
@@ -9,6 +9,11 @@ export interface MetadataDelta {
   readonly topics: readonly TopicDelta[];
   readonly brokers: readonly BrokerDelta[];
   readonly configs: readonly ConfigDelta[];
+  /**
+   * The partitions whose remote pointers may have changed, if there are any. The list is unsorted,
+   * and need not include deleted topics.
+   */
+  readonly pointers?: readonly PartitionRef[];
 }
 
 export interface TopicDelta {

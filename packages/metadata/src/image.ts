@@ -4,6 +4,7 @@ import type { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import type { Quotas } from "./quotas/entities.ts";
 import type { BrokerMode, BrokerRegistered, ConfigResource, PartitionState } from "./records.ts";
+import { emptyRemoteImage, type RemoteImage } from "./remote.ts";
 import { emptyScramImage, type ScramImage } from "./scram.ts";
 
 // An image is the immutable state of the metadata log at one offset. Consecutive images share all
@@ -31,6 +32,7 @@ export interface Image {
   readonly acls: AclIndex;
   readonly quotas: Quotas;
   readonly scram: ScramImage;
+  readonly remote: RemoteImage;
   /** True while a balancing run is in progress. */
   readonly balancing: boolean;
   /** The highest broker epoch assigned so far, or 0 if no broker has registered. */
@@ -77,6 +79,7 @@ export const emptyImage: Image = {
   acls: noAcls,
   quotas: PersistentMap.empty(),
   scram: emptyScramImage,
+  remote: emptyRemoteImage,
   balancing: false,
   lastBrokerEpoch: 0,
   nextProducerId: 0,

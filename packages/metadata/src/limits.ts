@@ -50,3 +50,6 @@ export const producerIdsPerBlock = 1_000;
  * quorum can have assigned after the last state that was salvaged.
  */
 export const recoveryEpochGap = 10_000;
+
+/** The remote pointers that a broker commits with one command. */
+export const pointersPerCommitMax = 500;

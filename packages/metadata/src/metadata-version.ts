@@ -35,6 +35,8 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   balancingSet: 1,
   producerIdsGiven: 1,
   featureLevel: 1,
+  objectStoreSet: 2,
+  remotePointerSet: 2,
 };
 
 /** Queues add no metadata records, but records of coordinators and calls between brokers. */

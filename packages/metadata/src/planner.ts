@@ -28,6 +28,7 @@ import { planCreateInitialUsers } from "./plan/initial-users.ts";
 import { planElectByLogs } from "./plan/log-elections.ts";
 import { planAlterPartition } from "./plan/partitions.ts";
 import { planAllocateProducerIds } from "./plan/producer-ids.ts";
+import { planAdoptObjectStore, planCommitPointers } from "./plan/remote-pointers.ts";
 
 /**
  * Returns the records and the reply for `command`, without changing anything. The records take
@@ -89,6 +90,10 @@ function planCommand(
       return planAlterPartition(image, command, context);
     case "allocateProducerIds":
       return planAllocateProducerIds(image, command);
+    case "commitPointers":
+      return planCommitPointers(image, command);
+    case "adoptObjectStore":
+      return planAdoptObjectStore(image, command);
     case "registerBroker":
       return planRegisterBroker(image, command, context);
     case "unfenceBroker":

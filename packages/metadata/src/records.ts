@@ -2,6 +2,7 @@ import type { BrokerEpoch, DirectoryId, Epoch, NodeId, Offset, TopicId, Uuid } f
 import type { BrokerMode, ConfigResource } from "@sordini/model";
 import type { Acl } from "./acls/acl.ts";
 import type { QuotaSet } from "./quotas/entities.ts";
+import type { RemoteRecord } from "./remote.ts";
 import type { ScramRecord } from "./scram.ts";
 
 export type { BrokerMode, ConfigResource } from "@sordini/model";
@@ -30,6 +31,7 @@ export type MetadataRecord =
   | AclDeleted
   | QuotaSet
   | ScramRecord
+  | RemoteRecord
   | BalancingSet
   | ProducerIdsGiven
   | FeatureLevel;
@@ -208,7 +210,7 @@ export interface PartitionReassigned extends Omit<PartitionState, "removals"> {
 
 export type PartitionUpdate = PartitionChanged | PartitionReassigned;
 
-/** Deletes a topic together with its partitions and configs. */
+/** Deletes a topic together with its partitions, configs and remote pointers. */
 export interface TopicRemoved {
   readonly kind: "topicRemoved";
   readonly v: 1;

@@ -10,6 +10,7 @@ import {
 } from "./image.ts";
 import { PersistentList } from "./persistent-list.ts";
 import { replayQuotaSet } from "./quotas/entities.ts";
+import { replayRemote, withDeletedTopic } from "./remote.ts";
 import { replayPartitions, replayPartitionUpdates, topicWithId } from "./replay-partitions.ts";
 import { replayScram } from "./scram.ts";
 import { collisionName, hasCollisionCharacters } from "./topic-names.ts";
@@ -62,6 +63,9 @@ export function replay(image: Image, record: MetadataRecord): Image {
     case "scramCredentialRemoved":
     case "scramCredentialIdGiven":
       return { ...image, scram: replayScram(image.scram, record) };
+    case "objectStoreSet":
+    case "remotePointerSet":
+      return { ...image, remote: replayRemote(image.remote, record) };
     case "aclCreated":
       return { ...image, acls: withAcl(image.acls, record.acl) };
     case "aclDeleted":
@@ -213,6 +217,7 @@ function replayTopicRemoved(image: Image, topicId: TopicId): Image {
     replicasByBroker,
     reassignments: image.reassignments.delete(topicId),
     imbalancedPartitions: image.imbalancedPartitions.delete(topicId),
+    remote: withDeletedTopic(image.remote, topicId),
     topics: image.topics.delete(topicId),
     topicIds: image.topicIds.delete(topic.name),
     collidingNames: withColliding(image, topic.name, (names) =>

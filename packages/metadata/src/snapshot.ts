@@ -3,6 +3,7 @@ import { encodeRecords } from "./codec.ts";
 import { brokersOf, compareText, type Image, partitionsOf, topicsOf } from "./image.ts";
 import { quotaRecords } from "./quotas/entities.ts";
 import type { MetadataRecord } from "./records.ts";
+import { remoteRecords } from "./remote.ts";
 import { scramRecords } from "./scram.ts";
 
 /**
@@ -60,6 +61,7 @@ function* recordsOf(image: Image): Records {
   yield* brokerRecords(image);
   yield* scramRecords(image.scram);
   yield* topicRecords(image);
+  yield* remoteRecords(image.remote);
   yield* quotaRecords(image.quotas);
   yield* configRecords(image);
   for (const acl of sortedAcls(allEntries(image.acls))) yield { kind: "aclCreated", v: 1, acl };

@@ -6,7 +6,10 @@ export interface RemotePointer {
   readonly manifest: string;
   /** Counts the manifests from 1. Changing only `logStart` or `isTiered` leaves it as it is. */
   readonly sequence: number;
-  /** The store has the offsets from here to `end`. It never decreases, and may exceed `end`. */
+  /**
+   * The store has the offsets from here to `end`, which it may exceed. Both decrease only when a
+   * copy that is not tiered is replaced.
+   */
   readonly logStart: Offset;
   readonly end: Offset;
   /** The leader epoch of the record before `end`, or -1. */

@@ -48,6 +48,8 @@ const senders = new Map<Method, Sender>([
   row(controllerService.session, "broker", ({ registration }) => registration?.brokerId),
   row(controllerService.alterPartition, "broker", ({ brokerId }) => brokerId),
   row(controllerService.allocateProducerIds, "broker", ({ brokerId }) => brokerId),
+  row(controllerService.commitPointers, "broker", ({ brokerId }) => brokerId),
+  row(controllerService.adoptObjectStore, "broker", ({ brokerId }) => brokerId),
   row(controllerService.reportLogs, "broker", ({ brokerId }) => brokerId),
   row(controllerService.reportDiskUsage, "broker", ({ brokerId }) => brokerId),
   row(controllerService.forward, "broker", namesNoNode),

@@ -106,7 +106,7 @@ interface Target {
 }
 
 /**
- * ISR changes and producer id blocks have typed methods, because they must keep working between
+ * The commands of a broker itself have typed methods, because they must keep working between
  * different versions during a rolling upgrade. Every other command uses Forward.
  */
 async function send(
@@ -122,6 +122,16 @@ async function send(
   if (command.kind === "allocateProducerIds") {
     const block = await call(target, controllerService.allocateProducerIds, command);
     return { kind: command.kind, firstProducerId: block.firstProducerId, count: block.count };
+  }
+  if (command.kind === "commitPointers") {
+    const changes = command.changes.map(({ pointer, ...change }) => ({ ...change, ...pointer }));
+    await call(target, controllerService.commitPointers, { ...command, changes });
+    return { kind: command.kind };
+  }
+  if (command.kind === "adoptObjectStore") {
+    const previousStoreId = command.previousStoreId ?? "";
+    await call(target, controllerService.adoptObjectStore, { ...command, previousStoreId });
+    return { kind: command.kind };
   }
   const encoded = encodeCommand(command);
   if (isFailure<Uint8Array>(encoded)) return { ...encoded, controllerId: -1 };

@@ -80,6 +80,18 @@ export const controllerService = {
     ...request(codec(peer.AllocateProducerIdsRequest)),
     ...response(codec(peer.AllocateProducerIdsResponse)),
   },
+  commitPointers: {
+    ...unary,
+    ...path("sordini.peer.v1.ControllerService/CommitPointers"),
+    ...request(codec(peer.CommitPointersRequest)),
+    ...response(codec(peer.CommitPointersResponse)),
+  },
+  adoptObjectStore: {
+    ...unary,
+    ...path("sordini.peer.v1.ControllerService/AdoptObjectStore"),
+    ...request(codec(peer.AdoptObjectStoreRequest)),
+    ...response(codec(peer.AdoptObjectStoreResponse)),
+  },
   forward: {
     ...unary,
     ...path("sordini.peer.v1.ControllerService/Forward"),

@@ -44,6 +44,23 @@ export function controllerHandlers(
     },
     allocateProducerIds: ({ brokerId, brokerEpoch, incarnationId }) =>
       submit({ kind: "allocateProducerIds", brokerId, brokerEpoch, incarnationId }),
+    async commitPointers(request) {
+      const { brokerId, brokerEpoch, incarnationId, storeId } = request;
+      const changes = request.changes.map((change) => {
+        const { topicId, partition, leaderEpoch, revision } = change;
+        const { manifest, sequence, logStart, end, lastEpoch, bytes, isTiered } = change;
+        const pointer = { manifest, sequence, logStart, end, lastEpoch, bytes, isTiered };
+        return { topicId, partition, leaderEpoch, revision, pointer };
+      });
+      const broker = { brokerId, brokerEpoch, incarnationId };
+      await submit({ kind: "commitPointers", ...broker, storeId, changes });
+      return {};
+    },
+    async adoptObjectStore({ brokerId, brokerEpoch, incarnationId, storeId, previousStoreId }) {
+      const ids = { storeId, previousStoreId: previousStoreId === "" ? null : previousStoreId };
+      await submit({ kind: "adoptObjectStore", brokerId, brokerEpoch, incarnationId, ...ids });
+      return {};
+    },
     forward: forwardHandler(controller, options),
     reportDiskUsage: async (report) =>
       orThrow(checkDiskReport(report) ?? controller.reportDiskUsage(report) ?? {}),

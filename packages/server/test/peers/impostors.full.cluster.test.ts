@@ -51,6 +51,8 @@ const peerMethods: readonly PeerMethod[] = [
   { ...onController, method: controller.session, asNode1: { registration: { brokerId: 1 } } },
   { ...onController, method: controller.alterPartition, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.allocateProducerIds, asNode1: { brokerId: 1 } },
+  { ...onController, method: controller.commitPointers, asNode1: { brokerId: 1 } },
+  { ...onController, method: controller.adoptObjectStore, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.reportLogs, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.reportDiskUsage, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.forward },

@@ -272,6 +272,10 @@ describe("a node responds to any request", () => {
           .record({ sender, changes: few(isrChange) })
           .map((each) => ({ ...each.sender, changes: each.changes })),
         allocateProducerIds: sender,
+        adoptObjectStore: sender,
+        commitPointers: fc
+          .record({ sender, changes: few(isrChange) })
+          .map((each) => ({ ...each.sender, changes: each.changes })),
         reportLogs: fc
           .record({ sender, changes: few(isrChange), logEnd: fc.maxSafeInteger() })
           .map(({ sender: broker, changes, logEnd }) => ({

@@ -3515,6 +3515,427 @@ export namespace sordini {
             }
 
             /**
+             * Properties of a CommitPointersRequest.
+             * @deprecated Use sordini.peer.v1.CommitPointersRequest.$Properties instead.
+             */
+            interface ICommitPointersRequest extends sordini.peer.v1.CommitPointersRequest.$Properties {
+            }
+
+            /** Represents a CommitPointersRequest. */
+            class CommitPointersRequest {
+
+                /**
+                 * Constructs a new CommitPointersRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.CommitPointersRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CommitPointersRequest brokerId. */
+                brokerId: number;
+
+                /** CommitPointersRequest brokerEpoch. */
+                brokerEpoch: number;
+
+                /** CommitPointersRequest incarnationId. */
+                incarnationId: string;
+
+                /** CommitPointersRequest storeId. */
+                storeId: string;
+
+                /** CommitPointersRequest changes. */
+                changes: sordini.peer.v1.PointerChange.$Properties[];
+
+                /**
+                 * Creates a new CommitPointersRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CommitPointersRequest instance
+                 */
+                static create(properties: sordini.peer.v1.CommitPointersRequest.$Shape): sordini.peer.v1.CommitPointersRequest & sordini.peer.v1.CommitPointersRequest.$Shape;
+                static create(properties?: sordini.peer.v1.CommitPointersRequest.$Properties): sordini.peer.v1.CommitPointersRequest;
+
+                /**
+                 * Encodes the specified CommitPointersRequest message. Does not implicitly {@link sordini.peer.v1.CommitPointersRequest.verify|verify} messages.
+                 * @param message CommitPointersRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.CommitPointersRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CommitPointersRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.CommitPointersRequest & sordini.peer.v1.CommitPointersRequest.$Shape} CommitPointersRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.CommitPointersRequest & sordini.peer.v1.CommitPointersRequest.$Shape;
+            }
+
+            namespace CommitPointersRequest {
+
+                /** Properties of a CommitPointersRequest. */
+                interface $Properties {
+
+                    /** CommitPointersRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** CommitPointersRequest brokerEpoch */
+                    brokerEpoch?: (number|null);
+
+                    /** CommitPointersRequest incarnationId */
+                    incarnationId?: (string|null);
+
+                    /** CommitPointersRequest storeId */
+                    storeId?: (string|null);
+
+                    /** CommitPointersRequest changes */
+                    changes?: (sordini.peer.v1.PointerChange.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CommitPointersRequest. */
+                type $Shape = sordini.peer.v1.CommitPointersRequest.$Properties;
+            }
+
+            /**
+             * Properties of a PointerChange.
+             * @deprecated Use sordini.peer.v1.PointerChange.$Properties instead.
+             */
+            interface IPointerChange extends sordini.peer.v1.PointerChange.$Properties {
+            }
+
+            /** Represents a PointerChange. */
+            class PointerChange {
+
+                /**
+                 * Constructs a new PointerChange.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.PointerChange.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PointerChange topicId. */
+                topicId: string;
+
+                /** PointerChange partition. */
+                partition: number;
+
+                /** PointerChange leaderEpoch. */
+                leaderEpoch: number;
+
+                /** PointerChange revision. */
+                revision: number;
+
+                /** PointerChange manifest. */
+                manifest: string;
+
+                /** PointerChange sequence. */
+                sequence: number;
+
+                /** PointerChange logStart. */
+                logStart: number;
+
+                /** PointerChange end. */
+                end: number;
+
+                /** PointerChange lastEpoch. */
+                lastEpoch: number;
+
+                /** PointerChange bytes. */
+                bytes: number;
+
+                /** PointerChange isTiered. */
+                isTiered: boolean;
+
+                /**
+                 * Creates a new PointerChange instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PointerChange instance
+                 */
+                static create(properties: sordini.peer.v1.PointerChange.$Shape): sordini.peer.v1.PointerChange & sordini.peer.v1.PointerChange.$Shape;
+                static create(properties?: sordini.peer.v1.PointerChange.$Properties): sordini.peer.v1.PointerChange;
+
+                /**
+                 * Encodes the specified PointerChange message. Does not implicitly {@link sordini.peer.v1.PointerChange.verify|verify} messages.
+                 * @param message PointerChange message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.PointerChange.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PointerChange message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.PointerChange & sordini.peer.v1.PointerChange.$Shape} PointerChange
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.PointerChange & sordini.peer.v1.PointerChange.$Shape;
+            }
+
+            namespace PointerChange {
+
+                /** Properties of a PointerChange. */
+                interface $Properties {
+
+                    /** PointerChange topicId */
+                    topicId?: (string|null);
+
+                    /** PointerChange partition */
+                    partition?: (number|null);
+
+                    /** PointerChange leaderEpoch */
+                    leaderEpoch?: (number|null);
+
+                    /** PointerChange revision */
+                    revision?: (number|null);
+
+                    /** PointerChange manifest */
+                    manifest?: (string|null);
+
+                    /** PointerChange sequence */
+                    sequence?: (number|null);
+
+                    /** PointerChange logStart */
+                    logStart?: (number|null);
+
+                    /** PointerChange end */
+                    end?: (number|null);
+
+                    /** PointerChange lastEpoch */
+                    lastEpoch?: (number|null);
+
+                    /** PointerChange bytes */
+                    bytes?: (number|null);
+
+                    /** PointerChange isTiered */
+                    isTiered?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PointerChange. */
+                type $Shape = sordini.peer.v1.PointerChange.$Properties;
+            }
+
+            /**
+             * Properties of a CommitPointersResponse.
+             * @deprecated Use sordini.peer.v1.CommitPointersResponse.$Properties instead.
+             */
+            interface ICommitPointersResponse extends sordini.peer.v1.CommitPointersResponse.$Properties {
+            }
+
+            /** Represents a CommitPointersResponse. */
+            class CommitPointersResponse {
+
+                /**
+                 * Constructs a new CommitPointersResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.CommitPointersResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new CommitPointersResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CommitPointersResponse instance
+                 */
+                static create(properties: sordini.peer.v1.CommitPointersResponse.$Shape): sordini.peer.v1.CommitPointersResponse & sordini.peer.v1.CommitPointersResponse.$Shape;
+                static create(properties?: sordini.peer.v1.CommitPointersResponse.$Properties): sordini.peer.v1.CommitPointersResponse;
+
+                /**
+                 * Encodes the specified CommitPointersResponse message. Does not implicitly {@link sordini.peer.v1.CommitPointersResponse.verify|verify} messages.
+                 * @param message CommitPointersResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.CommitPointersResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CommitPointersResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.CommitPointersResponse & sordini.peer.v1.CommitPointersResponse.$Shape} CommitPointersResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.CommitPointersResponse & sordini.peer.v1.CommitPointersResponse.$Shape;
+            }
+
+            namespace CommitPointersResponse {
+
+                /** Properties of a CommitPointersResponse. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CommitPointersResponse. */
+                type $Shape = sordini.peer.v1.CommitPointersResponse.$Properties;
+            }
+
+            /**
+             * Properties of an AdoptObjectStoreRequest.
+             * @deprecated Use sordini.peer.v1.AdoptObjectStoreRequest.$Properties instead.
+             */
+            interface IAdoptObjectStoreRequest extends sordini.peer.v1.AdoptObjectStoreRequest.$Properties {
+            }
+
+            /** Represents an AdoptObjectStoreRequest. */
+            class AdoptObjectStoreRequest {
+
+                /**
+                 * Constructs a new AdoptObjectStoreRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.AdoptObjectStoreRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AdoptObjectStoreRequest brokerId. */
+                brokerId: number;
+
+                /** AdoptObjectStoreRequest brokerEpoch. */
+                brokerEpoch: number;
+
+                /** AdoptObjectStoreRequest incarnationId. */
+                incarnationId: string;
+
+                /** AdoptObjectStoreRequest storeId. */
+                storeId: string;
+
+                /** AdoptObjectStoreRequest previousStoreId. */
+                previousStoreId: string;
+
+                /**
+                 * Creates a new AdoptObjectStoreRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AdoptObjectStoreRequest instance
+                 */
+                static create(properties: sordini.peer.v1.AdoptObjectStoreRequest.$Shape): sordini.peer.v1.AdoptObjectStoreRequest & sordini.peer.v1.AdoptObjectStoreRequest.$Shape;
+                static create(properties?: sordini.peer.v1.AdoptObjectStoreRequest.$Properties): sordini.peer.v1.AdoptObjectStoreRequest;
+
+                /**
+                 * Encodes the specified AdoptObjectStoreRequest message. Does not implicitly {@link sordini.peer.v1.AdoptObjectStoreRequest.verify|verify} messages.
+                 * @param message AdoptObjectStoreRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.AdoptObjectStoreRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AdoptObjectStoreRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.AdoptObjectStoreRequest & sordini.peer.v1.AdoptObjectStoreRequest.$Shape} AdoptObjectStoreRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.AdoptObjectStoreRequest & sordini.peer.v1.AdoptObjectStoreRequest.$Shape;
+            }
+
+            namespace AdoptObjectStoreRequest {
+
+                /** Properties of an AdoptObjectStoreRequest. */
+                interface $Properties {
+
+                    /** AdoptObjectStoreRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** AdoptObjectStoreRequest brokerEpoch */
+                    brokerEpoch?: (number|null);
+
+                    /** AdoptObjectStoreRequest incarnationId */
+                    incarnationId?: (string|null);
+
+                    /** AdoptObjectStoreRequest storeId */
+                    storeId?: (string|null);
+
+                    /** AdoptObjectStoreRequest previousStoreId */
+                    previousStoreId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AdoptObjectStoreRequest. */
+                type $Shape = sordini.peer.v1.AdoptObjectStoreRequest.$Properties;
+            }
+
+            /**
+             * Properties of an AdoptObjectStoreResponse.
+             * @deprecated Use sordini.peer.v1.AdoptObjectStoreResponse.$Properties instead.
+             */
+            interface IAdoptObjectStoreResponse extends sordini.peer.v1.AdoptObjectStoreResponse.$Properties {
+            }
+
+            /** Represents an AdoptObjectStoreResponse. */
+            class AdoptObjectStoreResponse {
+
+                /**
+                 * Constructs a new AdoptObjectStoreResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.AdoptObjectStoreResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new AdoptObjectStoreResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AdoptObjectStoreResponse instance
+                 */
+                static create(properties: sordini.peer.v1.AdoptObjectStoreResponse.$Shape): sordini.peer.v1.AdoptObjectStoreResponse & sordini.peer.v1.AdoptObjectStoreResponse.$Shape;
+                static create(properties?: sordini.peer.v1.AdoptObjectStoreResponse.$Properties): sordini.peer.v1.AdoptObjectStoreResponse;
+
+                /**
+                 * Encodes the specified AdoptObjectStoreResponse message. Does not implicitly {@link sordini.peer.v1.AdoptObjectStoreResponse.verify|verify} messages.
+                 * @param message AdoptObjectStoreResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.AdoptObjectStoreResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AdoptObjectStoreResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.AdoptObjectStoreResponse & sordini.peer.v1.AdoptObjectStoreResponse.$Shape} AdoptObjectStoreResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.AdoptObjectStoreResponse & sordini.peer.v1.AdoptObjectStoreResponse.$Shape;
+            }
+
+            namespace AdoptObjectStoreResponse {
+
+                /** Properties of an AdoptObjectStoreResponse. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AdoptObjectStoreResponse. */
+                type $Shape = sordini.peer.v1.AdoptObjectStoreResponse.$Properties;
+            }
+
+            /**
              * Properties of a ReportDiskUsageRequest.
              * @deprecated Use sordini.peer.v1.ReportDiskUsageRequest.$Properties instead.
              */

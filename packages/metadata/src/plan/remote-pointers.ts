@@ -1,0 +1,57 @@
+import { type Failure, failure, isFailure } from "@sordini/base";
+import type {
+  AdoptObjectStore,
+  CommitPointers,
+  PointerChange,
+  RemoteReply,
+} from "../broker-commands.ts";
+import { type Image, partitionOf } from "../image.ts";
+import { pointersPerCommitMax } from "../limits.ts";
+import { hasTieredPartitions, pointerRevisionOf, remotePointerOf } from "../remote.ts";
+import { registeredProcess } from "./brokers.ts";
+import { Draft, type Plan } from "./draft.ts";
+
+/** Applies the changes that are still current, and ignores the others (I93). */
+export function planCommitPointers(
+  image: Image,
+  command: CommitPointers,
+): Plan<RemoteReply<"commitPointers">> | Failure {
+  const broker = registeredProcess(image, command);
+  if (isFailure(broker)) return broker;
+  if (command.changes.length > pointersPerCommitMax) {
+    return failure("INVALID_REQUEST", `A commit may have at most ${pointersPerCommitMax} pointers`);
+  }
+  const draft = new Draft(image);
+  for (const change of command.storeId === image.remote.storeId ? command.changes : []) {
+    const { topicId, partition, leaderEpoch, revision, pointer } = change;
+    const state = partitionOf(image, change);
+    if (state?.leader !== command.brokerId || state.leaderEpoch !== leaderEpoch) continue;
+    if (!followsCurrent(draft.image, change)) continue;
+    draft.add({ kind: "remotePointerSet", v: 1, topicId, partition, revision, pointer });
+  }
+  return draft.plan({ kind: "commitPointers" });
+}
+
+function followsCurrent(image: Image, change: PointerChange): boolean {
+  const sequence = remotePointerOf(image, change)?.sequence ?? 0;
+  const isNext = change.revision === pointerRevisionOf(image, change) + 1;
+  return isNext && change.pointer.sequence >= sequence;
+}
+
+/** Records the cluster's store, unless another broker was first. */
+export function planAdoptObjectStore(
+  image: Image,
+  command: AdoptObjectStore,
+): Plan<RemoteReply<"adoptObjectStore">> | Failure {
+  const broker = registeredProcess(image, command);
+  if (isFailure(broker)) return broker;
+  const draft = new Draft(image);
+  const { storeId, deletedTopics } = image.remote;
+  if (command.previousStoreId === storeId && command.storeId !== storeId) {
+    if (hasTieredPartitions(image)) {
+      return failure("POLICY_VIOLATION", "Cannot replace the object store while a topic is tiered");
+    }
+    draft.add({ kind: "objectStoreSet", v: 1, storeId: command.storeId, deletedTopics });
+  }
+  return draft.plan({ kind: "adoptObjectStore" });
+}
