@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import { parseProperties } from "@sordini/server/properties";
 import { UserError } from "./errors.ts";
 
 /** The size of a cluster. Its first brokers are also its controllers. */
@@ -26,6 +27,21 @@ function isOnlyBroker(configFile: string): boolean {
 /** Returns whether the cluster in this directory was started with `--secure`. */
 export function isSecureIn(directory: string): boolean {
   return existsSync(join(directory, "security"));
+}
+
+/**
+ * Returns the `objectStore` option with which the cluster in a directory last ran. It must keep its
+ * store, which may have the only copy of tiered records.
+ */
+export function objectStoreIn(directory: string): boolean | string {
+  const file = join(directory, "node-1", "server.properties");
+  if (!existsSync(file)) return false;
+  const properties = parseProperties(readFileSync(file, "utf8"), file);
+  const url = properties.find(({ key }) => key === "sordini.object.store.url")?.value;
+  if (url === undefined) return false;
+  // The cluster's own store moves with its directory.
+  const isOwn = /^file:.*\/object-store$/.test(url) && existsSync(join(directory, "object-store"));
+  return isOwn || url;
 }
 
 /** The defaults of `--port` and `--http-port`. */

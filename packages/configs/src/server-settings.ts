@@ -120,8 +120,9 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     type: directories(),
     defaultValue: "/tmp/sordini-logs",
     doc:
-      "The directory that holds the partition logs and, by default, the metadata log. Of several " +
-      "directories, a node uses only one: the first that has data, or else the first.",
+      "The directory that holds the partition logs and, by default, the metadata log. With " +
+      "--brokers N, a list of N directories gives each broker one, in order. A single broker " +
+      "uses only one of several: the first that has data, or else the first.",
     aliases: [{ key: "log.dir" }],
   },
   {
@@ -129,6 +130,17 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     type: anyText("string"),
     defaultValue: null,
     doc: "The directory of the controller's Raft log. By default it is inside log.dirs.",
+  },
+  {
+    key: "sordini.object.store.url",
+    type: {
+      ...anyText("string"),
+      allowed: "`s3://BUCKET/PREFIX?endpoint=URL&region=NAME` or `file:///DIRECTORY`",
+    },
+    defaultValue: null,
+    doc:
+      "The object store for backups and tiered storage, which must be the same on all nodes. " +
+      "Setting it starts continuous backups. Credentials come from AWS's default chain.",
   },
   {
     key: "broker.rack",
@@ -367,12 +379,11 @@ export function convertAliasValue({ factor }: ConfigAlias, text: string): string
 function directories(): ConfigType<readonly string[]> {
   return {
     type: "list",
-    allowed: "one directory",
+    allowed: "one directory, or one for each broker",
     check(text) {
       const value = [...new Set(parseList(text))];
       if (value.length === 0) return { problem: "does not specify a directory" };
-      if (value.length === 1) return { value };
-      return { value, warning: "lists several directories, but one of them holds all data" };
+      return { value };
     },
   };
 }

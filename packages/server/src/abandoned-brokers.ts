@@ -13,22 +13,54 @@ import { ServerError } from "./server-error.ts";
  * this check.
  */
 export async function refuseAbandonedBrokers(
-  { logDirectory }: ServerConfig,
+  { listedDirectories }: ServerConfig,
   running: readonly ServerConfig[],
 ): Promise<void> {
-  for (const name of await subdirectoriesOf(resolve(logDirectory))) {
-    const brokerId = brokerOfDirectory(name);
-    if (brokerId === null || running.some(({ nodeId }) => nodeId === brokerId)) continue;
-    const directory = join(resolve(logDirectory), name);
-    const logs = (await subdirectoriesOf(directory)).filter((each) => parseLogDirectoryName(each));
-    if (logs.length === 0) continue;
+  const used = new Set(running.map(({ logDirectory }) => resolve(logDirectory)));
+  for (const listed of listedDirectories.map((each) => resolve(each))) {
+    const replicas = used.has(listed) ? null : await replicasIn(listed);
+    if (replicas !== null) {
+      throw new ServerError(
+        `${listed} holds ${replicas}, but no broker would use it. Start the server with ` +
+          `--brokers ${listedDirectories.length}, which gives each directory of log.dirs a broker.`,
+      );
+    }
+    for (const name of await subdirectoriesOf(listed)) {
+      const brokerId = brokerOfDirectory(name);
+      const directory = join(listed, name);
+      if (brokerId !== null && !used.has(directory)) {
+        await refuseUnused(directory, brokerId, running);
+      }
+    }
+  }
+}
+
+async function refuseUnused(
+  directory: string,
+  brokerId: number,
+  running: readonly ServerConfig[],
+): Promise<void> {
+  const replicas = await replicasIn(directory);
+  if (replicas === null) return;
+  const moved = running.find(({ nodeId }) => nodeId === brokerId);
+  if (moved !== undefined) {
     throw new ServerError(
-      `${directory} holds ${counted(logs.length, "replica")} of broker ${brokerId}, which this ` +
-        `server would not run with --brokers ${running.length}. Start the server with its ` +
-        `previous settings, and run \`sordini broker drain ${brokerId}\` before you lower the ` +
-        "number. If that broker has been decommissioned, move the directory away.",
+      `${directory} holds ${replicas} of broker ${brokerId}, but log.dirs now gives that broker ` +
+        `${moved.logDirectory}. Move the contents there, or list only one directory.`,
     );
   }
+  throw new ServerError(
+    `${directory} holds ${replicas} of broker ${brokerId}, which this ` +
+      `server would not run with --brokers ${running.length}. Start the server with its ` +
+      `previous settings, and run \`sordini broker drain ${brokerId}\` before you lower the ` +
+      "number. If that broker has been decommissioned, move the directory away.",
+  );
+}
+
+/** Returns a text such as "3 replicas", or null if there are none. */
+async function replicasIn(directory: string): Promise<string | null> {
+  const logs = (await subdirectoriesOf(directory)).filter((each) => parseLogDirectoryName(each));
+  return logs.length === 0 ? null : counted(logs.length, "replica");
 }
 
 async function subdirectoriesOf(directory: string): Promise<string[]> {

@@ -50,6 +50,7 @@ import {
 } from "./listen.ts";
 import { memoryLimitBytes } from "./memory-limit.ts";
 import type { NodeMetrics } from "./metrics/index.ts";
+import { openObjectStore } from "./object-store/open.ts";
 import type { OpenNodeSecurity } from "./peers/node-security.ts";
 import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
 import { liveBrokersOf, watchPeers } from "./peers/watch-peers.ts";
@@ -262,7 +263,7 @@ function createBroker(
 ): Broker {
   const { config, clusterId, rng, log, listenerContext } = options;
   const { onFailed, onWantsRestart } = options;
-  const { replicationListener } = config;
+  const { replicationListener, objectStoreUrl } = config;
   assert(replicationListener !== null, "a broker must have a replication listener");
   return new Broker({
     config: {
@@ -283,6 +284,7 @@ function createBroker(
       retentionCheckMs: config.number("log.retention.check.interval.ms"),
     },
     directories: [(events, clock) => openDirectory(options, events, clock)],
+    objectStore: objectStoreUrl === null ? undefined : openObjectStore(objectStoreUrl),
     peers: { ...peers, canConnect },
     connections: listenerContext.connections,
     clock: systemClock,

@@ -6,6 +6,7 @@ export { parseProperties } from "./config/properties.ts";
 export { readConfig } from "./config/read.ts";
 export type { ServerConfig } from "./config/server-config.ts";
 export { NodeFiles } from "./files-node.ts";
+export { openObjectStore } from "./object-store/open.ts";
 export { openLogsOffline } from "./offline-logs.ts";
 export { systemCrc32c } from "./ports/crc.ts";
 export { type RunningServer, startServer } from "./server.ts";

@@ -75,8 +75,8 @@ async function runProcess(
     const log = createLog(stderr, { level, nodeId: config.nodeId });
     if (supervised === undefined) {
       for (const { level, message } of notices) log[level](message);
+      await refuseAbandonedBrokers(first, configs);
     }
-    await refuseAbandonedBrokers(first, configs);
     await setImmediate(); // Handles a signal that arrived while the modules were loading.
     if (stop.aborted) return 0;
     const print = (lines: readonly string[]): void => {

@@ -146,6 +146,13 @@ export class Cluster implements ClientSettings, AsyncDisposable {
     return bootstrapOf(this.#nodes);
   }
 
+  /** The URL of the cluster's object store. Throws without the `objectStore` option. */
+  get objectStoreUrl(): string {
+    const url = this.#factory.objectStoreUrl;
+    if (url !== null) return url;
+    throw new Error("This cluster has no object store. Start it with { objectStore: true }.");
+  }
+
   /** For `new Client(...)` of `@sordini/client`. In a secure cluster, it is the super user's. */
   get clientOptions(): ClientSettings["clientOptions"] {
     return this.#settings().clientOptions;

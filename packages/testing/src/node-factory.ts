@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { formatProperties } from "@sordini/server/properties";
 import type { ExitCleanup } from "./exit-cleanup.ts";
 import type { FaultInjector } from "./faults/fault-injector.ts";
@@ -24,11 +25,13 @@ export interface NodeFactoryOptions {
 
 /** Writes the configuration of a cluster's nodes, and creates them without starting them. */
 export class NodeFactory {
+  readonly objectStoreUrl: string | null;
   readonly #parts: NodeFactoryOptions;
   readonly #shared: Settings;
 
   constructor(parts: NodeFactoryOptions) {
     this.#parts = parts;
+    this.objectStoreUrl = prepareObjectStore(parts);
     this.#shared = sharedSettings(parts.directory, parts.controllers);
   }
 
@@ -55,6 +58,7 @@ export class NodeFactory {
       "log.dirs": join(nodeDirectory, "data"),
       ...(layout.httpUrl === null ? {} : { "sordini.http.listeners": layout.httpUrl }),
       ...this.#shared,
+      ...(this.objectStoreUrl === null ? {} : { "sordini.object.store.url": this.objectStoreUrl }),
       ...(await security?.secureNode(layout)),
       ...options.settings,
       ...options.nodeSettings?.(nodeId),
@@ -98,6 +102,15 @@ export function layoutsFor(
     isSecure: secure !== false,
     isController,
   });
+}
+
+/** Returns the store's URL, and creates its directory if that belongs to the cluster. */
+function prepareObjectStore({ directory, options }: NodeFactoryOptions): string | null {
+  const { objectStore = false } = options;
+  if (objectStore !== true) return objectStore === false ? null : objectStore;
+  const root = join(directory, "object-store");
+  mkdirSync(root, { recursive: true });
+  return pathToFileURL(root).href;
 }
 
 /** Returns the default settings that are the same on all nodes. */

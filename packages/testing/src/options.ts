@@ -31,6 +31,11 @@ export interface ClusterOptions {
    * the cluster stalls while that process is blocked. Default: false.
    */
   readonly faults?: boolean;
+  /**
+   * Enables backups and tiered storage. `true` uses a directory within the cluster's own, and a
+   * string is an `s3:` or `file:` URL. See `cluster.objectStoreUrl`. Default: false.
+   */
+  readonly objectStore?: boolean | string;
   /** Server settings (`server.properties` keys) for every node. They override the defaults. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Returns settings for one node. They override `settings`. */
@@ -61,6 +66,7 @@ const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {
   secure: true,
   http: true,
   faults: true,
+  objectStore: true,
   settings: true,
   nodeSettings: true,
   onLogLine: true,
@@ -87,6 +93,10 @@ export function validateOptions(options: ClusterOptions): void {
   if (typeof faults !== "boolean") throw new TypeError("faults must be a boolean");
   if (faults && proxy !== undefined) {
     throw new TypeError("faults uses proxies of its own. Set either faults or proxy.");
+  }
+  const { objectStore = false } = options;
+  if (typeof objectStore !== "boolean" && !/^(s3|file):/.test(objectStore)) {
+    throw new TypeError("objectStore must be a boolean, or a URL that begins with s3: or file:");
   }
   const { http = false } = options;
   if (typeof http !== "boolean" && !Number.isSafeInteger(http?.port)) {

@@ -10,6 +10,7 @@ import {
   type ClusterSize,
   defaultPorts,
   isSecureIn,
+  objectStoreIn,
   sizeIn,
 } from "../dev-cluster.ts";
 import {
@@ -30,6 +31,7 @@ interface Options {
   readonly port: number;
   readonly httpPort?: number;
   readonly secure?: true;
+  readonly objectStore?: boolean | string;
   readonly sample?: true;
   readonly log?: true;
 }
@@ -61,6 +63,7 @@ export function dev(context: Context): Command {
       "sordini dev --data ./my-cluster --brokers 4",
       "sordini dev --brokers 1 --port 9192",
       "sordini dev --secure",
+      "sordini dev --object-store",
     ],
   })
     .option(
@@ -84,10 +87,12 @@ export function dev(context: Context): Command {
       wholeNumber(1, 65_536 - brokersMax),
     )
     .option("--secure", "Enable TLS, logins and ACLs, and print the settings for clients")
+    .option("--object-store [url]", "Enable backups and tiered storage (default: in a directory)")
     .option("--sample", "Add sample topics, schemas and groups, and keep records flowing")
     .option("--log", "Print the brokers' logs in a readable format")
-    .action(async (options: Options) => {
+    .action(async (given: Options) => {
       const startMs = performance.now();
+      const options = { ...given, objectStore: await objectStoreFor(given) };
       const size = sizeFor(options);
       const { brokers } = size;
       checkStaysSecure(options);
@@ -128,6 +133,20 @@ function sizeFor({ brokers, data }: Options): ClusterSize {
   );
 }
 
+async function objectStoreFor({ data, objectStore }: Options): Promise<boolean | string> {
+  if (typeof objectStore !== "string") {
+    return (data !== undefined && objectStoreIn(data)) || objectStore === true;
+  }
+  const { openObjectStore } = await import("@sordini/server/object-store");
+  const { callOptionsFor, markersPrefix } = await import("@sordini/remote");
+  try {
+    await openObjectStore(objectStore).list(markersPrefix, callOptionsFor());
+    return objectStore;
+  } catch (cause) {
+    throw new UserError((cause as Error).message, { cause });
+  }
+}
+
 /** Without this check, forgetting `--secure` would open a secure cluster to every client. */
 function checkStaysSecure({ data, secure }: Options): void {
   if (data === undefined || secure === true || !isSecureIn(data)) return;
@@ -139,7 +158,7 @@ async function createCluster(
   options: Options,
   { stderr }: Context,
 ): Promise<Cluster> {
-  const { data, port, secure, log } = options;
+  const { data, port, secure, log, objectStore = false } = options;
   const http = await chooseHttpPorts(options, brokers);
   const testing = await import("@sordini/testing");
   try {
@@ -147,6 +166,7 @@ async function createCluster(
       brokers: controllers,
       port,
       http,
+      objectStore,
       secure: secure === true,
       settings: {
         // Together with the default replication factor, this keeps an acknowledged record safe
@@ -201,6 +221,7 @@ function welcome(
     `processes  ${nodes.map(({ pid }) => pid).join(" ")}, in order of broker id`,
     `metrics    ${nodes.map(({ httpUrl }) => `${httpUrl}/metrics`).join(" ")}`,
     `data       ${directory} (${options.data === undefined ? "deleted on exit" : "kept"})`,
+    ...(options.objectStore ? [`store      ${cluster.objectStoreUrl}`] : []),
     "",
     ...(options.secure ? secureInstructions(cluster) : plainInstructions(cluster)),
     ...(options.sample ? sampleCommands : firstCommands).map((command) => `  ${command}`),

@@ -15,7 +15,7 @@ const portAdvice = "Change sordini.broker.port.step, or the ports of the listene
 
 /**
  * Returns the settings of each of the server's processes, starting with `config` itself. Throws
- * ConfigError if their ids or ports could collide.
+ * ConfigError if their ids or ports could collide, or if `log.dirs` does not fit their number.
  */
 export function processConfigsOf(config: ServerConfig): readonly ServerConfig[] {
   const count = config.number("sordini.broker.count");
@@ -29,6 +29,13 @@ export function processConfigsOf(config: ServerConfig): readonly ServerConfig[] 
       `Cannot run ${count} brokers with node.id ${config.nodeId}, because their ids could ` +
         `collide with those on another machine. Use a node.id below ${idStep}, or raise ` +
         "sordini.broker.id.step on all machines.",
+    );
+  }
+  const listed = config.listedDirectories.length;
+  if (listed !== 1 && listed !== count) {
+    throw new ConfigError(
+      `Cannot run ${count} brokers with ${listed} directories in log.dirs. Each broker uses one ` +
+        `directory, so list ${count}, use --brokers ${listed}, or list one for all brokers.`,
     );
   }
   const configs = [config];
@@ -61,7 +68,7 @@ function additionalBroker(first: ServerConfig, index: number): ServerConfig {
       advertised: listener.advertised && shifted(listener.advertised),
     })),
     http: first.http && { ...first.http, endpoints: first.http.endpoints.map(shifted) },
-    logDirectory: join(first.logDirectory, `broker-${nodeId}`),
+    logDirectory: first.listedDirectories[index] ?? join(first.logDirectory, `broker-${nodeId}`),
   };
   const changed = changedSettings(derived);
   return {

@@ -7,6 +7,7 @@ import {
   parseProtocols,
   serverConfigs,
 } from "@sordini/configs";
+import { parseStoreUrl } from "../object-store/location.ts";
 import { readAclSettings } from "./acl-settings.ts";
 import { hasNodeData } from "./container.ts";
 import {
@@ -155,6 +156,8 @@ function toServerConfig(
     security,
     http: readHttpConfig(given),
     logDirectory: logDirectoryOf(given),
+    listedDirectories: given.typed("log.dirs") as readonly string[],
+    objectStoreUrl: objectStoreUrlOf(given),
     metadataDirectory: given.optional("metadata.log.dir"),
     rack: given.optional("broker.rack"),
     hostId: given.optional("sordini.host.id") ?? machine.hostName,
@@ -183,7 +186,20 @@ function internalListenerOf(
 /** A node must find its data again if the order of the directories changes. */
 function logDirectoryOf(given: GivenSettings): string {
   const directories = given.typed("log.dirs") as readonly [string, ...string[]];
+  // With several brokers, the data in the other directories is theirs.
+  if (given.typed("sordini.broker.count") !== 1) return directories[0];
   return directories.find(hasNodeData) ?? directories[0];
+}
+
+function objectStoreUrlOf(given: GivenSettings): string | null {
+  const key = "sordini.object.store.url";
+  const url = given.optional(key);
+  try {
+    if (url !== null) parseStoreUrl(url);
+    return url;
+  } catch (error) {
+    throw new ConfigError(`${given.propertyOf(key)?.source}: ${key}: ${(error as Error).message}`);
+  }
 }
 
 function checkAddressLimits(given: GivenSettings): void {

@@ -18,6 +18,10 @@ export interface ServerConfig extends Listeners, NamedControllers {
   /** Null unless `sordini.http.listeners` is set. */
   readonly http: HttpConfig | null;
   readonly logDirectory: string;
+  /** All entries of `log.dirs`. The server's other brokers may use the other ones. */
+  readonly listedDirectories: readonly string[];
+  /** Null unless `sordini.object.store.url` is set. */
+  readonly objectStoreUrl: string | null;
   /** The metadata directory. If null, it is inside the log directory. */
   readonly metadataDirectory: string | null;
   readonly rack: string | null;

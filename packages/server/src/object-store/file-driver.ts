@@ -1,0 +1,209 @@
+import { randomUUID } from "node:crypto";
+import fs from "node:fs/promises";
+import { join } from "node:path";
+import { retryWhileBusy, supports } from "@sordini/platform";
+import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/remote";
+import type { Explanation, StoreDriver } from "./driver.ts";
+
+const pageLength = 1000;
+/** A page ends early on a slow file system, because other calls are waiting. */
+const pageMsMax = 1000;
+/** Deleting a temporary file too early only makes its put fail. */
+const staleAfterMs = 3_600_000;
+const renameAttemptsMax = 3;
+/** Backups contain the users' credentials, so only the owner and the group have access. */
+const modes = { file: 0o660, directory: 0o770 };
+
+/**
+ * Stores objects as files in a directory that all brokers share. It makes one system call at a
+ * time, and no synchronous one, so a mount that hangs occupies only one of libuv's threads.
+ */
+export class FileDriver implements StoreDriver {
+  readonly #root: string;
+  readonly #temporary: string;
+  /** The functions that start the calls, in order. The first call is running. */
+  readonly #queue = new Set<() => void>();
+  #hasWritten = false;
+  #cleanedAtMs = -Infinity;
+
+  constructor(root: string) {
+    this.#root = root;
+    this.#temporary = join(root, ".tmp");
+  }
+
+  put(name: string, parts: readonly Uint8Array[], signal: AbortSignal): Promise<void> {
+    return this.#enqueue(signal, async () => {
+      await this.#checkRoot();
+      if (!this.#hasWritten) await makeDirectory(this.#temporary);
+      this.#hasWritten = true;
+      await this.#deleteStaleFiles();
+      const temporary = join(this.#temporary, randomUUID());
+      try {
+        await writeDurably(temporary, parts);
+        signal.throwIfAborted();
+        await this.#publish(temporary, name);
+      } catch (error) {
+        await unless(["ENOENT"], fs.unlink(temporary));
+        throw error;
+      }
+    });
+  }
+
+  get(name: string, range: ByteRange | undefined, signal: AbortSignal): Promise<Uint8Array> {
+    return this.#enqueue(signal, async () => {
+      const bytes = await unless(["ENOENT"], readRange(join(this.#root, name), range));
+      if (bytes !== null) return bytes;
+      await this.#checkRoot();
+      throw new ObjectStoreError("missing", "the object does not exist");
+    });
+  }
+
+  list(prefix: string, after: string, signal: AbortSignal): Promise<ObjectPage> {
+    return this.#enqueue(signal, async () => {
+      const endMs = performance.now() + pageMsMax;
+      const objects: ObjectPage["objects"][number][] = [];
+      let hasMore = false;
+      for await (const name of this.#walk(prefix, after)) {
+        hasMore = objects.length >= (performance.now() < endMs ? pageLength : 1);
+        if (hasMore) break;
+        const stats = await unless(["ENOENT"], fs.stat(join(this.#root, name)));
+        if (stats !== null) objects.push({ name, sizeBytes: stats.size });
+      }
+      await this.#checkRoot();
+      return { objects, hasMore };
+    });
+  }
+
+  delete(name: string, signal: AbortSignal): Promise<void> {
+    return this.#enqueue(signal, async () => {
+      await this.#checkRoot();
+      await retryWhileBusy(() => unless(["ENOENT"], fs.unlink(join(this.#root, name))));
+      // Otherwise every deleted topic would leave its directories behind.
+      for (const directory of this.#parentsOf(name).toReversed()) {
+        const inUse = ["ENOTEMPTY", "EEXIST", "EBUSY", "ENOENT"];
+        if ((await unless(inUse, fs.rmdir(directory))) === null) return;
+      }
+    });
+  }
+
+  explain(error: Error): Explanation {
+    const isRefused = hasCode(error, ["EACCES", "EPERM", "EROFS", "ENOTDIR"]);
+    return { kind: isRefused ? "misconfigured" : "unavailable", message: error.message };
+  }
+
+  /** A call that times out leaves the queue, unless it has started and so may hold a thread. */
+  async #enqueue<T>(signal: AbortSignal, action: () => Promise<T>): Promise<T> {
+    signal.throwIfAborted();
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    signal.addEventListener("abort", () => reject(signal.reason), { once: true });
+    this.#queue.add(resolve);
+    if (this.#queue.size === 1) resolve();
+    try {
+      await promise;
+      return await action();
+    } finally {
+      this.#queue.delete(resolve);
+      this.#queue.values().next().value?.();
+    }
+  }
+
+  /** Unmounting leaves an empty directory, which must neither take objects nor look empty. */
+  async #checkRoot(): Promise<void> {
+    const directory = this.#hasWritten ? this.#temporary : this.#root;
+    if ((await unless(["ENOENT"], fs.stat(directory)))?.isDirectory()) return;
+    const problem = this.#hasWritten
+      ? "has lost its contents. Mount it again."
+      : "does not exist. Create or mount it.";
+    throw new ObjectStoreError("misconfigured", `the directory ${this.#root} ${problem}`);
+  }
+
+  async #deleteStaleFiles(): Promise<void> {
+    if (performance.now() - this.#cleanedAtMs < staleAfterMs) return;
+    this.#cleanedAtMs = performance.now();
+    for (const name of await fs.readdir(this.#temporary)) {
+      const path = join(this.#temporary, name);
+      const stats = await unless(["ENOENT"], fs.stat(path));
+      if (stats === null || Date.now() - stats.mtimeMs < staleAfterMs) continue;
+      await unless(["ENOENT"], fs.unlink(path));
+    }
+  }
+
+  async #publish(temporary: string, name: string): Promise<void> {
+    const parents = this.#parentsOf(name);
+    for (let attempt = 1; ; attempt++) {
+      try {
+        await retryWhileBusy(() => fs.rename(temporary, join(this.#root, name)));
+        break;
+      } catch (error) {
+        // Another broker may also remove an empty directory just after this one has created it.
+        if (!hasCode(error, ["ENOENT"]) || attempt === renameAttemptsMax) throw error;
+        for (const directory of parents) await unless(["ENOENT"], makeDirectory(directory));
+      }
+    }
+    if (!supports.directorySync) return;
+    // The broker that created a parent may have crashed before it synced it.
+    for (const directory of [...parents.toReversed(), this.#root]) {
+      await using handle = await fs.open(directory, "r");
+      await handle.sync();
+    }
+  }
+
+  /** Returns the directories between the root and an object, from the top down. */
+  #parentsOf(name: string): string[] {
+    const parts = name.split("/").slice(0, -1);
+    return parts.map((_, index) => join(this.#root, ...parts.slice(0, index + 1)));
+  }
+
+  async *#walk(prefix: string, after: string): AsyncGenerator<string> {
+    const listing = fs.readdir(join(this.#root, prefix), { withFileTypes: true });
+    const names = ((await unless(["ENOENT"], listing)) ?? [])
+      .filter(({ name }) => !name.startsWith(".") && name !== "lost+found")
+      .map((entry) => `${prefix}${entry.name}${entry.isDirectory() ? "/" : ""}`)
+      .filter((name) => name > after || (name.endsWith("/") && after.startsWith(name)));
+    for (const name of names.sort()) {
+      if (name.endsWith("/")) yield* this.#walk(name, after);
+      else yield name;
+    }
+  }
+}
+
+async function writeDurably(path: string, parts: readonly Uint8Array[]): Promise<void> {
+  await using file = await fs.open(path, "wx", modes.file);
+  const sizeBytes = parts.reduce((sum, part) => sum + part.length, 0);
+  const { bytesWritten } = await file.writev(parts.filter((part) => part.length > 0));
+  if (bytesWritten < sizeBytes) {
+    throw new Error(`only ${bytesWritten} of ${sizeBytes} bytes were written. Is the disk full?`);
+  }
+  await file.sync();
+}
+
+async function readRange(path: string, range: ByteRange | undefined): Promise<Uint8Array> {
+  await using file = await fs.open(path, "r");
+  const { position, length } = range ?? { position: 0, length: (await file.stat()).size };
+  const bytes = Buffer.allocUnsafeSlow(length);
+  let filled = 0;
+  while (filled < length) {
+    const { bytesRead } = await file.read(bytes, filled, length - filled, position + filled);
+    if (bytesRead === 0) break;
+    filled += bytesRead;
+  }
+  return new Uint8Array(bytes.buffer, 0, filled);
+}
+
+async function makeDirectory(path: string): Promise<void> {
+  await unless(["EEXIST"], fs.mkdir(path, modes.directory));
+}
+
+/** Resolves to null if the call fails with one of the codes. */
+async function unless<T>(codes: readonly string[], call: Promise<T>): Promise<T | null> {
+  try {
+    return await call;
+  } catch (error) {
+    if (hasCode(error, codes)) return null;
+    throw error;
+  }
+}
+
+function hasCode(error: unknown, codes: readonly string[]): boolean {
+  return codes.includes((error as NodeJS.ErrnoException).code ?? "");
+}

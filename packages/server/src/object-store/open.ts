@@ -1,0 +1,66 @@
+import { abortable } from "@sordini/base";
+import { type CallOptions, type ObjectStore, ObjectStoreError } from "@sordini/remote";
+import type { Explanation, StoreDriver } from "./driver.ts";
+import { parseStoreUrl } from "./location.ts";
+
+/**
+ * Returns the store at `file:///DIRECTORY` or `s3://BUCKET/PREFIX?endpoint=URL&region=NAME`. It
+ * loads its code and connects on first use, and need not be closed. Throws an ObjectStoreError of
+ * the kind `misconfigured` if the URL is invalid.
+ */
+export function openObjectStore(url: string): ObjectStore {
+  const location = parseStoreUrl(url);
+  const load = async (): Promise<StoreDriver> =>
+    "directory" in location
+      ? new (await import("./file-driver.ts")).FileDriver(location.directory)
+      : new (await import("./s3-driver.ts")).S3Driver(location);
+  let loading: Promise<StoreDriver> | undefined;
+  const call = async <T>(
+    [operation, name]: readonly [keyof ObjectStore, string],
+    { timeoutMs }: CallOptions,
+    action: (driver: StoreDriver, signal: AbortSignal) => Promise<T>,
+  ): Promise<T> => {
+    const timeout = new AbortController();
+    const timer = setTimeout(() => {
+      timeout.abort(new ObjectStoreError("unavailable", `timed out after ${timeoutMs} ms`));
+    }, timeoutMs);
+    let driver: StoreDriver | undefined;
+    try {
+      validateName(operation === "list" ? `${name}*` : name);
+      loading ??= load();
+      driver = await abortable(loading, timeout.signal);
+      return await abortable(action(driver, timeout.signal), timeout.signal);
+    } catch (cause) {
+      if (driver === undefined && !(cause instanceof ObjectStoreError)) loading = undefined;
+      const { kind, message } = explain(cause as Error, driver);
+      const text = `Cannot ${operation} "${name}" in ${url}: ${message}`;
+      throw new ObjectStoreError(kind, text, { cause });
+    } finally {
+      clearTimeout(timer);
+    }
+  };
+  return {
+    put: (name, parts, options) =>
+      call(["put", name], options, (driver, signal) => driver.put(name, parts, signal)),
+    get: (name, options) =>
+      call(["get", name], options, (driver, signal) => driver.get(name, options.range, signal)),
+    list: (prefix, { after = "", ...options }) =>
+      call(["list", prefix], options, (driver, signal) => driver.list(prefix, after, signal)),
+    delete: (name, options) =>
+      call(["delete", name], options, (driver, signal) => driver.delete(name, signal)),
+  };
+}
+
+function explain(error: Error, driver: StoreDriver | undefined): Explanation {
+  if (error instanceof ObjectStoreError) return error;
+  return driver?.explain(error) ?? { kind: "unavailable", message: error.message };
+}
+
+/** Names also come from stored documents, and must not lead out of the store's root. */
+function validateName(name: string): void {
+  if (name.split("/").every((part) => /^[^.\\][^\\]*$/.test(part))) return;
+  throw new ObjectStoreError(
+    "misconfigured",
+    "no part of a name may be empty, begin with a dot or contain a backslash",
+  );
+}
