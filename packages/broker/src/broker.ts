@@ -11,6 +11,7 @@ import type { Finding } from "@sordini/model/health";
 import {
   type Image,
   newestMetadataVersion,
+  remotePointerOf,
   replicaDefaultsOf,
   replicasOn,
 } from "@sordini/metadata";
@@ -32,6 +33,7 @@ import { PartitionManager } from "./maintenance/partition-manager.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
+import type { RemoteStorage } from "./remote/remote-storage.ts";
 import type { RepairPeer } from "./repair-ports.ts";
 import type { ReplicaHosts } from "./replicas/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
@@ -100,7 +102,7 @@ export class Broker {
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
     });
-    this.#cleaner = new LogCleaner({ partitions, view, timers, log, events, clock, rng });
+    this.#cleaner = new LogCleaner({ ...this.#components, log, events, rng });
     this.#scrubber = new LogScrubber({
       ...this.#components,
       nodeId: config.nodeId,
@@ -119,6 +121,11 @@ export class Broker {
   /** Whether the active controller keeps this broker from leading. A broker starts fenced. */
   get isFenced(): boolean {
     return this.#session?.fenced ?? true;
+  }
+
+  /** Undefined without an object store. */
+  get remote(): RemoteStorage | undefined {
+    return this.#components.remote;
   }
 
   /** The event log of this node. */
@@ -156,6 +163,7 @@ export class Broker {
     this.#retention.start();
     this.#cleaner.start();
     this.#scrubber.start();
+    this.remote?.start();
     return null;
   }
 
@@ -182,6 +190,7 @@ export class Broker {
       feed: new MetadataFeed(
         (change) => {
           const changesAcls = change.image.acls !== view.image.acls;
+          this.#components.partitions.updatePointers(change);
           manager.apply(change);
           if (changesAcls) view.publishAclChange();
           this.#components.credentials.onMetadata(change.image);
@@ -369,6 +378,7 @@ export class Broker {
           replays,
           budget: producerBudget,
         },
+        remotePointerOf: (ref) => remotePointerOf(this.#components.view.image, ref),
         onIdle: (partition) => this.#manager?.onPartitionIdle(partition),
         onCleaningNeeded: (partition) => this.#cleaner.onFetchWaiting(partition),
         onSuspect: (opened) => this.#scrubber.onCorruptRead(opened),

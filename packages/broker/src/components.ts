@@ -25,6 +25,8 @@ import { PartitionMarkerWriter } from "./produce/marker-writer.ts";
 import { ProducePath } from "./produce/produce.ts";
 import { ProducerIds } from "./produce/producer-ids.ts";
 import { ClientQuotas } from "./quotas/client-quotas.ts";
+import { defaultRemoteLimits, type RemoteContext } from "./remote/context.ts";
+import { RemoteStorage } from "./remote/remote-storage.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
 import { LeaderWaits } from "./replicas/leader-waits.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
@@ -65,10 +67,11 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
     paths.schemas,
     paths.scheduler,
   ];
+  if (shared.remote !== undefined) coordinators.push(shared.remote);
   return { ...shared, ...paths, coordinators, ...createReplication(options, shared, state) };
 }
 
-function createShared(options: BrokerOptions, { hasSession }: StartedState) {
+function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: StartedState) {
   const { config, timers, rng, peers, log } = options;
   const clock = new ClusterClock({ nodeId: config.nodeId, local: options.clock, log });
   const { clusterId, nodeId, staticConfigs, produceInFlightBytesMax } = config;
@@ -88,6 +91,7 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
     wheel,
     client,
     sync,
+    remote: createRemoteStorage(options, { view, client, sync, clock, partitions }, brokerEpoch),
     eventCollector: new EventCollector({
       ...options,
       nodeId,
@@ -109,6 +113,20 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
       log,
     }),
   };
+}
+
+function createRemoteStorage(
+  options: BrokerOptions,
+  parts: Pick<RemoteContext, "view" | "client" | "sync" | "clock"> & { partitions: PartitionTable },
+  brokerEpoch: () => BrokerEpoch,
+): RemoteStorage | undefined {
+  const { objectStore: store, crc32c, timers, rng, log } = options;
+  if (store === undefined) return undefined;
+  const { nodeId: brokerId, incarnationId } = options.config;
+  const limits = { ...defaultRemoteLimits, ...options.remoteLimits };
+  const sender = () => ({ brokerId, brokerEpoch: brokerEpoch(), incarnationId });
+  const context = { ...parts, store, crc32c, timers, rng, log, limits, sender };
+  return new RemoteStorage(context, parts.partitions);
 }
 
 /** Creates the coordinators, and the produce path that they call and that calls them. */

@@ -9,6 +9,8 @@ export type * from "./meter.ts";
 export type * from "./ports.ts";
 export type * from "./queue-ports.ts";
 export type * from "./repair-ports.ts";
+export { defaultRemoteLimits, type RemoteLimits } from "./remote/context.ts";
+export type { RemoteStatus } from "./remote/remote-storage.ts";
 export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";

@@ -1,7 +1,14 @@
 import type { NodeId, TopicId } from "@sordini/base";
 import { decodeRecords } from "./codec.ts";
 import type { ConfigDelta, MetadataDelta, PartitionDelta, TopicDelta } from "./delta.ts";
-import { compareText, configResourceKey, configsOf, type Image, type PartitionRef, type TopicImage } from "./image.ts";
+import {
+  compareText,
+  configResourceKey,
+  configsOf,
+  type Image,
+  type PartitionRef,
+  type TopicImage,
+} from "./image.ts";
 import type { ConfigResource, MetadataRecord } from "./records.ts";
 import { replayGroup, groupRecords } from "./replay.ts";
 import type { CommittedEntry } from "./session.ts";

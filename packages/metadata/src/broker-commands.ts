@@ -8,7 +8,11 @@ import type { Registration } from "./session.ts";
 // them. The admin commands are in `admin/`.
 
 /** Commands that a broker sends on its own behalf. */
-export type LeaderCommand = AlterPartition | AllocateProducerIds | CommitPointers | AdoptObjectStore;
+export type LeaderCommand =
+  | AlterPartition
+  | AllocateProducerIds
+  | CommitPointers
+  | AdoptObjectStore;
 
 /** Commands that the controller submits when a broker registers, sends a heartbeat or times out. */
 export type BrokerCommand =

@@ -61,6 +61,9 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       return `acl created: ${formatAcl(record.acl)}`;
     case "aclDeleted":
       return `acl deleted: ${formatAcl(record.acl)}`;
+    case "objectStoreSet":
+    case "remotePointerSet":
+      return JSON.stringify(record);
     case "balancingSet":
       return `balancing ${record.enabled}`;
     case "producerIdsGiven":

@@ -1,6 +1,7 @@
 // A cluster writes and deletes only names that contain its own id:
 //
-//   clusters/<cluster id>                                  the marker that all its brokers must see
+//   clusters/<cluster id>                                  lets a restore find the cluster
+//   <cluster id>/stores/<store id>                         the marker that all its brokers must see
 //   <cluster id>/backups/...                               the backups
 //   <cluster id>/topics/<topic id>/<partition>/<file>      data objects, pages and manifests
 

@@ -32,7 +32,8 @@ export function endsInsideAbortedTransaction({ aborted, nextOffset }: FetchedPar
   return aborted?.some(({ markerOffset }) => markerOffset >= nextOffset) === true;
 }
 
-function abortedTransactionsIn(
+/** Returns the aborted transactions that have a batch in a read that has been loaded. */
+export function abortedTransactionsIn(
   { recordSets }: ReadResult,
   abortedBatches: AbortedBatches,
 ): AbortedTransaction[] {

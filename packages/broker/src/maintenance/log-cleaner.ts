@@ -19,6 +19,7 @@ import {
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax } from "../limits.ts";
+import type { RemoteStorage } from "../remote/remote-storage.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { retainedProducersOf } from "./retained-producers.ts";
@@ -32,6 +33,7 @@ export interface LogCleanerOptions {
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
+  readonly remote?: RemoteStorage | undefined;
   readonly events: EventSink;
 }
 

@@ -38,6 +38,7 @@ import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
+import { prepareTieredLeader } from "../remote/diverged-logs.ts";
 import { IsrResignations } from "./isr-resignations.ts";
 import { LogRemover, type LogRemoverOptions } from "./log-remover.ts";
 import { LogReporter, type LogReporterOptions } from "./log-reporter.ts";
@@ -312,6 +313,7 @@ export class PartitionManager {
     if (isNewEpoch) partition.mayBeRolledBack = log.logEnd > log.logStart;
     if (state.isr.includes(this.#options.nodeId)) partition.mayBeRolledBack = false;
     const isLeader = state.leader === this.#options.nodeId;
+    if (isLeader && isNewEpoch && !prepareTieredLeader(partition, this.#options)) return;
     const start = Math.min(state.recoveryLogStart ?? 0, log.logEnd);
     if (isLeader && !partition.prepareToLead(start)) return;
     const change = applyAssignment(partition.replica, assignmentOf(state), {

@@ -2,6 +2,7 @@ import type { Clock, LogSink, Millis, Offset } from "@sordini/base";
 import { laggingCleaners } from "@sordini/replication";
 import type { DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
 import { maintenanceDelayMsMax } from "../limits.ts";
+import type { RemoteStorage } from "../remote/remote-storage.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -9,6 +10,7 @@ import type { Partition } from "../replicas/partition.ts";
 export interface TombstoneSchedulerOptions {
   readonly clock: Clock;
   readonly log: LogSink;
+  readonly remote?: RemoteStorage | undefined;
   /** The pause between two rounds of the cleaner. */
   readonly backoffMs: () => Millis;
 }
@@ -49,7 +51,11 @@ export class TombstoneScheduler {
     const leader = leaderReplicaOf(partition);
     // A loading coordinator may have read records whose tombstone or marker it has yet to reach.
     if (leader !== null && !leader.isBeingLoaded) {
-      leader.followers.advanceTombstoneBounds(partition.cleaningProgress);
+      // The object store counts as one more replica that must have stored the offset.
+      const own = partition.cleaningProgress;
+      const uploadedEnd = this.#options.remote?.tombstonesNeededFrom(partition) ?? Infinity;
+      const storedCleanedByAll = Math.min(own.storedCleanedByAll, uploadedEnd);
+      leader.followers.advanceTombstoneBounds({ ...own, storedCleanedByAll });
       this.#logLag(leader, { partition, state, retentionMs });
     }
     partition.producers?.forgetRemovedTransactions();

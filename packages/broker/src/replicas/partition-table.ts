@@ -1,5 +1,6 @@
-import type { PartitionRef } from "@sordini/metadata";
+import { type PartitionRef, remotePointerOf } from "@sordini/metadata";
 import type { TopicId } from "@sordini/base";
+import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { Partition } from "./partition.ts";
 
 /** This broker's replicas. Nested maps avoid building a string key for each lookup. */
@@ -24,6 +25,14 @@ export class PartitionTable implements Iterable<Partition> {
     const topic = this.#topics.get(topicId);
     topic?.delete(partition);
     if (topic?.size === 0) this.#topics.delete(topicId);
+  }
+
+  /** Gives the replicas their new remote pointers. It must precede their changes of role. */
+  updatePointers({ delta, image }: MetadataChange): void {
+    for (const ref of delta.pointers ?? []) {
+      const partition = this.get(ref);
+      if (partition !== undefined) partition.remotePointer = remotePointerOf(image, ref);
+    }
   }
 
   ofTopic(topicId: TopicId): Iterable<Partition> {

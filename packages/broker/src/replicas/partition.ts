@@ -1,5 +1,6 @@
 import { assert, type Failure, type Offset, sleep } from "@sordini/base";
 import { isInternalTopic, type PartitionRef, type TopicConfig } from "@sordini/metadata";
+import type { RemotePointer } from "@sordini/model";
 import {
   type CleaningProgress,
   newReplica,
@@ -20,6 +21,7 @@ import { type ProducerStateContext, ProducerStateManager } from "./producer-stat
 /** The services that a partition needs from the broker. */
 export interface PartitionHost {
   readonly producerState: ProducerStateContext;
+  remotePointerOf(ref: PartitionRef): RemotePointer | undefined;
   /** Called when all exclusive work has finished, so that metadata can be applied again. */
   onIdle(partition: Partition): void;
   /** Called when the log has gone offline and no error has been recorded for it yet. */
@@ -76,6 +78,8 @@ export class Partition implements ReplicaView {
   /** The error for clients if the log is offline or could not be opened. */
   logError: Failure | null = null;
   config: TopicConfig;
+  /** The pointer in the latest metadata, even if this broker has no object store. */
+  remotePointer: RemotePointer | undefined;
   /** The last leader epoch in which this replica sent an attach request, or -1. */
   attachedEpoch = -1;
   /** The partition epoch in which this replica proposed to leave the ISR, or -1. */
@@ -103,6 +107,7 @@ export class Partition implements ReplicaView {
     this.topicName = topicName;
     this.isInternal = isInternalTopic(topicName);
     this.config = config;
+    this.remotePointer = host.remotePointerOf(ref);
     this.#host = host;
   }
 

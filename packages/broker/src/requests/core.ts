@@ -20,6 +20,7 @@ import type { ProduceTarget } from "../produce/produce-slices.ts";
 import type { ProducerIds } from "../produce/producer-ids.ts";
 import type { PartitionLeaders } from "../queue-ports.ts";
 import type { ClientQuotas } from "../quotas/client-quotas.ts";
+import type { RemoteStorage } from "../remote/remote-storage.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -63,6 +64,8 @@ export interface BrokerCore extends NodeCore {
   readonly offsets: OffsetLister;
   readonly backlogs: BacklogReader;
   readonly deleter: RecordDeleter;
+  /** Undefined without an object store. */
+  readonly remote: RemoteStorage | undefined;
   readonly moves: MoveReporter;
   readonly groups: GroupsApi & Pick<Groups, "committedStates">;
   readonly queueCalls: PartitionLeaders;

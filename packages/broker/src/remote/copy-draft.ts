@@ -1,0 +1,150 @@
+import { EpochHistory, type Offset } from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
+import { deleteHorizonOf, iterateBatches } from "@sordini/records";
+import {
+  appendExtent,
+  DataObjectBuilder,
+  type FileKind,
+  type Manifest,
+  newFileName,
+  putManifest,
+  trimExtents,
+} from "@sordini/remote";
+import { type PartitionLog, type ReadResult, yieldToEventLoop } from "@sordini/storage";
+import { abortedTransactionsIn } from "../fetch/aborted-reads.ts";
+import type { RemoteContext } from "./context.ts";
+import { uploadStartOf } from "./diverged-logs.ts";
+import type { RemoteLog } from "./remote-log.ts";
+
+interface DraftOptions {
+  readonly sequence: number;
+  /** The manifest to continue, or null for a fresh copy. */
+  readonly base: Manifest | null;
+}
+
+/** The next manifest of a partition. Its methods reject with errors of the store or the disk. */
+export class CopyDraft {
+  readonly isFresh: boolean;
+  /** Whether the records so far may become the partition's copy. */
+  isComplete = false;
+  /** True if the cleaner may have removed a tombstone whose value the continued copy has. */
+  hasMissedTombstone = false;
+  readonly #remote: RemoteLog;
+  readonly #context: RemoteContext;
+  readonly #log: PartitionLog;
+  readonly #sequence: number;
+  #manifest: Manifest;
+
+  constructor(remote: RemoteLog, context: RemoteContext, { sequence, base }: DraftOptions) {
+    this.#remote = remote;
+    this.#context = context;
+    this.#log = remote.partition.log as PartitionLog;
+    this.#sequence = sequence;
+    this.isFresh = base === null;
+    const empty = { logStart: 0, end: 0, isTiered: false, epochs: [], extents: [] };
+    this.#manifest = base ?? { topic: remote.partition.topicName, ...empty };
+  }
+
+  get end(): Offset {
+    return this.#manifest.end;
+  }
+
+  /** Drops what is below `start`. If that is everything, the copy begins again there. */
+  async trim(start: Offset): Promise<void> {
+    const before = this.#manifest;
+    const logStart = Math.max(start, before.logStart);
+    const end = uploadStartOf({ logStart, end: before.end });
+    const extents = await trimExtents(this.#remote.target, before.extents, logStart);
+    const { entries } = new EpochHistory(before.epochs).startFrom(logStart).truncateTo(end);
+    this.#manifest = { ...before, logStart, end, extents, epochs: [...entries] };
+  }
+
+  /** Uploads the next stable records as one object, if there are any. Returns their size. */
+  async extend(bytesMax: number): Promise<number> {
+    const { crc32c, limits, clock } = this.#context;
+    const { target } = this.#remote;
+    const from = this.end;
+    const { epochs: localEpochs } = this.#log;
+    const builder = new DataObjectBuilder({ crc32c, blockBytes: limits.blockBytes });
+    const to = await this.#read(builder, bytesMax);
+    if (!this.#remote.isCurrent || this.hasMissedTombstone) return 0;
+    const isComplete = to >= this.#requiredEnd();
+    if (to > from) {
+      const file = this.#newName("data");
+      const extent = await builder.put(target, { file, from, to, uploadedAtMs: clock.wallMs() });
+      const extents = await appendExtent(this.#manifest.extents, extent, {
+        target,
+        newPageName: () => this.#newName("page"),
+        pageLength: limits.pageLength,
+      });
+      const known = this.#manifest.epochs;
+      const { entries } = localEpochs.startFrom(from).truncateTo(to);
+      const added = entries.filter(({ epoch }) => epoch > (known.at(-1)?.epoch ?? -1));
+      this.#manifest = { ...this.#manifest, end: to, extents, epochs: [...known, ...added] };
+    }
+    this.isComplete = isComplete;
+    return builder.sizeBytes;
+  }
+
+  /** Stores the manifest, and returns it with the pointer that names it. */
+  async seal(isTiered: boolean): Promise<{ manifest: Manifest; pointer: RemotePointer }> {
+    const manifest = { ...this.#manifest, isTiered };
+    const file = this.#newName("manifest");
+    await putManifest(this.#remote.target, file, manifest);
+    const { logStart, end, epochs, extents } = manifest;
+    const lastEpoch = epochs.at(-1)?.epoch ?? -1;
+    const bytes = extents.reduce((sum, extent) => sum + extent.bytes, 0);
+    const sequence = this.#sequence;
+    const pointer = { manifest: file, sequence, logStart, end, lastEpoch, bytes, isTiered };
+    return { manifest, pointer };
+  }
+
+  /**
+   * A fresh copy must not be shorter than the one that it replaces. A compacted log must be copied
+   * as far as the cleaner may have read, or a key could lack both its old and its new value.
+   */
+  #requiredEnd(): Offset {
+    const { leader, pointer, partition } = this.#remote;
+    const { config, activeSegmentBase } = this.#log;
+    const cleanable = config.compaction === null ? 0 : activeSegmentBase;
+    const wanted = Math.max(cleanable, partition.cleanedByAll, pointer?.end ?? 0);
+    return Math.min(wanted, leader.lastStable ?? 0);
+  }
+
+  /** Returns the offset that it has reached. The log verifies the CRCs of what it reads from disk. */
+  async #read(builder: DataObjectBuilder, sizeMax: number): Promise<Offset> {
+    const { leader, partition } = this.#remote;
+    const { limits, timers } = this.#context;
+    const needsTombstones = !this.isFresh && this.#remote.pointer?.isTiered !== true;
+    const end = leader.lastStable ?? 0;
+    let offset = this.end;
+    while (offset < end && builder.sizeBytes < sizeMax && this.#remote.isCurrent) {
+      if (offset < leader.localStart || partition.needsCleaningAt(offset)) break;
+      if (leader.lastStable === undefined) break;
+      const aborted = leader.abortedBatches();
+      const bytesMax = Math.min(Math.ceil(limits.blockBytes / 2), sizeMax - builder.sizeBytes);
+      const read = await this.#log.read({ offset, bytesMax, end });
+      if (read.sizeBytes === 0 || (await aborted?.load(offset, read)) === false) break;
+      if (needsTombstones && hasDeleteHorizon(read)) this.hasMissedTombstone = true;
+      builder.add(read.recordSets, aborted === null ? [] : abortedTransactionsIn(read, aborted));
+      offset = read.nextOffset;
+      await yieldToEventLoop(timers);
+    }
+    return offset;
+  }
+
+  #newName(kind: FileKind): string {
+    const origin = { sequence: this.#sequence, leaderEpoch: this.#remote.leaderEpoch };
+    return newFileName(kind, origin, this.#context.rng);
+  }
+}
+
+/** A batch that the cleaner removes passes this flag on to its filler (docs/adr/0029). */
+function hasDeleteHorizon({ recordSets }: ReadResult): boolean {
+  for (const bytes of recordSets) {
+    for (const { header } of iterateBatches(bytes)) {
+      if (deleteHorizonOf(header) !== null) return true;
+    }
+  }
+  return false;
+}

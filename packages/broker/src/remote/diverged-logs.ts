@@ -1,0 +1,49 @@
+import { failure, type LogSink, type NodeId, type Offset, type Timers } from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
+import type { PartitionLog } from "@sordini/storage";
+import { IdleRole, type Partition } from "../replicas/partition.ts";
+import { prepareDiscard } from "../replicas/quarantine.ts";
+
+/** Returns the offset at which the next upload begins. */
+export function uploadStartOf({ logStart, end }: Pick<RemotePointer, "logStart" | "end">): Offset {
+  return Math.max(logStart, end);
+}
+
+/** Returns true if the log ends below the end of its copy, or has other records there. */
+export function hasDiverged(log: PartitionLog, pointer: RemotePointer): boolean {
+  const { logStart, end, lastEpoch, isTiered } = pointer;
+  if (log.logEnd < uploadStartOf(pointer)) return true;
+  // An empty copy has no epoch to compare, and replacing it costs nothing.
+  if (end <= logStart) return !isTiered && log.logStart < logStart;
+  return end > log.logStart && log.epochs.epochOf(end - 1) !== lastEpoch;
+}
+
+/**
+ * Returns true if the replica may begin a leader epoch. If the log of a tiered partition has
+ * diverged from the store, the partition is instead busy until the log has been quarantined and
+ * restarted at the remote end (I95). This needs only the pointer, so it works without the store.
+ */
+export function prepareTieredLeader(
+  partition: Partition,
+  host: { readonly nodeId: NodeId; readonly log: LogSink; readonly timers: Timers },
+): boolean {
+  const { log, producers, remotePointer: pointer, name } = partition;
+  if (pointer?.isTiered !== true || log === null || !hasDiverged(log, pointer)) return true;
+  partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `The log of ${name} is being restarted`));
+  if (!log.online) return false;
+  const at = uploadStartOf(pointer);
+  const fields = { partition: name, leader: host.nodeId, logEnd: log.logEnd };
+  partition.exclusively(async () => {
+    await producers?.whileTruncating(async () => {
+      const everything = { at: log.logStart, provenEnd: log.logStart, recoveryEpoch: Infinity };
+      if (!(await prepareDiscard({ ...fields, ...everything, log }, host))) return;
+      host.log.warn("Restarting a leader's log at the end of its tiered records", {
+        ...fields,
+        at,
+      });
+      await log.truncateFullyAndStartAt(at);
+      partition.role = new IdleRole({ ...partition.replica, highWatermark: at });
+    });
+  });
+  return false;
+}

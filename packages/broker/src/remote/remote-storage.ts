@@ -1,0 +1,188 @@
+import { type Failure, failure, type Millis, type Offset, type Uuid } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
+import type { MetadataChange } from "../controller/metadata-feed.ts";
+import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
+import { offsetsTopic } from "../groups/offsets-topic.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { Partition } from "../replicas/partition.ts";
+import type { ReplicaObserver } from "../replicas/readable-replica.ts";
+import { transactionStateTopic } from "../transactions/state-topic.ts";
+import { Collector } from "./collector.ts";
+import { type RemoteContext, repeat } from "./context.ts";
+import { PartitionUploader } from "./partition-uploader.ts";
+import { PointerCommitter } from "./pointer-committer.ts";
+import { RemoteLog } from "./remote-log.ts";
+import { StoreIdentity } from "./store-identity.ts";
+import { UploadQueue } from "./upload-queue.ts";
+
+/** Describes the partitions that one broker leads. The counters start with the process. */
+export interface RemoteStatus {
+  readonly isVerified: boolean;
+  readonly partitionsBehind: number;
+  /** The estimated size of the stable records that the store lacks. */
+  readonly bytesBehind: number;
+  /** The longest time for which a partition has been behind. Up to `uploadDelayMs` is normal. */
+  readonly behindMs: Millis;
+  /** Why uploads are failing now, or null. */
+  readonly error: string | null;
+  readonly collectorError: string | null;
+  readonly uploadedBytes: number;
+  readonly uploadedObjects: number;
+  readonly failedUploads: number;
+  readonly deletedObjects: number;
+}
+
+interface Leadership {
+  readonly uploader: PartitionUploader;
+  readonly observer: ReplicaObserver;
+}
+
+/** Returns false for the topics whose state a backup exports instead, or leaves out. */
+export function isUploadedTopic(name: string): boolean {
+  return name !== offsetsTopic && name !== transactionStateTopic;
+}
+
+/** Copies the partitions that this broker leads to the object store (docs/adr/0109). */
+export class RemoteStorage implements CoordinatorLifecycle {
+  readonly context: RemoteContext;
+  readonly #partitions: PartitionTable;
+  readonly #identity: StoreIdentity;
+  readonly #committer: PointerCommitter;
+  readonly #queue: UploadQueue;
+  readonly #collector: Collector;
+  readonly #leaderships = new Map<Partition, Leadership>();
+  #jobs: readonly { cancel(): void }[] = [];
+  #storeId: Uuid | null = null;
+
+  constructor(context: RemoteContext, partitions: PartitionTable) {
+    this.context = context;
+    this.#partitions = partitions;
+    this.#identity = new StoreIdentity(context);
+    this.#committer = new PointerCommitter(context);
+    this.#queue = new UploadQueue(context, this.#identity);
+    this.#collector = new Collector(context, this.#identity);
+  }
+
+  /** Whether this broker sees the cluster's store. It must not write or delete otherwise. */
+  get isVerified(): boolean {
+    return this.#identity.isVerified;
+  }
+
+  /** Returns undefined unless this broker leads the partition, and its topic is uploaded. */
+  logOf(ref: PartitionRef): RemoteLog | undefined {
+    return this.#uploaderOf(ref)?.remote;
+  }
+
+  /**
+   * Returns true if this leader sees the cluster's store, and its log continues the copy there.
+   * Only then may it make the partition tiered, or delete local records because they are uploaded.
+   */
+  hasUsableCopy(ref: PartitionRef): boolean {
+    const uploader = this.#uploaderOf(ref);
+    return this.isVerified && uploader?.remote.pointer !== undefined && uploader.isConsistent;
+  }
+
+  /**
+   * Uploads without the usual delay. Resolves to null once this broker's metadata has a pointer
+   * that reaches `end` and the present log start. A partition that never had a record gets no
+   * pointer. Fails with NOT_LEADER_OR_FOLLOWER, or with REQUEST_TIMED_OUT and the reason.
+   */
+  uploadTo(
+    ref: PartitionRef,
+    { end, timeoutMs }: { readonly end: Offset; readonly timeoutMs: Millis },
+  ): Promise<Failure | null> {
+    const uploader = this.#uploaderOf(ref);
+    if (uploader === undefined) return Promise.resolve(this.context.view.notLeaderError(ref));
+    const result = uploader.request(end, timeoutMs, () => this.#sharedError);
+    this.#queue.watch(uploader);
+    this.#queue.check(uploader);
+    return result;
+  }
+
+  /** Returns the offset from which a leader must keep tombstones and markers for the store (I96). */
+  tombstonesNeededFrom({ ref, remotePointer }: Partition): Offset {
+    return Math.min(remotePointer?.end ?? Infinity, this.#uploaderOf(ref)?.draftEnd ?? Infinity);
+  }
+
+  /** It does no I/O, and visits only the partitions that are behind. */
+  status(): RemoteStatus {
+    const nowMs = this.context.clock.monotonicMs();
+    const lag = { partitionsBehind: 0, bytesBehind: 0, behindMs: 0, error: this.#sharedError };
+    for (const { pendingBytes, behindSinceMs, error } of this.#queue.watched) {
+      if (pendingBytes > 0 || behindSinceMs !== null) lag.partitionsBehind += 1;
+      lag.bytesBehind += pendingBytes;
+      lag.behindMs = Math.max(lag.behindMs, nowMs - (behindSinceMs ?? nowMs));
+      lag.error ??= error;
+    }
+    const { deletedObjects, error: collectorError } = this.#collector;
+    const { isVerified } = this;
+    return { isVerified, ...lag, ...this.#queue.counts, deletedObjects, collectorError };
+  }
+
+  start(): void {
+    const { timers, limits } = this.context;
+    this.#jobs = [
+      repeat(timers, 0, () => this.#identity.check()),
+      repeat(timers, limits.collectIntervalMs, () => this.#collector.runPass()),
+    ];
+  }
+
+  stop(): void {
+    for (const job of this.#jobs) job.cancel();
+    this.#collector.stop();
+    this.#committer.stop();
+  }
+
+  onLeader(leader: LeaderReplica): void {
+    const partition = this.#partitions.get(leader.ref);
+    if (partition === undefined || !isUploadedTopic(partition.topicName)) return;
+    this.#end(partition);
+    const remote = new RemoteLog({ partition, leader }, this.context, this.#committer);
+    const uploader = new PartitionUploader(remote, this.context);
+    const watch = () => this.#queue.watch(uploader);
+    const end = () => this.#end(partition);
+    const observer = {
+      onCommitted: watch,
+      onLogStartRaised: watch,
+      onEpochStarted: end,
+      onEnded: end,
+    };
+    this.#leaderships.set(partition, { uploader, observer });
+    leader.observe(observer);
+    watch();
+  }
+
+  onMetadata({ delta, image }: MetadataChange): void {
+    this.#committer.onMetadata();
+    if (image.remote.storeId !== this.#storeId) {
+      this.#storeId = image.remote.storeId;
+      for (const { uploader } of [...this.#leaderships.values()])
+        this.onLeader(uploader.remote.leader);
+    }
+    for (const ref of delta.pointers ?? []) {
+      const uploader = this.#uploaderOf(ref);
+      if (uploader !== undefined) this.#queue.watch(uploader);
+    }
+  }
+
+  get #sharedError(): string | null {
+    return this.#identity.error ?? this.#committer.error;
+  }
+
+  #uploaderOf(ref: PartitionRef): PartitionUploader | undefined {
+    const partition = this.#partitions.get(ref);
+    return partition && this.#leaderships.get(partition)?.uploader;
+  }
+
+  #end(partition: Partition): void {
+    const leadership = this.#leaderships.get(partition);
+    if (leadership === undefined) return;
+    const { uploader, observer } = leadership;
+    this.#leaderships.delete(partition);
+    this.#queue.remove(uploader);
+    uploader.remote.leader.unobserve(observer);
+    const message = `The leader or the object store of ${partition.name} has changed`;
+    uploader.end(failure("NOT_LEADER_OR_FOLLOWER", message));
+  }
+}

@@ -1,0 +1,105 @@
+import { isFailure, type Millis, randomUuid, type Uuid } from "@sordini/base";
+import { brokersOf, checkRecordLevel, hasTieredPartitions } from "@sordini/metadata";
+import { callOptionsFor, listAll, markersPrefix, putDocument } from "@sordini/remote";
+import { internalTimeoutMs } from "../limits.ts";
+import { asStoreError, type RemoteContext } from "./context.ts";
+
+/**
+ * Verifies that this broker sees the store that the pointers refer to (I94). The metadata names a
+ * marker object with a random name, which no other store can have.
+ */
+export class StoreIdentity {
+  /** Why the latest check has failed, or null. */
+  error: string | null = null;
+  readonly #context: RemoteContext;
+  #verifiedId: Uuid | null = null;
+  /** The id that this broker proposes. Retries reuse it, so that they leave no further objects. */
+  #proposedId: Uuid | null = null;
+
+  constructor(context: RemoteContext) {
+    this.#context = context;
+  }
+
+  /** It stays true while the store is merely unavailable. */
+  get isVerified(): boolean {
+    const { storeId } = this.#context.view.image.remote;
+    return storeId !== null && storeId === this.#verifiedId;
+  }
+
+  /** Checks the marker, and returns the pause before the next check. */
+  async check(): Promise<Millis> {
+    const { view, limits, log } = this.#context;
+    if (!view.isCaughtUp) return limits.uploadCheckMs / 10;
+    const reason = await this.#verify().catch((error: unknown) => asStoreError(error).message);
+    if (reason !== null && reason !== this.error) {
+      log.error("Cannot use the object store", { reason });
+    }
+    this.error = reason;
+    return reason === null ? limits.markerCheckMs : limits.retryMs;
+  }
+
+  get #prefix(): string {
+    return `${this.#context.view.clusterId}/stores/`;
+  }
+
+  async #verify(): Promise<string | null> {
+    const { view, store } = this.#context;
+    const { storeId } = view.image.remote;
+    if (storeId === null)
+      return checkRecordLevel("objectStoreSet", view.image) ?? this.#adopt(null);
+    if (storeId === this.#proposedId) this.#proposedId = null;
+    try {
+      await store.get(this.#prefix + storeId, callOptionsFor());
+    } catch (error) {
+      if (asStoreError(error).kind !== "missing") throw error;
+      this.#verifiedId = null;
+      return this.#replace(storeId);
+    }
+    this.#verifiedId = storeId;
+    return null;
+  }
+
+  /**
+   * Each broker that misses the marker says so in the store that it sees. If all of them have done
+   * that in one store, the operator has moved the cluster there.
+   */
+  async #replace(storeId: Uuid): Promise<string | null> {
+    const { view, store, sender } = this.#context;
+    const problem =
+      `The object store of broker ${view.nodeId} is not the one that the cluster has been using: ` +
+      `it lacks ${this.#prefix}${storeId}. ` +
+      "Set sordini.object.store.url to the same shared store on every broker.";
+    if (hasTieredPartitions(view.image)) {
+      return `${problem} Topics are tiered, so a new store needs a copy of all objects.`;
+    }
+    const prefix = `${this.#prefix}${storeId}.missing/`;
+    const own = prefix + sender().brokerEpoch;
+    const names = new Set<string>();
+    for await (const { name } of listAll(store, prefix)) names.add(name);
+    if (!names.has(own)) await putDocument(this.#context, own, {});
+    names.add(own);
+    const others = brokersOf(view.image).filter((each) => !names.has(prefix + each.brokerEpoch));
+    if (others.length === 0) return this.#adopt(storeId);
+    const ids = others.map(({ brokerId }) => brokerId).join(", ");
+    return `${problem} The cluster changes to this store once these brokers see it too: ${ids}.`;
+  }
+
+  async #adopt(previousStoreId: Uuid | null): Promise<string | null> {
+    const { view, client, sync, sender, rng, log } = this.#context;
+    const { clusterId } = view;
+    const storeId = (this.#proposedId ??= randomUuid(rng));
+    await putDocument(this.#context, markersPrefix + clusterId, { clusterId });
+    await putDocument(this.#context, this.#prefix + storeId, {});
+    const command = { kind: "adoptObjectStore", ...sender(), storeId, previousStoreId } as const;
+    const reply = await client.submit(command, internalTimeoutMs);
+    if (isFailure(reply)) return reply.message;
+    await sync.barrier(internalTimeoutMs);
+    if (view.image.remote.storeId === previousStoreId) {
+      return "This broker has not yet replayed the metadata that names the object store";
+    }
+    if (previousStoreId !== null) {
+      log.warn("The cluster has changed to a new object store, and uploads everything again");
+    }
+    return this.#verify();
+  }
+}
