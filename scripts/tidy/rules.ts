@@ -169,6 +169,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "security",
       "client",
       "streams",
+      "server",
       "testing",
       "sim",
       "compat",

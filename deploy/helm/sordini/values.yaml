@@ -39,6 +39,18 @@ persistence:
   # Empty means the cluster's default class.
   storageClass: ""
 
+# The bucket for continuous backups and tiered storage. See docs/operations/object-store.md.
+objectStore:
+  # For example s3://BUCKET/PREFIX?region=eu-west-1, or ?endpoint=URL for another vendor.
+  url: ""
+  # A Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. A role needs none.
+  existingSecret: ""
+
+# The nodes' service account.
+serviceAccount:
+  # For example eks.amazonaws.com/role-arn, which gives the nodes a role for the bucket.
+  annotations: {}
+
 # A node does most of its work on one thread. It has no CPU limit, because a throttled node misses
 # heartbeats. Memory that the process does not use serves as page cache.
 resources:

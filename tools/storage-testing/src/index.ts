@@ -1,5 +1,6 @@
 export { type ContractTest, filesContractTests } from "./contract/files-contract.ts";
 export * from "./contract/key-value-contract.ts";
+export * from "./contract/object-store-contract.ts";
 export * from "./contract/random-files.ts";
 export * from "./contract/random-key-value.ts";
 export { type FileOperation, MemoryFiles } from "./memory/memory-files.ts";

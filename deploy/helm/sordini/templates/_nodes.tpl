@@ -54,6 +54,15 @@ CLIENT://$(POD_HOST):9092,INTERNAL://$(POD_HOST):9094
 - name: KAFKA_SASL_JAAS_CONFIG
   value: org.apache.kafka.common.security.scram.ScramLoginModule required username="node" password="$(NODE_PASSWORD)";
 {{- end }}
+{{- $store := .root.Values.objectStore }}
+{{- if and .isBroker $store.existingSecret }}
+{{- $_ := required "objectStore.existingSecret needs objectStore.url." $store.url }}
+{{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
+- name: {{ . }}
+  valueFrom:
+    secretKeyRef: { name: {{ quote $store.existingSecret }}, key: {{ . }} }
+{{- end }}
+{{- end }}
 {{ include "sordini.cliEnv" . }}
 {{- with .root.Values.extraEnvVars }}
 {{ toYaml . }}

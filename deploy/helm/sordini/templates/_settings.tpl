@@ -28,6 +28,9 @@ listener.security.protocol.map: CLIENT:{{ $cluster.clientProtocol }},INTERNAL:{{
 log.dirs: /var/lib/kafka/data/log
 sordini.http.listeners: {{ $cluster.httpScheme }}://:8080
 sordini.http.console.enable: {{ .Values.console.enabled }}
+{{- with .Values.objectStore.url }}
+sordini.object.store.url: {{ quote . }}
+{{- end }}
 {{- if $cluster.usesTls }}
 ssl.keystore.location: /etc/sordini/tls
 ssl.truststore.location: /etc/sordini/tls/ca.crt

@@ -4,6 +4,10 @@ kind: ServiceAccount
 metadata:
   name: {{ $cluster.name }}
   {{- include "sordini.metadata" . | nindent 2 }}
+  {{- with .Values.serviceAccount.annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
 {{- if $cluster.readsServices }}
 ---

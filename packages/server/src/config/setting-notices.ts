@@ -32,6 +32,7 @@ export function noticesOfSettings(properties: readonly Property[], config: Serve
   const notices = [
     ...properties.flatMap((property) => noticesOfProperty(property, config)),
     ...properties.flatMap(noticesOfReferences),
+    ...noticesOfDirectories(config),
     ...tokenListenersOf(config).flatMap((listener) => noticesOfTokens(listener, config)),
   ];
   const first = notices.find(({ level }) => level === "warn");
@@ -59,6 +60,15 @@ function noticesOfProperty(property: Property, { security }: ServerConfig): Noti
   if (unsupported?.action === "warn") return warning(`${ignoring}: ${unsupported.advice}`);
   if (definition === undefined && unsupported === null) return noticesOfUnknownKey(property);
   return [{ level: "info", message: `${ignoring}, which has no effect in Sordini` }];
+}
+
+function noticesOfDirectories(config: ServerConfig): Notice[] {
+  const { length } = config.listedDirectories;
+  if (length === 1 || config.number("sordini.broker.count") > 1) return [];
+  return warning(
+    "log.dirs lists several directories, but one of them holds all data; " +
+      `--brokers ${length} runs a broker in each`,
+  );
 }
 
 function noticesOfUnknownKey({ key, value, source, origin }: Property): Notice[] {

@@ -1,6 +1,11 @@
-import { normalize } from "node:path";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, normalize } from "node:path";
+import { withForwardSlashes } from "@sordini/platform";
+import { logDirectoryName } from "@sordini/storage";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import { refuseAbandonedBrokers } from "../../src/abandoned-brokers.ts";
 import { processConfigsOf } from "../../src/config/additional-brokers.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { parseProperties } from "../../src/config/properties.ts";
@@ -84,4 +89,28 @@ test.each([
   [["process.roles=controller", "listeners=CONTROLLER://:9093"], 'process.roles lacks "broker"'],
 ])("refuses %s", (lines, message) => {
   expect(() => configsOf(...lines)).toThrow(message);
+});
+
+test("each broker gets one entry of log.dirs, and no directory is abandoned", async () => {
+  const root = withForwardSlashes(mkdtempSync(join(tmpdir(), "sordini-disks-")));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const disks = ["a", "b", "c"].map((name) => `${root}/${name}`);
+  const start = async (count: number) => {
+    const configs = configsOf(`log.dirs=${disks.join()}`, `sordini.broker.count=${count}`);
+    await refuseAbandonedBrokers(configs[0]!, configs);
+    return configs.map(({ logDirectory }) => logDirectory);
+  };
+  const addReplica = (directory: string) => {
+    const log = logDirectoryName({ topicId: "B".repeat(21) + "A", partition: 0 });
+    mkdirSync(join(root, directory, log), { recursive: true });
+    writeFileSync(join(root, directory, "meta.properties"), "");
+  };
+  // The first disk is empty, as it is after a replacement.
+  addReplica("b");
+  addReplica("c");
+  expect(await start(3)).toEqual(disks);
+  await expect(start(2)).rejects.toThrow("list 2, use --brokers 3");
+  await expect(start(1)).rejects.toThrow("holds 1 replica, but no broker would use it");
+  addReplica("a/broker-1002");
+  await expect(start(3)).rejects.toThrow(`now gives that broker ${disks[1]}`);
 });
