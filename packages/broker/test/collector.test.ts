@@ -14,7 +14,12 @@ async function pin(started: Awaited<ReturnType<typeof startUploading>>): Promise
     clusterId: cluster.clusterId,
     createdAtMs,
     topics: [{ ...topic, partitions: [pointer()!] }],
-    problems: [], groups: [], configs: [], users: [], acls: [], quotas: [],
+    problems: [],
+    groups: [],
+    configs: [],
+    users: [],
+    acls: [],
+    quotas: [],
   };
   const name = backupNamesOf(backup).document;
   await putDocument({ store, crc32c }, name, backup);
@@ -24,7 +29,8 @@ async function pin(started: Awaited<ReturnType<typeof startUploading>>): Promise
 test("replaced manifests and orphans are deleted, a few names at a time", async () => {
   const { time, store, upload, copy, files } = await startUploading({}, { collectWindow: 5 });
   let puts = 0;
-  store.onCall = ({ operation }) => (operation === "put" && ++puts % 4 === 0 ? "lose-response" : undefined);
+  store.onCall = ({ operation }) =>
+    operation === "put" && ++puts % 4 === 0 ? "lose-response" : undefined;
   const records = Array.from({ length: 11 }, (_, i) => `a=${i}`);
   for (const record of records) await upload(record);
   await time.advance(5000);

@@ -1,7 +1,23 @@
 import { crc32c, type NodeId } from "@sordini/base";
-import { emptyImage, type Image, imageToRecords, metadataVersionRecord, recoveryEpochGap, remotePointerOf } from "@sordini/metadata";
+import {
+  emptyImage,
+  type Image,
+  imageToRecords,
+  metadataVersionRecord,
+  recoveryEpochGap,
+  remotePointerOf,
+} from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
-import { type Extent, getBlock, getFooter, getManifest, getPage, type PartitionSource, partitionPrefixOf, walkExtents } from "@sordini/remote";
+import {
+  type Extent,
+  getBlock,
+  getFooter,
+  getManifest,
+  getPage,
+  type PartitionSource,
+  partitionPrefixOf,
+  walkExtents,
+} from "@sordini/remote";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect } from "vitest";
 import type { RemoteLimits } from "../src/index.ts";
@@ -46,7 +62,9 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
     for (const [key, value = null] of records.map((record) => record.split("="))) {
       const builder = new BatchBuilder({ bytesMax: 1 << 20 });
       builder.append({ key: key!, value }, time.wallMs());
-      const sent = cluster.at(cluster.state(ref).leader).sendBatches(ref, builder.build({ crc32c }));
+      const sent = cluster
+        .at(cluster.state(ref).leader)
+        .sendBatches(ref, builder.build({ crc32c }));
       await time.until(() => sent.responses.length > 0, 500);
       expect(sent.responses[0]).not.toHaveProperty("error");
       await time.advance(2);
@@ -54,7 +72,16 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
   };
   await time.until(() => leader().remote!.isVerified);
   return {
-    cluster, time, store, ref, leader, pointer, log, finish, write, tryUpload,
+    cluster,
+    time,
+    store,
+    ref,
+    leader,
+    pointer,
+    log,
+    finish,
+    write,
+    tryUpload,
     status: () => leader().remote!.status(),
     upload: async (...records: string[]) => {
       await write(...records);
@@ -62,10 +89,11 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
     },
     copy: (file = pointer()!.manifest) => readCopy(source, file),
     prefix: source.prefix,
-    files: () => [...store.objects.keys()]
-      .filter((name) => name.startsWith(source.prefix))
-      .map((name) => name.slice(source.prefix.length))
-      .sort(),
+    files: () =>
+      [...store.objects.keys()]
+        .filter((name) => name.startsWith(source.prefix))
+        .map((name) => name.slice(source.prefix.length))
+        .sort(),
     restart: async (id: NodeId, objectStore: MemoryObjectStore | undefined) => {
       await cluster.shutdown(id);
       cluster.brokerOptions = { ...cluster.brokerOptions, objectStore };
@@ -102,7 +130,8 @@ async function readCopy(source: PartitionSource, file: string) {
     if (extent.level > 0) continue;
     const footer = await getFooter(source, extent);
     aborted.push(footer.aborted);
-    for (const block of footer.blocks) records.push(...textsOf(await getBlock(source, extent, block)));
+    for (const block of footer.blocks)
+      records.push(...textsOf(await getBlock(source, extent, block)));
   }
   return { ...manifest, files: files.sort(), records, aborted };
 }

@@ -1,5 +1,13 @@
 import { failure } from "@sordini/base";
-import { type CommitPointers, decodeRecords, emptyImage, encodeRecords, imageToRecords, remotePointerOf, replayAll } from "@sordini/metadata";
+import {
+  type CommitPointers,
+  decodeRecords,
+  emptyImage,
+  encodeRecords,
+  imageToRecords,
+  remotePointerOf,
+  replayAll,
+} from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { describe, expect, test, vi } from "vitest";
 import { corruptSegment } from "./corrupt-segment.ts";
@@ -10,7 +18,10 @@ import type { TopicOptions } from "./cluster.ts";
 const many = Array.from({ length: 30 }, (_, i) => `k${i}=${i}`);
 
 async function startTiered({ replicas = [1], configs }: TopicOptions = {}) {
-  const started = await startUploading({ replicas, configs: { "remote.storage.enable": "true", ...configs } });
+  const started = await startUploading({
+    replicas,
+    configs: { "remote.storage.enable": "true", ...configs },
+  });
   const beforeUpload = started.cluster.controller.image;
   await started.upload("a=1");
   await started.finish(started.leader().remote!.logOf(started.ref)!.setTiered(true));
@@ -43,7 +54,10 @@ describe("uploads", () => {
     expect(await cluster.at(1).read(ref)).toHaveLength(61);
     expect(puts).toBe(4);
     await time.advance(10_000);
-    expect(status()).toMatchObject({ partitionsBehind: 20, error: expect.stringMatching(/no response/) });
+    expect(status()).toMatchObject({
+      partitionsBehind: 20,
+      error: expect.stringMatching(/no response/),
+    });
     expect(status().behindMs).toBeGreaterThan(10_000);
     store.onCall = null;
     await time.until(() => status().partitionsBehind === 0, 20_000);
@@ -115,7 +129,9 @@ describe("pointers (I93)", () => {
     controller.run(first);
     controller.run({ ...next, storeId: cluster.clusterId });
     controller.run({ ...next, ...controller.image.brokers.get(2) });
-    expect(controller.submit({ ...next, incarnationId: cluster.clusterId })).toHaveProperty("error");
+    expect(controller.submit({ ...next, incarnationId: cluster.clusterId })).toHaveProperty(
+      "error",
+    );
     cluster.killAndFence(1);
     controller.submit(next);
     expect(controller.image.remote).toBe(remote);
@@ -129,7 +145,8 @@ describe("pointers (I93)", () => {
   });
 
   test.each(["old", "missing"])("a quorum recovery rebuilds a pointer that is %s", async (kind) => {
-    const { cluster, time, upload, log, finish, pointer, copy, files, beforeUpload } = await startTiered();
+    const { cluster, time, upload, log, finish, pointer, copy, files, beforeUpload } =
+      await startTiered();
     const salvaged = kind === "old" ? cluster.controller.image : beforeUpload;
     await upload(...many);
     await finish(log().raiseLogStart(25));
@@ -143,7 +160,9 @@ describe("pointers (I93)", () => {
 
 describe("the identity of the store (I94)", () => {
   test("a different store is refused until every broker sees it", async () => {
-    const { cluster, time, store, upload, restart, files } = await startUploading({ replicas: [1, 2] });
+    const { cluster, time, store, upload, restart, files } = await startUploading({
+      replicas: [1, 2],
+    });
     await upload("a=1");
     const other = new MemoryObjectStore();
     await restart(1, other);
@@ -233,7 +252,9 @@ describe("a compacted topic (I96)", () => {
   });
 
   test("keeps a tombstone until it is uploaded, across a leader change", async () => {
-    const { cluster, ref, time, store, write, upload, restart, copy } = await startCompacted([1, 2]);
+    const { cluster, ref, time, store, write, upload, restart, copy } = await startCompacted([
+      1, 2,
+    ]);
     await upload(large, "gone=1");
     store.onCall = () => "unavailable";
     await write("gone", "other=1");

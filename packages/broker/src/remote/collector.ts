@@ -173,7 +173,7 @@ export class Collector {
       const { extents } = await getManifest(source, manifest);
       for await (const { file } of walkExtents(extents, { readPage })) files.delete(file);
       // No manifest lists another one, so the remaining backups need not be downloaded.
-      if (files.values().every((file) => file.endsWith(".manifest"))) return;
+      if ([...files].every((file) => file.endsWith(".manifest"))) return;
     }
   }
 

@@ -1,4 +1,4 @@
-import { EpochHistory, type Offset } from "@sordini/base";
+import { type Epoch, EpochHistory, type Offset } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
 import { deleteHorizonOf, iterateBatches } from "@sordini/records";
 import {
@@ -111,9 +111,9 @@ export class CopyDraft {
     return Math.min(wanted, leader.lastStable ?? 0);
   }
 
-  /** Returns the offset that it has reached. The log verifies the CRCs of what it reads from disk. */
+  /** Returns the next offset. The log verifies the CRCs of what it reads from disk. */
   async #read(builder: DataObjectBuilder, sizeMax: number): Promise<Offset> {
-    const { leader, partition } = this.#remote;
+    const { leader, leaderEpoch, partition } = this.#remote;
     const { limits, timers } = this.#context;
     const needsTombstones = !this.isFresh && this.#remote.pointer?.isTiered !== true;
     const end = leader.lastStable ?? 0;
@@ -125,7 +125,7 @@ export class CopyDraft {
       const bytesMax = Math.min(Math.ceil(limits.blockBytes / 2), sizeMax - builder.sizeBytes);
       const read = await this.#log.read({ offset, bytesMax, end });
       if (read.sizeBytes === 0 || (await aborted?.load(offset, read)) === false) break;
-      if (needsTombstones && hasDeleteHorizon(read)) this.hasMissedTombstone = true;
+      if (needsTombstones && hasDeleteHorizon(read, leaderEpoch)) this.hasMissedTombstone = true;
       builder.add(read.recordSets, aborted === null ? [] : abortedTransactionsIn(read, aborted));
       offset = read.nextOffset;
       await yieldToEventLoop(timers);
@@ -139,11 +139,14 @@ export class CopyDraft {
   }
 }
 
-/** A batch that the cleaner removes passes this flag on to its filler (docs/adr/0029). */
-function hasDeleteHorizon({ recordSets }: ReadResult): boolean {
+/**
+ * A batch that the cleaner removes passes this flag on to its filler (docs/adr/0029). The current
+ * leader keeps its own tombstones for the store, so only a restore can have flagged its batches.
+ */
+function hasDeleteHorizon({ recordSets }: ReadResult, currentEpoch: Epoch): boolean {
   for (const bytes of recordSets) {
     for (const { header } of iterateBatches(bytes)) {
-      if (deleteHorizonOf(header) !== null) return true;
+      if (header.leaderEpoch < currentEpoch && deleteHorizonOf(header) !== null) return true;
     }
   }
   return false;

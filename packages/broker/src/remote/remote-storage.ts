@@ -100,7 +100,7 @@ export class RemoteStorage implements CoordinatorLifecycle {
     return result;
   }
 
-  /** Returns the offset from which a leader must keep tombstones and markers for the store (I96). */
+  /** Returns the offset from which a leader must keep tombstones for the store (I96). */
   tombstonesNeededFrom({ ref, remotePointer }: Partition): Offset {
     return Math.min(remotePointer?.end ?? Infinity, this.#uploaderOf(ref)?.draftEnd ?? Infinity);
   }
