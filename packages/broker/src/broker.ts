@@ -99,6 +99,7 @@ export class Broker {
       log,
       events,
       clock,
+      tiering: this.#components.tiering,
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
     });
@@ -378,6 +379,7 @@ export class Broker {
           replays,
           budget: producerBudget,
         },
+        hasObjectStore: this.remote !== undefined,
         remotePointerOf: (ref) => remotePointerOf(this.#components.view.image, ref),
         onIdle: (partition) => this.#manager?.onPartitionIdle(partition),
         onCleaningNeeded: (partition) => this.#cleaner.onFetchWaiting(partition),
@@ -392,6 +394,7 @@ export class Broker {
         clock,
         wheel,
         produceBudget,
+        tiering: this.#components.tiering,
         onEpochStarted: (leader) => {
           isr.watch(leader);
           senders.onLeadershipStarted(leader);

@@ -27,6 +27,7 @@ import { ProducerIds } from "./produce/producer-ids.ts";
 import { ClientQuotas } from "./quotas/client-quotas.ts";
 import { defaultRemoteLimits, type RemoteContext } from "./remote/context.ts";
 import { RemoteStorage } from "./remote/remote-storage.ts";
+import { Tiering } from "./remote/tiering.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
 import { LeaderWaits } from "./replicas/leader-waits.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
@@ -68,7 +69,15 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
     paths.scheduler,
   ];
   if (shared.remote !== undefined) coordinators.push(shared.remote);
-  return { ...shared, ...paths, coordinators, ...createReplication(options, shared, state) };
+  const tiering = shared.remote && new Tiering({ ...options, ...shared, remote: shared.remote });
+  if (tiering !== undefined) coordinators.push(tiering);
+  return {
+    ...shared,
+    ...paths,
+    coordinators,
+    tiering,
+    ...createReplication(options, shared, state),
+  };
 }
 
 function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: StartedState) {

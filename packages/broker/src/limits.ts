@@ -94,6 +94,9 @@ export const refusedProducerMsMax = 60_000;
 
 // Fetch and ListOffsets
 
+/** How long a request that is normally immediate waits for the object store. */
+export const remoteWaitMs = 500;
+
 /** The open fetch cursors of all clients. */
 export const fetchCursorsMax = 20_000;
 /** The longest wait of a fetch. Kafka closes a connection that has been idle for this long. */

@@ -56,6 +56,7 @@ export class TestCluster {
   observer: RequestObserver | undefined;
   /** Further options for the brokers that start from now on. */
   brokerOptions: Partial<BrokerOptions> = {};
+  retentionCheckMs = retentionCheckMs;
   readonly #rng = new Prng(1);
   readonly clusterId = randomUuid(this.#rng);
 
@@ -102,7 +103,7 @@ export class TestCluster {
         controllers: controllerIds.map((nodeId) => ({ nodeId, host: "controller", port: nodeId })),
         staticConfigs: new Map(),
         replicaLagMsMax: 1000,
-        retentionCheckMs,
+        retentionCheckMs: this.retentionCheckMs,
         produceInFlightBytesMax: 1 << 20,
       },
       directories: [(events) => this.#openDirectory(id, events)],

@@ -13,6 +13,7 @@ import { expect, test } from "vitest";
 import type { FetchedPartition, ShareFetch, ShareRequest, ShareResponse } from "../src/index.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
+import { TieredTopic } from "./tiered-topic.ts";
 import { TransactionalTopic } from "./transactional-topic.ts";
 
 const groupId = "workers";
@@ -25,8 +26,8 @@ async function settled<T>(cluster: TestCluster, promise: Promise<T>): Promise<T>
   return promise;
 }
 
-async function start(configs: Record<string, string> = {}) {
-  const cluster = await TestCluster.start([1, 2, 3]);
+async function start(configs: Record<string, string> = {}, given?: TestCluster) {
+  const cluster = given ?? (await TestCluster.start([1, 2, 3]));
   cluster.controller.commit([metadataVersionRecord(newestMetadataVersion)]);
   const resource = { type: "group", name: groupId } as const;
   const changes = Object.entries({ "share.auto.offset.reset": "earliest", ...configs }).map(
@@ -246,4 +247,21 @@ test("an oversized dead letter holds back no other, and is written once it fits"
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
   await cluster.time.advance(3_000);
   expect(await cluster.at(1).read(failed)).toEqual(["small", large]);
+});
+
+test("records that have left the disk are delivered again, and become dead letters", async () => {
+  const topic = await TieredTopic.create([1, 2, 3]);
+  const { cluster } = await start(deadLetters, topic.cluster);
+  const failed = await cluster.topic("failed", { configs: optIn });
+  await cluster.at(1).produce(topic.ref, ["poison", "slow", "new"]);
+  const worker = new Member(cluster, topic.ref, "worker");
+  expect(await worker.fetch({ recordsMax: 2 })).toEqual(["poison:1", "slow:1"]);
+  await topic.offload();
+  expect(await worker.acknowledge(0, [reject, release])).toBe("NONE");
+  await cluster.time.advance(500);
+  expect(await cluster.at(1).read(failed)).toEqual(["poison"]);
+  cluster.killAndFence(1);
+  await cluster.time.advance(500);
+  const next = new Member(cluster, topic.ref, "next");
+  expect(await next.fetch({ maxWaitMs: 1_000 })).toEqual(["slow:2", "new:1"]);
 });

@@ -166,7 +166,7 @@ export function boolean(): ConfigType<boolean> {
   };
 }
 
-/** A flag for a feature that Sordini lacks. `true` is rejected rather than silently ignored. */
+/** The broker default of a flag that only a topic may enable. */
 export function alwaysFalse(): ConfigType<boolean> {
   const { check } = boolean();
   return {
@@ -175,7 +175,7 @@ export function alwaysFalse(): ConfigType<boolean> {
     check(text) {
       const checked = check(text);
       if ("problem" in checked || !checked.value) return checked;
-      return { problem: "is not supported yet: only false is allowed" };
+      return { problem: "is not allowed for all topics: enable it on each topic" };
     },
   };
 }

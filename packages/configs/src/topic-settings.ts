@@ -159,6 +159,33 @@ export const effectiveConfigs = {
       "The replicas that, while outside the ISR, receive no faster than " +
       "follower.replication.throttled.rate. A reassignment is throttled without this setting.",
   }),
+  "remote.storage.enable": define("remote.log.storage.enable", "false", {
+    type: boolean(),
+    brokerType: alwaysFalse(),
+    doc:
+      "Whether records may leave the brokers' disks once they are in the object store, from " +
+      "which consumers then read them. It can be enabled only per topic.",
+  }),
+  "local.retention.ms": define("log.local.retention.ms", "-2", {
+    type: integer("long", { min: -2 }),
+    doc: "How long a tiered topic keeps uploaded records on disk. -2 means retention.ms.",
+  }),
+  "local.retention.bytes": define("log.local.retention.bytes", "-2", {
+    type: integer("long", { min: -2 }),
+    doc:
+      "The size on disk above which a tiered partition deletes its oldest uploaded segments. " +
+      "-2 means retention.bytes.",
+  }),
+  "remote.log.copy.disable": define("remote.log.copy.disable", "false", {
+    type: boolean(),
+    doc:
+      "Keeps a tiered topic's new records on disk, while its remote records stay readable until " +
+      "they expire. Uploads continue, because backups need them.",
+  }),
+  "remote.log.delete.on.disable": define("remote.log.delete.on.disable", "false", {
+    type: boolean(),
+    doc: "Allows remote.storage.enable=false, which deletes the records that are only remote.",
+  }),
   "errors.deadletterqueue.group.enable": define("errors.deadletterqueue.group.enable", "false", {
     type: boolean(),
     doc:
@@ -189,13 +216,8 @@ export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = 
   ),
   preallocate: accept("log.preallocate", "false", boolean()),
   "message.downconversion.enable": accept("log.message.downconversion.enable", "true", boolean()),
-  "remote.storage.enable": accept("remote.log.storage.enable", "false", alwaysFalse()),
-  "remote.log.copy.disable": accept("remote.log.copy.disable", "false", boolean()),
-  "remote.log.delete.on.disable": accept("remote.log.delete.on.disable", "false", boolean()),
   "remote.copy.lag.ms": accept("log.remote.copy.lag.ms", "0", integer("long", { min: -1 })),
   "remote.copy.lag.bytes": accept("log.remote.copy.lag.bytes", "-1", integer("long", { min: -1 })),
-  "local.retention.ms": accept("log.local.retention.ms", "-2", integer("long", { min: -2 })),
-  "local.retention.bytes": accept("log.local.retention.bytes", "-2", integer("long", { min: -2 })),
 };
 
 /** All topic settings by key, sorted by name. */

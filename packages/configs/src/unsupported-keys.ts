@@ -146,7 +146,7 @@ const rules: readonly {
     key: /^remote\.log\.storage\.system\.enable$/,
     when: (value) => value.toLowerCase() === "true",
     action: "warn",
-    advice: "tiered storage is not supported, so all records stay on the local disk",
+    advice: "tiered storage needs no plug-in: sordini.object.store.url alone enables it",
   },
 ];
 

@@ -17,7 +17,6 @@ describe("checkConfig", () => {
     ["segment.bytes", "3000000000", "segment.bytes=3000000000 is not an integer >= 1048576"],
     ["compression.lz4.level", "18", "compression.lz4.level=18 is not an integer from 1 to 17"],
     ["cleanup.policy", "shred", "cleanup.policy=shred is not delete or compact or both"],
-    ["remote.storage.enable", "true", "remote.storage.enable=true is not supported yet"],
     ["retension.ms", "1", "Did you mean retention.ms?"],
     ["segment.by", "1", "Did you mean segment.ms?"],
     ["zookeeper", "1", "Unknown topic config name: zookeeper"],

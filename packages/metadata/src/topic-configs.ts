@@ -12,6 +12,8 @@ export interface TopicConfig {
   readonly deleteRetentionMs: Millis;
   readonly retentionMs: Millis;
   readonly retentionBytes: number;
+  /** The limits for the local disk. It is present if the topic has `remote.storage.enable`. */
+  readonly localRetention?: { readonly retentionMs: Millis; readonly retentionBytes: number };
   readonly segmentBytes: number;
   readonly segmentMs: Millis;
   readonly maxMessageBytes: number;
@@ -38,6 +40,9 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
   // Syncing every batch satisfies any flush limit.
   const hasFlushLimit =
     Math.min(value("flush.messages"), value("flush.ms")) < Number.MAX_SAFE_INTEGER;
+  // Total retention applies to the disk too, so -2 needs no limit of its own.
+  const localLimit = (key: "local.retention.ms" | "local.retention.bytes") =>
+    value("remote.log.copy.disable") ? -1 : Math.max(-1, value(key));
   return {
     cleanupPolicy: value("cleanup.policy"),
     dirtyRatioMin: value("min.cleanable.dirty.ratio"),
@@ -46,6 +51,12 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     deleteRetentionMs: value("delete.retention.ms"),
     retentionMs: value("retention.ms"),
     retentionBytes: value("retention.bytes"),
+    ...(value("remote.storage.enable") && {
+      localRetention: {
+        retentionMs: localLimit("local.retention.ms"),
+        retentionBytes: localLimit("local.retention.bytes"),
+      },
+    }),
     segmentBytes: value("segment.bytes"),
     segmentMs: value("segment.ms"),
     maxMessageBytes: value("max.message.bytes"),

@@ -74,6 +74,12 @@ export interface RecordSet {
   readonly isCold?: boolean;
 }
 
+export interface RetentionOptions {
+  readonly ignoresAge: boolean;
+  /** Replaces the limits of the log's configuration. */
+  readonly limits?: Pick<LogConfig, "retentionMs" | "retentionBytes">;
+}
+
 export interface ReadRequest {
   /**
    * The read starts with the batch that contains this offset, or with the next batch if it is in a
@@ -188,7 +194,7 @@ export interface PartitionLog {
    * active segment has expired, it is rolled. The caller then passes the result to `raiseLogStart`.
    * With `ignoresAge`, only `retention.bytes` applies.
    */
-  sealExpired(highWatermark: Offset, options?: { readonly ignoresAge: boolean }): Offset;
+  sealExpired(highWatermark: Offset, options?: RetentionOptions): Offset;
   reconfigure(config: LogConfig): void;
   /**
    * Below this offset, the cleaner has kept only the latest committed record of each key, and no

@@ -2,7 +2,7 @@ import type { AbortedTransaction } from "@sordini/model";
 import { iterateBatches } from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition } from "../api.ts";
-import type { AbortedBatches } from "../replicas/aborted-batches.ts";
+import type { LoadedAborts } from "../replicas/aborted-batches.ts";
 
 // A client skips a producer's transactional batches from a listed offset to its next abort marker.
 // If the cleaner had removed the marker of a listed transaction, the client would skip committed
@@ -17,7 +17,7 @@ import type { AbortedBatches } from "../replicas/aborted-batches.ts";
  */
 export function withAbortedTransactions(
   read: FetchedPartition,
-  abortedBatches: AbortedBatches | null,
+  abortedBatches: LoadedAborts | null,
 ): FetchedPartition {
   if (abortedBatches === null || abortedBatches.isEmpty) return read;
   const aborted = abortedTransactionsIn(read, abortedBatches);
@@ -35,7 +35,7 @@ export function endsInsideAbortedTransaction({ aborted, nextOffset }: FetchedPar
 /** Returns the aborted transactions that have a batch in a read that has been loaded. */
 export function abortedTransactionsIn(
   { recordSets }: ReadResult,
-  abortedBatches: AbortedBatches,
+  abortedBatches: LoadedAborts,
 ): AbortedTransaction[] {
   const byMarkerOffset = new Map<number, AbortedTransaction>();
   for (const bytes of recordSets) {

@@ -2,14 +2,15 @@ import { type Clock, isFailure, type Millis, type Offset } from "@sordini/base";
 import { type BatchHeader, deleteHorizonBit, iterateBatches } from "@sordini/records";
 import type { Call } from "../admission/caller.ts";
 import type { PartitionFailure } from "../api.ts";
-import type { AbortedBatches } from "../replicas/aborted-batches.ts";
-import { backlogReadBytes, backlogReadsMax } from "../limits.ts";
+import type { LoadedAborts } from "../replicas/aborted-batches.ts";
+import { backlogReadBytes, backlogReadsMax, remoteWaitMs } from "../limits.ts";
+import { RemoteBlock } from "../remote/remote-block.ts";
 import {
   findLeaderReplica,
   type PartitionWithEpoch,
   type ReplicaLookup,
 } from "../replicas/find-leader.ts";
-import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { highWatermarkNotKnown } from "./list-offsets.ts";
 import type { TimeLookupQueue } from "./time-lookup-queue.ts";
 
@@ -60,10 +61,20 @@ export class BacklogReader {
     const backlogs = positions.map((position) => this.#withoutReading(position));
     const unread = [...positions.entries()].filter(([index]) => lacksAge(backlogs[index]));
     if (unread.length === 0) return backlogs;
-    await this.#options.timeLookups.run(unread, call, async ([index, position]) => {
+    const byQueue = Map.groupBy(unread, ([, position]) => this.#queueFor(position));
+    const lookUp = async ([index, position]: [number, ConsumerPosition]) => {
       backlogs[index] = await this.#withAge(position);
-    });
+    };
+    await Promise.all([...byQueue].map(([queue, items]) => queue.run(items, call, lookUp)));
     return backlogs;
+  }
+
+  #queueFor(position: ConsumerPosition): TimeLookupQueue {
+    const { partitions, timeLookups } = this.#options;
+    const leader = leaderReplicaOf(partitions.get(position));
+    if (leader?.hasRemoteRecords !== true || position.offset >= leader.localStart)
+      return timeLookups;
+    return leader.remoteReader?.timeLookups ?? timeLookups;
   }
 
   #withoutReading(position: ConsumerPosition): Backlog | PartitionFailure {
@@ -115,14 +126,17 @@ async function firstTimestamp(
   let offset = from;
   for (let reads = 0; reads < backlogReadsMax; reads++) {
     // Retention may have raised the log start during the previous read.
-    offset = Math.max(offset, leader.localStart);
+    offset = Math.max(offset, leader.logStart);
     if (offset >= Math.min(end, leader.logEnd)) break;
+    const block = offset < leader.localStart ? await downloadBlockAt(leader, offset) : null;
+    if (block === undefined) return "unknown";
     // The first batch is nearly always the right one, so the first read takes only that.
-    const read = await leader.read({ offset, bytesMax: reads === 0 ? 1 : backlogReadBytes, end });
-    if ((await aborted?.load(offset, read)) === false) return "unknown";
+    const bytesMax = reads === 0 ? 1 : backlogReadBytes;
+    const read = await (block ?? leader).read({ offset, bytesMax, end });
+    if (block === null && (await aborted?.load(offset, read)) === false) return "unknown";
     for (const recordSet of read.recordSets) {
       for (const { header } of iterateBatches(recordSet)) {
-        if (!isDelivered(header, aborted)) continue;
+        if (!isDelivered(header, block ?? aborted)) continue;
         const timestampMs = timestampIn(header, offset);
         return timestampMs < 0 ? "unknown" : timestampMs;
       }
@@ -134,8 +148,24 @@ async function firstTimestamp(
   return offset >= end ? "noRecord" : "unknown";
 }
 
+/** Returns undefined if the store fails or is slow. */
+async function downloadBlockAt(
+  leader: LeaderReplica,
+  from: Offset,
+): Promise<RemoteBlock | undefined> {
+  const block = await leader.remoteReader?.run(
+    leader,
+    async (log, pointer) => {
+      const { value: location } = await log.locate(pointer, { from }).next();
+      return location && log.download(location);
+    },
+    remoteWaitMs,
+  );
+  return block instanceof RemoteBlock ? block : undefined;
+}
+
 /** False for a marker, an aborted batch, and a batch that compaction has emptied. */
-function isDelivered(header: BatchHeader, aborted: AbortedBatches | null): boolean {
+function isDelivered(header: BatchHeader, aborted: LoadedAborts | null): boolean {
   if (header.isControl || header.recordCount === 0) return false;
   return !header.isTransactional || aborted?.transactionOf(header) === undefined;
 }

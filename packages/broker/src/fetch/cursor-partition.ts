@@ -14,6 +14,8 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   /** True if the replica may have changed since the cursor last checked it. */
   hasChanged = true;
   hasAwaitedLeader = false;
+  /** True if the latest read has to wait for the object store. */
+  isDownloading = false;
   isRemoved = false;
   pendingIndex = -1;
   responseIndex = -1;
@@ -46,6 +48,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
     this.requested = requested;
     this.rank = rank;
     this.nextOffset = requested.offset;
+    this.isDownloading = false;
   }
 
   /** The next read. The client's `lastEpoch` is valid only for the offset that it requested. */

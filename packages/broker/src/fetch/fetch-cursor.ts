@@ -16,8 +16,15 @@ import type {
   Isolation,
   PartitionFailure,
 } from "../api.ts";
-import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import { bytesPerCost, diskReadsMax, fetchWaitMsMax, reservedBytes } from "../limits.ts";
+import type { DeadlineWheel } from "../admission/deadlines.ts";
+import {
+  bytesPerCost,
+  diskReadsMax,
+  fetchWaitMsMax,
+  remoteWaitMs,
+  reservedBytes,
+} from "../limits.ts";
+import { downloading } from "../remote/remote-reader.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { endsInsideAbortedTransaction } from "./aborted-reads.ts";
@@ -30,6 +37,7 @@ import {
   readableEnd,
   type ConsumerLocation,
 } from "./fetch-reader.ts";
+import { type Pass, type Round, RoundDeadline } from "./fetch-round.ts";
 import { PartitionList } from "./partition-list.ts";
 import { ResponseBuilder } from "./response-builder.ts";
 
@@ -50,27 +58,6 @@ export interface CursorHost {
 }
 
 export type OpenCursor = Pick<Cursor<FetchPartition>, "caller" | "recheckPermissions">;
-
-/** One request for data, from `next` until its response. */
-interface Round<P extends FetchPartition> extends FetchRound {
-  readonly done: (results: readonly CursorResult<P>[]) => void;
-  /** The pass in progress, or null while the round waits. */
-  pass: Pass<P> | null;
-  /** True if a partition changed after the latest pass started. */
-  needsPass: boolean;
-  /** True once `maxWaitMs` has passed. */
-  isDue: boolean;
-  /** True if the response must not wait for `minBytes`, for example because a partition failed. */
-  isUrgent: boolean;
-}
-
-/** One walk over the partitions that have changed or have unread batches. */
-interface Pass<P extends FetchPartition> {
-  /** The remaining partitions, in reverse order. */
-  readonly stack: CursorPartition<P>[];
-  /** True if the response had no batches when the pass started, so it is filled in rank order. */
-  readonly isInOrder: boolean;
-}
 
 /**
  * Serves the fetches of one fetch session. Replicas notify the cursor
@@ -293,9 +280,21 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
       if (round.needsPass) this.#schedulePass();
     } else if (!isInOrder && this.#hasReachedLimit(round)) {
       this.#readAgain(round);
+    } else if (this.#mustAwaitDownloads(round)) {
+      this.#round = { ...round, maxWaitMs: remoteWaitMs, minBytes: 1, isDue: false };
+      this.#host.wheel.remove(this.#deadline);
+      this.#host.wheel.add(this.#deadline, remoteWaitMs - Math.max(0, round.maxWaitMs));
+      if (round.needsPass) this.#schedulePass();
     } else {
       this.#respond(round);
     }
+  }
+
+  /** As in Kafka, even a short wait yields remote records. It must delay no local partition. */
+  #mustAwaitDownloads({ maxWaitMs, isUrgent }: Round<P>): boolean {
+    if (maxWaitMs >= remoteWaitMs || isUrgent || this.#response.sizeBytes > 0) return false;
+    for (const { isDownloading } of this.#partitions.values()) if (!isDownloading) return false;
+    return this.size > 0;
   }
 
   #hasReachedLimit({ bytesMax }: Round<P>): boolean {
@@ -429,6 +428,18 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   #onRead(partition: CursorPartition<P>, read: ReadOutcome, limitBytes: number): boolean {
     const round = this.#round;
     assert(round !== null && round.pass !== null, "a read must complete during its pass");
+    partition.isDownloading = read === downloading;
+    if (read === downloading) {
+      this.#pending.delete(partition);
+      return false;
+    }
+    if (read !== notYetKnown && "error" in read && read.error === "OFFSET_NOT_AVAILABLE") {
+      // The batches before an unreadable object are still delivered. The error does not end the
+      // wait, because clients retry it without a pause.
+      if (partition.sizeBytes > 0) partition.isLimited = true;
+      else this.#response.fail(partition, read);
+      return false;
+    }
     if (read === notYetKnown && !round.isDue) {
       this.#pending.delete(partition);
       this.#unknown.add(partition);
@@ -475,18 +486,5 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#response.reset();
     for (const { requested, result } of results) if ("error" in result) this.forget(requested);
     done(results);
-  }
-}
-
-class RoundDeadline extends Deadline {
-  readonly #callback: () => void;
-
-  constructor(callback: () => void) {
-    super();
-    this.#callback = callback;
-  }
-
-  override onDue(): void {
-    this.#callback();
   }
 }

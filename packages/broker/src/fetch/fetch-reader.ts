@@ -1,8 +1,11 @@
-import { type Failure, failure, isFailure, type NodeId } from "@sordini/base";
+import { type EpochEnd, type Failure, failure, isFailure, type NodeId } from "@sordini/base";
 import { isLive } from "@sordini/metadata";
 import { checkClientEpoch, canServeConsumer } from "@sordini/replication";
 import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition, FetchPartition, Isolation, PartitionFailure } from "../api.ts";
+import { mayBeOutdated } from "../remote/recovered-pointers.ts";
+import type { RemoteBlock } from "../remote/remote-block.ts";
+import { downloading, noStoreError } from "../remote/remote-reader.ts";
 import type { AbortedBatches } from "../replicas/aborted-batches.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
@@ -11,8 +14,12 @@ import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { withAbortedTransactions } from "./aborted-reads.ts";
 import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
-/** The outcome of reading one partition: committed batches, an error, or "not known yet". */
-export type ReadOutcome = PartitionRead | PartitionFailure | typeof notYetKnown;
+/** The outcome of reading one partition: committed batches, an error, or a reason to wait. */
+export type ReadOutcome =
+  | PartitionRead
+  | PartitionFailure
+  | typeof notYetKnown
+  | typeof downloading;
 
 export interface PartitionRead extends FetchedPartition {
   /** Present if the next batch does not fit. */
@@ -92,10 +99,11 @@ export class FetchReader {
   ): ReadOutcome | Promise<PartitionRead | Failure> {
     if (!canServe(replica, requested)) return notYetKnown;
     const refused = checkPosition(replica, requested);
-    if (refused !== null) return refused;
+    if (refused !== null) return this.#mayBeUnlisted(replica, requested) ? notYetKnown : refused;
     const bounds = boundsOf(replica);
     const end = readableEnd(bounds, limit.isolation);
     if (requested.offset >= end) return emptyResult(replica, requested);
+    if (requested.offset < replica.localStart) return this.#readRemote(replica, requested, limit);
     const partition = this.#options.partitions.get(requested);
     if (partition?.needsCleaningAt(requested.offset) === true) {
       partition.requestCleaning();
@@ -115,6 +123,48 @@ export class FetchReader {
     } catch (error) {
       return replica.toReadError(error);
     }
+  }
+
+  /** After a quorum recovery, only the store may know that a partition was already tiered. */
+  #mayBeUnlisted({ logStart }: ReadableReplica, requested: FetchPartition): boolean {
+    if (requested.offset >= logStart) return false;
+    const partition = this.#options.partitions.get(requested);
+    if (partition?.config.localRetention === undefined) return false;
+    const { remotePointer: pointer, replica } = partition;
+    return pointer?.isTiered !== true && mayBeOutdated(pointer, replica.leaderEpoch);
+  }
+
+  /** Never waits for the store. Only the leader reads it, because it knows the exact log start. */
+  #readRemote(
+    replica: ReadableReplica,
+    requested: FetchPartition,
+    limit: ReadLimit,
+  ): ReturnType<FetchReader["read"]> {
+    const { offset } = requested;
+    if (!(replica instanceof LeaderReplica)) {
+      const message = `Only the leader of ${replica.name} can serve offset ${offset}`;
+      return this.#options.view.withLeader(failure("NOT_LEADER_OR_FOLLOWER", message), requested);
+    }
+    const { bytesMax, isStrict, isolation } = limit;
+    if (isStrict && bytesMax === 0) return emptyResult(replica, requested);
+    const remote = replica.remoteReader;
+    if (remote === undefined) return noStoreError(replica);
+    const block = remote.blockAt(replica, offset);
+    if (typeof block === "number") {
+      return this.read(replica, { ...requested, offset: block, lastEpoch: -1 }, limit);
+    }
+    if (block === downloading || isFailure<RemoteBlock>(block)) return block;
+    const diverged = checkRemoteEpoch(replica, requested);
+    if (diverged !== null) return diverged;
+    const bounds = boundsOf(replica);
+    const complete = (batches: ReadResult): PartitionRead => {
+      remote.onRead(replica, block, batches.nextOffset);
+      const aborted = isolation === "readCommitted" ? block : null;
+      return withAbortedTransactions(resultOf(bounds, batches), aborted);
+    };
+    const end = readableEnd(bounds, isolation);
+    const read = readSkippingEmptyBatches(block, { offset, bytesMax, isStrict, end });
+    return read instanceof Promise ? read.then(complete) : complete(read);
   }
 
   #completeFromDisk(
@@ -154,7 +204,7 @@ export class FetchReader {
   ): Promise<PartitionRead | Failure> {
     const role: unknown = this.#options.partitions.get(requested)?.role;
     const read = role === replica ? this.read(replica, requested, limit) : notYetKnown;
-    return read === notYetKnown ? this.offsetNotAvailableError(requested) : read;
+    return typeof read === "string" ? this.offsetNotAvailableError(requested) : read;
   }
 
   /** Returns true if a read would find neither batches, nor an error, nor a redirect. */
@@ -175,6 +225,7 @@ export class FetchReader {
     if (isFailure<ReadableReplica>(replica)) return replica;
     const empty = emptyResult(replica, requested);
     if (!canServe(replica, requested)) return { ...empty, lastStable: unknownOffset };
+    if (this.#mayBeUnlisted(replica, requested)) return empty;
     return checkPosition(replica, requested) ?? empty;
   }
 
@@ -249,9 +300,10 @@ function checkPosition(
 function checkEpoch(
   replica: ReadableReplica,
   { offset, lastEpoch = -1 }: FetchPartition,
+  remoteEnd?: EpochEnd,
 ): PartitionFailure | null {
   if (lastEpoch < 0) return null;
-  const diverging = replica.endOf(lastEpoch);
+  const diverging = remoteEnd ?? replica.endOf(lastEpoch);
   if (diverging.epoch === -1) {
     return failure("OFFSET_OUT_OF_RANGE", `${replica.name} has not reached epoch ${lastEpoch}`);
   }
@@ -259,6 +311,22 @@ function checkEpoch(
   if (diverging.epoch === lastEpoch && diverging.end >= offset) return null;
   const message = `${replica.name} has no record of epoch ${lastEpoch} at offset ${offset - 1}`;
   return { ...failure("OFFSET_OUT_OF_RANGE", message), diverging, bounds: boundsOf(replica) };
+}
+
+/** The local history gives only an upper bound for the end of an older epoch. */
+function checkRemoteEpoch(
+  leader: LeaderReplica,
+  requested: FetchPartition,
+): PartitionFailure | null {
+  const { lastEpoch: epoch = -1 } = requested;
+  const epochs = leader.remoteReader?.knownEpochs(leader);
+  if (epochs === undefined || epoch >= epochs.lastEpoch) return null;
+  const found = epochs.endOf({ epoch, logEnd: leader.logEnd });
+  return checkEpoch(
+    leader,
+    requested,
+    found.epoch === -1 ? { epoch, end: leader.logStart } : found,
+  );
 }
 
 /** An offset between the high watermark and the log end is valid, although nothing is readable. */

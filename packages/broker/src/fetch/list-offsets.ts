@@ -1,8 +1,9 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import type { Call } from "../admission/caller.ts";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../api.ts";
+import { findEpochOf, findOffsetByTime } from "../remote/tiered-lookups.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
-import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { boundsOf, readableEnd } from "./fetch-reader.ts";
 import type { TimeLookupQueue } from "./time-lookup-queue.ts";
 
@@ -13,6 +14,9 @@ export interface OffsetListerOptions extends ReplicaLookup {
 const latest = -1;
 const earliest = -2;
 const largestTimestamp = -3;
+const earliestLocal = -4;
+const latestTiered = -5;
+const earliestPendingUpload = -6;
 
 interface Found {
   readonly offset: number;
@@ -23,8 +27,9 @@ const notFound: Found = { offset: -1, timestampMs: -1 };
 
 /**
  * Handles ListOffsets: finds the offset for a timestamp, the latest offset (-1), the earliest (-2),
- * or that of the largest timestamp (-3, KIP-734). Only the records that a consumer with the
- * requested isolation level can read are considered.
+ * that of the largest timestamp (-3, KIP-734), the first local one (-4, KIP-405), the last uploaded
+ * one (-5, KIP-1005) or the next to upload (-6, KIP-1023). Only the records that a consumer with
+ * the requested isolation level can read are considered.
  */
 export class OffsetLister {
   readonly #lookup: ReplicaLookup;
@@ -40,25 +45,43 @@ export class OffsetLister {
     requested: readonly ListOffsetsPartition[],
     call: Call,
   ): Promise<readonly (ListedOffset | PartitionFailure)[]> {
-    const listOne = (partition: ListOffsetsPartition) => this.#listOne(partition);
+    const listOne = (partition: ListOffsetsPartition) => this.#listOne(partition, call);
     if (!requested.some(isByTime)) return Promise.all(requested.map(listOne));
-    return this.#timeLookups.run(requested, call, listOne);
+    const queue = this.#firstRemote(requested)?.remoteReader?.timeLookups ?? this.#timeLookups;
+    return queue.run(requested, call, listOne);
   }
 
-  async #listOne(requested: ListOffsetsPartition): Promise<ListedOffset | PartitionFailure> {
+  /** Returns whether `list` may have to wait for the disk or the object store. */
+  mayBeSlow(requested: readonly ListOffsetsPartition[]): boolean {
+    return requested.some(isByTime) || this.#firstRemote(requested) !== null;
+  }
+
+  #firstRemote(requested: readonly ListOffsetsPartition[]): LeaderReplica | null {
+    if (this.#lookup.view.image.remote.storeId === null) return null;
+    for (const ref of requested) {
+      const leader = leaderReplicaOf(this.#lookup.partitions.get(ref));
+      if (leader?.hasRemoteRecords === true) return leader;
+    }
+    return null;
+  }
+
+  async #listOne(
+    requested: ListOffsetsPartition,
+    call: Call,
+  ): Promise<ListedOffset | PartitionFailure> {
     const leader = findLeaderReplica(this.#lookup, requested);
     if (isFailure<LeaderReplica>(leader)) return leader;
     const highWatermark = leader.visibleHighWatermark;
-    if (highWatermark === undefined && requested.timestampMs !== earliest) {
+    if (highWatermark === undefined && (requested.timestampMs === latest || isByTime(requested))) {
       return highWatermarkNotKnown(leader);
     }
     try {
-      const found = await find(leader, requested);
+      const found = await find(leader, requested, call);
       if (isFailure<Found>(found)) return found;
       // As in Kafka, the last stable offset has the current epoch even if an earlier one wrote it.
       if (requested.timestampMs === latest)
         return { ...found, leaderEpoch: leader.state.leaderEpoch };
-      const leaderEpoch = found.offset < 0 ? -1 : leader.epochOf(found.offset);
+      const leaderEpoch = found.offset < 0 ? -1 : await findEpochOf(leader, found.offset);
       return { ...found, leaderEpoch };
     } catch (error) {
       return leader.toReadError(error);
@@ -73,20 +96,31 @@ export function highWatermarkNotKnown({ name }: LeaderReplica): Failure {
 }
 
 /** Returns whether finding the offset may require reading the log. */
-export function isByTime({ timestampMs }: ListOffsetsPartition): boolean {
-  return timestampMs !== latest && timestampMs !== earliest;
+function isByTime({ timestampMs }: ListOffsetsPartition): boolean {
+  return timestampMs >= 0 || timestampMs === largestTimestamp;
 }
 
 async function find(
   leader: LeaderReplica,
   { timestampMs, isolation = "readUncommitted" }: ListOffsetsPartition,
+  { timeoutMs }: Call,
 ): Promise<Found | Failure> {
   const end = readableEnd(boundsOf(leader), isolation);
   if (timestampMs === latest) return { offset: end, timestampMs: -1 };
   if (timestampMs === earliest) return { offset: leader.logStart, timestampMs: -1 };
+  if (timestampMs === earliestLocal) {
+    return { offset: Math.max(leader.localStart, leader.logStart), timestampMs: -1 };
+  }
+  if (timestampMs === latestTiered || timestampMs === earliestPendingUpload) {
+    if (leader.config.localRetention === undefined) return notFound;
+    const remoteEnd = leader.tieredPointer?.end ?? 0;
+    const offset =
+      timestampMs === latestTiered ? remoteEnd - 1 : Math.max(remoteEnd, leader.logStart);
+    return { offset, timestampMs: -1 };
+  }
   if (timestampMs < largestTimestamp) {
     return failure("UNSUPPORTED_VERSION", `Unsupported ListOffsets timestamp ${timestampMs}`);
   }
-  const isLargest = timestampMs === largestTimestamp;
-  return (await leader.offsetByTime(isLargest ? "largest" : timestampMs, { end })) ?? notFound;
+  const wanted = timestampMs === largestTimestamp ? "largest" : timestampMs;
+  return (await findOffsetByTime(leader, wanted, { end, timeoutMs })) ?? notFound;
 }

@@ -9,6 +9,8 @@ import {
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
+import { recordRetention } from "../remote/expired-records.ts";
+import type { Tiering } from "../remote/tiering.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 
@@ -16,6 +18,7 @@ export interface RetentionManagerOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
   readonly clock: ClusterClock;
+  readonly tiering: Tiering | undefined;
   readonly checkMs: Millis;
   readonly timers: Timers;
   readonly log: LogSink;
@@ -74,18 +77,14 @@ export class RetentionManager {
 
   async #applyRetention(partition: Partition, log: PartitionLog): Promise<void> {
     if (partition.replica.role !== "leader") return;
+    const { tiering } = this.#options;
+    if (tiering?.controls(partition) === true) return tiering.scheduleRetention(partition);
+    // A broker without the store cannot raise the log start of a tiered partition.
+    if (partition.tieredPointer !== null) return;
     const { logStart: from } = log;
     await partition.applyRetention({ ignoresAge: this.#options.clock.isSuspect });
     if (log.logStart <= from) return;
-    const { retentionMs, retentionBytes } = log.config;
-    this.#options.events.record({
-      type: "log.trimmed",
-      topic: partition.topicName,
-      partition: partition.ref.partition,
-      message:
-        `Retention deleted offsets ${from} to ${log.logStart - 1} of ${partition.name} ` +
-        `(retention.ms=${retentionMs}, retention.bytes=${retentionBytes})`,
-    });
+    recordRetention(this.#options.events, partition, { from, to: log.logStart });
   }
 
   async #expireProducers({ producers }: Partition, idleMs: Millis): Promise<void> {

@@ -10,6 +10,8 @@ export const defaultRemoteLimits = {
   /** A partition is uploaded when this much is waiting. Buffers take four times as much. */
   objectBytes: 16 * 1024 * 1024,
   blockBytes: 2 * 1024 * 1024,
+  /** The memory for the downloads of consumers. */
+  cacheBytes: 128 * 1024 * 1024,
   /** The number of extents in a page of a manifest. */
   pageLength: 64,
   /** How long a smaller amount waits for its upload. */

@@ -75,6 +75,11 @@ export class RemoteLog {
     return manifest;
   }
 
+  /** Returns the manifest with this name if it is in memory. */
+  knownManifest(file: string): Manifest | undefined {
+    return this.#cached?.file === file ? this.#cached.manifest : undefined;
+  }
+
   /** Saves the download of a manifest, if it is the current one. */
   cacheManifest(file: string, manifest: Manifest): void {
     if (this.pointer?.manifest === file) this.#cached = { file, manifest };

@@ -38,8 +38,7 @@ export class AbortedBatches {
   load(offset: Offset, read: ReadResult): true | Promise<boolean> {
     const span = { from: offset, to: read.nextOffset };
     const install = (found: readonly AbortedTransaction[]): true => {
-      const inOrder = found.toSorted((a, b) => a.markerOffset - b.markerOffset);
-      this.#byProducer = Map.groupBy(inOrder, ({ producerId }) => producerId);
+      this.#byProducer = groupByProducer(found);
       this.#loaded = span;
       return true;
     };
@@ -64,20 +63,39 @@ export class AbortedBatches {
 
   /** Returns the aborted transaction that a transactional data batch belongs to, if any. */
   transactionOf(header: BatchHeader): AbortedTransaction | undefined {
-    const { producerId, baseOffset, nextOffset } = header;
+    const { nextOffset } = header;
     const { from, to } = this.#loaded;
     assert(from < nextOffset && nextOffset <= to, "I79: the batch must be in the loaded read");
-    const candidates = this.#byProducer.get(producerId) ?? [];
-    let low = 0;
-    let high = candidates.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((candidates[middle] as AbortedTransaction).markerOffset <= baseOffset) low = middle + 1;
-      else high = middle;
-    }
-    const next = candidates[low];
-    return next !== undefined && next.firstOffset <= baseOffset ? next : undefined;
+    return abortedTransactionOf(this.#byProducer, header);
   }
+}
+
+/** Knows which batches of one read are aborted. */
+export type LoadedAborts = Pick<AbortedBatches, "isEmpty" | "transactionOf">;
+
+/** Groups transactions by producer id, each group in offset order. */
+export function groupByProducer(
+  aborted: readonly AbortedTransaction[],
+): Map<number, AbortedTransaction[]> {
+  const inOrder = aborted.toSorted((a, b) => a.markerOffset - b.markerOffset);
+  return Map.groupBy(inOrder, ({ producerId }) => producerId);
+}
+
+/** Finds the transaction of a data batch in a result of `groupByProducer`. */
+export function abortedTransactionOf(
+  byProducer: ReadonlyMap<number, readonly AbortedTransaction[]>,
+  { producerId, baseOffset }: BatchHeader,
+): AbortedTransaction | undefined {
+  const candidates = byProducer.get(producerId) ?? [];
+  let low = 0;
+  let high = candidates.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((candidates[middle] as AbortedTransaction).markerOffset <= baseOffset) low = middle + 1;
+    else high = middle;
+  }
+  const next = candidates[low];
+  return next !== undefined && next.firstOffset <= baseOffset ? next : undefined;
 }
 
 function hasTransactionalRecords({ recordSets }: ReadResult): boolean {

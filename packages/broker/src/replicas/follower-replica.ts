@@ -408,7 +408,7 @@ export class FollowerReplica implements Role, ReadableReplica {
   // Fetch from follower (KIP-392).
 
   get logStart(): Offset {
-    return this.#partition.logStartOf(this.#log);
+    return this.#partition.lowestLogStartOf(this.#log);
   }
 
   get localStart(): Offset {

@@ -10,6 +10,7 @@ import {
   type Offset,
 } from "@sordini/base";
 import type { PartitionRef, TopicConfig } from "@sordini/metadata";
+import type { RemotePointer } from "@sordini/model";
 import { type LocatedBatch, stampBatch } from "@sordini/records";
 import {
   appended,
@@ -44,6 +45,8 @@ import type { Acks, PartitionFailure } from "../api.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { controllerShortTimeoutMs } from "../limits.ts";
+import { noStoreError, type RemoteReader } from "../remote/remote-reader.ts";
+import type { Tiering } from "../remote/tiering.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
@@ -58,6 +61,7 @@ export interface LeaderHost {
   readonly clock: Clock;
   readonly wheel: DeadlineWheel;
   readonly produceBudget: Budget;
+  readonly tiering: Tiering | undefined;
   /** Called when the replica becomes the leader, and each time it is re-elected. */
   onEpochStarted(leader: LeaderReplica): void;
   /** Schedules periodic ISR checks, because a follower may now fall behind. */
@@ -162,7 +166,16 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 
   onCleaned(): void {
+    this.wakeReaders();
+  }
+
+  wakeReaders(): void {
     for (const observer of this.#observers) observer.onCommitted();
+  }
+
+  onLogStartRaised(): void {
+    for (const observer of this.#observers) observer.onLogStartRaised?.();
+    for (const each of [...this.#deletions]) each.onProgress();
   }
 
   observe(observer: ReplicaObserver): void {
@@ -183,7 +196,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.#waiters.onWritten(log.writtenEnd, this.logStart);
     if (logStartRaised(this.#state, log.logStart)) {
       this.followers.onLeaderChanged();
-      for (const observer of this.#observers) observer.onLogStartRaised?.();
+      this.onLogStartRaised();
     }
     this.applyOutput(leaderDurable(this.#state, log.durableEnd));
   }
@@ -213,6 +226,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
    * keep the last value of every key.
    */
   checkDeletable(): Failure | null {
+    if (this.tieredPointer !== null && this.remoteReader === undefined) return noStoreError(this);
     if (this.#partition.config.cleanupPolicy !== "compact") return null;
     return failure(
       "POLICY_VIOLATION",
@@ -305,6 +319,19 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return this.#log.logStart;
   }
 
+  get tieredPointer(): RemotePointer | null {
+    return this.#partition.tieredPointer;
+  }
+
+  /** Whether some readable records are only in the object store. */
+  get hasRemoteRecords(): boolean {
+    return this.logStart < this.localStart;
+  }
+
+  get remoteReader(): RemoteReader | undefined {
+    return this.#host.tiering?.reader;
+  }
+
   get logEnd(): Offset {
     return this.#log.logEnd;
   }
@@ -349,7 +376,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return this.#log.epochs.epochOf(offset);
   }
 
-  /** Finds the first record at or after a time, or the one with the largest timestamp. */
+  /** Finds the first local record at or after a time, or the one with the largest timestamp. */
   offsetByTime(
     timestampMs: Millis | "largest",
     below: { readonly end: Offset },
@@ -368,7 +395,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   /** The offset below which no electable replica has records. */
   get lowWatermark(): Offset {
-    return lowWatermark(this.#state);
+    return Math.min(lowWatermark(this.#state), this.logStart);
   }
 
   /** Deletes the records below `start`, which must be committed, and keeps `deletion` updated. */
@@ -386,16 +413,19 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
    * unbounded (I47).
    */
   async #raiseStart(): Promise<void> {
+    const { tiering } = this.#host;
+    let failed: Failure | null = null;
     try {
       while (this.#wantedStart !== null && !this.#hasEnded && this.isWritable) {
         const start = this.#wantedStart;
-        await this.#partition.raiseLogStart(start);
-        if (this.#wantedStart === start) break;
+        if (tiering?.controls(this.#partition) !== true) await this.#partition.raiseLogStart(start);
+        else failed = await tiering.deleteBelow(this.#partition, start);
+        if (failed !== null || this.#wantedStart === start) break;
       }
     } catch (error) {
-      const readError = this.toReadError(error);
-      for (const each of [...this.#deletions]) each.fail(readError);
+      failed = this.toReadError(error);
     }
+    if (failed !== null) for (const each of [...this.#deletions]) each.fail(failed);
     this.#wantedStart = null;
   }
 

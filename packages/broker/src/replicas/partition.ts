@@ -22,6 +22,7 @@ import { type ProducerStateContext, ProducerStateManager } from "./producer-stat
 export interface PartitionHost {
   readonly producerState: ProducerStateContext;
   remotePointerOf(ref: PartitionRef): RemotePointer | undefined;
+  readonly hasObjectStore: boolean;
   /** Called when all exclusive work has finished, so that metadata can be applied again. */
   onIdle(partition: Partition): void;
   /** Called when the log has gone offline and no error has been recorded for it yet. */
@@ -91,6 +92,8 @@ export class Partition implements ReplicaView {
    * ISR since. They may come from a disk that was rolled back, either this one or a leader's.
    */
   mayBeRolledBack = false;
+  /** The number of unfinished operations that raise the log start or the local start. */
+  runningDeletions = 0;
   /** The `cleanedByAll` offset of earlier leader epochs, which may not be stored yet. */
   #inheritedCleanedByAll: Offset = 0;
   /** True while a follower loads its producer state, or waits to retry a failed load. */
@@ -121,7 +124,24 @@ export class Partition implements ReplicaView {
 
   /** Returns the log start that clients see. Storage and replication know only the local start. */
   logStartOf(log: PartitionLog): Offset {
-    return log.logStart;
+    return this.tieredPointer?.logStart ?? log.logStart;
+  }
+
+  /**
+   * Returns an offset that is not above the leader's log start. A follower may delete its local
+   * records before its metadata shows that they are tiered.
+   */
+  lowestLogStartOf(log: PartitionLog): Offset {
+    const pointer = this.remotePointer;
+    if (pointer?.isTiered === true) return pointer.logStart;
+    if (!this.#host.hasObjectStore || this.isInternal) return log.logStart;
+    return Math.min(pointer?.logStart ?? 0, log.logStart);
+  }
+
+  /** The committed remote pointer if the partition is tiered, otherwise null. */
+  get tieredPointer(): RemotePointer | null {
+    const pointer = this.remotePointer;
+    return pointer?.isTiered === true ? pointer : null;
   }
 
   /** Every replica has cleaned its log below this offset (docs/adr/0029). */
@@ -249,8 +269,13 @@ export class Partition implements ReplicaView {
   async raiseLogStart(start: Offset): Promise<void> {
     const { log, producers } = this;
     if (log === null || producers === null || start <= log.logStart) return;
-    const snapshot = await producers.snapshotCovering(start);
-    if (snapshot !== null) await log.raiseLogStart(start);
+    this.runningDeletions += 1;
+    try {
+      const snapshot = await producers.snapshotCovering(start);
+      if (snapshot !== null) await log.raiseLogStart(start);
+    } finally {
+      this.runningDeletions -= 1;
+    }
   }
 
   /** Called when the log's offsets have moved or the log has gone offline. */

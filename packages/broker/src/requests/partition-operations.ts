@@ -16,10 +16,10 @@ import type {
   ProduceDone,
   ProduceRequest,
 } from "../api.ts";
-import { isByTime } from "../fetch/list-offsets.ts";
 import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
 import { withRequestMemory } from "../produce/request-memory.ts";
+import { findEpochEnd } from "../remote/tiered-lookups.ts";
 import { findActiveProducers } from "../replicas/active-producers.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
@@ -138,7 +138,7 @@ export const listOffsets = operation<
   async handle(partitions, { core, context, pause, releaseSlot }) {
     const waiting = core.waits.waitForAll(partitions, context);
     // Waits for leaders and timestamp lookups can take seconds, and both have their own limits.
-    if (waiting !== null || partitions.some(isByTime)) releaseSlot();
+    if (waiting !== null || core.offsets.mayBeSlow(partitions)) releaseSlot();
     await waiting;
     const deadlineMs = core.clock.monotonicMs() + context.timeoutMs;
     const listed = await mapInSlices(chunksOf(partitions, entriesPerStepMax), pause, (chunk) =>
@@ -158,12 +158,19 @@ export const findEpochEnds = operation<
 >({
   authorize: eachItem(onTopicOf("describe")),
   cost: (partitions) => partitions.length,
-  handle: (partitions, { core, pause }) =>
-    mapInSlices(partitions, pause, (requested) => {
+  async handle(partitions, { core, pause, releaseSlot }) {
+    // The results are wrapped, so that the partitions wait for the object store concurrently.
+    const started = await mapInSlices(partitions, pause, (requested) => {
       const leader = findLeaderReplica(core, requested);
-      if (isFailure<LeaderReplica>(leader)) return leader;
-      return leader.endOf(requested.epoch);
-    }),
+      if (isFailure<LeaderReplica>(leader)) return { result: leader };
+      return { result: findEpochEnd(leader, requested.epoch) };
+    });
+    releaseSlot();
+    const results: (EpochEnd | PartitionFailure)[] = [];
+    for (const { result } of started)
+      results.push(result instanceof Promise ? await result : result);
+    return results;
+  },
 });
 
 /**

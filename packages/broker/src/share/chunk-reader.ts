@@ -10,8 +10,9 @@ import {
 import type { OffsetSpan } from "@sordini/replication";
 import type { RecordInspector } from "@sordini/storage";
 import type { FetchedPartition, Isolation } from "../api.ts";
-import { type FetchReader, notYetKnown } from "../fetch/fetch-reader.ts";
+import type { FetchReader } from "../fetch/fetch-reader.ts";
 import { shareReadBytesMin } from "../limits.ts";
+import { downloading } from "../remote/remote-reader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 /** A span of a log. Offsets that none of its batches covers have nothing to deliver. */
@@ -62,13 +63,16 @@ export class ChunkReader {
     const wantedBytes = Math.ceil(recordCount * this.#bytesPerRecord);
     const bytesMax = Math.min(chunkBytesMax, shareReadBytesMin + wantedBytes);
     const position = { topicId, partition, leaderEpoch: -1, offset, bytesMax };
-    const read = await reader.read(this.#leader, position, {
-      bytesMax,
-      isolation,
-      isStrict: false,
-    });
-    if (read !== notYetKnown && isFailure<FetchedPartition>(read)) return read;
-    if (read === notYetKnown || read.nextOffset <= offset) {
+    const limit = { bytesMax, isolation, isStrict: false };
+    let read = await reader.read(this.#leader, position, limit);
+    if (read === downloading) {
+      await this.#leader.remoteReader?.downloaded(this.#leader, offset);
+      // The leadership may have ended during the download.
+      const isLeader = reader.find(position, { rack: "", listener: "" }) === this.#leader;
+      if (isLeader) read = await reader.read(this.#leader, position, limit);
+    }
+    if (typeof read !== "string" && isFailure<FetchedPartition>(read)) return read;
+    if (typeof read === "string" || read.nextOffset <= offset) {
       return reader.offsetNotAvailableError(position);
     }
     const batches = deliverableBatchesOf(read);

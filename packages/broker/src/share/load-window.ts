@@ -12,6 +12,7 @@ import { boundsOf, readableEnd } from "../fetch/fetch-reader.ts";
 import { highWatermarkNotKnown } from "../fetch/list-offsets.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import type { LoadedShareState, ShareStateStore } from "../queue-ports.ts";
+import { findEpochEnd, findOffsetByTime } from "../remote/tiered-lookups.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface LoadOptions {
@@ -41,8 +42,9 @@ export async function loadWindow(
     internalTimeoutMs,
   );
   if (isFailure<LoadedShareState>(stored)) return stored;
+  const end = await validEndOf(leader, stored.progress);
+  if (typeof end !== "number") return end;
   if (isClosed()) return failure("NOT_LEADER_OR_FOLLOWER", `${leader.name} has another leader`);
-  const end = validEndOf(leader, stored.progress);
   try {
     const window = new ShareWindow(stored, {
       end,
@@ -65,7 +67,10 @@ async function initialOffsetOf(
   const end = readableEnd(boundsOf(leader), isolation);
   if (offsetReset === "latest") return end;
   try {
-    const found = await leader.offsetByTime(Math.max(0, clock.wallMs() - offsetReset), { end });
+    const found = await findOffsetByTime(leader, Math.max(0, clock.wallMs() - offsetReset), {
+      end,
+      timeoutMs: internalTimeoutMs,
+    });
     if (found === null) return end;
     return "error" in found ? found : found.offset;
   } catch (error) {
@@ -77,7 +82,12 @@ async function initialOffsetOf(
  * Returns the offset up to which the stored state describes this log. After an unclean election,
  * other records may have replaced those that the group has finished (KIP-320).
  */
-function validEndOf(leader: LeaderReplica, { lastEpoch }: ShareProgress): Offset {
-  const { end } = leader.endOf(lastEpoch);
+async function validEndOf(
+  leader: LeaderReplica,
+  { lastEpoch }: ShareProgress,
+): Promise<Offset | Failure> {
+  const found = await findEpochEnd(leader, lastEpoch);
+  if ("error" in found) return found;
+  const { end } = found;
   return end < 0 ? leader.logEnd : Math.min(end, leader.logEnd);
 }

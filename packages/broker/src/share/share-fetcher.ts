@@ -128,7 +128,7 @@ export class ShareFetcher extends Deadline {
       this.#host.scheduler.charge(1);
       const share = this.#failed.has(entry) ? null : this.#open(entry);
       if (share === null) continue;
-      const span = share.acquirable;
+      const span = share.findReadable();
       if (span === null && share.isLoaded && share.problem === null) session.changed.delete(entry);
       else if (span !== null && share.confirmSince(arrivedAt)) ready.push(entry);
       else preparing.push(entry);
@@ -158,7 +158,7 @@ export class ShareFetcher extends Deadline {
     const { session, checkAccess, resultOf } = this.#options;
     const demand = this.#demand;
     const share = entry.share as SharePartition;
-    const span = share.acquirable;
+    const span = share.findReadable();
     const hasCapacity = demand.remainingBytes > 0 && bytes.hasCapacity(session.caller);
     if (span === null || demand.remaining <= 0 || (demand.acquiredCount > 0 && !hasCapacity))
       return;

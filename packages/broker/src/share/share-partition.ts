@@ -35,6 +35,7 @@ import {
   sweepIntervalMs,
 } from "../limits.ts";
 import type { LoadedShareState, PartitionLeaders, ShareStateStore } from "../queue-ports.ts";
+import { downloading } from "../remote/remote-reader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { ReplicaObserver } from "../replicas/readable-replica.ts";
 import { acquireChunk, type FetchDemand } from "./acquire-chunk.ts";
@@ -125,6 +126,14 @@ export class SharePartition implements ReplicaObserver {
     const context = this.#context;
     const end = readableEnd(boundsOf(this.#options.leader), context.settings.isolation);
     return this.#loaded.window.firstAcquirable(end, context);
+  }
+
+  /** Like `acquirable`, but null until remote records are downloaded, which this starts. */
+  findReadable(): OffsetSpan | null {
+    const { leader } = this.#options;
+    const span = this.acquirable;
+    if (span === null || span.from >= leader.localStart || span.from < leader.logStart) return span;
+    return leader.remoteReader?.blockAt(leader, span.from) === downloading ? null : span;
   }
 
   /** See `StateWriter.confirmSince`. */

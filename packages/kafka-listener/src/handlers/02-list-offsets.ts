@@ -19,8 +19,8 @@ type Topic = RequestOf<typeof apis.listOffsets>["topics"][number];
 
 /**
  * ListOffsets v1-11 finds offsets by timestamp. Negative timestamps select the latest offset (-1),
- * the earliest (-2 and -4), and the record with the largest timestamp (-3). There is no tiered
- * storage, so -5 and -6 find nothing. With `read_committed` the log ends at the last stable offset.
+ * the earliest (-2), the record with the largest timestamp (-3), and the bounds of the two storage
+ * tiers (-4 to -6). With `read_committed` the log ends at the last stable offset.
  *
  * A special timestamp that is newer than the request's version fails only its own partition.
  */
@@ -111,11 +111,13 @@ function toPartitions(
       return refuse(failure("UNSUPPORTED_VERSION", message));
     }
     if (typeof topicId !== "string") return topicId;
-    if (timestamp === latestTiered || timestamp === earliestPendingUpload) {
-      return { offset: -1, timestampMs: -1, leaderEpoch: -1 };
-    }
-    const timestampMs = timestamp === earliestLocal ? -2 : timestamp;
-    return { topicId, partition, leaderEpoch: currentLeaderEpoch, timestampMs, isolation };
+    return {
+      topicId,
+      partition,
+      leaderEpoch: currentLeaderEpoch,
+      timestampMs: timestamp,
+      isolation,
+    };
   });
 }
 

@@ -8,6 +8,7 @@ import { effectiveListValue } from "../effective-configs.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
 import { editedLengthPerPlanMax } from "../limits.ts";
 import { checkCompactionLags, checkConfigResource, checkPairs } from "../plan/configs.ts";
+import { checkTieringConfigs } from "../plan/tiering-configs.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { checkGroupConfigs } from "../plan/group-configs.ts";
 import { completeUnblockedMoves } from "../plan/partition-updates.ts";
@@ -115,9 +116,12 @@ function* planAlterConfigs(
     const isReplaced = replacedIds.has(id) && !isOfInternalTopic(resource);
     const current = configsOf(image, resource);
     const resets = isReplaced ? resetsForOmittedKeys(pairs, current) : [];
-    const inconsistent = checkCompactionLags([...pairs, ...resets], current);
+    const change = { topic: resource.name, pairs: [...pairs, ...resets] };
+    const inconsistent =
+      checkCompactionLags(change.pairs, current) ??
+      (resource.type === "topic" ? checkTieringConfigs(image, change, context) : null);
     if (inconsistent !== null) return { ...inconsistent, resource };
-    for (const pair of [...pairs, ...resets]) setConfig(draft, resource, pair);
+    for (const pair of change.pairs) setConfig(draft, resource, pair);
     return { resource };
   });
   if (draft.image !== image) {

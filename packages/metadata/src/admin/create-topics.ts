@@ -22,6 +22,7 @@ import {
   type ReplicaAssignment,
 } from "../plan/assignments.ts";
 import { checkCompactionLags, checkPairs } from "../plan/configs.ts";
+import { checkTieringConfigs } from "../plan/tiering-configs.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import type { ConfigPair } from "../records.ts";
 import { boolean, int32, list, struct, text } from "../command-schemas.ts";
@@ -121,7 +122,7 @@ function* createTopic(
   topic: NewTopic,
   context: PlanContext,
 ): Steps<CreatedTopic | Failure> {
-  const refused = checkNewTopic(draft.image, topic);
+  const refused = checkNewTopic(draft.image, topic, context);
   if (refused !== null) return refused;
   const assignment = assignTopic(draft, topic, context);
   if (isFailure(assignment)) return assignment;
@@ -134,7 +135,7 @@ function* createTopic(
   };
 }
 
-function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
+function checkNewTopic(image: Image, topic: NewTopic, context: PlanContext): Failure | null {
   const { name, assignments, partitions, replicationFactor, configs } = topic;
   const badName = checkTopicName(name);
   if (badName !== null) return badName;
@@ -153,7 +154,11 @@ function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
       "With a manual assignment, the partition count and the replication factor must both be -1",
     );
   }
-  return checkPairs("topic", configs) ?? checkCompactionLags(configs);
+  return (
+    checkPairs("topic", configs) ??
+    checkCompactionLags(configs) ??
+    checkTieringConfigs(image, { topic: name, pairs: configs }, context)
+  );
 }
 
 /** An internal topic must be compacted. Auto-creation with default configs would lose its data. */

@@ -1,5 +1,5 @@
 import { assert, type Offset } from "@sordini/base";
-import type { PartitionLog } from "../types.ts";
+import type { PartitionLog, RetentionOptions } from "../types.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import { retentionStart } from "./retention.ts";
@@ -27,8 +27,9 @@ export class LogRetention {
   }
 
   /** See `PartitionLog.sealExpired`. */
-  sealExpired(highWatermark: Offset, { ignoresAge }: { readonly ignoresAge: boolean }): Offset {
-    const { segments, config, logStart, logEnd, writtenEnd } = this.#contents;
+  sealExpired(highWatermark: Offset, { ignoresAge, limits }: RetentionOptions): Offset {
+    const { segments, logStart, logEnd, writtenEnd } = this.#contents;
+    const config = limits ?? this.#contents.config;
     const start = retentionStart(segments.all, {
       config: ignoresAge ? { ...config, retentionMs: -1 } : config,
       logEnd,

@@ -1,0 +1,205 @@
+import {
+  type EpochHistory,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type Offset,
+  RateLimitedLogger,
+} from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
+import { ObjectStoreError, partitionPrefixOf } from "@sordini/remote";
+import type { RecordInspector } from "@sordini/storage";
+import { TimeLookupQueue } from "../fetch/time-lookup-queue.ts";
+import { limitLogIntervalMs } from "../limits.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { DownloadCache } from "./download-cache.ts";
+import type { RemoteBlock } from "./remote-block.ts";
+import { CachedObjects } from "./cached-objects.ts";
+import type { RemoteStorage } from "./remote-storage.ts";
+
+/** The batches are being downloaded. The replica's observers get `onCommitted` afterwards. */
+export const downloading = "downloading";
+
+/** The result of a download. An offset means that the store has no batch from here up to it. */
+type Found = RemoteBlock | Failure | Offset;
+
+interface LeaderReads {
+  readonly log: CachedObjects;
+  /** The running downloads by offset, and briefly the results that the cache does not keep. */
+  readonly loads: Map<Offset, Promise<void> | Failure | Offset>;
+  /** The epochs of the manifest that the latest download used. */
+  epochs?: EpochHistory;
+}
+
+const readAheadBlocks = 12;
+const extentBytes = 256;
+const tasksMax = 10_000;
+/** How long a failed download is reported before it is tried again. */
+const retryMs: Millis = 1_000;
+
+/**
+ * Reads the records of tiered partitions that are no longer on the leader's disk (docs/adr/0110).
+ * Downloads outlive the requests that start them, and all errors are retriable.
+ */
+export class RemoteReader {
+  /** Lookups that wait for the store must not occupy the queue of the local ones. */
+  readonly timeLookups: TimeLookupQueue;
+  readonly inspector: RecordInspector;
+  readonly #storage: RemoteStorage;
+  readonly #cache: DownloadCache;
+  readonly #warnings: RateLimitedLogger;
+  readonly #leaders = new WeakMap<LeaderReplica, LeaderReads>();
+  #nextId = 0;
+  #tasks = 0;
+
+  constructor(storage: RemoteStorage, inspector: RecordInspector) {
+    const { clock, timers, log, limits } = storage.context;
+    const now = () => clock.monotonicMs();
+    this.#storage = storage;
+    this.inspector = inspector;
+    this.timeLookups = new TimeLookupQueue({ clock, timers });
+    this.#cache = new DownloadCache({ timers, bytesMax: limits.cacheBytes });
+    this.#warnings = new RateLimitedLogger({ log, now, pauseMs: limitLogIntervalMs });
+  }
+
+  /** Returns the block for a fetch below the local start, or starts to download it. */
+  blockAt(leader: LeaderReplica, offset: Offset): Found | typeof downloading {
+    const { log, loads } = this.#readsOf(leader);
+    const block = log.cachedBlockAt(offset);
+    if (block !== undefined) return block;
+    const load = loads.get(offset);
+    if (load !== undefined) return load instanceof Promise ? downloading : load;
+    if (this.#tasks >= tasksMax) return tooManyReads;
+    loads.set(offset, this.#load(leader, offset));
+    return downloading;
+  }
+
+  /** Resolves when the download that `blockAt` has started has ended. */
+  async downloaded(leader: LeaderReplica, offset: Offset): Promise<void> {
+    await this.#readsOf(leader).loads.get(offset);
+  }
+
+  /** Called after a fetch has read a block up to `nextOffset`. */
+  onRead(leader: LeaderReplica, block: RemoteBlock, nextOffset: Offset): void {
+    this.#cache.touch(block.key);
+    if (nextOffset >= block.logEnd) this.#cache.release(block.key);
+    if (block.readAhead > 0) this.#readAhead(leader, block);
+    block.readAhead = 0;
+  }
+
+  /** Returns the leader epochs of the remote offsets that fetches have downloaded. */
+  knownEpochs(leader: LeaderReplica): EpochHistory | undefined {
+    return this.#readsOf(leader).epochs;
+  }
+
+  /**
+   * Runs a task on the remote part of a tiered partition. Fails with OFFSET_NOT_AVAILABLE after a
+   * store error or the timeout. Its downloads then continue, so that a retry gets further.
+   */
+  async run<T>(
+    leader: LeaderReplica,
+    task: (log: CachedObjects, pointer: RemotePointer) => Promise<T>,
+    timeoutMs: Millis = Infinity,
+  ): Promise<T | Failure> {
+    const pointer = leader.tieredPointer;
+    if (pointer === null) return unavailable(leader, "The partition is no longer tiered");
+    if (this.#tasks >= tasksMax) return tooManyReads;
+    this.#tasks += 1;
+    const result = task(this.#readsOf(leader).log, pointer)
+      .catch((error: unknown) => this.#report(leader, error))
+      .finally(() => (this.#tasks -= 1));
+    if (timeoutMs === Infinity) return result;
+    const late = Promise.withResolvers<Failure>();
+    const timer = this.#storage.context.timers.after(Math.max(1, timeoutMs), () =>
+      late.resolve(unavailable(leader, "The store has not responded yet")),
+    );
+    return Promise.race([result, late.promise]).finally(() => timer.cancel());
+  }
+
+  async #load(leader: LeaderReplica, offset: Offset): Promise<void> {
+    const reads = this.#readsOf(leader);
+    const found = await this.run(leader, async (log, pointer) => {
+      reads.epochs = await log.epochs(pointer);
+      const { value: location } = await log.locate(pointer, { from: offset }).next();
+      if (location === undefined) {
+        if (offset < pointer.end) return pointer.end;
+        throw new ObjectStoreError("missing", `No uploaded object has offset ${offset}`);
+      }
+      const download = log.download(location);
+      this.#cache.hold(location.key);
+      const block = await download;
+      block.localStart = Math.min(block.localStart, offset);
+      return block;
+    });
+    if (typeof found === "number" || isFailure<RemoteBlock>(found)) {
+      reads.loads.set(offset, found);
+      this.#storage.context.timers.after(retryMs, () => reads.loads.delete(offset));
+    } else {
+      reads.loads.delete(offset);
+    }
+    leader.wakeReaders();
+  }
+
+  /** Only a reader that goes on to a second block gets the full depth. */
+  #readAhead(leader: LeaderReplica, { logEnd: from, readAhead }: RemoteBlock): void {
+    if (from >= leader.localStart) return;
+    void this.run(leader, async (log, pointer) => {
+      let remaining = readAhead;
+      for await (const location of log.locate(pointer, { from })) {
+        if (!this.#cache.has(location.key) && !this.#cache.hasSpareCapacity) break;
+        log.download(location).then(
+          (block) => (block.readAhead = readAheadBlocks),
+          (error: unknown) => this.#report(leader, error),
+        );
+        this.#cache.hold(location.key);
+        remaining -= 1;
+        if (remaining === 0 || location.to >= leader.localStart) break;
+      }
+    });
+  }
+
+  #report(leader: LeaderReplica, error: unknown): Failure {
+    if (!(error instanceof ObjectStoreError)) throw error;
+    this.#warnings.report(error.kind, {
+      logMessage: "Failed to read from the object store",
+      fields: { partition: leader.name, reason: error.message },
+    });
+    return unavailable(leader, error.message);
+  }
+
+  #readsOf(leader: LeaderReplica): LeaderReads {
+    let reads = this.#leaders.get(leader);
+    if (reads === undefined) {
+      const { store, crc32c, view, limits } = this.#storage.context;
+      const log = new CachedObjects({
+        source: {
+          store,
+          crc32c,
+          prefix: partitionPrefixOf({ clusterId: view.clusterId, ...leader.ref }),
+        },
+        cache: this.#cache,
+        knownManifest: (file) => this.#storage.logOf(leader.ref)?.knownManifest(file),
+        id: this.#nextId++,
+        listBytes: 2 * limits.pageLength * extentBytes,
+      });
+      reads = { log, loads: new Map() };
+      this.#leaders.set(leader, reads);
+    }
+    return reads;
+  }
+}
+
+/** Returns the error of a broker that leads a tiered partition without having a store. */
+export function noStoreError(leader: LeaderReplica): Failure {
+  return unavailable(leader, "Set sordini.object.store.url on this broker");
+}
+
+function unavailable({ name }: LeaderReplica, reason: string): Failure {
+  return failure("OFFSET_NOT_AVAILABLE", `Cannot access the remote records of ${name}. ${reason}`);
+}
+
+const tooManyReads = failure(
+  "OFFSET_NOT_AVAILABLE",
+  "Too many reads are waiting for the object store. Retry later.",
+);

@@ -1,0 +1,143 @@
+// These lookups cover both tiers of a partition. They need the store only if the result may lie
+// below the local start, and then fail with OFFSET_NOT_AVAILABLE while it cannot be read.
+
+import {
+  type Epoch,
+  type EpochEnd,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type Offset,
+} from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
+import { type FoundRecord, iterateBatches, opaqueBatch } from "@sordini/records";
+import type { Extent } from "@sordini/remote";
+import type { RecordInspector, TimedOffset } from "@sordini/storage";
+import { remoteWaitMs } from "../limits.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import type { RemoteBlock } from "./remote-block.ts";
+import type { CachedObjects } from "./cached-objects.ts";
+import { noStoreError } from "./remote-reader.ts";
+
+type Found = TimedOffset | null | Failure;
+
+interface Search {
+  readonly log: CachedObjects;
+  readonly pointer: RemotePointer;
+  readonly inspector: RecordInspector;
+  readonly end: Offset;
+}
+
+/** Like `LeaderReplica.endOf`, which knows only an upper bound for an epoch that is not local. */
+export function findEpochEnd(
+  leader: LeaderReplica,
+  epoch: Epoch,
+): EpochEnd | Failure | Promise<EpochEnd | Failure> {
+  const local = leader.endOf(epoch);
+  if (!leader.hasRemoteRecords || local.end < 0 || local.end > leader.localStart) return local;
+  // A consumer that has caught up with an idle partition must not depend on the store.
+  if (epoch === leader.tieredPointer?.lastEpoch) return local;
+  const find = async (log: CachedObjects, pointer: RemotePointer): Promise<EpochEnd> => {
+    const found = (await log.epochs(pointer)).endOf({ epoch, logEnd: local.end });
+    return found.epoch === -1 ? { epoch, end: pointer.logStart } : found;
+  };
+  return leader.remoteReader?.run(leader, find, remoteWaitMs) ?? noStoreError(leader);
+}
+
+/** Returns the epoch of an offset. It is -1, which clients accept, if the store is unavailable. */
+export async function findEpochOf(leader: LeaderReplica, offset: Offset): Promise<Epoch> {
+  if (offset >= leader.localStart) return leader.epochOf(offset);
+  const find = async (log: CachedObjects, pointer: RemotePointer) =>
+    (await log.epochs(pointer)).epochOf(offset);
+  const found = await leader.remoteReader?.run(leader, find, remoteWaitMs);
+  return typeof found === "number" ? found : -1;
+}
+
+/** Like `LeaderReplica.offsetByTime`, for both tiers. Rejects on an error of the local disk. */
+export async function findOffsetByTime(
+  leader: LeaderReplica,
+  timestampMs: Millis | "largest",
+  { end, timeoutMs }: { readonly end: Offset; readonly timeoutMs: Millis },
+): Promise<Found> {
+  // The disk is searched first, so the store has whatever local retention deletes meanwhile.
+  const local = await leader.offsetByTime(timestampMs, { end });
+  if (leader.tieredPointer === null || (local !== null && "error" in local)) return local;
+  if (!leader.hasRemoteRecords) return checkRetained(leader, local);
+  const reader = leader.remoteReader;
+  if (reader === undefined) return noStoreError(leader);
+  const find = async (log: CachedObjects, pointer: RemotePointer): Promise<Found> => {
+    const { inspector } = reader;
+    const search = { log, pointer, inspector, end: Math.min(end, leader.localStart) };
+    if (timestampMs !== "largest") return findFirst(search, timestampMs);
+    const { extents } = await log.manifest(pointer);
+    const atLeastMs = Math.max(0, local?.timestampMs ?? 0);
+    const largestMs = await largestTimestampIn(extents, search, atLeastMs - 1);
+    return largestMs < atLeastMs ? null : findFirst(search, largestMs, true);
+  };
+  return checkRetained(leader, (await reader.run(leader, find, timeoutMs)) ?? local);
+}
+
+function checkRetained({ logStart, name }: LeaderReplica, found: Found): Found {
+  if (found === null || "error" in found || found.offset >= logStart) return found;
+  return failure("OFFSET_NOT_AVAILABLE", `Records of ${name} were deleted during the lookup`);
+}
+
+/** With `trustsHeader`, a batch that reaches the timestamp matches even if no record of it does. */
+async function findFirst(
+  search: Search,
+  timestampMs: Millis,
+  trustsHeader = false,
+): Promise<Found> {
+  const { log, pointer, inspector, end } = search;
+  const from = pointer.logStart;
+  const query = { kind: "find", timestampMs, offsetMin: from } as const;
+  for await (const location of log.locate(pointer, { from, timestampMs })) {
+    if (location.from >= end) break;
+    for (const { bytes, batch } of batchesIn(await log.download(location), search)) {
+      const { baseOffset, maxTimestamp } = batch.header;
+      if (maxTimestamp < timestampMs) continue;
+      const byHeader = { offset: Math.max(baseOffset, from), timestampMs: maxTimestamp };
+      const found = await inspector.inspect(opaqueBatch(bytes, batch), query, "remote lookups");
+      if (isFailure<FoundRecord>(found)) {
+        return found.error === "THROTTLING_QUOTA_EXCEEDED" ? found : byHeader;
+      }
+      if (found.offset >= 0) return found;
+      // Only the first batch can owe its timestamp to a deleted record.
+      if (trustsHeader || baseOffset >= from) return byHeader;
+    }
+  }
+  return null;
+}
+
+/** Returns at least `knownMs`. It downloads only what straddles an end of the searched offsets. */
+async function largestTimestampIn(
+  extents: readonly Extent[],
+  search: Search,
+  knownMs: Millis,
+): Promise<Millis> {
+  const { log, pointer, end } = search;
+  const start = pointer.logStart;
+  let largestMs = knownMs;
+  for (const extent of extents.toReversed()) {
+    if (extent.to <= start || extent.from >= end || extent.maxTimestampMs <= largestMs) continue;
+    if (extent.from >= start && extent.to <= end) largestMs = extent.maxTimestampMs;
+    else if (extent.level > 0) {
+      largestMs = await largestTimestampIn(await log.readPage(extent), search, largestMs);
+    } else {
+      const wanted = { from: Math.max(start, extent.from), timestampMs: largestMs + 1 };
+      for await (const location of log.locate(pointer, wanted)) {
+        if (location.from >= Math.min(end, extent.to)) break;
+        for (const { batch } of batchesIn(await log.download(location), search)) {
+          largestMs = Math.max(largestMs, batch.header.maxTimestamp);
+        }
+      }
+    }
+  }
+  return largestMs;
+}
+
+function* batchesIn(block: RemoteBlock, { pointer, end }: Search) {
+  const { recordSets } = block.read({ offset: pointer.logStart, bytesMax: Infinity, end });
+  for (const bytes of recordSets) for (const batch of iterateBatches(bytes)) yield { bytes, batch };
+}

@@ -1,0 +1,218 @@
+import type { Failure, Offset, Timer } from "@sordini/base";
+import type { EventSink, RemotePointer } from "@sordini/model";
+import type { PartitionLog, RecordInspector } from "@sordini/storage";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
+import type { MetadataChange } from "../controller/metadata-feed.ts";
+import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
+import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
+import type { Partition } from "../replicas/partition.ts";
+import type { PartitionTable } from "../replicas/partition-table.ts";
+import { expiredEnds, recordRetention } from "./expired-records.ts";
+import type { RemoteLog } from "./remote-log.ts";
+import { RemoteReader } from "./remote-reader.ts";
+import type { RemoteStorage } from "./remote-storage.ts";
+
+export interface TieringOptions {
+  readonly remote: RemoteStorage;
+  readonly partitions: PartitionTable;
+  readonly clock: ClusterClock;
+  readonly inspector: RecordInspector;
+  readonly events: EventSink;
+}
+
+const jobsMax = 16;
+
+/**
+ * Makes the pointers of this broker's leaders follow `remote.storage.enable`, and deletes the
+ * records of tiered partitions (docs/adr/0110). A partition runs one job at a time.
+ */
+export class Tiering implements CoordinatorLifecycle {
+  readonly reader: RemoteReader;
+  readonly #options: TieringOptions;
+  /** The partitions that need a job, and whether it applies retention. */
+  readonly #due = new Map<Partition, boolean>();
+  readonly #running = new Set<Partition>();
+  /** The partitions that could not be switched yet. */
+  readonly #postponed = new Set<Partition>();
+  #timer: Timer | null = null;
+
+  constructor(options: TieringOptions) {
+    this.#options = options;
+    this.reader = new RemoteReader(options.remote, options.inspector);
+  }
+
+  onLeader({ ref }: LeaderReplica): void {
+    this.#check(this.#options.partitions.get(ref));
+  }
+
+  onMetadata({ delta, image }: MetadataChange): void {
+    const { partitions } = this.#options;
+    for (const ref of delta.pointers ?? []) {
+      const partition = partitions.get(ref);
+      if (partition?.remotePointer?.isTiered === true)
+        leaderReplicaOf(partition)?.onLogStartRaised();
+      this.#check(partition);
+    }
+    for (const { resource } of delta.configs) {
+      const topicId = resource.type === "topic" ? image.topicIds.get(resource.name) : undefined;
+      if (topicId !== undefined) for (const each of partitions.ofTopic(topicId)) this.#check(each);
+    }
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+    this.#due.clear();
+  }
+
+  /** Whether the partition's log start is in its pointer, or may be about to move there. */
+  controls(partition: Partition): boolean {
+    return partition.tieredPointer !== null || this.#running.has(partition);
+  }
+
+  /** Applies both kinds of retention in the background, since they may wait for the store. */
+  scheduleRetention(partition: Partition): void {
+    this.#due.set(partition, true);
+    this.#startJobs();
+  }
+
+  /**
+   * Deletes the records below `start` from both tiers. The pointer changes first, so no leader ever
+   * promises records that are in neither. Fails if the leadership ends; rejects on a disk error.
+   */
+  async deleteBelow(partition: Partition, start: Offset): Promise<Failure | null> {
+    partition.runningDeletions += 1;
+    try {
+      const { remote } = this.#options;
+      const copy = remote.logOf(partition.ref);
+      if (copy === undefined) return remote.context.view.notLeaderError(partition.ref);
+      const error = await copy.change((current) => {
+        const mustRaise = current?.isTiered === true && current.logStart < start;
+        return mustRaise ? { ...current, logStart: start } : current;
+      });
+      if (error === null && isWritable(copy)) await partition.raiseLogStart(start);
+      return error;
+    } finally {
+      partition.runningDeletions -= 1;
+    }
+  }
+
+  /** `Partition.config` may lag behind the metadata, so it is not used here. */
+  #isEnabled({ topicName }: Partition): boolean {
+    return this.#options.remote.context.view.topicSetting(topicName, "remote.storage.enable");
+  }
+
+  #needsJob(partition: Partition): boolean {
+    const { remotePointer: pointer } = partition;
+    const leader = leaderReplicaOf(partition);
+    if (pointer === undefined || leader === null) return false;
+    return pointer.isTiered !== this.#isEnabled(partition) || leader.localStart < leader.logStart;
+  }
+
+  #check(partition: Partition | undefined): void {
+    if (partition === undefined || this.#due.has(partition) || !this.#needsJob(partition)) return;
+    this.#due.set(partition, false);
+    this.#startJobs();
+  }
+
+  #startJobs(): void {
+    for (const [partition, appliesRetention] of this.#due) {
+      if (this.#running.size >= jobsMax) return;
+      if (this.#running.has(partition)) continue;
+      this.#due.delete(partition);
+      this.#running.add(partition);
+      void this.#run(partition, appliesRetention)
+        .catch((error: unknown) => partition.failed(error))
+        .then(() => {
+          this.#running.delete(partition);
+          if (this.#needsJob(partition)) this.#postpone(partition);
+          this.#startJobs();
+        });
+    }
+  }
+
+  #postpone(partition: Partition): void {
+    const { timers, limits } = this.#options.remote.context;
+    this.#postponed.add(partition);
+    this.#timer ??= timers.after(limits.uploadCheckMs, () => {
+      this.#timer = null;
+      for (const each of this.#postponed) this.#check(each);
+      this.#postponed.clear();
+    });
+  }
+
+  async #run(partition: Partition, appliesRetention: boolean): Promise<void> {
+    const copy = this.#options.remote.logOf(partition.ref);
+    if (copy === undefined) return;
+    await copy.change((current) => current && this.#switched(copy, current));
+    const { leader } = copy;
+    if (!isWritable(copy)) return;
+    // An earlier leader may have raised only the pointer.
+    await partition.raiseLogStart(Math.min(leader.logStart, leader.highWatermark));
+    if (!appliesRetention || !isWritable(copy)) return;
+    const log = partition.log as PartitionLog;
+    await this.#applyLocalRetention(copy, log);
+    if (isWritable(copy)) await this.#applyTotalRetention(copy, log);
+  }
+
+  /** Returns the pointer with the topic's setting, or unchanged while that is not safe. */
+  #switched({ partition, leader }: RemoteLog, current: RemotePointer): RemotePointer {
+    const isTiered = this.#isEnabled(partition);
+    // A running deletion may have seen a pointer that is not tiered, and will not raise it.
+    if (isTiered === current.isTiered || partition.runningDeletions > 0) return current;
+    const logStart = Math.max(current.logStart, leader.localStart);
+    if (isTiered) {
+      const isUsable = this.#options.remote.hasUsableCopy(partition.ref);
+      return isUsable ? { ...current, isTiered, logStart } : current;
+    }
+    if (logStart > current.logStart) return { ...current, logStart };
+    // Afterwards the local start of any electable replica may become the log start.
+    return leader.lowWatermark >= logStart ? { ...current, isTiered } : current;
+  }
+
+  async #applyLocalRetention({ partition, leader }: RemoteLog, log: PartitionLog): Promise<void> {
+    const { remote, clock } = this.#options;
+    const { tieredPointer: pointer, config } = partition;
+    const limits = config.localRetention;
+    if (pointer === null || limits === undefined || log.config.compaction !== null) return;
+    if (!this.#isEnabled(partition) || !remote.hasUsableCopy(partition.ref)) return;
+    const end = Math.min(pointer.end, leader.highWatermark);
+    await partition.raiseLogStart(log.sealExpired(end, { limits, ignoresAge: clock.isSuspect }));
+  }
+
+  async #applyTotalRetention(copy: RemoteLog, log: PartitionLog): Promise<void> {
+    const { clock, events } = this.#options;
+    const { partition, leader } = copy;
+    const { config } = log;
+    if (config.retentionMs < 0 && config.retentionBytes < 0) return;
+    const from = leader.logStart;
+    let start = from;
+    // After an error of the store, `start` keeps the progress so far.
+    await this.reader.run(leader, async (objects, pointer) => {
+      const uploadedEnd = Math.min(Math.max(pointer.end, log.logStart), log.logEnd);
+      const limits = {
+        expiredBeforeMs:
+          config.retentionMs < 0 || clock.isSuspect
+            ? -Infinity
+            : clock.wallMs() - config.retentionMs,
+        bytesMax:
+          config.retentionBytes < 0
+            ? Infinity
+            : config.retentionBytes - log.sizeBytesFrom(uploadedEnd),
+      };
+      for await (const end of expiredEnds(objects, pointer, limits)) start = Math.max(start, end);
+    });
+    // An operator may have raised the retention while the store was slow.
+    if (!isWritable(copy) || log.config !== config) return;
+    // Remote records can have later timestamps than local ones, but they only add to the size.
+    const ignoresAge = clock.isSuspect || start < log.logStart;
+    const localEnd = log.sealExpired(leader.highWatermark, { ignoresAge });
+    if (localEnd > log.logStart) start = Math.max(start, localEnd);
+    start = Math.min(start, leader.highWatermark);
+    if (start <= leader.logStart || (await this.deleteBelow(partition, start)) !== null) return;
+    recordRetention(events, partition, { from, to: start });
+  }
+}
+
+function isWritable({ isCurrent, leader, partition }: RemoteLog): boolean {
+  return isCurrent && leader.isWritable && !partition.isBusy;
+}
