@@ -44,6 +44,7 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
   controller.commit([metadataVersionRecord(2)]);
   cluster.brokerOptions = { objectStore: store, remoteLimits: { ...smallLimits, ...limits } };
   for (const id of topic.replicas ?? [1]) await cluster.startBroker(id);
+  await time.until(() => controller.image.remote.storeId !== null);
   const ref = await cluster.topic("a", topic);
   const source = { store, crc32c, prefix: partitionPrefixOf({ clusterId, ...ref }) };
   const leader = () => cluster.broker(cluster.state(ref).leader);

@@ -24,7 +24,7 @@ async function startTiered({ replicas = [1], configs }: TopicOptions = {}) {
   });
   const beforeUpload = started.cluster.controller.image;
   await started.upload("a=1");
-  await started.finish(started.leader().remote!.logOf(started.ref)!.setTiered(true));
+  await started.time.until(() => started.pointer()?.isTiered === true);
   return { ...started, beforeUpload };
 }
 
@@ -147,7 +147,8 @@ describe("pointers (I93)", () => {
   test.each(["old", "missing"])("a quorum recovery rebuilds a pointer that is %s", async (kind) => {
     const { cluster, time, upload, log, finish, pointer, copy, files, beforeUpload } =
       await startTiered();
-    const salvaged = kind === "old" ? cluster.controller.image : beforeUpload;
+    const withoutSettings = { ...beforeUpload, configs: emptyImage.configs };
+    const salvaged = kind === "old" ? cluster.controller.image : withoutSettings;
     await upload(...many);
     await finish(log().raiseLogStart(25));
     await time.advance(2000);

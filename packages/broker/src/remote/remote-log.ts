@@ -1,4 +1,4 @@
-import { type Epoch, type Failure, failure, type Offset, type Uuid } from "@sordini/base";
+import { type Epoch, type Failure, failure, type Uuid } from "@sordini/base";
 import { partitionOf, pointerRevisionOf, remotePointerOf } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import {
@@ -83,24 +83,6 @@ export class RemoteLog {
   /** Saves the download of a manifest, if it is the current one. */
   cacheManifest(file: string, manifest: Manifest): void {
     if (this.pointer?.manifest === file) this.#cached = { file, manifest };
-  }
-
-  /** Raises the log start of the pointer, if there is one. See `change`. */
-  raiseLogStart(logStart: Offset): Promise<Failure | null> {
-    return this.change((current) =>
-      current === undefined || current.logStart >= logStart ? current : { ...current, logStart },
-    );
-  }
-
-  /**
-   * Sets `isTiered`, if there is a pointer. Either change raises its log start to the local start,
-   * so that deleted records never return. See `change`.
-   */
-  setTiered(isTiered: boolean): Promise<Failure | null> {
-    return this.change((current) => {
-      if (current === undefined || current.isTiered === isTiered) return current;
-      return { ...current, isTiered, logStart: Math.max(current.logStart, this.leader.localStart) };
-    });
   }
 
   /**

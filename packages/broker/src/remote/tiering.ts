@@ -1,4 +1,5 @@
 import type { Failure, Offset, Timer } from "@sordini/base";
+import { recoveryEpochGap } from "@sordini/metadata";
 import type { EventSink, RemotePointer } from "@sordini/model";
 import type { PartitionLog, RecordInspector } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
@@ -101,11 +102,22 @@ export class Tiering implements CoordinatorLifecycle {
     return this.#options.remote.context.view.topicSetting(topicName, "remote.storage.enable");
   }
 
+  /** A quorum recovery may have lost the setting, which must not delete the tiered records. */
+  #shouldBeTiered(partition: Partition): boolean {
+    if (this.#isEnabled(partition)) return true;
+    const { tieredPointer, replica, topicName } = partition;
+    if (tieredPointer === null || replica.leaderEpoch < recoveryEpochGap) return false;
+    const { view } = this.#options.remote.context;
+    return !view.topicSetting(topicName, "remote.log.delete.on.disable");
+  }
+
   #needsJob(partition: Partition): boolean {
     const { remotePointer: pointer } = partition;
     const leader = leaderReplicaOf(partition);
     if (pointer === undefined || leader === null) return false;
-    return pointer.isTiered !== this.#isEnabled(partition) || leader.localStart < leader.logStart;
+    return (
+      pointer.isTiered !== this.#shouldBeTiered(partition) || leader.localStart < leader.logStart
+    );
   }
 
   #check(partition: Partition | undefined): void {
@@ -156,7 +168,7 @@ export class Tiering implements CoordinatorLifecycle {
 
   /** Returns the pointer with the topic's setting, or unchanged while that is not safe. */
   #switched({ partition, leader }: RemoteLog, current: RemotePointer): RemotePointer {
-    const isTiered = this.#isEnabled(partition);
+    const isTiered = this.#shouldBeTiered(partition);
     // A running deletion may have seen a pointer that is not tiered, and will not raise it.
     if (isTiered === current.isTiered || partition.runningDeletions > 0) return current;
     const logStart = Math.max(current.logStart, leader.localStart);
