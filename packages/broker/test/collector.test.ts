@@ -47,7 +47,7 @@ test("an object stays while its commit is still possible", async () => {
   expect((await copy()).records).toEqual(["a=1"]);
 });
 
-test("a backup that appears between the passes keeps a deleted topic until it expires", async () => {
+test("a backup stored between the passes keeps a deleted topic until it expires", async () => {
   const started = await startUploading();
   const { cluster, time, store, ref, upload, pointer, copy, files } = started;
   await upload("a=1");

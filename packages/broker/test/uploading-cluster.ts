@@ -23,7 +23,7 @@ import { expect } from "vitest";
 import type { RemoteLimits } from "../src/index.ts";
 import { TestCluster, type TopicOptions } from "./cluster.ts";
 
-const smallLimits: RemoteLimits = {
+const smallLimits: Partial<RemoteLimits> = {
   objectBytes: 400,
   blockBytes: 200,
   pageLength: 3,

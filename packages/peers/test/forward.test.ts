@@ -190,6 +190,31 @@ testRoundTrip({
   reply: { kind: "allocateProducerIds", firstProducerId: 2000, count: 1000 },
 });
 
+const uploader = { brokerId: 1, brokerEpoch: 5, incarnationId, storeId: incarnationId };
+const pointer = {
+  manifest: "m",
+  sequence: 1,
+  logStart: 0,
+  end: 2 ** 40,
+  lastEpoch: -1,
+  bytes: 0,
+  isTiered: false,
+};
+
+testRoundTrip({
+  command: {
+    kind: "commitPointers",
+    ...uploader,
+    changes: [{ topicId: incarnationId, partition: 0, leaderEpoch: 0, revision: 1, pointer }],
+  },
+  reply: { kind: "commitPointers" },
+});
+
+testRoundTrip({
+  command: { kind: "adoptObjectStore", ...uploader, previousStoreId: null },
+  reply: { kind: "adoptObjectStore" },
+});
+
 testRoundTrip({
   command: { kind: "addVoter", peer: { nodeId: 4, directoryId: "" }, expectedEndpoints: [] },
   reply: { voters: [{ nodeId: 4, directoryId: "AAAAAAAA" }] },

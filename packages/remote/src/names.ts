@@ -16,7 +16,7 @@ export interface RemotePartition {
   readonly partition: number;
 }
 
-/** The commit for which a file was written. Once that cannot happen, no new manifest can list it. */
+/** The commit for which a file was written. Once that cannot happen, no manifest can add it. */
 export interface FileOrigin {
   readonly sequence: number;
   readonly leaderEpoch: Epoch;
