@@ -69,6 +69,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Restart and upgrade": "operations/restart",
     "Add a broker": "operations/add-a-broker",
     "Use every core": "operations/several-brokers",
+    "Tiered storage": "operations/tiered-storage",
     "Remove a broker": "operations/remove-a-broker",
     "Replace a machine": "operations/replace-a-machine",
     "Move replicas": "operations/moving-replicas",

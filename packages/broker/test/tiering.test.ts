@@ -182,7 +182,7 @@ test.each([0, 1, 2, 4, 8])("a deletion %i ms after enabling is never undone", as
   expect(await topic.readAll()).toEqual(records.slice(22));
 });
 
-test("without the store, local retention stops at the remote end, but total retention goes on", async () => {
+test("without the store, only total retention goes beyond the remote end", async () => {
   const { topic, store, time } = await start([1, 2]);
   store.onCall = () => "unavailable";
   await topic.failOver();

@@ -16,12 +16,12 @@ test("a Kafka client reads records that have left the disk", async () => {
   const client = new Client({ bootstrap: cluster.bootstrap });
   onTestFinished(() => client.close());
   const admin = client.admin();
-  const configs = {
+  const config = {
     "remote.storage.enable": "true",
     "local.retention.bytes": "0",
     "segment.bytes": "1048576",
   };
-  await admin.createTopics([{ name: "archive", partitions: 1, configs }]);
+  await admin.createTopics([{ name: "archive", partitions: 1, config }]);
   // This is enough for one object, which is uploaded without a delay.
   const keys = Array.from({ length: 36 }, (_, index) => `${index}`);
   const value = new Uint8Array(500_000);
@@ -31,8 +31,8 @@ test("a Kafka client reads records that have left the disk", async () => {
   );
   const timeout = 20_000;
   await vi.waitFor(async () => {
-    const [directory] = await admin.describeLogDirs();
-    const replica = directory?.replicas.find(({ topic }) => topic === "archive");
+    const [broker] = await admin.describeLogDirs();
+    const replica = broker?.logDirs[0]?.replicas.find(({ topic }) => topic === "archive");
     expect(replica?.sizeBytes).toBeLessThan(4_000_000);
   }, timeout);
 

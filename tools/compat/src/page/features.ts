@@ -18,6 +18,8 @@ const supported: Readonly<Record<string, string>> = {
   "Share groups (KIP-932)": "With lock renewal (KIP-1222) and dead letters (KIP-1191)",
   "Client quotas": "",
   "Adding and removing controllers (KIP-853)": "",
+  "Tiered storage (KIP-405)":
+    "Built in, for S3 or a shared directory. Kafka's plug-ins are not used",
 };
 
 const missing: Readonly<Record<string, string>> = {
@@ -25,7 +27,6 @@ const missing: Readonly<Record<string, string>> = {
   "Kerberos (SASL/GSSAPI)": "Use SCRAM, OAUTHBEARER or mutual TLS",
   "Delegation tokens": "",
   "Streams groups (KIP-1071)": "",
-  "Tiered storage": "",
   "Multiple log directories": "Each node has one data directory",
   "JMX metrics and client telemetry (KIP-714)": "Each node serves Prometheus metrics instead",
 };
