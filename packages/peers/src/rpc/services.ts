@@ -83,7 +83,7 @@ export const controllerService = {
   commitPointers: {
     ...unary,
     ...path("sordini.peer.v1.ControllerService/CommitPointers"),
-    ...request(codec(peer.CommitPointersRequest)),
+    ...request(codec(peer.CommitPointersRequest), { 5: partitions }),
     ...response(codec(peer.CommitPointersResponse)),
   },
   adoptObjectStore: {
