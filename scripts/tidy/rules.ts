@@ -52,7 +52,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   replication: { purity: "pure", imports: ["base", "model"] },
   coordinators: { purity: "pure", imports: ["base", "model", "metadata", "wire"] },
   storage: { purity: "ported", imports: ["base", "model", "records"] },
-  remote: { purity: "ported", imports: ["base", "model", "records"] },
+  remote: { purity: "ported", imports: ["base", "model", "records", "coordinators", "storage"] },
   "storage-testing": { purity: "ported", imports: ["base", "model", "storage", "remote"] },
   pipeline: { purity: "ported", imports: ["base", "model"] },
   controller: {
@@ -209,7 +209,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
     ["requests", "maintenance", "statistics"],
-    ["share", "scheduler"],
+    ["share", "scheduler", "backup"],
     ["produce", "fetch", "replicate", "groups", "transactions", "schemas"],
     ["coordinator"],
     ["replicas"],

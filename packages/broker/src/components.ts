@@ -1,6 +1,8 @@
 import { type BrokerEpoch, FairScheduler } from "@sordini/base";
 import { topicResource } from "@sordini/metadata";
 import { DeadlineWheel } from "./admission/deadlines.ts";
+import { Backups } from "./backup/backups.ts";
+import { serveBackupCall } from "./backup/peer-calls.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { ActiveController } from "./controller/active-controller.ts";
 import { ClusterClock } from "./controller/cluster-clock.ts";
@@ -71,13 +73,10 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
   if (shared.remote !== undefined) coordinators.push(shared.remote);
   const tiering = shared.remote && new Tiering({ ...options, ...shared, remote: shared.remote });
   if (tiering !== undefined) coordinators.push(tiering);
-  return {
-    ...shared,
-    ...paths,
-    coordinators,
-    tiering,
-    ...createReplication(options, shared, state),
-  };
+  if (paths.backups !== undefined) coordinators.push(paths.backups);
+  const restore = { ...options, ...shared, deleter: paths.deleter };
+  const replication = createReplication(options, shared, state);
+  return { ...shared, ...paths, coordinators, tiering, restore, ...replication };
 }
 
 function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: StartedState) {
@@ -168,6 +167,7 @@ function createCoordinators(options: BrokerOptions, shared: Shared, state: Start
     takeProducerId: () => producerIds.tryTake(),
     partitionOfGroup: (groupId, call) => groups.partitionOf(groupId, call),
     writeMarker: (request, timeoutMs) => markers.writeMarker(request, timeoutMs),
+    serveBackupRequest: (json, timeoutMs) => serveBackupCall(backups?.context, json, timeoutMs),
     serveQueueRequest: (request, timeoutMs) => queueCalls.serve(request, timeoutMs),
   });
   const { coordinator: transactions, verifier, callBroker } = exchange;
@@ -188,7 +188,9 @@ function createCoordinators(options: BrokerOptions, shared: Shared, state: Start
     data: new PartitionMarkerWriter({ ...options, ...shared }),
     offsets: { topic: offsetsTopic, writer: groups },
   });
+  const backups: Backups | undefined = createBackups(shared, { nodeId, groups, callBroker });
   return {
+    backups,
     produce: { path, scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }) },
     producerIds,
     groups,
@@ -200,6 +202,13 @@ function createCoordinators(options: BrokerOptions, shared: Shared, state: Start
     scheduler: new Scheduler({ ...coordinatorPorts, leaders: queueCalls }),
     schemas: new LazySchemaRegistry(coordinatorPorts, options.openSchemaRegistry),
   };
+}
+
+function createBackups(
+  { remote, clock, partitions }: Shared,
+  parts: Pick<Backups["context"], "nodeId" | "groups" | "callBroker">,
+): Backups | undefined {
+  return remote && new Backups({ ...remote.context, ...parts, remote, clock, partitions });
 }
 
 function createRequestPaths(options: BrokerOptions, shared: Shared, state: StartedState) {

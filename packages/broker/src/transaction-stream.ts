@@ -18,7 +18,13 @@ export interface TransactionHello extends BrokerHello {
   readonly streamId: number;
 }
 
-export type PeerRequest = PeerVerify | PeerMarker | QueueRequest;
+export type PeerRequest = PeerVerify | PeerMarker | QueueRequest | PeerBackup;
+
+/** One step of a backup. `backup/peer-calls.ts` defines the JSON of the request and the reply. */
+export interface PeerBackup {
+  readonly kind: "backup";
+  readonly json: string;
+}
 
 /** The calls of `ShareStateStore` and `PartitionLeaders`. */
 export type QueueRequest =
@@ -34,6 +40,7 @@ interface Replies {
   readonly writeShareState: null;
   readonly append: null;
   readonly readOffsets: LogOffsets;
+  readonly backup: PeerBackup;
 }
 
 export type PeerOutcome<R extends PeerRequest = PeerRequest> = Replies[R["kind"]] | Failure;
@@ -68,7 +75,7 @@ export interface PeerResult {
   readonly callId: number;
   readonly failure: Failure | null;
   /** Set if the call has succeeded and returns a value. */
-  readonly reply?: LoadedShareState | LogOffsets;
+  readonly reply?: LoadedShareState | LogOffsets | PeerBackup;
 }
 
 /** The calling broker's end of the stream. */

@@ -1,5 +1,8 @@
 import { Command } from "commander";
 import { withDebug } from "./command.ts";
+import { backupCreate } from "./commands/backup-create.ts";
+import { backupList } from "./commands/backup-list.ts";
+import { backupVerify } from "./commands/backup-verify.ts";
 import { brokerCanStop } from "./commands/broker-can-stop.ts";
 import { brokerDecommission } from "./commands/broker-decommission.ts";
 import { brokerDrain } from "./commands/broker-drain.ts";
@@ -61,6 +64,7 @@ import { quorumStatus } from "./commands/quorum-status.ts";
 import { quotaDelete } from "./commands/quota-delete.ts";
 import { quotaList } from "./commands/quota-list.ts";
 import { quotaSet } from "./commands/quota-set.ts";
+import { restore } from "./commands/restore.ts";
 import { schemaCheck } from "./commands/schema-check.ts";
 import { schemaCompatibility } from "./commands/schema-compatibility.ts";
 import { schemaDelete } from "./commands/schema-delete.ts";
@@ -224,6 +228,12 @@ function operations(context: Context): Command[] {
       partitionStatus(context),
       partitionCancel(context),
     ]),
+    noun("backup", "Create, list and verify the backups in the object store.", [
+      backupCreate(context),
+      backupList(context),
+      backupVerify(context),
+    ]),
+    restore(context),
     noun("quorum", "Inspect and manage the controller quorum.", [
       quorumStatus(context),
       quorumAdd(context),

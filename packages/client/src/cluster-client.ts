@@ -151,6 +151,11 @@ export class ClusterClient implements ClientApi {
     return queue;
   }
 
+  /** @internal Lets a restore send its private requests on this client's connections. */
+  leadersContext(): LeadersContext {
+    return this.#leaders(topicTimeoutMsDefault);
+  }
+
   admin(): Admin {
     this.#throwIfClosed();
     return lazyAdmin({

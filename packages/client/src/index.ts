@@ -36,6 +36,7 @@ export { deadLetterOf } from "./run/dead-letters.ts";
 export * from "./serializers.ts";
 export type * from "./types/acl-admin.ts";
 export type * from "./types/admin.ts";
+export type * from "./types/backup-admin.ts";
 export type * from "./types/batch-admin.ts";
 export type * from "./types/change-options.ts";
 export type * from "./types/client.ts";

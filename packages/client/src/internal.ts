@@ -11,3 +11,4 @@ export { systemRuntime } from "./runtime/system-runtime.ts";
 export { loadAdmin } from "./lazy-admin.ts";
 export { loadQueueWorker } from "./queue/job-queue.ts";
 export { ExactConnection, type ExactConnectionOptions } from "./connection/exact-connection.ts";
+export { restoreTargetOf } from "./admin/restore-target.ts";

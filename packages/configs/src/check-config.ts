@@ -6,6 +6,7 @@ import {
   stringBytesMax,
   utf8Encode,
 } from "@sordini/base";
+import { restoreMarks } from "./backup-settings.ts";
 import { canonicalText, type ConfigType } from "./config-types.ts";
 import { classifyUnsupported, isDiscardedKey } from "./unsupported-keys.ts";
 import { effectiveGroupConfigs, groupConfigs, internalGroupKeys } from "./group-configs.ts";
@@ -69,7 +70,7 @@ export function configTypeOf(
   resourceType: ConfigResourceType,
   key: string,
 ): ConfigType<unknown> | undefined {
-  if (resourceType === "topic") return topicConfigs.get(key)?.type;
+  if (resourceType === "topic") return (topicConfigs.get(key) ?? restoreMarks.get(key))?.type;
   if (resourceType === "group") return groupConfigs.get(key)?.type;
   const definition = serverConfigs.get(key);
   const isDynamic =

@@ -3,6 +3,7 @@ import { boolean, clamped, integer, limitsByHost, oneOf, rateOrUnlimited } from 
 import { groupSettings } from "./group-settings.ts";
 import type { ServerSetting, UpdateMode } from "./setting-types.ts";
 import { registrySettings } from "./registry-settings.ts";
+import { backupSettings } from "./backup-settings.ts";
 import { schedulerSettings } from "./scheduler-settings.ts";
 import { transactionSettings } from "./transaction-settings.ts";
 import { shareSettings } from "./share-settings.ts";
@@ -154,6 +155,7 @@ export const dynamicSettings = {
   ...transactionSettings,
   ...registrySettings,
   ...schedulerSettings,
+  ...backupSettings,
 } as const;
 
 function define<T, F extends string | null>(

@@ -11,3 +11,4 @@ export * from "./server-settings.ts";
 export * from "./setting-types.ts";
 export * from "./similar-names.ts";
 export * from "./topic-settings.ts";
+export { restoreMarks } from "./backup-settings.ts";

@@ -11,6 +11,7 @@ import {
   convertAliasValue,
   isListenerStoreKey,
   parsePrefixedKey,
+  restoreMarks,
   serverConfigs,
   type ServerSetting,
   type TopicConfigDefinition,
@@ -199,9 +200,15 @@ export function describeConfigs(
 ): readonly DescribedConfig[] {
   const { type, name } = resource;
   if (type === "topic") {
-    return [...topicConfigs].map(([key, definition]) =>
+    const marks = [...restoreMarks].flatMap(([key, mark]) => {
+      const value = configsOf(image, resource).get(key);
+      const layers = layerIfValid(mark.type, { key, value, source: "topic" });
+      return value === undefined ? [] : [describeConfig({ ...mark, key }, layers)];
+    });
+    const settings = [...topicConfigs].map(([key, definition]) =>
       describeConfig({ ...definition, key }, topicLayers(image, { topic: name, key }, defaults)),
     );
+    return [...settings, ...marks].sort((a, b) => compareText(a.key, b.key));
   }
   if (type === "group") {
     return [...groupConfigs].map(([key, definition]) =>

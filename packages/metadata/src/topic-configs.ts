@@ -1,7 +1,9 @@
 import type { Millis } from "@sordini/base";
 import type { CleanupPolicy } from "@sordini/configs";
+import { restorePendingKey } from "@sordini/model";
 import { type ConfigDefaults, type TopicConfigKey, topicConfigValue } from "./effective-configs.ts";
-import type { Image } from "./image.ts";
+import { configsOf, type Image } from "./image.ts";
+import { isInternalTopic } from "./topic-names.ts";
 
 /** The effective settings of a topic. A retention value of -1 means no limit. */
 export interface TopicConfig {
@@ -16,6 +18,7 @@ export interface TopicConfig {
   readonly localRetention?: { readonly retentionMs: Millis; readonly retentionBytes: number };
   readonly segmentBytes: number;
   readonly segmentMs: Millis;
+  readonly isRestoring: boolean;
   readonly maxMessageBytes: number;
   readonly decompressedRecordBytesMax: number;
   /** The codec for stored batches. The leader recompresses batches that use another codec. */
@@ -59,6 +62,7 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     }),
     segmentBytes: value("segment.bytes"),
     segmentMs: value("segment.ms"),
+    isRestoring: isRestoring(image, topic),
     maxMessageBytes: value("max.message.bytes"),
     decompressedRecordBytesMax: value("max.decompressed.message.bytes"),
     compression,
@@ -71,4 +75,10 @@ export function topicConfig(image: Image, topic: string, defaults: ConfigDefault
     uncleanLeaderElection: value("unclean.leader.election.enable"),
     durability: hasFlushLimit ? "fsync" : value("sordini.durability"),
   };
+}
+
+/** Returns whether a restore is filling the topic, which clients cannot use until it has ended. */
+export function isRestoring(image: Image, name: string): boolean {
+  const isMarked = configsOf(image, { type: "topic", name }).get(restorePendingKey) === "true";
+  return isMarked && !isInternalTopic(name);
 }

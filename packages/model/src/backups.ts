@@ -1,6 +1,8 @@
+import type { ShareProgress } from "./share-groups.ts";
+
 /** Describes one backup in the object store. */
 export interface BackupSummary {
-  /** The time in UTC and a random part, such as `20261229T032700123Z-5f3a9c01`. */
+  /** `createdAtMs` and a random part, such as `1798514820123-5f3a9c01`. */
   readonly id: string;
   readonly clusterId: string;
   /** The backup has everything that was committed before this time, apart from its `problems`. */
@@ -22,4 +24,58 @@ export interface BackupStatus {
   readonly completeAtMs: number | null;
   /** Why the last attempt has failed, or null if it has not. */
   readonly error: string | null;
+}
+
+/** The topic setting that hides a topic from clients while it is being restored. */
+export const restorePendingKey = "sordini.restore.pending";
+/** The topic setting that names the origin of a restored topic, as `<backup id>/<topic id>`. */
+export const restoreSourceKey = "sordini.restore.source";
+/** The offsets that one RestoreRecords request may cover. A segment's index counts in 32 bits. */
+export const restoredOffsetsMax = 1_000_000_000;
+
+interface PartitionId {
+  readonly topicId: string;
+  readonly partition: number;
+}
+
+/** The positions of a consumer group or a share group. */
+export interface GroupBackup {
+  readonly groupId: string;
+  readonly offsets: readonly (PartitionId & { offset: number; metadata: string })[];
+  readonly shares: readonly ShareBackup[];
+}
+
+export interface ShareBackup extends PartitionId {
+  readonly progress: Omit<ShareProgress, "lastEpoch">;
+  /** The content is hexadecimal. */
+  readonly pages: readonly { readonly index: number; readonly content: string }[];
+}
+
+/** The SCRAM credentials of a user, with their bytes in hexadecimal. */
+export interface UserBackup {
+  readonly user: string;
+  readonly credentials: readonly {
+    readonly mechanism: string;
+    readonly salt: string;
+    readonly iterations: number;
+    readonly storedKey: string;
+    readonly serverKey: string;
+    readonly isSuperseded?: boolean | undefined;
+  }[];
+}
+
+/** The schema of RestoreRecords in `wire` describes the fields. */
+export interface RestoredRecords extends PartitionId {
+  readonly logStart: number;
+  readonly batches: Uint8Array;
+}
+
+/** The schema of AlterSchedule in `wire` describes the fields. */
+export interface RestoredJob {
+  readonly id: string;
+  readonly atMs: number;
+  readonly partition: number;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
 }

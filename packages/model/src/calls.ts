@@ -2,6 +2,7 @@
 
 import type { Endpoint, Failure, Millis, NodeId, Offset, TopicId } from "@sordini/base";
 import type { Acl } from "./acls/acl.ts";
+import type { BackupSummary, GroupBackup, UserBackup } from "./backups.ts";
 import type { EventCursor, EventPage, EventSubject, RecordedEvent } from "./events/index.ts";
 import type {
   BrokerFacts,
@@ -45,6 +46,12 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   describeMoves: Exchange<NoFields, { moves: readonly MoveProgress[] }>;
   /** Plans the drain of these brokers or, if there are none, a balancing run. */
   planBalance: Exchange<{ drain: readonly NodeId[] }, BalancePlan>;
+  createBackup: Exchange<NoFields, BackupSummary>;
+  listBackups: Exchange<{ limit: number }, readonly BackupSummary[]>;
+  /** The group's coordinator serves it, for topics that are being restored. */
+  restoreGroup: Exchange<GroupBackup, NoFields>;
+  /** Kafka's API needs the salted password, which a cluster does not keep. */
+  restoreUser: Exchange<UserBackup, NoFields>;
   setBalancing: Exchange<{ enabled: boolean }, { wasRunning: boolean }>;
   setBrokerMode: Exchange<
     { brokerId: NodeId; mode: string; validateOnly: boolean },

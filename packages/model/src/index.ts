@@ -1,5 +1,5 @@
 export * from "./acls/acl.ts";
-export type * from "./backups.ts";
+export * from "./backups.ts";
 export * from "./brokers.ts";
 export * from "./client-security.ts";
 export * from "./codes.ts";

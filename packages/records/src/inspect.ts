@@ -60,6 +60,8 @@ export interface FindQuery {
   readonly kind: "find";
   readonly timestampMs: Millis;
   readonly offsetMin: Offset;
+  /** If true, malformed headers in a visited record fail the query. */
+  readonly parsesHeaders?: boolean;
 }
 
 export type RecordsQueryResult<Q extends RecordsQuery> = QueryResults[Q["kind"]];
@@ -203,9 +205,11 @@ function queryRecords(
 function find(
   recordBytes: Uint8Array,
   header: BatchHeader,
-  { timestampMs, offsetMin }: FindQuery,
+  { timestampMs, offsetMin, parsesHeaders }: FindQuery,
 ): FoundRecord {
-  for (const { offset, timestamp } of iterateRecords(recordBytes, header)) {
+  for (const record of iterateRecords(recordBytes, header)) {
+    const { offset, timestamp } = record;
+    if (parsesHeaders === true) record.readHeaders();
     if (offset >= offsetMin && timestamp >= timestampMs) return { offset, timestampMs: timestamp };
   }
   return { offset: -1, timestampMs: -1 };

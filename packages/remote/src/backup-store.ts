@@ -16,13 +16,13 @@ export interface BackupEntry extends BackupRef {
   readonly isMarked: boolean;
 }
 
-const namePattern = /^(\d{8}T\d{9}Z-[\da-f]{8})\.(backup|done)$/;
+const namePattern = /^(\d{13,16}-[\da-f]{8})\.(backup|done)$/;
 const summaryProblemsMax = 10;
 const concurrentReadsMax = 16;
 
 /** Returns an unused id. Ids sort by time. */
 export function newBackupId(createdAtMs: Millis, rng: Rng): string {
-  const time = new Date(createdAtMs).toISOString().replace(/[-:.]/g, "");
+  const time = String(createdAtMs).padStart(13, "0");
   return `${time}-${rng.uint32().toString(16).padStart(8, "0")}`;
 }
 
@@ -39,9 +39,9 @@ export async function listBackupEntries(ports: ReadPorts, clusterId: Uuid): Prom
   for await (const { name } of listAll(ports.store, prefix)) {
     const [, id, kind] = namePattern.exec(name.slice(prefix.length)) ?? [];
     if (id === undefined) continue;
-    const time = id.replace(/(.{4})(..)(.{5})(..)(..)(.{4}).*/, "$1-$2-$3:$4:$5.$6");
+    const createdAtMs = Number.parseInt(id, 10);
     // The marker's name sorts after that of the document.
-    entries.set(id, { clusterId, id, createdAtMs: Date.parse(time), isMarked: kind === "done" });
+    entries.set(id, { clusterId, id, createdAtMs, isMarked: kind === "done" });
   }
   return [...entries.values()];
 }
@@ -90,8 +90,8 @@ export function summaryOf(backup: Backup): BackupSummary {
 }
 
 /**
- * Yields the manifests that a cluster's backups pin, finished or not. A manifest may repeat. If this
- * rejects with an ObjectStoreError, the pins are unknown and nothing may be collected.
+ * Yields the manifests that a cluster's backups pin, finished or not. A manifest may repeat. If
+ * this rejects with an ObjectStoreError, the pins are unknown and nothing may be collected.
  */
 export async function* pinnedManifests(
   ports: ReadPorts,

@@ -27,7 +27,7 @@ const topicSchema = v.object({
   partitions: v.array(backupPartitionSchema),
 });
 
-export const shareStateSchema = v.object({
+const shareStateSchema = v.object({
   progress: v.object({
     start: quantity,
     next: quantity,
@@ -52,9 +52,8 @@ export const backupGroupSchema = v.object({
   shares: v.array(v.object({ topicId: text, partition: quantity, ...shareStateSchema.entries })),
 });
 
-export const backupUserSchema = v.object({
+const backupUserSchema = v.object({
   user: text,
-  /** The credential with the latest password is the last one. */
   credentials: v.array(
     v.object({
       mechanism: text,
@@ -116,4 +115,3 @@ export type Backup = v.InferOutput<typeof backupSchema>;
 export type BackupTopic = v.InferOutput<typeof topicSchema>;
 export type BackupPartition = v.InferOutput<typeof backupPartitionSchema>;
 export type BackupGroup = v.InferOutput<typeof backupGroupSchema>;
-export type BackupUser = v.InferOutput<typeof backupUserSchema>;

@@ -1,4 +1,5 @@
 export { dirtyRatioOf } from "./cleaning/dirty-part.ts";
+export { fillerBatch } from "./cleaning/fillers.ts";
 export { diskSpaceOf } from "./directory/disk-space.ts";
 export { findKafkaLogs, kafkaLogsMessage } from "./directory/kafka-logs.ts";
 export { LogOperations } from "./directory/log-operations.ts";

@@ -11,3 +11,4 @@ export * from "./private/call.ts";
 export * from "./private/member-session.ts";
 export * from "./private/producer-session.ts";
 export * from "./private/scheduler.ts";
+export * from "./private/restore.ts";

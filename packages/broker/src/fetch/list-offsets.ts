@@ -4,6 +4,7 @@ import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../ap
 import { findEpochOf, findOffsetByTime } from "../remote/tiered-lookups.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
+import { checkRestored } from "../replicas/restoring.ts";
 import { boundsOf, readableEnd } from "./fetch-reader.ts";
 import type { TimeLookupQueue } from "./time-lookup-queue.ts";
 
@@ -71,6 +72,8 @@ export class OffsetLister {
   ): Promise<ListedOffset | PartitionFailure> {
     const leader = findLeaderReplica(this.#lookup, requested);
     if (isFailure<LeaderReplica>(leader)) return leader;
+    const restoring = checkRestored(leader);
+    if (restoring !== null) return restoring;
     const highWatermark = leader.visibleHighWatermark;
     if (highWatermark === undefined && (requested.timestampMs === latest || isByTime(requested))) {
       return highWatermarkNotKnown(leader);

@@ -36,7 +36,7 @@ import {
   shareStateOf,
   stateOf,
 } from "@sordini/coordinators";
-import { compareText, type TopicDelta, type TopicPartition } from "@sordini/metadata";
+import { compareText, isRestoring, type TopicDelta, type TopicPartition } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
@@ -145,6 +145,11 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
     }
   }
 
+  /** Returns a state of one shard with everything that was committed before the call. */
+  readShard(partition: number, timeoutMs: Millis): Promise<CoordinatorState | Failure> {
+    return this.#runtime.readPartition(partition, { timeoutMs, isLinearizable: true });
+  }
+
   coordinatorOf(groupId: string, { timeoutMs }: Call): Promise<NodeId | Failure> {
     return this.#runtime.coordinatorOf(groupId, timeoutMs);
   }
@@ -246,6 +251,7 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
     { groupId, partitions, member, requireStable }: GroupOffsetsRequest,
     timeoutMs: Millis,
   ): Promise<readonly FetchedOffset[] | Failure> {
+    const before = this.#options.view.image;
     const state = await this.#runtime.read(groupId, { timeoutMs, isLinearizable: true });
     if (isFailure<CoordinatorState>(state)) return state;
     const { image } = state;
@@ -255,6 +261,15 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
     const cluster = this.#options.view.image;
     const fetch = requireStable ? fetchStableOffsets : fetchOffsets;
     const fetched = fetch({ image, cluster }, groupId, partitions);
+    // A consumer that found no offset now would later start where `auto.offset.reset` says.
+    const pending = fetched.find(
+      ({ topic, committed }) =>
+        committed === null && (isRestoring(before, topic) || isRestoring(cluster, topic)),
+    );
+    if (pending !== undefined && partitions !== null) {
+      const message = `The offsets of topic ${quoted(pending.topic)} are being restored; retry`;
+      return failure("COORDINATOR_LOAD_IN_PROGRESS", message);
+    }
     const found = fetched.flatMap(({ committed }) => committed ?? []);
     return checkRepeats("partition", found) ?? fetched;
   }

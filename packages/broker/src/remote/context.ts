@@ -22,6 +22,8 @@ export const defaultRemoteLimits = {
   retryMs: 5000,
   /** How often a broker checks that the store still has the cluster's marker. */
   markerCheckMs: 60_000,
+  /** How long each step of a backup waits for leaders, uploads and open transactions. */
+  backupWaitMs: 30_000,
   collectIntervalMs: 1_800_000,
   /** The time between the two passes that must find an object unreachable. */
   collectGraceMs: 1_800_000,

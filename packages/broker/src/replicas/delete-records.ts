@@ -59,13 +59,14 @@ export class RecordDeleter {
     if (!this.#pending.hasCapacity(caller)) return tooMany;
     this.#pending.acquire(caller, 1);
     try {
-      return await this.#deleteBelow(start, leader, waitMs);
+      return await this.deleteBelow(start, leader, waitMs);
     } finally {
       this.#pending.release(caller, 1);
     }
   }
 
-  #deleteBelow(start: Offset, leader: LeaderReplica, waitMs: Millis): Promise<DeletedRecords> {
+  /** Raises the log start to a committed offset, whatever the topic's policy is. */
+  deleteBelow(start: Offset, leader: LeaderReplica, waitMs: Millis): Promise<DeletedRecords> {
     return new Promise((resolve) => {
       const deletion = new Deletion(leader, start, (result) => {
         this.#wheel.remove(deletion);

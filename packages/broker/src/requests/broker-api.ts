@@ -19,6 +19,7 @@ import * as aclOperations from "./acl-operations.ts";
 import { adminOperations, changeQuorum } from "./admin-operations.ts";
 import { Permissions } from "./authorizer.ts";
 import { describeBacklogs } from "./backlog-operations.ts";
+import * as backupOperations from "./backup-operations.ts";
 import { planBalance } from "./balance-operations.ts";
 import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
@@ -54,6 +55,7 @@ export const operations = {
   ...adminOperations,
   ...aclOperations,
   ...schedulerOperations,
+  ...backupOperations,
   ...schemaOperations,
   changeQuorum,
   describeMoves,

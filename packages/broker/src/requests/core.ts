@@ -2,6 +2,8 @@ import type { Budget, Clock, Failure, Timers } from "@sordini/base";
 import type { ConfigReport } from "@sordini/model/health";
 import type { AdminCommand, CommandReply } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
+import type { Backups } from "../backup/backups.ts";
+import type { RestorePorts } from "../backup/restore-records.ts";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { DirectoryDescription } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -18,7 +20,7 @@ import type { TrafficSource } from "../meter.ts";
 import type { ConnectionTable } from "../ports.ts";
 import type { ProduceTarget } from "../produce/produce-slices.ts";
 import type { ProducerIds } from "../produce/producer-ids.ts";
-import type { PartitionLeaders } from "../queue-ports.ts";
+import type { PartitionLeaders, ShareStateStore } from "../queue-ports.ts";
 import type { ClientQuotas } from "../quotas/client-quotas.ts";
 import type { RemoteStorage } from "../remote/remote-storage.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
@@ -67,10 +69,13 @@ export interface BrokerCore extends NodeCore {
   /** Undefined without an object store. */
   readonly remote: RemoteStorage | undefined;
   readonly moves: MoveReporter;
-  readonly groups: GroupsApi & Pick<Groups, "committedStates">;
+  readonly groups: GroupsApi & ShareStateStore & Pick<Groups, "committedStates">;
   readonly queueCalls: PartitionLeaders;
   readonly transactions: TransactionsApi;
   readonly scheduler: Scheduler;
+  /** Undefined without an object store. */
+  readonly backups: Backups | undefined;
+  readonly restore: RestorePorts;
   readonly schemas: LazySchemaRegistry;
   readonly markers: MarkerWriter;
   readonly matchTopics: MatchTopics;

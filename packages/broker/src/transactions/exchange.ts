@@ -14,6 +14,7 @@ export interface TransactionExchangeOptions
   readonly rng: Rng;
   /** Writes a marker to a partition that this broker leads. */
   readonly writeMarker: MarkerWriter["writeMarker"];
+  readonly serveBackupRequest: (json: string, timeoutMs: Millis) => Promise<PeerOutcome>;
   readonly serveQueueRequest: (request: QueueRequest, timeoutMs: Millis) => Promise<PeerOutcome>;
 }
 
@@ -38,6 +39,7 @@ export class TransactionExchange {
     const serveLocally = (request: PeerRequest, timeoutMs: Millis): Promise<PeerOutcome> => {
       if (request.kind === "verify") return this.coordinator.verify(request, timeoutMs);
       if (request.kind === "marker") return options.writeMarker(request, timeoutMs);
+      if (request.kind === "backup") return options.serveBackupRequest(request.json, timeoutMs);
       return options.serveQueueRequest(request, timeoutMs);
     };
     const brokers = new PeerClient({ ...options, serveLocally });

@@ -34,6 +34,7 @@ export class MessageBatcher<Item> {
 /** Estimates the size of the records or pages in a request or a reply. */
 export function payloadBytesOf(value: PeerRequest | NonNullable<PeerOutcome>): number {
   if ("batch" in value) return value.batch.length;
+  if ("json" in value) return value.json.length;
   if (!("pages" in value)) return 0;
   return value.pages.reduce((sum, { content }) => sum + content.length, 0);
 }

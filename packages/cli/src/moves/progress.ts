@@ -85,7 +85,7 @@ function amountsOf(progress: CopyProgress): string[] {
   ];
 }
 
-function barOf(bytesLeft: number | null, bytesTotal: number): string {
+export function barOf(bytesLeft: number | null, bytesTotal: number): string {
   if (bytesLeft === null || bytesTotal === 0) return `[${"?".repeat(barWidth)}]`;
   const done = Math.max(0, 1 - bytesLeft / bytesTotal);
   const filled = "#".repeat(Math.floor(done * barWidth));

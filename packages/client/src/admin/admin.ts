@@ -29,6 +29,7 @@ import type {
   TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
+import type { BackupAdmin } from "../types/backup-admin.ts";
 import type { BatchPosition, ReadBatchesOptions } from "../types/batch-admin.ts";
 import type { ChangeOptions, CreateTopicsOptions } from "../types/change-options.ts";
 import type { BrokerConnections, ConnectionFilter } from "../types/connection-admin.ts";
@@ -61,6 +62,7 @@ import * as is from "../option-schemas.ts";
 import { checkArray, checkOptions } from "../options.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { checkAcl, createAcls, deleteAcls, describeAcls } from "./acls.ts";
+import { backupAdmin } from "./backups.ts";
 import type { AdminCalls } from "./calls.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { alterConfigs, describeConfigs } from "./configs.ts";
@@ -109,7 +111,7 @@ export interface AdminContext {
 const readOnlyCall = { attemptMs: adminReadMs };
 
 /** Implements `Admin` on top of the client's shared connections and metadata. */
-export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
+export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin | keyof BackupAdmin> {
   readonly #context: AdminContext;
   readonly #waits: WaitReporter;
   readonly #calls: AdminCalls = {
@@ -123,7 +125,8 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   /** Returns an admin that also has the methods which are implemented outside this class. */
   static create(context: AdminContext): Admin {
     const admin = new ClusterAdmin(context);
-    return Object.assign(admin, moveAdmin({ ...context, admin, calls: admin.#calls }));
+    const calls = admin.#calls;
+    return Object.assign(admin, moveAdmin({ ...context, admin, calls }), backupAdmin(calls));
   }
 
   private constructor(context: AdminContext) {

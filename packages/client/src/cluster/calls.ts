@@ -20,9 +20,11 @@ interface Call<Name extends CallName> {
 const features: Partial<Record<CallName, string>> = {
   alterReplicationFactor: "Changing a replication factor without naming the brokers",
   checkAcl: "Checking an access against the ACLs",
+  createBackup: "A backup",
   describeHistory: "The history of traffic and lag",
   describeTraffic: "Describing traffic",
   findSchemaRegistry: "A schema registry without the client option schemaRegistry: { url }",
+  listBackups: "A backup",
   listConnections: "Listing connections",
   listEvents: "The event log",
   planBalance: "Balancing",

@@ -18,6 +18,7 @@ import type {
   GroupReset,
   ResetOffset,
 } from "./group-admin.ts";
+import type { BackupAdmin } from "./backup-admin.ts";
 import type { HealthAdmin } from "./health-admin.ts";
 import type { QueueAdmin } from "./queue-admin.ts";
 import type {
@@ -273,6 +274,7 @@ export interface LogDirDescription {
  */
 export interface Admin
   extends AclAdmin,
+    BackupAdmin,
     BatchAdmin,
     EventAdmin,
     QueueAdmin,

@@ -75,6 +75,24 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
     }),
   abortTransaction: (request, { broker, context, encode }) =>
     broker.abortTransaction(request, context, encode),
+  createBackup: (_, { broker, context, encode }) => broker.createBackup({}, context, encode),
+  listBackups: (request, { broker, context, encode }) =>
+    broker.listBackups(request, context, encode),
+  restoreGroup: (request, { broker, context, encode }) =>
+    broker.restoreGroup(request, context, () => encode({})),
+  async restoreUser({ user, credentials }, { broker, context, encode }) {
+    // Setting the current credential again marks the other one as superseded.
+    const current = credentials.filter(({ isSuperseded }) => isSuperseded !== true);
+    for (const step of current.length < credentials.length ? [credentials, current] : [current]) {
+      const set = step.map(({ isSuperseded: _, ...credential }) => credential);
+      const changes = [{ user, set, remove: [] }];
+      const reply = await broker.alterUsers({ kind: "alterUsers", changes }, context);
+      for (const result of isFailure(reply) ? [reply] : reply.results) {
+        if (isFailure(result)) return result;
+      }
+    }
+    return encode({});
+  },
   setBalancing: ({ enabled }, { broker, context, encode }) =>
     broker.setBalancing({ kind: "setBalancing", enabled }, context, ({ wasEnabled }) =>
       encode({ wasRunning: wasEnabled }),

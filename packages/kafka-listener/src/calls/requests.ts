@@ -50,6 +50,27 @@ const withSchema = {
 };
 const position = v.object({ topicId: text, partition: int32, leaderEpoch: int32, offset: int64 });
 const cursor = v.object({ nodeId: int32, startedAtMs: int64, sequence: int64 });
+const natural = v.pipe(int64, v.minValue(0));
+const smallNatural = v.pipe(int32, v.minValue(0));
+const restoredOffset = v.object({ topicId: text, partition: int32, offset: natural, metadata: text });
+const restoredShare = v.object({
+  topicId: text,
+  partition: int32,
+  progress: v.object({
+    start: natural,
+    next: natural,
+    counts: v.object({
+      ...v.entriesFromList(["ready", "active", "retrying", "deadLettering"], smallNatural),
+      ...v.entriesFromList(["dead", "expired"], natural),
+    }),
+  }),
+  pages: list(v.object({ index: natural, content: text }), entriesPerRequestMax),
+});
+const restoredCredential = v.object({
+  ...v.entriesFromList(["mechanism", "salt", "storedKey", "serverKey"], text),
+  iterations: int32,
+  isSuperseded: flag,
+});
 
 /** The type makes a schema that differs from its contract a compile error. */
 export const requestSchemas: {
@@ -85,6 +106,14 @@ export const requestSchemas: {
   describeMoves: noFields,
   planBalance: v.object({ drain: list(int32, entriesPerRequestMax) }),
   abortTransaction: v.object({ transactionalId: text }),
+  createBackup: noFields,
+  listBackups: v.object({ limit: smallNatural }),
+  restoreGroup: v.object({
+    groupId: text,
+    offsets: list(restoredOffset, entriesPerRequestMax),
+    shares: list(restoredShare, 100),
+  }),
+  restoreUser: v.object({ user: text, credentials: list(restoredCredential, 2) }),
   setBalancing: v.object({ enabled: v.boolean() }),
   setBrokerMode: v.object({ brokerId: int32, mode: text, validateOnly: flag }),
 

@@ -25,8 +25,10 @@ type ResultMessage = NonNullable<ResponseOf<Exchange>["results"]>[number];
 type ReceivedResult = ReceivedResponseOf<Exchange>["results"][number];
 
 export function toCallMessage({ callId, timeoutMs, request }: PeerCall): CallMessage {
+  const header = { callId, timeoutMs: Math.max(0, Math.ceil(timeoutMs)) };
+  if (request.kind === "backup") return { ...header, backupJson: request.json };
   const { topicId, partition } = request.partition;
-  const call = { callId, timeoutMs: Math.max(0, Math.ceil(timeoutMs)), topicId, partition };
+  const call = { ...header, topicId, partition };
   if (request.kind !== "verify" && request.kind !== "marker") {
     return { ...call, ...toQueueFields(request) };
   }
@@ -50,6 +52,7 @@ export function fromCallMessage(call: ReceivedCall): PeerCall {
 }
 
 function requestOf(call: ReceivedCall): PeerRequest {
+  if (call.backupJson) return { kind: "backup", json: call.backupJson };
   const { transactionVersion: version, producerId, producerEpoch, verify, marker } = call;
   if (version !== 1 && version !== 2) {
     throw new MalformedError(`transaction_version must be 1 or 2, found ${version}`);
@@ -148,12 +151,14 @@ export function toResultMessage({ callId, failure: failed, reply }: PeerResult):
     return { callId, errorCode: errorCode(failed.error), errorMessage: failed.message };
   }
   if (reply === undefined) return { callId };
+  if ("json" in reply) return { callId, backupJson: reply.json };
   return "pages" in reply ? { callId, state: toStateMessage(reply) } : { callId, offsets: reply };
 }
 
 export function fromResultMessage(result: ReceivedResult): PeerResult {
-  const { callId, errorCode: code, errorMessage, state, offsets } = result;
+  const { callId, errorCode: code, errorMessage, state, offsets, backupJson: json } = result;
   if (code !== 0) return { callId, failure: failure(errorName(code), errorMessage) };
+  if (json) return { callId, failure: null, reply: { kind: "backup", json } };
   const reply = state ? fromStateMessage(state) : offsets;
   return reply ? { callId, failure: null, reply } : { callId, failure: null };
 }

@@ -83,6 +83,14 @@ const methods: Record<CallName, Variant | Variant[]> = {
   describeMoves: describesCluster({}),
   planBalance: describesCluster({ drain: [1] }),
   abortTransaction: writes([onId("write")], ({ transactionalId }) => ({ transactionalId })),
+  createBackup: reads([onCluster("alter")], () => ({})),
+  listBackups: describesCluster({ limit: 1 }),
+  restoreGroup: reads([onCluster("alter")], ({ groupId, topicId }) => ({
+    groupId,
+    offsets: [{ topicId, partition: 0, offset: 0, metadata: "" }],
+    shares: [],
+  })),
+  restoreUser: reads([onCluster("alter")], () => ({ user: "restored", credentials: [] })),
   setBalancing: reads([onCluster("alter")], () => ({ enabled: false })),
   setBrokerMode: reads([onCluster("alter")], () => ({ brokerId: 1, mode: "active" })),
 

@@ -5,6 +5,7 @@ import {
   awaitMemberUpdate,
   callApi,
   describeSchedule,
+  restoreRecords,
   openMemberSession,
   producerSession,
 } from "@sordini/wire";
@@ -156,6 +157,10 @@ export const privateCases: readonly PrivateCase[] = [
   ...fieldCases,
   ...sessionCases,
   ...schedulerCases,
+  caseOf(
+    restoreRecords,
+    reads([onCluster("alter")], ({ topicId }) => ({ topicId, leaderEpoch: -1 })),
+  ),
   ...kafkaCases
     .filter(({ api }) => api !== apis.apiVersions)
     .map((each) => caseOf(each.api, each, `SDK: ${each.name}`)),

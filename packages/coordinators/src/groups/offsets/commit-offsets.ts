@@ -60,7 +60,7 @@ function checkSize({ groupId, offsets }: CommitOffsets): Failure | null {
 function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {
   const { groupId, group, consumerGroup, membership } = draft;
   const { generation } = command;
-  if (generation < 0 && !draft.hasMembers) return null;
+  if (command.isRestore === true || (generation < 0 && !draft.hasMembers)) return null;
   if (consumerGroup !== undefined) return checkConsumerCommit(draft, command);
   if (group === undefined && !draft.hasMembers) return noSuchGroup(groupId);
   if (isNonMember(command)) {

@@ -5243,6 +5243,9 @@ export namespace sordini {
                 /** TransactionCall readOffsets. */
                 readOffsets?: (sordini.peer.v1.ReadLogOffsets.$Properties|null);
 
+                /** TransactionCall backupJson. */
+                backupJson: string;
+
                 /**
                  * Creates a new TransactionCall instance using the specified properties.
                  * @param [properties] Properties to set
@@ -5313,6 +5316,9 @@ export namespace sordini {
 
                     /** TransactionCall readOffsets */
                     readOffsets?: (sordini.peer.v1.ReadLogOffsets.$Properties|null);
+
+                    /** TransactionCall backupJson */
+                    backupJson?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6114,6 +6120,9 @@ export namespace sordini {
                 /** TransactionCallResult offsets. */
                 offsets?: (sordini.peer.v1.LogOffsets.$Properties|null);
 
+                /** TransactionCallResult backupJson. */
+                backupJson: string;
+
                 /**
                  * Creates a new TransactionCallResult instance using the specified properties.
                  * @param [properties] Properties to set
@@ -6160,6 +6169,9 @@ export namespace sordini {
 
                     /** TransactionCallResult offsets */
                     offsets?: (sordini.peer.v1.LogOffsets.$Properties|null);
+
+                    /** TransactionCallResult backupJson */
+                    backupJson?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -7639,6 +7639,7 @@ export const sordini = $root.sordini = (() => {
                 TransactionCall.prototype.writeShareState = null;
                 TransactionCall.prototype.append = null;
                 TransactionCall.prototype.readOffsets = null;
+                TransactionCall.prototype.backupJson = "";
 
                 TransactionCall.create = function(properties) {
                     return new TransactionCall(properties);
@@ -7677,6 +7678,8 @@ export const sordini = $root.sordini = (() => {
                         $root.sordini.peer.v1.AppendBatch.encode(message.append, writer.uint32(98).fork(), _depth + 1).ldelim();
                     if (message.readOffsets != null && $Object.hasOwnProperty.call(message, "readOffsets"))
                         $root.sordini.peer.v1.ReadLogOffsets.encode(message.readOffsets, writer.uint32(106).fork(), _depth + 1).ldelim();
+                    if (message.backupJson != null && $Object.hasOwnProperty.call(message, "backupJson") && message.backupJson !== "")
+                        writer.uint32(114).string(message.backupJson);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -7807,6 +7810,15 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.readOffsets = $root.sordini.peer.v1.ReadLogOffsets.decode(reader, reader.size(), $undefined, _depth + 1, message.readOffsets);
+                                continue;
+                            }
+                        case 14: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.backupJson = value;
+                                else
+                                    delete message.backupJson;
                                 continue;
                             }
                         }
@@ -8914,6 +8926,7 @@ export const sordini = $root.sordini = (() => {
                 TransactionCallResult.prototype.errorMessage = "";
                 TransactionCallResult.prototype.state = null;
                 TransactionCallResult.prototype.offsets = null;
+                TransactionCallResult.prototype.backupJson = "";
 
                 TransactionCallResult.create = function(properties) {
                     return new TransactionCallResult(properties);
@@ -8936,6 +8949,8 @@ export const sordini = $root.sordini = (() => {
                         $root.sordini.peer.v1.ShareState.encode(message.state, writer.uint32(34).fork(), _depth + 1).ldelim();
                     if (message.offsets != null && $Object.hasOwnProperty.call(message, "offsets"))
                         $root.sordini.peer.v1.LogOffsets.encode(message.offsets, writer.uint32(42).fork(), _depth + 1).ldelim();
+                    if (message.backupJson != null && $Object.hasOwnProperty.call(message, "backupJson") && message.backupJson !== "")
+                        writer.uint32(50).string(message.backupJson);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -9006,6 +9021,15 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.offsets = $root.sordini.peer.v1.LogOffsets.decode(reader, reader.size(), $undefined, _depth + 1, message.offsets);
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.backupJson = value;
+                                else
+                                    delete message.backupJson;
                                 continue;
                             }
                         }

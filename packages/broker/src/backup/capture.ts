@@ -1,0 +1,166 @@
+// Whatever says that work is done is captured before the results of that work (docs/adr/0111).
+
+import { isFailure, type Offset, quoted, sleep } from "@sordini/base";
+import {
+  isRestoring,
+  partitionOf,
+  partitionsOf,
+  remotePointerOf,
+  scheduledRecordsTopic,
+  topicByName,
+  type TopicImage,
+  topicsOf,
+} from "@sordini/metadata";
+import { schemasTopic } from "@sordini/model/schemas";
+import type { Backup, BackupGroup, BackupPartition, BackupTopic } from "@sordini/remote";
+import { offsetsTopic } from "../groups/offsets-topic.ts";
+import { internalTimeoutMs } from "../limits.ts";
+import { isUploadedTopic } from "../remote/remote-storage.ts";
+import { type BackupContext, BackupError } from "./context.ts";
+import { exportCluster, exportTopic } from "./export-metadata.ts";
+import { copyOf, requestGroups, requestUploads, uploadsPerCallMax } from "./peer-calls.ts";
+
+export type Captured = Omit<Backup, "id" | "clusterId" | "createdAtMs">;
+
+/** A scheduled job or a closed window leaves its topic only after its result has been written. */
+const stages: readonly ((topic: string) => boolean)[] = [
+  (topic) => topic === scheduledRecordsTopic || topic.endsWith("-changelog"),
+  (topic) => topic !== schemasTopic,
+  (topic) => topic === schemasTopic,
+];
+
+const retryPauseMs = 250;
+
+/** Captures the cluster once. Throws a BackupError if it cannot get current metadata. */
+export async function capture(context: BackupContext): Promise<Captured> {
+  const { view } = context;
+  const problems: string[] = [];
+  const groups = await captureGroups(context, problems);
+  const topics = new Map<string, BackupTopic>();
+  for (const isInStage of stages) {
+    await refreshMetadata(context);
+    const wanted = topicsOf(view.image)
+      .filter(({ name }) => isUploadedTopic(name) && isInStage(name) && !topics.has(name))
+      .filter(({ name }) => !isRestoring(view.image, name));
+    for (const each of await captureTopics(context, wanted, problems)) topics.set(each.name, each);
+  }
+  for (const { name } of topicsOf(view.image)) {
+    if (isRestoring(view.image, name)) problems.push(`Topic ${name} is still being restored`);
+  }
+  return { problems, groups, topics: [...topics.values()], ...exportCluster(view.image) };
+}
+
+/**
+ * Describes the positions whose next records were consumed and deleted during the capture. If a
+ * position below the log start has not moved since, the live group has lost those records too.
+ */
+export async function findOvertaken(context: BackupContext, captured: Captured): Promise<string[]> {
+  const topics = new Map(captured.topics.map((each) => [each.topicId, each]));
+  const below = (groups: readonly BackupGroup[]) =>
+    groups.flatMap(({ groupId, offsets, shares }) => {
+      const starts = shares.map((each) => ({ ...each, offset: each.progress.start }));
+      return [...offsets, ...starts].flatMap(({ topicId, partition, offset }) => {
+        const topic = topics.get(topicId);
+        if (offset >= (topic?.partitions[partition]?.logStart ?? 0)) return [];
+        const position = `Offset ${offset} of ${topic?.name}-${partition}`;
+        return [`${position}, where group ${quoted(groupId)} resumes, was deleted meanwhile`];
+      });
+    });
+  const suspects = below(captured.groups);
+  if (suspects.length === 0) return [];
+  const unmoved = new Set(below(await captureGroups(context, [])));
+  return suspects.filter((each) => !unmoved.has(each));
+}
+
+async function refreshMetadata(context: BackupContext): Promise<void> {
+  if (await retryForAWhile(context, () => context.sync.barrier(internalTimeoutMs))) return;
+  throw new BackupError("The active controller is unreachable");
+}
+
+async function captureGroups(context: BackupContext, problems: string[]): Promise<BackupGroup[]> {
+  await refreshMetadata(context);
+  const { view } = context;
+  const shards = topicByName(view.image, offsetsTopic)?.partitions.values() ?? [];
+  const reads = shards.map(async (shard) => {
+    const found = { groups: [] as BackupGroup[], problem: "" };
+    const isRead = await retryForAWhile(context, async () => {
+      const leader = partitionOf(view.image, shard)?.leader ?? -1;
+      const reply = await requestGroups(context, leader, shard.partition);
+      if (isFailure<BackupGroup[]>(reply)) found.problem = reply.message;
+      else found.groups = reply;
+      return !isFailure(reply);
+    });
+    const name = `${offsetsTopic}-${shard.partition}`;
+    if (!isRead) problems.push(`The groups of ${name} are missing: ${found.problem}`);
+    return found.groups;
+  });
+  return (await Promise.all(reads)).flat();
+}
+
+interface PartitionCapture {
+  readonly topicId: string;
+  readonly partition: number;
+  end: Offset | null;
+  problem: string;
+  copy?: BackupPartition;
+}
+
+async function captureTopics(
+  context: BackupContext,
+  topics: readonly TopicImage[],
+  problems: string[],
+): Promise<BackupTopic[]> {
+  const { view } = context;
+  const exists = ({ topicId }: { readonly topicId: string }) => view.image.topics.has(topicId);
+  const all = topics.flatMap(partitionsOf).map(({ topicId, partition }): PartitionCapture => {
+    return { topicId, partition, end: null, problem: "" };
+  });
+  let open = all;
+  await retryForAWhile(context, async () => {
+    await uploadOnce(context, open);
+    open = open.filter((each) => each.copy === undefined && exists(each));
+    return open.length === 0;
+  });
+  const byTopic = Map.groupBy(all, ({ topicId }) => topicId);
+  return topics.filter(exists).map((topic) => {
+    const partitions = (byTopic.get(topic.topicId) ?? []).map((each) => {
+      if (each.copy !== undefined) return each.copy;
+      const copy = copyOf(remotePointerOf(view.image, each));
+      problems.push(`${topic.name}-${each.partition} ends at offset ${copy.end}: ${each.problem}`);
+      return copy;
+    });
+    return { ...exportTopic(view, topic), partitions };
+  });
+}
+
+async function uploadOnce(context: BackupContext, open: readonly PartitionCapture[]) {
+  const { image } = context.view;
+  const send = async (leader: number, chunk: readonly PartitionCapture[]): Promise<void> => {
+    const uploads = chunk.map(({ topicId, partition, end }) => {
+      const leaderEpoch = partitionOf(image, { topicId, partition })?.leaderEpoch ?? 0;
+      return { topicId, partition, leaderEpoch, end };
+    });
+    const reply = await requestUploads(context, leader, uploads);
+    for (const [index, each] of chunk.entries()) {
+      Object.assign(each, Array.isArray(reply) ? reply[index] : { problem: reply.message });
+    }
+  };
+  const calls: Promise<void>[] = [];
+  for (const [leader, own] of Map.groupBy(open, (each) => partitionOf(image, each)?.leader ?? -1)) {
+    while (own.length > 0) calls.push(send(leader, own.splice(0, uploadsPerCallMax)));
+  }
+  await Promise.all(calls);
+}
+
+/** Returns false if no attempt has succeeded within the time limit of one step. */
+export async function retryForAWhile(
+  { clock, timers, limits }: BackupContext,
+  attempt: () => Promise<boolean>,
+): Promise<boolean> {
+  const deadlineMs = clock.monotonicMs() + Math.min(limits.backupWaitMs, limits.collectGraceMs / 12);
+  while (!(await attempt())) {
+    if (clock.monotonicMs() >= deadlineMs) return false;
+    await sleep(timers, retryPauseMs);
+  }
+  return true;
+}

@@ -1,0 +1,21 @@
+import type { NodeId } from "@sordini/base";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
+import type { Groups } from "../groups/groups.ts";
+import type { RemoteContext } from "../remote/context.ts";
+import type { RemoteStorage } from "../remote/remote-storage.ts";
+import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { CallBroker } from "../transaction-stream.ts";
+
+export interface BackupContext extends RemoteContext {
+  readonly nodeId: NodeId;
+  readonly clock: ClusterClock;
+  readonly remote: RemoteStorage;
+  readonly partitions: PartitionTable;
+  readonly groups: Pick<Groups, "readShard">;
+  readonly callBroker: CallBroker;
+}
+
+/** Ends an attempt to create a backup. */
+export class BackupError extends Error {
+  override readonly name = "BackupError";
+}

@@ -1,0 +1,52 @@
+import {
+  allEntries,
+  configsOf,
+  credentialsOf,
+  type Image,
+  partsOfEntity,
+  type TopicImage,
+  userNamesOf,
+} from "@sordini/metadata";
+import type { Backup, BackupTopic } from "@sordini/remote";
+import type { ClusterView } from "../controller/cluster-view.ts";
+
+/** Another cluster's defaults for these settings could delete or refuse the topic's records. */
+const inheritedKeys = [
+  "cleanup.policy",
+  "max.message.bytes",
+  "message.timestamp.type",
+  "retention.bytes",
+  "retention.ms",
+] as const;
+
+/** Describes a topic of the current metadata. */
+export function exportTopic(view: ClusterView, topic: TopicImage): Omit<BackupTopic, "partitions"> {
+  const { name, topicId } = topic;
+  const configs = Object.fromEntries(configsOf(view.image, { type: "topic", name }));
+  const inherited = inheritedKeys
+    .filter((key) => !(key in configs))
+    .map((key) => [key, String(view.topicSetting(name, key)).replace(/^none$/, "")] as const);
+  const first = topic.partitions.get(0);
+  const replicationFactor = (first?.replicas.length ?? 1) - (first?.removing?.length ?? 0);
+  const inheritedConfigs = Object.fromEntries(inherited);
+  return { name, topicId, replicationFactor, configs, inheritedConfigs };
+}
+
+/** Returns the metadata that belongs to no topic and no broker. */
+export function exportCluster(image: Image): Pick<Backup, "configs" | "users" | "acls" | "quotas"> {
+  const configs = image.configs.values().flatMap(({ resource: { type, name }, values }) => {
+    if (type !== "cluster" && type !== "group") return [];
+    return [{ type, name, values: Object.fromEntries(values) }];
+  });
+  return {
+    // The cluster's settings limit those of groups, so they are restored first.
+    configs: configs.sort((a, b) => Number(a.type === "group") - Number(b.type === "group")),
+    users: userNamesOf(image.scram).map((user) => {
+      return { user, credentials: credentialsOf(image.scram, user) };
+    }),
+    acls: allEntries(image.acls).map(({ acl }) => acl),
+    quotas: image.quotas.values().map(({ entity, values }) => {
+      return { entity: [...partsOfEntity(entity)], values: Object.fromEntries(values) };
+    }),
+  };
+}

@@ -1,0 +1,112 @@
+// The calls with which the broker that creates a backup reaches coordinators and leaders.
+
+import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
+import type { CoordinatorState } from "@sordini/coordinators";
+import { remotePointerOf } from "@sordini/metadata";
+import type { RemotePointer } from "@sordini/model";
+import {
+  backupGroupSchema,
+  type BackupPartition,
+  backupPartitionSchema,
+  quantity,
+} from "@sordini/remote";
+import * as v from "valibot";
+import { highWatermarkNotKnown } from "../fetch/list-offsets.ts";
+import { internalTimeoutMs } from "../limits.ts";
+import { findLeaderReplica } from "../replicas/find-leader.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import type { PeerBackup } from "../transaction-stream.ts";
+import type { BackupContext } from "./context.ts";
+import { exportGroups } from "./export-groups.ts";
+
+export const uploadsPerCallMax = 1_000;
+
+const uploadSchema = v.object({
+  topicId: v.string(),
+  partition: quantity,
+  /** It keeps a deposed leader from reporting its old high watermark. */
+  leaderEpoch: quantity,
+  /** Null stands for the present high watermark. */
+  end: v.nullable(quantity),
+});
+
+const requestSchema = v.union([
+  v.object({ shard: quantity }),
+  v.object({ uploads: v.pipe(v.array(uploadSchema), v.maxLength(uploadsPerCallMax)) }),
+]);
+
+/** A retry passes `end` again, so that it does not chase a partition that keeps growing. */
+const resultSchema = v.union([
+  v.object({ copy: backupPartitionSchema }),
+  v.object({ end: v.nullable(quantity), problem: v.string() }),
+]);
+
+export type Upload = v.InferOutput<typeof uploadSchema>;
+type Request = v.InferOutput<typeof requestSchema>;
+
+/** Reads the groups of one partition of `__consumer_offsets` from its leader. */
+export function requestGroups(context: BackupContext, brokerId: NodeId, shard: number) {
+  return call(context, { brokerId, request: { shard } }, v.array(backupGroupSchema));
+}
+
+/** Makes a leader upload partitions, and waits a few seconds for that. */
+export function requestUploads(context: BackupContext, brokerId: NodeId, uploads: Upload[]) {
+  return call(context, { brokerId, request: { uploads } }, v.array(resultSchema));
+}
+
+async function call<T>(
+  { callBroker, limits }: BackupContext,
+  { brokerId, request }: { readonly brokerId: NodeId; readonly request: Request },
+  schema: v.GenericSchema<unknown, T>,
+): Promise<T | Failure> {
+  if (brokerId < 0) return failure("LEADER_NOT_AVAILABLE", "It has no leader");
+  const json = JSON.stringify(request);
+  const timeoutMs = Math.min(internalTimeoutMs / 2, limits.backupWaitMs);
+  const reply = await callBroker(brokerId, { kind: "backup", json }, timeoutMs);
+  return isFailure(reply) ? reply : parse(reply.json, schema);
+}
+
+/** Serves one call within `timeoutMs`. `context` is undefined on a broker without a store. */
+export async function serveBackupCall(
+  context: BackupContext | undefined,
+  json: string,
+  timeoutMs: Millis,
+): Promise<PeerBackup | Failure> {
+  if (context === undefined) {
+    return failure("INVALID_CONFIG", "Its leader has no sordini.object.store.url");
+  }
+  const request = parse(json, requestSchema);
+  if (isFailure<Request>(request)) return request;
+  if ("uploads" in request) {
+    const results = request.uploads.map((each) => upload(context, each, timeoutMs));
+    return { kind: "backup", json: JSON.stringify(await Promise.all(results)) };
+  }
+  const state = await context.groups.readShard(request.shard, timeoutMs);
+  if (isFailure<CoordinatorState>(state)) return state;
+  return { kind: "backup", json: JSON.stringify(exportGroups(state, context.view.image)) };
+}
+
+async function upload(
+  context: BackupContext,
+  request: Upload,
+  timeoutMs: Millis,
+): Promise<v.InferOutput<typeof resultSchema>> {
+  const leader = findLeaderReplica(context, request);
+  if (isFailure<LeaderReplica>(leader)) return { end: request.end, problem: leader.message };
+  const end = request.end ?? leader.visibleHighWatermark;
+  if (end === undefined) return { end: null, problem: highWatermarkNotKnown(leader).message };
+  const failed = await context.remote.uploadTo(leader.ref, { end, timeoutMs });
+  if (failed !== null) return { end, problem: failed.message };
+  return { copy: copyOf(remotePointerOf(context.view.image, request)) };
+}
+
+/** Returns what a backup stores of a pointer. */
+export function copyOf(pointer: RemotePointer | undefined): BackupPartition {
+  const { manifest = null, logStart = 0, end = 0, bytes = 0 } = pointer ?? {};
+  return { manifest, logStart, end: Math.max(logStart, end), bytes };
+}
+
+function parse<T>(json: string, schema: v.GenericSchema<unknown, T>): T | Failure {
+  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), json);
+  return parsed.success ? parsed.output : failure("INVALID_REQUEST", "A backup call is malformed");
+}

@@ -1,0 +1,44 @@
+import { failure, type Offset } from "@sordini/base";
+import { auditedCluster, checkQueuesEnabled } from "@sordini/metadata";
+import type { BackupSummary, GroupBackup } from "@sordini/model";
+import { restorePositions } from "../backup/restore-group.ts";
+import { appendRestored, type RestoreRecordsRequest } from "../backup/restore-records.ts";
+import { operation } from "./operation.ts";
+import { onCluster } from "./rules.ts";
+
+const noStore = failure(
+  "INVALID_CONFIG",
+  "Backups need an object store: set sordini.object.store.url on every node",
+);
+
+/** Creates a backup of everything that was committed before the request. */
+export const createBackup = operation<object, BackupSummary>({
+  authorize: onCluster("alter"),
+  audit: (_, created) => [{ resource: auditedCluster, detail: created?.id ?? "create a backup" }],
+  handle: (_, { core }) => core.backups?.create() ?? noStore,
+});
+
+/** Lists the newest backups of this cluster. */
+export const listBackups = operation<{ readonly limit: number }, readonly BackupSummary[]>({
+  authorize: onCluster("describe"),
+  cost: "query",
+  handle: ({ limit }, { core }) => core.backups?.list(limit) ?? noStore,
+});
+
+/** Appends the batches of a backup to a topic that is being restored. */
+export const restoreRecords = operation<RestoreRecordsRequest, { readonly logEnd: Offset }>({
+  authorize: onCluster("alter"),
+  cost: ({ batches }) => Math.ceil(batches.length / 1024),
+  audit: ({ topicId }, _, { view }) => [
+    { resource: `topic:${view.topicName(topicId) ?? topicId}`, isRoutine: true },
+  ],
+  handle: (request, scope) =>
+    checkQueuesEnabled(scope.core.view.image) ?? appendRestored(scope.core.restore, request, scope),
+});
+
+/** Stores a group's offsets and queue progress in topics that are being restored. */
+export const restoreGroup = operation<GroupBackup, object>({
+  authorize: onCluster("alter"),
+  audit: ({ groupId }) => [{ resource: `group:${groupId}` }],
+  handle: async (group, { core, context }) => (await restorePositions(core, group, context)) ?? {},
+});

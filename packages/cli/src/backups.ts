@@ -1,0 +1,58 @@
+import { type Command, Option } from "commander";
+import type { BackupSummary } from "@sordini/client";
+import type { SourcePorts } from "@sordini/remote/restore";
+import { pastTime } from "./arguments.ts";
+import type { Context } from "./context.ts";
+import { UserError } from "./errors.ts";
+import { inBytes } from "./output/amounts.ts";
+import type { Column } from "./output/table.ts";
+
+export interface ChoiceOptions {
+  readonly backup?: string;
+  readonly at?: number;
+  readonly cluster?: string;
+}
+
+export const fromHelp = "The object store, as in sordini.object.store.url";
+
+export const backupColumns: readonly Column<BackupSummary>[] = [
+  { title: "BACKUP", value: ({ id }) => id },
+  { title: "CREATED", value: ({ createdAtMs }) => new Date(createdAtMs).toISOString() },
+  { title: "CLUSTER", value: ({ clusterId }) => clusterId },
+  { title: "TOPICS", value: ({ topicCount }) => topicCount, align: "right" },
+  { title: "GROUPS", value: ({ groupCount }) => groupCount, align: "right" },
+  { title: "SIZE", value: ({ bytes }) => inBytes(bytes), align: "right" },
+  { title: "STATE", value: ({ problems }) => (problems.length > 0 ? "incomplete" : "complete") },
+];
+
+/** Adds the options that choose a backup. */
+export function withChoiceOptions(context: Context, command: Command): Command {
+  const at = new Option("--at <time>", "Use the newest backup up to this time or age, such as 2h");
+  return command
+    .option("--backup <id>", "Use this backup (default: the newest)")
+    .addOption(at.argParser(pastTime(context.now)).conflicts("backup"))
+    .option("--cluster <id>", "The cluster that created the backup, if the store has several");
+}
+
+/** Runs `action` with read-only access to a store. Its code loads lazily to keep `--help` fast. */
+export async function withStore<T>(
+  url: string,
+  action: (ports: SourcePorts, code: typeof import("@sordini/remote/restore")) => Promise<T>,
+): Promise<T> {
+  const { openObjectStore } = await import("@sordini/server/object-store");
+  const { systemCrc32c: crc32c } = await import("@sordini/compression/crc");
+  const { ObjectStoreError } = await import("@sordini/remote");
+  const code = await import("@sordini/remote/restore");
+  const timers: SourcePorts["timers"] = {
+    after(delayMs, callback) {
+      const timer = setTimeout(callback, delayMs);
+      return { cancel: () => clearTimeout(timer) };
+    },
+  };
+  try {
+    return await action({ store: openObjectStore(url), crc32c, timers }, code);
+  } catch (error) {
+    const isExpected = error instanceof ObjectStoreError || error instanceof code.RestoreError;
+    throw isExpected ? new UserError(error.message, { cause: error }) : error;
+  }
+}

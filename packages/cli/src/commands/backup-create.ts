@@ -1,0 +1,23 @@
+import type { Command } from "commander";
+import { backupColumns } from "../backups.ts";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { Exit, exitCodes } from "../errors.ts";
+import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
+
+/** `sordini backup create` */
+export function backupCreate(context: Context): Command {
+  return adminCommand("create", {
+    summary: "Back up the running cluster now. Exits with 3 if the backup is incomplete.",
+    examples: ["sordini backup create"],
+  })
+    .addOption(outputOption())
+    .action(({ output }: { readonly output: OutputFormat }, command: Command) =>
+      withAdmin(context, command, async (admin) => {
+        const backup = await admin.createBackup();
+        await printListing(context, output, { items: [backup], columns: backupColumns });
+        printWarnings(context, backup.problems);
+        if (backup.problems.length > 0) throw new Exit(exitCodes.checkFailed);
+      }),
+    );
+}

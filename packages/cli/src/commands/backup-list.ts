@@ -1,0 +1,39 @@
+import type { Command } from "commander";
+import type { BackupSummary } from "@sordini/client";
+import { wholeNumber } from "../arguments.ts";
+import { backupColumns, fromHelp, withStore } from "../backups.ts";
+import { adminCommand, withClient } from "../command.ts";
+import type { Context } from "../context.ts";
+import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+
+interface Options {
+  readonly from?: string;
+  readonly limit: number;
+  readonly output: OutputFormat;
+}
+
+/** `sordini backup list` */
+export function backupList(context: Context): Command {
+  return adminCommand("list", {
+    summary: "List the newest backups. With --from, it needs no cluster.",
+    examples: ["sordini backup list", "sordini backup list --from s3://backups/prod"],
+  })
+    .option("--from <url>", fromHelp)
+    .option("--limit <count>", "The number of backups per cluster", wholeNumber(1, 10_000), 20)
+    .addOption(outputOption())
+    .action(async ({ from, limit, output }: Options, command: Command) => {
+      const items = await (from === undefined
+        ? withClient(context, { command }, (client) => client.admin().listBackups({ limit }))
+        : listStore(from, limit));
+      await printListing(context, output, { items, columns: backupColumns });
+    });
+}
+
+function listStore(url: string, limit: number): Promise<readonly BackupSummary[]> {
+  return withStore(url, async (ports, { listClusterIds }) => {
+    const { listBackups } = await import("@sordini/remote");
+    const all: BackupSummary[] = [];
+    for (const id of await listClusterIds(ports)) all.push(...(await listBackups(ports, id, limit)));
+    return all.sort((a, b) => b.createdAtMs - a.createdAtMs);
+  });
+}

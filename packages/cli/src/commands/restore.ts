@@ -1,0 +1,89 @@
+import type { Command } from "commander";
+import type { ClusterClient } from "@sordini/client/internal";
+import type { RestorePlan, RestorePorts } from "@sordini/remote/restore";
+import { type ChoiceOptions, fromHelp, withChoiceOptions, withStore } from "../backups.ts";
+import { clusterCommand, requireSordini, withClient } from "../command.ts";
+import type { Context } from "../context.ts";
+import { oneLine, UserError } from "../errors.ts";
+import { barOf } from "../moves/progress.ts";
+import { counted, inBytes } from "../output/amounts.ts";
+import { write } from "../output/byte-sink.ts";
+import { printWarnings } from "../output/listing.ts";
+import { ProgressLine } from "../output/progress-line.ts";
+
+interface Options extends ChoiceOptions {
+  readonly from: string;
+  readonly topic?: string;
+  readonly as?: string;
+  readonly dryRun?: boolean;
+}
+
+/** `sordini restore` */
+export function restore(context: Context): Command {
+  const base = clusterCommand("restore", {
+    summary:
+      "Restore a backup, or one topic of it, into a running cluster of any size.\n" +
+      "It only reads the store. After an interruption, run the same command again.",
+    examples: [
+      "sordini restore --from s3://backups/prod --dry-run",
+      "sordini restore --from s3://backups/prod --topic orders",
+      "sordini restore --from s3://backups/prod --at 2h --topic orders --as orders-old",
+    ],
+  }).requiredOption("--from <url>", fromHelp);
+  return withChoiceOptions(context, base)
+    .option("--topic <name>", "Restore only this topic, with its offsets and scheduled jobs")
+    .option("--as <name>", "Give the topic another name")
+    .option("--dry-run", "Show what would be restored without changing anything")
+    .action(async (options: Options, command: Command) => {
+      const { backup: backupId, at: atMs, cluster: clusterId, topic, as, dryRun } = options;
+      if (as !== undefined && topic === undefined) throw new UserError("--as needs --topic");
+      const { restoreTargetOf } = await import("@sordini/client/internal");
+      const { nodeCompression: compression } = await import("@sordini/compression");
+      await withStore(options.from, (source, { planRestore }) =>
+        withClient(context, { command }, async (client) => {
+          await requireSordini(client.admin(), "A restore");
+          const target = restoreTargetOf(client as ClusterClient);
+          const ports = { ...source, target, compression, clock: { wallMs: context.now } };
+          const plan = await planRestore(ports, { backupId, atMs, clusterId, topic, as });
+          await write(context.stdout, describePlan(plan, dryRun ? "would restore" : "restoring"));
+          printWarnings(context, plan.notes);
+          if (dryRun !== true) await run(context, ports, plan);
+        }),
+      );
+    });
+}
+
+async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Promise<void> {
+  const { runRestore } = await import("@sordini/remote/restore");
+  const line = new ProgressLine(context.stderr, { quiet: false });
+  const onNote = (text: string): void => {
+    line.clear();
+    printWarnings(context, [text]);
+  };
+  try {
+    await runRestore(ports, plan, {
+      onNote,
+      onProgress: ({ bytes, bytesTotal }) =>
+        line.update(() => `${barOf(bytesTotal - bytes, bytesTotal)} of ${inBytes(bytesTotal)}`),
+    });
+  } catch (error) {
+    onNote("The restore has stopped. Fix the following error, and run the same command again.");
+    throw error;
+  }
+  line.clear();
+  await write(context.stdout, `restored ${counted(plan.topics.length, "topic")}\n`);
+}
+
+function describePlan({ backup, topics, isWholeCluster }: RestorePlan, verb: string): string {
+  const lines = topics.map(({ source, definition: { name, partitions }, existing }) => {
+    const size = inBytes(source.partitions.reduce((sum, { bytes }) => sum + bytes, 0));
+    const state = existing?.isPending ? ", resumed" : ", already restored";
+    return `${name}: ${counted(partitions, "partition")}, ${size}${existing ? state : ""}`;
+  });
+  const { id, clusterId, createdAtMs, groups, users, acls, quotas } = backup;
+  const others = Object.entries({ group: groups, user: users, ACL: acls, quota: quotas });
+  if (isWholeCluster) lines.push(others.map(([noun, all]) => counted(all.length, noun)).join(", "));
+  const time = new Date(createdAtMs).toISOString();
+  const title = oneLine(`${verb} backup ${id} of cluster ${clusterId}, created at ${time}`);
+  return `${[title, ...lines.map((each) => `  ${oneLine(each)}`)].join("\n")}\n`;
+}

@@ -1,0 +1,27 @@
+import { callAny } from "../cluster/calls.ts";
+import * as is from "../option-schemas.ts";
+import { checkNumbers, checkOptions } from "../options.ts";
+import type { BackupAdmin } from "../types/backup-admin.ts";
+import type { AdminCalls } from "./calls.ts";
+
+/** A backup waits for uploads and for open transactions. */
+const backupTimeoutMs = 300_000;
+
+/** Implements the methods of `BackupAdmin`. */
+export function backupAdmin(calls: AdminCalls): BackupAdmin {
+  return {
+    createBackup: () =>
+      calls.run(async (context) => {
+        // An unreachable cluster is reported after the usual timeout.
+        await context.brokers.capabilities();
+        const call = { name: "createBackup", request: {} } as const;
+        return callAny(context, call, { timeoutMs: backupTimeoutMs });
+      }),
+    async listBackups(options = {}) {
+      checkOptions(options, { subject: "listBackups", fields: { limit: is.anything } });
+      const { limit = 100 } = options;
+      checkNumbers({ limit }, { limit: 1 });
+      return calls.command("listBackups", { limit });
+    },
+  };
+}

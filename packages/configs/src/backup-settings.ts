@@ -1,0 +1,30 @@
+import { restorePendingKey, restoreSourceKey } from "@sordini/model";
+import { anyText, boolean, type ConfigType, integer } from "./config-types.ts";
+import { clusterWide } from "./setting-types.ts";
+
+export const backupSettings = {
+  "sordini.backup.interval.ms": clusterWide("900000", {
+    type: integer("long", { min: 0 }),
+    doc:
+      "How often a cluster with an object store creates a backup. A restore loses what was " +
+      "written after its backup. With 0, only `sordini backup create` creates backups.",
+  }),
+  "sordini.backup.retention.ms": clusterWide("604800000", {
+    type: integer("long", { min: 1 }),
+    doc:
+      "How long a backup is kept, including the records and topics that have since been deleted. " +
+      "The newest backup and the newest complete one never expire.",
+  }),
+};
+
+/** The topic settings that `sordini restore` writes. They have no default, and no broker setting. */
+export const restoreMarks = new Map<string, { type: ConfigType<unknown>; doc: string }>([
+  [
+    restorePendingKey,
+    { type: boolean(), doc: "While it is true, clients can neither read nor write the topic." },
+  ],
+  [
+    restoreSourceKey,
+    { type: anyText("string"), doc: "The backup and the topic id that this topic came from." },
+  ],
+]);

@@ -1,0 +1,156 @@
+import { counted, type TopicId } from "@sordini/base";
+import { restorePendingKey, restoreSourceKey } from "@sordini/model";
+import type { Backup, BackupTopic } from "../backup.ts";
+import { type BackupChoice, chooseBackup } from "./choose.ts";
+import {
+  chunksOf,
+  eachConcurrently,
+  hasCode,
+  type NewTopic,
+  RestoreError,
+  type RestorePorts,
+} from "./ports.ts";
+
+export interface RestoreRequest extends BackupChoice {
+  /** The new name of `topic`. */
+  readonly as?: string | undefined;
+}
+
+export interface PlannedTopic {
+  readonly source: BackupTopic;
+  readonly definition: NewTopic;
+  /** The topic that an earlier run of this restore has created. */
+  readonly existing: ExistingTopic | undefined;
+}
+
+export interface RestorePlan {
+  readonly backup: Backup;
+  /** If false, only one topic is restored, with its groups' positions and its scheduled jobs. */
+  readonly isWholeCluster: boolean;
+  readonly brokerCount: number;
+  readonly topics: readonly PlannedTopic[];
+  /** How the result will differ from the source, as sentences. */
+  readonly notes: readonly string[];
+}
+
+export interface ExistingTopic {
+  readonly topicId: TopicId;
+  /** `<backup id>/<topic id>`, or empty if the topic was not restored. */
+  readonly origin: string;
+  readonly isPending: boolean;
+}
+
+export const scheduledRecordsTopic = "__scheduled_records";
+
+/** Chooses the backup and checks that it can be restored, without changing anything. */
+export async function planRestore(
+  ports: RestorePorts,
+  request: RestoreRequest,
+): Promise<RestorePlan> {
+  const { clusterId, brokers } = await ports.target.admin.describeCluster();
+  const brokerCount = brokers.filter(({ fenced, mode }) => !fenced && mode === "active").length;
+  const present = await describeExisting(ports, request.as ?? request.topic);
+  const backupId = request.backupId ?? resumedIdOf([...present.values()], request);
+  const backup = await chooseBackup(ports, { ...request, backupId }, clusterId);
+  if (backupId === undefined && backup.problems.length > 0) {
+    throw new RestoreError(
+      `Backup ${backup.id} is incomplete (${backup.problems[0]}). Name it with --backup to ` +
+        "restore it anyway, or choose another one from `sordini backup list --from URL`.",
+    );
+  }
+  const notes = backup.problems.map((problem) => `The backup is incomplete: ${problem}`);
+  const sources = backup.topics.filter(
+    ({ name }) => name !== scheduledRecordsTopic && name === (request.topic ?? name),
+  );
+  const topics: PlannedTopic[] = [];
+  await eachConcurrently([...sources.entries()], async ([index, source]) => {
+    const name = request.as ?? source.name;
+    const existing = present.get(name);
+    const origin = `${backup.id}/${source.topicId}`;
+    if (existing !== undefined && existing.origin !== origin) {
+      throw new RestoreError(
+        `Topic "${name}" already exists, and is not from backup ${backup.id}. Delete it, or ` +
+          `restore it under another name with --topic ${source.name} --as NAME.`,
+      );
+    }
+    const note = (text: string) => existing === undefined && notes.push(`${name}: ${text}`);
+    const ageMs = Math.round(ports.clock.wallMs() - backup.createdAtMs);
+    const wanted = { name, ...adapt(source, { brokerCount, ageMs, origin }, note) };
+    const definition = existing === undefined ? await validate(ports, wanted, note) : wanted;
+    topics[index] = { source, definition, existing };
+  });
+  return { backup, isWholeCluster: request.topic === undefined, brokerCount, topics, notes };
+}
+
+async function describeExisting({ target: { admin } }: RestorePorts, only: string | undefined) {
+  const listed = (await admin.listTopics()).filter(({ name }) => name === (only ?? name));
+  const topics = new Map<string, ExistingTopic>();
+  for (const chunk of chunksOf(listed, 100)) {
+    const configs = await admin.describeConfigs(chunk.map(({ name }) => ({ type: "topic", name })));
+    for (const [index, { name, topicId }] of chunk.entries()) {
+      const values = new Map(configs[index]?.entries.map(({ key, value }) => [key, value]));
+      const isPending = values.get(restorePendingKey) === "true";
+      topics.set(name, { topicId, origin: values.get(restoreSourceKey) ?? "", isPending });
+    }
+  }
+  return topics;
+}
+
+/** A newer backup may have appeared since the first run, so the topics decide which one is meant. */
+function resumedIdOf(topics: readonly ExistingTopic[], { atMs }: RestoreRequest) {
+  const restored = topics.filter(({ origin }) => origin !== "");
+  const finished = atMs === undefined ? restored[0] : undefined;
+  return (restored.find(({ isPending }) => isPending) ?? finished)?.origin.split("/")[0];
+}
+
+function adapt(
+  source: BackupTopic,
+  { brokerCount, ageMs, origin }: { brokerCount: number; ageMs: number; origin: string },
+  note: (text: string) => void,
+): Omit<NewTopic, "name"> {
+  const config = without(source.configs, /\.throttled\.replicas$/);
+  config[restorePendingKey] = "true";
+  config[restoreSourceKey] = origin;
+  const replicationFactor = Math.min(source.replicationFactor, brokerCount);
+  if (replicationFactor < source.replicationFactor) {
+    note(
+      `the replication factor is ${replicationFactor} instead of ${source.replicationFactor}, ` +
+        `because the cluster has ${counted(brokerCount, "active broker")}`,
+    );
+    if (Number(config["min.insync.replicas"]) > replicationFactor) {
+      config["min.insync.replicas"] = String(replicationFactor);
+      note(`min.insync.replicas is lowered to ${replicationFactor}`);
+    }
+  }
+  const effective = { ...source.inheritedConfigs, ...config };
+  const retentionMs = Number(effective["retention.ms"]);
+  const expires = retentionMs >= 0 && effective["cleanup.policy"]?.includes("delete") === true;
+  if (expires && ageMs > retentionMs / 10) {
+    config["retention.ms"] = String(retentionMs + ageMs);
+    note(
+      `retention.ms is raised from ${retentionMs} to ${retentionMs + ageMs}, so that the ` +
+        "records of this old backup are not deleted at once. Lower it when they have been read.",
+    );
+  }
+  return { partitions: source.partitions.length, replicationFactor, config };
+}
+
+async function validate(
+  ports: RestorePorts,
+  topic: NewTopic,
+  note: (text: string) => void,
+): Promise<NewTopic> {
+  try {
+    await ports.target.admin.createTopics([topic], { validateOnly: true });
+    return topic;
+  } catch (error) {
+    const isTiered = topic.config["remote.storage.enable"] === "true";
+    if (!isTiered || !hasCode(error, "INVALID_CONFIG")) throw error;
+    note(`tiered storage is turned off, so all records must fit on the disks: ${error.message}`);
+    return validate(ports, { ...topic, config: without(topic.config, /^(remote|local)\./) }, note);
+  }
+}
+
+function without(config: NewTopic["config"], keys: RegExp): Record<string, string> {
+  return Object.fromEntries(Object.entries(config).filter(([key]) => !keys.test(key)));
+}

@@ -1,0 +1,31 @@
+import { api } from "../api.ts";
+import { bytes, firstPrivateNumber, int16, int32, int64, string, uuid } from "../schema.ts";
+
+/**
+ * Appends batches at their own offsets to a topic that is being restored (docs/adr/0112). The leader
+ * appends them only if they begin at its log end, so a retry is harmless. It needs Alter on the
+ * cluster.
+ */
+export const restoreRecords = api({
+  key: firstPrivateNumber + 15,
+  name: "RestoreRecords",
+  versions: [0, 0],
+  flexibleSince: 0,
+  request: {
+    topicId: uuid(),
+    partition: int32(),
+    leaderEpoch: int32(),
+    timeoutMs: int32(),
+    /** The log start is raised to this offset, or to the log end if that is lower. */
+    logStart: int64(),
+    /** Batches without a producer or gaps between them. There may be none. */
+    batches: bytes(),
+  },
+  response: {
+    throttleTimeMs: int32({ default: 0 }),
+    errorCode: int16(),
+    errorMessage: string({ nullable: true, default: null }),
+    /** Everything below it has committed. */
+    logEnd: int64({ default: -1 }),
+  },
+});
