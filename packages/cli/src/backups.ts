@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
 import type { BackupSummary } from "@sordini/client";
-import type { SourcePorts } from "@sordini/remote/restore";
+import type * as restore from "@sordini/remote/restore";
 import { pastTime } from "./arguments.ts";
 import type { Context } from "./context.ts";
 import { UserError } from "./errors.ts";
@@ -37,13 +37,13 @@ export function withChoiceOptions(context: Context, command: Command): Command {
 /** Runs `action` with read-only access to a store. Its code loads lazily to keep `--help` fast. */
 export async function withStore<T>(
   url: string,
-  action: (ports: SourcePorts, code: typeof import("@sordini/remote/restore")) => Promise<T>,
+  action: (ports: restore.SourcePorts, code: typeof restore) => Promise<T>,
 ): Promise<T> {
   const { openObjectStore } = await import("@sordini/server/object-store");
   const { systemCrc32c: crc32c } = await import("@sordini/compression/crc");
   const { ObjectStoreError } = await import("@sordini/remote");
   const code = await import("@sordini/remote/restore");
-  const timers: SourcePorts["timers"] = {
+  const timers: restore.SourcePorts["timers"] = {
     after(delayMs, callback) {
       const timer = setTimeout(callback, delayMs);
       return { cancel: () => clearTimeout(timer) };

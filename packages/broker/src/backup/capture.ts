@@ -157,7 +157,8 @@ export async function retryForAWhile(
   { clock, timers, limits }: BackupContext,
   attempt: () => Promise<boolean>,
 ): Promise<boolean> {
-  const deadlineMs = clock.monotonicMs() + Math.min(limits.backupWaitMs, limits.collectGraceMs / 12);
+  const deadlineMs =
+    clock.monotonicMs() + Math.min(limits.backupWaitMs, limits.collectGraceMs / 12);
   while (!(await attempt())) {
     if (clock.monotonicMs() >= deadlineMs) return false;
     await sleep(timers, retryPauseMs);

@@ -27,7 +27,7 @@ export function exportTopic(view: ClusterView, topic: TopicImage): Omit<BackupTo
     .filter((key) => !(key in configs))
     .map((key) => [key, String(view.topicSetting(name, key)).replace(/^none$/, "")] as const);
   const first = topic.partitions.get(0);
-  const replicationFactor = (first?.replicas.length ?? 1) - (first?.removing?.length ?? 0);
+  const replicationFactor = (first?.reassignment?.target ?? first?.replicas)?.length ?? 1;
   const inheritedConfigs = Object.fromEntries(inherited);
   return { name, topicId, replicationFactor, configs, inheritedConfigs };
 }

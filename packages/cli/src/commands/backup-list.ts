@@ -33,7 +33,8 @@ function listStore(url: string, limit: number): Promise<readonly BackupSummary[]
   return withStore(url, async (ports, { listClusterIds }) => {
     const { listBackups } = await import("@sordini/remote");
     const all: BackupSummary[] = [];
-    for (const id of await listClusterIds(ports)) all.push(...(await listBackups(ports, id, limit)));
+    for (const id of await listClusterIds(ports))
+      all.push(...(await listBackups(ports, id, limit)));
     return all.sort((a, b) => b.createdAtMs - a.createdAtMs);
   });
 }

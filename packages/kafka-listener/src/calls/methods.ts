@@ -84,7 +84,8 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
     // Setting the current credential again marks the other one as superseded.
     const current = credentials.filter(({ isSuperseded }) => isSuperseded !== true);
     for (const step of current.length < credentials.length ? [credentials, current] : [current]) {
-      const set = step.map(({ isSuperseded: _, ...credential }) => credential);
+      const set = step.map(({ mechanism, salt, iterations, storedKey, serverKey }) => {
+return { mechanism, salt, iterations, storedKey, serverKey };});
       const changes = [{ user, set, remove: [] }];
       const reply = await broker.alterUsers({ kind: "alterUsers", changes }, context);
       for (const result of isFailure(reply) ? [reply] : reply.results) {

@@ -52,7 +52,12 @@ const position = v.object({ topicId: text, partition: int32, leaderEpoch: int32,
 const cursor = v.object({ nodeId: int32, startedAtMs: int64, sequence: int64 });
 const natural = v.pipe(int64, v.minValue(0));
 const smallNatural = v.pipe(int32, v.minValue(0));
-const restoredOffset = v.object({ topicId: text, partition: int32, offset: natural, metadata: text });
+const restoredOffset = v.object({
+  topicId: text,
+  partition: int32,
+  offset: natural,
+  metadata: text,
+});
 const restoredShare = v.object({
   topicId: text,
   partition: int32,

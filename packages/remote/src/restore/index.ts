@@ -3,3 +3,5 @@ export * from "./plan.ts";
 export * from "./ports.ts";
 export * from "./run.ts";
 export * from "./verify.ts";
+export { copyRecords } from "./copy-records.ts";
+export { storedPartitionsOf } from "./read-partition.ts";

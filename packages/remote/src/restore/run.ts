@@ -84,7 +84,10 @@ async function copyTopics(
   const partitions = [...pending.values()].flatMap((topic) =>
     storedPartitionsOf(ports, backup, topic.source).map((source) => ({ topic, source })),
   );
-  const bytesTotal = partitions.reduce((sum, { source }) => sum + bytesBelow(source, source.end), 0);
+  const bytesTotal = partitions.reduce(
+    (sum, { source }) => sum + bytesBelow(source, source.end),
+    0,
+  );
   let bytes = 0;
   await eachConcurrently(partitions, ({ topic: { name, topicId }, source }, isStopped) => {
     const { partition, logStart } = source;

@@ -1,7 +1,13 @@
 // A Streams app records topic ids and leader epochs, which are different in the restored cluster.
 
 import { recordBatchBytesMax, type TopicId, utf8Decode } from "@sordini/base";
-import { BatchBuilder, isCompacted, iterateRecords, recordBytesOf, stampBatch } from "@sordini/records";
+import {
+  BatchBuilder,
+  isCompacted,
+  iterateRecords,
+  recordBytesOf,
+  stampBatch,
+} from "@sordini/records";
 import type { RestorePorts } from "./ports.ts";
 import type { StoredBatch } from "./read-partition.ts";
 

@@ -1,0 +1,196 @@
+import { crc32c, type Failure, isFailure, joinBytes } from "@sordini/base";
+import { restorePendingKey } from "@sordini/model";
+import { stampBatch, withoutProducer } from "@sordini/records";
+import { getBackup, listBackups } from "@sordini/remote";
+import { copyRecords, storedPartitionsOf, verifyBackup } from "@sordini/remote/restore";
+import { fillerBatch } from "@sordini/storage";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ClusterClock } from "../src/controller/cluster-clock.ts";
+import { batchOf, callFrom } from "./client.ts";
+import { TransactionalPartition } from "./transactional-partition.ts";
+import { startUploading } from "./uploading-cluster.ts";
+
+const call = callFrom("test");
+const pending = { [restorePendingKey]: "true" };
+
+function succeeded<T extends object>(result: T | Failure): T {
+  if (isFailure<T>(result)) throw new Error(result.message);
+  return result;
+}
+
+async function start(replicas = [1]) {
+  const limits = { backupWaitMs: 500, collectGraceMs: 6000, collectIntervalMs: 3000 };
+  const base = await startUploading({ replicas }, limits);
+  const { cluster, store, time, finish } = base;
+  const { api, groups } = cluster.broker(1);
+  const ports = { store, crc32c, timers: time };
+  const configure = (values: Record<string, string | null>, topic = "") => {
+    const resource = { type: topic === "" ? "cluster" : "topic", name: topic } as const;
+    const changes = Object.entries(values).map(([key, value]) => ({ resource, key, value }));
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+    return time.advance(10);
+  };
+  await configure({ "offsets.topic.num.partitions": "1", "offsets.topic.replication.factor": "1" });
+  const tryCreate = () => finish(api.createBackup({}, call));
+  return {
+    ...base,
+    api,
+    groups,
+    ports,
+    configure,
+    tryCreate,
+    create: async () => getBackup(ports, succeeded(await tryCreate())),
+    ids: async () => (await listBackups(ports, cluster.clusterId)).map(({ id }) => id),
+    async commit(offset: number) {
+      await groups.coordinatorOf("app", call);
+      const offsets = [{ topic: "a", partition: 0, offset, leaderEpoch: -1, metadata: "" }];
+      const sender = { groupId: "app", memberId: "", instanceId: null, generation: -1 };
+      const command = { kind: "commitOffsets", ...sender, retentionMs: -1, offsets } as const;
+      succeeded(await groups.submit(command, call).reply);
+    },
+  };
+}
+
+test("a backup names open transactions, offline partitions and missing groups", async () => {
+  const { cluster, ref, create, write } = await start([1, 2]);
+  await write("a=1");
+  await cluster.topic("b", { replicas: [2] });
+  await cluster.topic("__consumer_offsets", { replicas: [2] });
+  expect((await create()).problems).toEqual([]);
+  await new TransactionalPartition(cluster, ref).write();
+  cluster.killAndFence(2);
+  expect((await create()).problems).toEqual([
+    "The groups of __consumer_offsets-0 are missing: It has no leader",
+    expect.stringMatching(/^a-0 ends at offset 1: .* a transaction is still open/),
+    "b-0 ends at offset 0: It has no leader",
+  ]);
+});
+
+test("the capture is repeated if a group's next records are deleted meanwhile", async () => {
+  const { cluster, api, store, ref, create, write, commit, finish } = await start();
+  await write("a=1", "a=2", "a=3");
+  await finish(commit(1));
+  const changelog = await cluster.topic("app-counts-changelog");
+  await cluster.at(1).produce(changelog, ["state"]);
+  store.onCall = async ({ name }) => {
+    if (!name.includes(changelog.topicId)) return;
+    store.onCall = null;
+    await commit(2);
+    await api.deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset: 2 }], call);
+  };
+  expect(await create()).toMatchObject({ problems: [], groups: [{ offsets: [{ offset: 2 }] }] });
+  await finish(commit(0));
+  expect((await create()).problems).toEqual([]);
+});
+
+test("a backup whose document is stored too late is not listed", async () => {
+  const { store, time, tryCreate, ids } = await start();
+  store.onCall = async ({ name }) => {
+    if (name.endsWith(".backup")) await new Promise<void>((done) => void time.after(3500, done));
+  };
+  expect(await tryCreate()).toMatchObject({ message: expect.stringContaining("took so long") });
+  expect(await ids()).toEqual([]);
+});
+
+test("backups expire, but not by a suspect clock, and never the newest complete one", async () => {
+  const { cluster, time, create, configure, ids } = await start();
+  await create();
+  const complete = await create();
+  await cluster.topic("b", { configs: pending });
+  const suspect = vi.spyOn(ClusterClock.prototype, "isSuspect", "get").mockReturnValue(true);
+  onTestFinished(() => suspect.mockRestore());
+  await configure({ "sordini.backup.interval.ms": "500", "sordini.backup.retention.ms": "1" });
+  await time.advance(2000);
+  expect((await ids()).length).toBeGreaterThan(4);
+  suspect.mockRestore();
+  await time.advance(1000);
+  expect(await ids()).toEqual([expect.any(String), complete.id]);
+});
+
+test("verify names every corrupt or missing object", async () => {
+  const { store, ports, prefix, files, upload, create, finish } = await start();
+  for (let i = 0; i < 5; i++) await upload(`a=${i}`);
+  const backup = await create();
+  expect(await finish(verifyBackup(ports, backup))).toMatchObject({ objectCount: 5, errors: [] });
+  const page = files().find((file) => file.endsWith(".page"))!;
+  const [missing, corrupt] = files()
+    .filter((file) => file.endsWith(".data"))
+    .slice(3);
+  for (const file of [page, missing]) store.objects.delete(prefix + file);
+  store.objects.get(prefix + corrupt)![7]! ^= 1;
+  const { errors } = await finish(verifyBackup(ports, backup));
+  expect(errors).toEqual([page, missing!, corrupt!].map((file) => expect.stringContaining(file)));
+});
+
+test.each([
+  { logStart: 1, end: 3, values: ["1", "2"] },
+  { logStart: 9e9, end: 9e9, values: [] },
+])("offsets $logStart to $end survive repeated appends and a failover", async (range) => {
+  const { cluster, api, ports, time, write, create, configure, finish } = await start([1, 2]);
+  const { logStart, end, values } = range;
+  await write("a=0", "a=1", "a=2");
+  const backup = await create();
+  const source = { ...storedPartitionsOf(ports, backup, backup.topics[0]!)[0]!, logStart, end };
+  const ref = await cluster.topic("b", { replicas: [1, 2], configs: pending });
+  const append = async (batches: Uint8Array) => {
+    const send = () => api.restoreRecords({ ...ref, leaderEpoch: -1, logStart, batches }, call);
+    return succeeded((await Promise.all([send(), send()]))[1]).logEnd;
+  };
+  await finish(copyRecords(source, { append, isStopped: () => false }));
+  await configure({ [restorePendingKey]: null }, "b");
+  cluster.killAndFence(1);
+  await time.advance(100);
+  expect(await cluster.at(2).produce(ref, ["new"])).toMatchObject({ baseOffset: end, logStart });
+  expect(await cluster.at(2).read(ref, logStart)).toEqual([...values, "new"]);
+});
+
+test("only a marked topic accepts a restore, and clients must wait for it", async () => {
+  const { cluster, api, groups, ref: ordinary, commit, finish } = await start();
+  await finish(commit(0));
+  const ref = await cluster.topic("b", { configs: pending });
+  const append = (batches: Uint8Array, to = ref) =>
+    finish(api.restoreRecords({ ...to, leaderEpoch: -1, logStart: 0, batches }, call));
+  const refused = { error: "POLICY_VIOLATION" };
+  expect(await append(batchOf(["x"]), ordinary)).toMatchObject(refused);
+  const group = { groupId: "app", offsets: [{ ...ordinary, offset: 9, metadata: "" }], shares: [] };
+  expect(await finish(api.restoreGroup(group, call))).toMatchObject(refused);
+
+  const later = batchOf(["x"]);
+  stampBatch(later, 0, { baseOffset: 5, leaderEpoch: 0 });
+  const badHeaders = batchOf(["x"]).with(-1, 2);
+  for (const batches of [
+    batchOf(["x"]).subarray(0, 20),
+    badHeaders,
+    withoutProducer(badHeaders, crc32c),
+    withoutProducer(badHeaders.with(26, 5), crc32c), // It looks compacted.
+    batchOf(["x"], { id: 1, epoch: 0, baseSequence: 0 }),
+    joinBytes([batchOf(["x"]), later]),
+    fillerBatch({ from: 0, to: 2e9, epoch: 0 }, crc32c),
+  ]) {
+    expect(await append(batches)).toMatchObject({ error: "INVALID_RECORD" });
+  }
+  expect(await append(later)).toEqual({ logEnd: 0 });
+  expect(await append(withoutProducer(batchOf(["x"]).with(26, 5), crc32c))).toEqual({ logEnd: 6 });
+
+  const waits = { error: "REPLICA_NOT_AVAILABLE" };
+  expect(await cluster.at(1).produce(ref, ["x"])).toMatchObject(waits);
+  expect(await cluster.at(1).fetch(ref)).toMatchObject(waits);
+  const partitions = [{ topic: "b", partition: 0 }];
+  const request = { groupId: "app", partitions, member: null, requireStable: false };
+  const [fetched] = await finish(groups.fetchOffsets([request], call));
+  expect(fetched).toMatchObject({ error: "COORDINATOR_LOAD_IN_PROGRESS" });
+});
+
+test("the restore of a tiered topic waits for its uploads", async () => {
+  const { cluster, api, store, time, finish } = await start();
+  const configs = { ...pending, "remote.storage.enable": "true", "retention.ms": "-1" };
+  const ref = await cluster.topic("b", { configs });
+  const request = { ...ref, leaderEpoch: -1, logStart: 0, batches: batchOf(["x".repeat(4000)]) };
+  const append = () => finish(api.restoreRecords(request, call));
+  store.onCall = () => "unavailable";
+  expect(await append()).toEqual({ logEnd: 1 });
+  expect(await append()).toMatchObject({ error: "THROTTLING_QUOTA_EXCEEDED" });
+  store.onCall = null;
+  await time.advance(1000);
+  expect(await append()).toEqual({ logEnd: 1 });
+});
