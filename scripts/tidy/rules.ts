@@ -210,9 +210,11 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   broker: [
     ["requests", "maintenance", "statistics"],
     ["share", "scheduler", "backup"],
+    ["remote"],
     ["produce", "fetch", "replicate", "groups", "transactions", "schemas"],
     ["coordinator"],
     ["replicas"],
+    ["downloads"],
     ["controller", "quotas"],
     ["admission"],
   ],

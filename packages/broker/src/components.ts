@@ -15,7 +15,7 @@ import type { CoordinatorLifecycle } from "./coordinator/lifecycle.ts";
 import { BacklogReader } from "./fetch/backlogs.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
-import { TimeLookupQueue } from "./fetch/time-lookup-queue.ts";
+import { TimeLookupQueue } from "./admission/time-lookup-queue.ts";
 import { Groups } from "./groups/groups.ts";
 import type { MayDescribe } from "./groups/member-permissions.ts";
 import { AclAuthorizer } from "./requests/acl-authorizer.ts";

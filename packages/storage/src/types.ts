@@ -12,6 +12,7 @@ import type { AbortedTransaction } from "@sordini/model";
 import type { BatchHeader, HashSecret } from "@sordini/records";
 import type { CleaningScope } from "./cleaning-scope.ts";
 import type { LogIntegrity, CleanedByAll } from "./integrity-types.ts";
+import type { RetentionOptions } from "./retention-options.ts";
 
 // The broker's interface to storage: one LogDirectory per data directory, and one PartitionLog per
 // replica. An append is synchronous and only queues the batches. The directory writes and syncs the
@@ -72,12 +73,6 @@ export interface RecordSet {
    * They are synced even with `page-cache` durability, because a move deletes their older copies.
    */
   readonly isCold?: boolean;
-}
-
-export interface RetentionOptions {
-  readonly ignoresAge: boolean;
-  /** Replaces the limits of the log's configuration. */
-  readonly limits?: Pick<LogConfig, "retentionMs" | "retentionBytes">;
 }
 
 export interface ReadRequest {

@@ -4,7 +4,7 @@ import type { Call } from "../admission/caller.ts";
 import type { PartitionFailure } from "../api.ts";
 import type { LoadedAborts } from "../replicas/aborted-batches.ts";
 import { backlogReadBytes, backlogReadsMax, remoteWaitMs } from "../limits.ts";
-import { RemoteBlock } from "../remote/remote-block.ts";
+import { RemoteBlock } from "../downloads/remote-block.ts";
 import {
   findLeaderReplica,
   type PartitionWithEpoch,
@@ -12,7 +12,7 @@ import {
 } from "../replicas/find-leader.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { highWatermarkNotKnown } from "./list-offsets.ts";
-import type { TimeLookupQueue } from "./time-lookup-queue.ts";
+import type { TimeLookupQueue } from "../admission/time-lookup-queue.ts";
 
 /** A consumer's position in a partition, usually its committed offset. */
 export interface ConsumerPosition extends PartitionWithEpoch {

@@ -1,12 +1,12 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import type { Call } from "../admission/caller.ts";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../api.ts";
-import { findEpochOf, findOffsetByTime } from "../remote/tiered-lookups.ts";
+import { findEpochOf, findOffsetByTime } from "./tiered-lookups.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { checkRestored } from "../replicas/restoring.ts";
 import { boundsOf, readableEnd } from "./fetch-reader.ts";
-import type { TimeLookupQueue } from "./time-lookup-queue.ts";
+import type { TimeLookupQueue } from "../admission/time-lookup-queue.ts";
 
 export interface OffsetListerOptions extends ReplicaLookup {
   readonly timeLookups: TimeLookupQueue;

@@ -23,7 +23,7 @@ import {
 import { yieldToEventLoop } from "@sordini/storage";
 import { internalTimeoutMs } from "../limits.ts";
 import { asStoreError, type RemoteContext } from "./context.ts";
-import { mayBeOutdated } from "./recovered-pointers.ts";
+import { mayBeOutdated } from "../downloads/outdated-pointers.ts";
 import type { StoreIdentity } from "./store-identity.ts";
 
 /** The files of one partition that may be garbage, and the manifests that may reach them. */

@@ -2,7 +2,7 @@ import type { Millis, Offset } from "@sordini/base";
 import type { EventSink, RemotePointer } from "@sordini/model";
 import type { OffsetSpan } from "@sordini/replication";
 import type { Partition } from "../replicas/partition.ts";
-import type { CachedObjects } from "./cached-objects.ts";
+import type { CachedObjects } from "../downloads/cached-objects.ts";
 
 export interface RemoteRetention {
   readonly expiredBeforeMs: Millis;

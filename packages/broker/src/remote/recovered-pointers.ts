@@ -1,9 +1,6 @@
 // `sordini quorum recover` may bring back an old pointer, or none, while the replicas have already
 // deleted records that only newer manifests list.
 
-import type { Epoch } from "@sordini/base";
-import { recoveryEpochGap } from "@sordini/metadata";
-import type { RemotePointer } from "@sordini/model";
 import {
   type FileOrigin,
   getManifest,
@@ -12,12 +9,6 @@ import {
   parseFileName,
   type PartitionSource,
 } from "@sordini/remote";
-
-/** Returns true if the quorum has been recovered since the pointer's manifest was written. */
-export function mayBeOutdated(pointer: RemotePointer | undefined, leaderEpoch: Epoch): boolean {
-  const writtenIn = parseFileName(pointer?.manifest ?? "")?.leaderEpoch ?? 0;
-  return writtenIn < leaderEpoch - (leaderEpoch % recoveryEpochGap);
-}
 
 /**
  * Returns the newest manifest whose objects exist. It need not have been committed: it is based on

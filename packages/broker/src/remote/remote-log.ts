@@ -11,7 +11,7 @@ import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { RemoteContext } from "./context.ts";
 import type { PointerCommitter } from "./pointer-committer.ts";
-import { mayBeOutdated } from "./recovered-pointers.ts";
+import { mayBeOutdated } from "../downloads/outdated-pointers.ts";
 
 type Edit = (current: RemotePointer | undefined) => RemotePointer | undefined;
 

@@ -6,11 +6,11 @@ import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
-import type { Partition } from "../replicas/partition.ts";
+import type { Partition, TieringHost } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { expiredEnds, recordRetention } from "./expired-records.ts";
 import type { RemoteLog } from "./remote-log.ts";
-import { RemoteReader } from "./remote-reader.ts";
+import { RemoteReader } from "../downloads/remote-reader.ts";
 import type { RemoteStorage } from "./remote-storage.ts";
 
 export interface TieringOptions {
@@ -27,7 +27,7 @@ const jobsMax = 16;
  * Makes the pointers of this broker's leaders follow `remote.storage.enable`, and deletes the
  * records of tiered partitions (docs/adr/0110). A partition runs one job at a time.
  */
-export class Tiering implements CoordinatorLifecycle {
+export class Tiering implements CoordinatorLifecycle, TieringHost {
   readonly reader: RemoteReader;
   readonly #options: TieringOptions;
   /** The partitions that need a job, and whether it applies retention. */
@@ -39,7 +39,13 @@ export class Tiering implements CoordinatorLifecycle {
 
   constructor(options: TieringOptions) {
     this.#options = options;
-    this.reader = new RemoteReader(options.remote, options.inspector);
+    const { remote, inspector } = options;
+    this.reader = new RemoteReader({
+      ...remote.context,
+      clusterId: remote.context.view.clusterId,
+      inspector,
+      knownManifest: (ref, file) => remote.logOf(ref)?.knownManifest(file),
+    });
   }
 
   onLeader({ ref }: LeaderReplica): void {

@@ -3,6 +3,7 @@ import type { AbortedTransaction } from "@sordini/model";
 import { type BatchHeader, iterateBatches } from "@sordini/records";
 import { AbortedIndex, type OffsetSpan, type TransactionIndex } from "@sordini/replication";
 import type { AbortedLookup, ReadResult, StoredAborts } from "@sordini/storage";
+import { abortedTransactionOf, groupByProducer } from "../aborted-transactions.ts";
 
 /**
  * Tells which batches of a log are aborted, from the index in memory and from the log's index
@@ -72,31 +73,6 @@ export class AbortedBatches {
 
 /** Knows which batches of one read are aborted. */
 export type LoadedAborts = Pick<AbortedBatches, "isEmpty" | "transactionOf">;
-
-/** Groups transactions by producer id, each group in offset order. */
-export function groupByProducer(
-  aborted: readonly AbortedTransaction[],
-): Map<number, AbortedTransaction[]> {
-  const inOrder = aborted.toSorted((a, b) => a.markerOffset - b.markerOffset);
-  return Map.groupBy(inOrder, ({ producerId }) => producerId);
-}
-
-/** Finds the transaction of a data batch in a result of `groupByProducer`. */
-export function abortedTransactionOf(
-  byProducer: ReadonlyMap<number, readonly AbortedTransaction[]>,
-  { producerId, baseOffset }: BatchHeader,
-): AbortedTransaction | undefined {
-  const candidates = byProducer.get(producerId) ?? [];
-  let low = 0;
-  let high = candidates.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((candidates[middle] as AbortedTransaction).markerOffset <= baseOffset) low = middle + 1;
-    else high = middle;
-  }
-  const next = candidates[low];
-  return next !== undefined && next.firstOffset <= baseOffset ? next : undefined;
-}
 
 function hasTransactionalRecords({ recordSets }: ReadResult): boolean {
   for (const bytes of recordSets) {

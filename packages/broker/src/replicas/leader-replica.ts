@@ -45,8 +45,7 @@ import type { Acks, PartitionFailure } from "../api.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { controllerShortTimeoutMs } from "../limits.ts";
-import { noStoreError, type RemoteReader } from "../remote/remote-reader.ts";
-import type { Tiering } from "../remote/tiering.ts";
+import { noStoreError, type RemoteReader } from "../downloads/remote-reader.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
@@ -54,7 +53,7 @@ import { Verifications } from "./verifications.ts";
 import { Followers, type Leadership } from "./followers.ts";
 import { checkRestored } from "./restoring.ts";
 import { logOfflineError, readErrorMessage } from "./log-outage.ts";
-import type { Partition, Role } from "./partition.ts";
+import type { Partition, Role, TieringHost } from "./partition.ts";
 import type { ReadableReplica, ReplicaObserver } from "./readable-replica.ts";
 
 /** The services that a leader replica needs from the broker. */
@@ -62,7 +61,7 @@ export interface LeaderHost {
   readonly clock: Clock;
   readonly wheel: DeadlineWheel;
   readonly produceBudget: Budget;
-  readonly tiering: Tiering | undefined;
+  readonly tiering: TieringHost | undefined;
   /** Called when the replica becomes the leader, and each time it is re-elected. */
   onEpochStarted(leader: LeaderReplica): void;
   /** Schedules periodic ISR checks, because a follower may now fall behind. */

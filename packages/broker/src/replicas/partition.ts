@@ -15,6 +15,7 @@ import {
   asStorageError,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
+import type { RemoteReader } from "../downloads/remote-reader.ts";
 import { slowRetryMs } from "../limits.ts";
 import { type ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
@@ -32,6 +33,13 @@ export interface PartitionHost {
   /** Called when a fetch has to wait until the log is compacted below `cleanedByAll`. */
   onCleaningNeeded(partition: Partition): void;
   failed(partition: Partition, reason: unknown): void;
+}
+
+/** What the leader of a tiered partition needs from the broker. See `Tiering`. */
+export interface TieringHost {
+  readonly reader: RemoteReader;
+  controls(partition: Partition): boolean;
+  deleteBelow(partition: Partition, start: Offset): Promise<Failure | null>;
 }
 
 /**

@@ -19,7 +19,7 @@ import type {
 import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
 import { withRequestMemory } from "../produce/request-memory.ts";
-import { findEpochEnd } from "../remote/tiered-lookups.ts";
+import { findEpochEnd } from "../fetch/tiered-lookups.ts";
 import { findActiveProducers } from "../replicas/active-producers.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";

@@ -12,7 +12,7 @@ import { boundsOf, readableEnd } from "../fetch/fetch-reader.ts";
 import { highWatermarkNotKnown } from "../fetch/list-offsets.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import type { LoadedShareState, ShareStateStore } from "../queue-ports.ts";
-import { findEpochEnd, findOffsetByTime } from "../remote/tiered-lookups.ts";
+import { findEpochEnd, findOffsetByTime } from "../fetch/tiered-lookups.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface LoadOptions {

@@ -1,5 +1,6 @@
 import { assert, type Offset } from "@sordini/base";
-import type { PartitionLog, RetentionOptions } from "../types.ts";
+import type { RetentionOptions } from "../retention-options.ts";
+import type { PartitionLog } from "../types.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import { retentionStart } from "./retention.ts";

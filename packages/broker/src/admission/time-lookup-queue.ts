@@ -6,7 +6,7 @@ import {
   FairScheduler,
   type Timers,
 } from "@sordini/base";
-import { type Call, callerIdOf, principalOf } from "../admission/caller.ts";
+import { type Call, callerIdOf, principalOf } from "./caller.ts";
 import {
   clientShare,
   slowRequestsRunningMax,

@@ -1,22 +1,50 @@
 import {
+  type Clock,
   type EpochHistory,
   type Failure,
   failure,
   isFailure,
+  type LogSink,
   type Millis,
   type Offset,
   RateLimitedLogger,
+  type Timers,
+  type Uuid,
 } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
-import { ObjectStoreError, partitionPrefixOf } from "@sordini/remote";
+import {
+  type Manifest,
+  ObjectStoreError,
+  partitionPrefixOf,
+  type ReadPorts,
+} from "@sordini/remote";
 import type { RecordInspector } from "@sordini/storage";
-import { TimeLookupQueue } from "../fetch/time-lookup-queue.ts";
+import { TimeLookupQueue } from "../admission/time-lookup-queue.ts";
 import { limitLogIntervalMs } from "../limits.ts";
-import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { DownloadCache } from "./download-cache.ts";
 import type { RemoteBlock } from "./remote-block.ts";
 import { CachedObjects } from "./cached-objects.ts";
-import type { RemoteStorage } from "./remote-storage.ts";
+
+export interface RemoteReaderOptions extends ReadPorts {
+  readonly clusterId: Uuid;
+  readonly limits: { readonly cacheBytes: number; readonly pageLength: number };
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly inspector: RecordInspector;
+  readonly log: LogSink;
+  /** Returns a manifest that the uploader has in memory. */
+  readonly knownManifest: (ref: PartitionRef, file: string) => Manifest | undefined;
+}
+
+/** The part of a leader replica that remote reads use. */
+export interface TieredLeader {
+  readonly ref: PartitionRef;
+  readonly name: string;
+  readonly localStart: Offset;
+  readonly tieredPointer: RemotePointer | null;
+  wakeReaders(): void;
+}
 
 /** The batches are being downloaded. The replica's observers get `onCommitted` afterwards. */
 export const downloading = "downloading";
@@ -46,17 +74,17 @@ export class RemoteReader {
   /** Lookups that wait for the store must not occupy the queue of the local ones. */
   readonly timeLookups: TimeLookupQueue;
   readonly inspector: RecordInspector;
-  readonly #storage: RemoteStorage;
+  readonly #options: RemoteReaderOptions;
   readonly #cache: DownloadCache;
   readonly #warnings: RateLimitedLogger;
-  readonly #leaders = new WeakMap<LeaderReplica, LeaderReads>();
+  readonly #leaders = new WeakMap<TieredLeader, LeaderReads>();
   #nextId = 0;
   #tasks = 0;
 
-  constructor(storage: RemoteStorage, inspector: RecordInspector) {
-    const { clock, timers, log, limits } = storage.context;
+  constructor(options: RemoteReaderOptions) {
+    const { clock, timers, log, limits, inspector } = options;
     const now = () => clock.monotonicMs();
-    this.#storage = storage;
+    this.#options = options;
     this.inspector = inspector;
     this.timeLookups = new TimeLookupQueue({ clock, timers });
     this.#cache = new DownloadCache({ timers, bytesMax: limits.cacheBytes });
@@ -64,7 +92,7 @@ export class RemoteReader {
   }
 
   /** Returns the block for a fetch below the local start, or starts to download it. */
-  blockAt(leader: LeaderReplica, offset: Offset): Found | typeof downloading {
+  blockAt(leader: TieredLeader, offset: Offset): Found | typeof downloading {
     const { log, loads } = this.#readsOf(leader);
     const block = log.cachedBlockAt(offset);
     if (block !== undefined) return block;
@@ -76,12 +104,12 @@ export class RemoteReader {
   }
 
   /** Resolves when the download that `blockAt` has started has ended. */
-  async downloaded(leader: LeaderReplica, offset: Offset): Promise<void> {
+  async downloaded(leader: TieredLeader, offset: Offset): Promise<void> {
     await this.#readsOf(leader).loads.get(offset);
   }
 
   /** Called after a fetch has read a block up to `nextOffset`. */
-  onRead(leader: LeaderReplica, block: RemoteBlock, nextOffset: Offset): void {
+  onRead(leader: TieredLeader, block: RemoteBlock, nextOffset: Offset): void {
     this.#cache.touch(block.key);
     if (nextOffset >= block.logEnd) this.#cache.release(block.key);
     if (block.readAhead > 0) this.#readAhead(leader, block);
@@ -89,7 +117,7 @@ export class RemoteReader {
   }
 
   /** Returns the leader epochs of the remote offsets that fetches have downloaded. */
-  knownEpochs(leader: LeaderReplica): EpochHistory | undefined {
+  knownEpochs(leader: TieredLeader): EpochHistory | undefined {
     return this.#readsOf(leader).epochs;
   }
 
@@ -98,7 +126,7 @@ export class RemoteReader {
    * store error or the timeout. Its downloads then continue, so that a retry gets further.
    */
   async run<T>(
-    leader: LeaderReplica,
+    leader: TieredLeader,
     task: (log: CachedObjects, pointer: RemotePointer) => Promise<T>,
     timeoutMs: Millis = Infinity,
   ): Promise<T | Failure> {
@@ -111,13 +139,13 @@ export class RemoteReader {
       .finally(() => (this.#tasks -= 1));
     if (timeoutMs === Infinity) return result;
     const late = Promise.withResolvers<Failure>();
-    const timer = this.#storage.context.timers.after(Math.max(1, timeoutMs), () =>
+    const timer = this.#options.timers.after(Math.max(1, timeoutMs), () =>
       late.resolve(unavailable(leader, "The store has not responded yet")),
     );
     return Promise.race([result, late.promise]).finally(() => timer.cancel());
   }
 
-  async #load(leader: LeaderReplica, offset: Offset): Promise<void> {
+  async #load(leader: TieredLeader, offset: Offset): Promise<void> {
     const reads = this.#readsOf(leader);
     const found = await this.run(leader, async (log, pointer) => {
       reads.epochs = await log.epochs(pointer);
@@ -134,7 +162,7 @@ export class RemoteReader {
     });
     if (typeof found === "number" || isFailure<RemoteBlock>(found)) {
       reads.loads.set(offset, found);
-      this.#storage.context.timers.after(retryMs, () => reads.loads.delete(offset));
+      this.#options.timers.after(retryMs, () => reads.loads.delete(offset));
     } else {
       reads.loads.delete(offset);
     }
@@ -142,7 +170,7 @@ export class RemoteReader {
   }
 
   /** Only a reader that goes on to a second block gets the full depth. */
-  #readAhead(leader: LeaderReplica, { logEnd: from, readAhead }: RemoteBlock): void {
+  #readAhead(leader: TieredLeader, { logEnd: from, readAhead }: RemoteBlock): void {
     if (from >= leader.localStart) return;
     void this.run(leader, async (log, pointer) => {
       let remaining = readAhead;
@@ -159,7 +187,7 @@ export class RemoteReader {
     });
   }
 
-  #report(leader: LeaderReplica, error: unknown): Failure {
+  #report(leader: TieredLeader, error: unknown): Failure {
     if (!(error instanceof ObjectStoreError)) throw error;
     this.#warnings.report(error.kind, {
       logMessage: "Failed to read from the object store",
@@ -168,18 +196,18 @@ export class RemoteReader {
     return unavailable(leader, error.message);
   }
 
-  #readsOf(leader: LeaderReplica): LeaderReads {
+  #readsOf(leader: TieredLeader): LeaderReads {
     let reads = this.#leaders.get(leader);
     if (reads === undefined) {
-      const { store, crc32c, view, limits } = this.#storage.context;
+      const { store, crc32c, clusterId, limits } = this.#options;
       const log = new CachedObjects({
         source: {
           store,
           crc32c,
-          prefix: partitionPrefixOf({ clusterId: view.clusterId, ...leader.ref }),
+          prefix: partitionPrefixOf({ clusterId, ...leader.ref }),
         },
         cache: this.#cache,
-        knownManifest: (file) => this.#storage.logOf(leader.ref)?.knownManifest(file),
+        knownManifest: (file) => this.#options.knownManifest(leader.ref, file),
         id: this.#nextId++,
         listBytes: 2 * limits.pageLength * extentBytes,
       });
@@ -191,11 +219,11 @@ export class RemoteReader {
 }
 
 /** Returns the error of a broker that leads a tiered partition without having a store. */
-export function noStoreError(leader: LeaderReplica): Failure {
+export function noStoreError(leader: TieredLeader): Failure {
   return unavailable(leader, "Set sordini.object.store.url on this broker");
 }
 
-function unavailable({ name }: LeaderReplica, reason: string): Failure {
+function unavailable({ name }: TieredLeader, reason: string): Failure {
   return failure("OFFSET_NOT_AVAILABLE", `Cannot access the remote records of ${name}. ${reason}`);
 }
 

@@ -16,9 +16,9 @@ import type { Extent } from "@sordini/remote";
 import type { RecordInspector, TimedOffset } from "@sordini/storage";
 import { remoteWaitMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { RemoteBlock } from "./remote-block.ts";
-import type { CachedObjects } from "./cached-objects.ts";
-import { noStoreError } from "./remote-reader.ts";
+import type { RemoteBlock } from "../downloads/remote-block.ts";
+import type { CachedObjects } from "../downloads/cached-objects.ts";
+import { noStoreError } from "../downloads/remote-reader.ts";
 
 type Found = TimedOffset | null | Failure;
 

@@ -2,7 +2,7 @@ import type { Offset } from "@sordini/base";
 import type { AbortedTransaction } from "@sordini/model";
 import { type BatchHeader, baseOffsetAt, batchSizeAt, nextOffsetAt } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
-import { abortedTransactionOf, groupByProducer } from "../replicas/aborted-batches.ts";
+import { abortedTransactionOf, groupByProducer } from "../aborted-transactions.ts";
 
 /** The position of a block in the cache and in its partition. */
 export interface BlockSpan {
