@@ -210,6 +210,8 @@ export const shareCosts = { total: 2_000_000, window: 32, reason: 16 } as const;
 export const shareSessionsPerConnectionMax = 100;
 /** The pages in one write of a share window. A page has at most 12 kB. */
 export const sharePagesPerWriteMax = 64;
+/** A dead letter omits the headers of a record that exceeds one of these limits. */
+export const deadLetterHeadersMax = { count: 10_000, bytes: 1024 * 1024 } as const;
 /** The longest delay before a change that no request waits for is stored. */
 export const shareWriteDelayMs = 250;
 /** The smallest read for a share fetch. Later fetches use the rest of it. */

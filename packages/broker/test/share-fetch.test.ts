@@ -25,14 +25,20 @@ async function settled<T>(cluster: TestCluster, promise: Promise<T>): Promise<T>
   return promise;
 }
 
-async function start(configs: Record<string, string> = {}) {
+async function start(configs: Record<string, string> = {}, batchBytesMax = 1 << 20) {
   const cluster = await TestCluster.start([1, 2, 3]);
   cluster.controller.commit([metadataVersionRecord(newestMetadataVersion)]);
   const resource = { type: "group", name: groupId } as const;
   const changes = Object.entries({ "share.auto.offset.reset": "earliest", ...configs }).map(
     ([key, value]) => ({ resource, key, value }),
   );
-  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  const brokers = { type: "cluster", name: "" } as const;
+  const limit = { resource: brokers, key: "message.max.bytes", value: String(batchBytesMax) };
+  cluster.controller.run({
+    kind: "alterConfigs",
+    changes: [...changes, limit],
+    validateOnly: false,
+  });
   const ref = await cluster.topic("jobs", { replicas: [1, 2, 3] });
   const call = callFrom("test");
   const id = await settled(cluster, cluster.broker(1).groups.coordinatorOf(groupId, call));
@@ -89,13 +95,20 @@ class Member {
     return result.acknowledgeError?.error ?? "NONE";
   }
 
+  /** Lists the partition once for each acknowledgement. */
+  async acknowledgeSeparately(acknowledgements: Acknowledgement[]) {
+    const result = await this.#send(null, ...acknowledgements.map((each) => [each]));
+    return result.acknowledgeError?.error ?? "NONE";
+  }
+
   disconnect(): void {
     for (const each of this.#pending) each.cancel();
   }
 
-  async #send(fetch: ShareRequest["fetch"], acknowledgements: Acknowledgement[]) {
+  async #send(fetch: ShareRequest["fetch"], ...entries: Acknowledgement[][]) {
     const session = { groupId, memberId: this.#id, sessionEpoch: this.#epoch++, isRenewal: true };
-    const request = { ...session, fetch, partitions: [{ ...this.#ref, acknowledgements }] };
+    const partitions = entries.map((acknowledgements) => ({ ...this.#ref, acknowledgements }));
+    const request = { ...session, fetch, partitions };
     const context = { ...callFrom(this.#id), pending: this.#pending };
     const { api } = this.#cluster.broker(this.#brokerId);
     const response = await settled(this.#cluster, api.shareFetch(request, context));
@@ -246,4 +259,37 @@ test("an oversized dead letter holds back no other, and is written once it fits"
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
   await cluster.time.advance(3_000);
   expect(await cluster.at(1).read(failed)).toEqual(["small", large]);
+});
+
+test("a request cannot repeat a partition to have its window scanned many times", async () => {
+  const { add, member } = await start();
+  await add("a", "b");
+  const worker = member("worker");
+  await worker.fetch();
+  const at = (offset: number) => ({
+    firstOffset: offset,
+    lastOffset: offset,
+    acknowledgeTypes: [renew],
+  });
+  expect(await worker.acknowledgeSeparately([at(0), at(0)])).toBe("INVALID_REQUEST");
+  expect(await worker.acknowledgeSeparately([at(0), at(1)])).toBe("NONE");
+});
+
+test.each([
+  ["number", Array(20_000).fill({ key: "", value: null })],
+  ["size", [{ key: new Uint8Array(1_100_000).fill(0xff), value: null }]],
+])("a dead letter omits headers of an excessive %s", async (_, headers) => {
+  const { cluster, ref, member } = await start(deadLetters, 2 << 20);
+  const failed = await cluster.topic("failed", { configs: optIn });
+  const builder = new BatchBuilder({ bytesMax: 2 << 20 });
+  builder.append({ value: "poison", headers }, 5);
+  cluster.at(1).sendBatches(ref, builder.build({ crc32c }));
+  const worker = member("worker");
+  await worker.fetch({ maxWaitMs: 1_000 });
+  await worker.acknowledge(0, [reject]);
+  await cluster.time.advance(1_000);
+  expect(await cluster.at(1).read(failed)).toEqual(["poison"]);
+  const [letter] = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
+  expect(letter!.readHeaderCount()).toBeLessThan(20);
+  expect(letter!.readHeaders()[0]?.key).toBe("sordini.dead-letter.omitted-headers");
 });

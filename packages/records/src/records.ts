@@ -122,6 +122,11 @@ export class RecordView {
     return parseHeaderCount(this.#headerReader());
   }
 
+  /** The encoded size of the headers, which is known without parsing them. */
+  get headersSizeBytes(): number {
+    return this.#headerReader().remaining;
+  }
+
   #headerReader(): ByteReader {
     const start = this.#valueStart + Math.max(0, this.#valueLength);
     return new ByteReader(this.#bytes.subarray(start, this.#end));

@@ -24,7 +24,7 @@ import type { Delivery, RecordRange } from "@sordini/replication";
 import type { TopicState } from "../api.ts";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { internalTimeoutMs, shareReadBytesMin } from "../limits.ts";
+import { deadLetterHeadersMax, internalTimeoutMs, shareReadBytesMin } from "../limits.ts";
 import type { PartitionLeaders } from "../queue-ports.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import {
@@ -162,13 +162,22 @@ function letterOf(
     ([field, value]) => ({ key: kafkaPrefix + field, value }),
   );
   if (!view.shareGroupSettings(group).copiesDeadLetters) return { value: null, headers: standard };
-  const own = record
-    .readHeaders()
-    .filter(({ key }) => !key.startsWith(deadLetterPrefix) && !key.startsWith(kafkaPrefix))
-    .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
+  const own = copiedHeadersOf(record);
   const fields = { ...origin, timestamp: String(record.timestamp), attempts, error, message };
   const added = deadLetterHeaders(fields).map(([key, value]) => ({ key, value }));
   return { key: record.key, value: record.value, headers: [...own, ...standard, ...added] };
+}
+
+/** A small compressed batch can have millions of headers. Parsing them would exhaust the heap. */
+function copiedHeadersOf(record: RecordView) {
+  const count = record.readHeaderCount();
+  if (count > deadLetterHeadersMax.count || record.headersSizeBytes > deadLetterHeadersMax.bytes) {
+    return [{ key: `${deadLetterPrefix}omitted-headers`, value: String(count) }];
+  }
+  return record
+    .readHeaders()
+    .filter(({ key }) => !key.startsWith(deadLetterPrefix) && !key.startsWith(kafkaPrefix))
+    .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
 }
 
 async function append(

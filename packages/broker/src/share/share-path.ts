@@ -104,7 +104,7 @@ export class SharePath {
     const resultOf = (ref: PartitionRef) => resultIn(results, ref);
     const stored: Promise<void>[] = [];
     let fetcher: ShareFetcher | null = null;
-    for (const partition of request.partitions) {
+    for (const partition of mergeRepeated(request.partitions)) {
       const result = resultOf(partition);
       if (partition.acknowledgements.length === 0) continue;
       const onStored = (error: PartitionFailure | null): void => {
@@ -256,6 +256,17 @@ const notStoredYet = failure(
 const noMemory = unavailable({
   message: "This broker cannot load another share partition until more records are finished",
 });
+
+/** The ranges of one partition must ascend, so a request then scans each window at most once. */
+function mergeRepeated(
+  partitions: readonly AcknowledgedPartition[],
+): readonly AcknowledgedPartition[] {
+  if (partitions.length < 2) return partitions;
+  return Array.from(Map.groupBy(partitions, partitionKey).values(), (entries) => ({
+    ...(entries[0] as AcknowledgedPartition),
+    acknowledgements: entries.flatMap(({ acknowledgements }) => acknowledgements),
+  }));
+}
 
 function keyOf(groupId: string, ref: PartitionRef): string {
   return `${partitionKey(ref)} ${groupId}`;
