@@ -115,7 +115,7 @@ export class TransactionalLog<T> {
 }
 
 /** Returns a function that returns the batches that have committed since its previous call. */
-function followBatches(
+export function followBatches(
   find: FindPartition,
   { appended, replication }: LogSources,
 ): () => FollowedBatch[] {

@@ -117,6 +117,10 @@ export interface Shape extends MoveShape {
   readonly usesSerdes: boolean;
   /** True if a run with groups has an additional one that uses the copartitioned assignor. */
   readonly hasCopartitionedGroup: boolean;
+  /** The number of members of a share group. With 0 the run has no such group. */
+  readonly shareMembers: number;
+  /** True if those members are workers of the SDK. Otherwise they speak Kafka's protocol. */
+  readonly usesQueueWorkers: boolean;
   /** The number of machines that run instances of a Streams app. With 0 the run has no app. */
   readonly streamsHosts: number;
   /** The faults that hit those instances. Only a focus leaves out some kinds. */
@@ -176,6 +180,8 @@ export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape
     timeoutGraceMs: chance.pick([1, 1, 100]),
     looksLikeKafka3: chance.isHit(0.25),
     scheduleWriters: chance.isHit(1 / 6) ? 2 : 0,
+    shareMembers: chance.isHit(1 / 8) ? chance.pick([2, 3]) : 0,
+    usesQueueWorkers: chance.isHit(0.35),
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
     controller: { ...random.controller, autoJoin, ...overrides.controller },
@@ -201,7 +207,9 @@ type DrawnLast =
   | "checksConnectionsStrictly"
   | "timeoutGraceMs"
   | "looksLikeKafka3"
-  | "scheduleWriters";
+  | "scheduleWriters"
+  | "shareMembers"
+  | "usesQueueWorkers";
 
 /** Most values are typical, and each is occasionally extreme. */
 function drawValues(chance: Chance): Omit<Shape, DrawnLast> {
@@ -309,6 +317,7 @@ export function withManyPartitions(shape: Shape): Shape {
     transactionalWriters: 0,
     isSecure: false,
     moveIntervalMs: 0,
+    shareMembers: 0,
     registryWriters: 0,
     scheduleWriters: 0,
     streamsHosts: 0,

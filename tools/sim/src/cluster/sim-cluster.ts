@@ -40,6 +40,7 @@ import type { ListenerRole, Listeners } from "../network/listeners.ts";
 import { Network } from "../network/network.ts";
 import { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
+import { isShareTopic } from "../checkers/share/history.ts";
 import { isAppTopic } from "../checkers/streams/app.ts";
 import { AppendedBatches } from "../checkers/appended-batches.ts";
 import { Counts } from "./counts.ts";
@@ -87,7 +88,11 @@ export class SimCluster implements ClusterView, Listeners {
   /** The batches of the topics whose committed records the checkers follow. */
   readonly appended = new AppendedBatches(({ topicId }) => {
     const name = this.image.topics.get(topicId)?.name ?? "";
-    return [offsetsTopic, schemasTopic, delayedTopic].includes(name) || isAppTopic(name);
+    return (
+      [offsetsTopic, schemasTopic, delayedTopic].includes(name) ||
+      isAppTopic(name) ||
+      isShareTopic(name)
+    );
   });
   readonly clusterId: Uuid;
   readonly machines = new Map<NodeId, SimNode>();

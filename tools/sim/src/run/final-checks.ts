@@ -12,6 +12,7 @@ import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
 import { checkHistory } from "../checkers/log-history.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
 import { inspectSegments, inspectSidecars } from "../checkers/segment-files.ts";
+import { isShareTopic } from "../checkers/share/history.ts";
 import { isAppTopic } from "../checkers/streams/app.ts";
 import { checkAbortedIndexes } from "../checkers/transactions/aborted-index.ts";
 import { hasManyPartitions, rackOf } from "../cluster/shape.ts";
@@ -233,7 +234,8 @@ export class FinalChecks {
   #recordedPartitions(): readonly PartitionName[] {
     const { image, shape } = this.#simulation.cluster;
     const topics = topicsOf(image).filter(
-      ({ internal, name }) => !internal && !unrecordedTopics.has(name) && !isAppTopic(name),
+      ({ internal, name }) =>
+        !internal && !unrecordedTopics.has(name) && !isAppTopic(name) && !isShareTopic(name),
     );
     const all = topics.flatMap((topic) =>
       partitionsOf(topic).map(({ partition }) => ({ topic: topic.name, partition })),

@@ -41,6 +41,7 @@ const noClients: ShapeOverrides = {
   kafkaRounds: 0,
   transactionalWriters: 0,
   isSecure: false,
+  shareMembers: 0,
   registryWriters: 0,
   scheduleWriters: 0,
   usesSerdes: false,

@@ -35,6 +35,7 @@ export class Recovery {
     await this.#awaitStableGroups();
     await this.#awaitCommits();
     await this.#finishStreams();
+    await this.#drainShareGroup();
     if (moves !== null) {
       await moves.awaitBalancer();
       await this.awaitInSync();
@@ -133,6 +134,21 @@ export class Recovery {
     void streams.finish(onPoll).then(() => (isFinished = true));
     const isDone = () => isFinished;
     await this.#simulation.runUntil(deadlines.streams, isDone, () => streams.outstanding);
+  }
+
+  /** Waits until the share group has finished all of its records (L17). */
+  async #drainShareGroup(): Promise<void> {
+    const { cluster, workloads } = this.#simulation;
+    const { share } = workloads;
+    if (share === null) return;
+    share.stop();
+    const isOverloaded = watchOverload(cluster, deadlines.share);
+    const isDrained = () => {
+      if (isOverloaded(this.#isAnyWaitingForDisk(share.partitions)))
+        workloads.stopAllButCoordinated();
+      return share.outstanding === null;
+    };
+    await this.#simulation.runUntil(deadlines.share, isDrained, () => share.outstanding ?? "");
   }
 
   #isAnyWaitingForDisk(partitions: readonly PartitionState[]): boolean {

@@ -118,6 +118,9 @@ async function start(simulation: Simulation): Promise<void> {
     const prepared = workloads.scheduler.prepare();
     await simulation.complete(prepared, () => "the topics of the scheduler were not created");
   }
+  if (workloads.share !== null) {
+    await simulation.complete(workloads.share.prepare(), () => "the share group was not created");
+  }
   cluster.startSpares();
   workloads.start();
   void raiseProducerBound(cluster, scenario.faultsMs);

@@ -115,6 +115,7 @@ const simplifications: readonly Simplify[] = [
   without("hasCopartitionedGroup"),
   disable("moveIntervalMs"),
   disable("spareBrokers"),
+  fewer("shareMembers", 0),
   fewer("registryWriters", 0),
   fewer("scheduleWriters", 0),
   fewer("streamsHosts", 0),
@@ -147,6 +148,7 @@ function without(feature: "isSecure" | "looksLikeKafka3" | "hasCopartitionedGrou
 }
 
 type Count =
+  | "shareMembers"
   | "registryWriters"
   | "scheduleWriters"
   | "streamsHosts"

@@ -47,6 +47,7 @@ export const deadlines = {
   registry: { invariant: "L14", msMax: 30_000 },
   // A crashed instance may leave a transaction open until its timeout of 60 seconds.
   streams: { invariant: "L15", msMax: 90_000 },
+  share: { invariant: "L17", msMax: 60_000 },
   moves: { invariant: "L7", msMax: 60_000 },
   removals: { invariant: "L11", msMax: 30_000 },
   drains: { invariant: "L12", msMax: 120_000 },

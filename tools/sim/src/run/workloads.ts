@@ -21,6 +21,7 @@ import { RegistryLoad } from "../workload/schemas/registry-load.ts";
 import { SdkLoad } from "../workload/sdk-load.ts";
 import type { ClusterSecurity } from "../workload/security/cluster-security.ts";
 import { SecurityLoad } from "../workload/security/security-load.ts";
+import { ShareLoad } from "../workload/share/share-load.ts";
 import { Stragglers } from "../workload/stragglers.ts";
 import { StreamsLoad } from "../workload/streams/streams-load.ts";
 import type { Topics } from "../workload/topics.ts";
@@ -57,6 +58,7 @@ export class Workloads {
   readonly registry: RegistryLoad | null;
   readonly scheduler: SchedulerLoad | null;
   readonly streams: StreamsLoad | null;
+  readonly share: ShareLoad | null;
   /** All but `recurring`, which ends by itself, and `operator`, which ends with the faults. */
   readonly #stoppable: readonly Workload[];
   #isStopped = false;
@@ -117,10 +119,11 @@ export class Workloads {
     ];
     this.operator = hasMoves(shape) ? new MoveOperator(cluster) : null;
     this.registry = shape.registryWriters > 0 ? new RegistryLoad(cluster, truth) : null;
-    const streamsOptions = { cluster, replication, isLost: truth.isLost };
-    this.streams = shape.streamsHosts > 0 ? new StreamsLoad(streamsOptions) : null;
+    const withLogs = { cluster, replication, isLost: truth.isLost };
+    this.streams = shape.streamsHosts > 0 ? new StreamsLoad(withLogs) : null;
     this.scheduler = shape.scheduleWriters > 0 ? new SchedulerLoad(cluster, truth) : null;
-    const optional = [this.registry, this.streams, this.scheduler];
+    this.share = shape.shareMembers > 0 ? new ShareLoad(withLogs) : null;
+    const optional = [this.registry, this.streams, this.scheduler, this.share];
     this.#stoppable = [...stoppable, ...optional].filter((each) => each !== null);
   }
 

@@ -16,6 +16,9 @@ const candidatesMax = 100_000;
 const preconditions: readonly (readonly [name: RegExp, isMet: (shape: Shape) => boolean])[] = [
   [/Streams|changelog|repartition/, (shape) => shape.streamsHosts > 0],
   [/schema|foreign record/, (shape) => shape.registryWriters > 0],
+  [/^share |^queue jobs/, (shape) => shape.shareMembers > 0],
+  [/^share .* confirmed/, (shape) => !shape.usesQueueWorkers],
+  [/^queue jobs/, (shape) => shape.usesQueueWorkers],
   [/foreign record/, (shape) => shape.hasForeignRegistry],
   [/scheduled records/, (shape) => shape.scheduleWriters > 0],
   [/decoded/, (shape) => shape.usesSerdes],

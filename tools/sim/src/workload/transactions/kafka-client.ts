@@ -1,5 +1,5 @@
 import { type ErrorName, errorName, type Millis, type NodeId } from "@sordini/base";
-import { type Api, apis } from "@sordini/wire";
+import { type Api, apis, sdkSoftwareName } from "@sordini/wire";
 import { KafkaSocket, type Request, type Response } from "../../network/kafka-socket.ts";
 import type { ClusterClient } from "../cluster-client.ts";
 
@@ -48,14 +48,16 @@ export class KafkaClient {
   /** True once the client has given up on a request to a coordinator. */
   hasUnansweredRequests = false;
   readonly #delayedShare: number;
+  readonly #usesPrivateFields: boolean;
   readonly #sockets = new Map<NodeId, KafkaSocket>();
   readonly #coordinators = new Map<CoordinatorKey, NodeId>();
   readonly #delayed = new Set<Delayed>();
   #socketCount = 0;
 
-  constructor(client: ClusterClient, { delayedShare } = { delayedShare: 0 }) {
+  constructor(client: ClusterClient, { delayedShare = 0, usesPrivateFields = false } = {}) {
     this.client = client;
     this.#delayedShare = delayedShare;
+    this.#usesPrivateFields = usesPrivateFields;
   }
 
   /** Pipelines the requests. A response is null if it did not arrive in time. */
@@ -177,7 +179,9 @@ export class KafkaClient {
       timeoutMs: chance.pick(connectionLifetimesMs),
     });
     this.#sockets.set(brokerId, socket);
-    await this.#exchange(socket, socket.request(apis.apiVersions, 0, {}));
+    const software = { clientSoftwareName: sdkSoftwareName, clientSoftwareVersion: "1" };
+    const [version, body] = this.#usesPrivateFields ? [3, software] : [0, {}];
+    await this.#exchange(socket, socket.request(apis.apiVersions, version, body));
     return socket.isOpen ? socket : null;
   }
 }

@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { shareFocus } from "../share-focus.ts";
+
+export default {
+  name: "share-backoff-never-ends",
+  what: "A released record keeps waiting after its due time.",
+  focus: shareFocus,
+  breaks: ["L17"],
+  edits: [
+    {
+      file: "packages/replication/src/share/share-window.ts",
+      fragment: 'else this.#ranges.set(range, unlocked("ready", deliveryCount));',
+      replacement: "",
+    },
+  ],
+} satisfies Mutant;

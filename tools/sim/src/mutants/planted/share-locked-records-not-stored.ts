@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+import { shareFocus } from "../share-focus.ts";
+
+export default {
+  name: "share-locked-records-not-stored",
+  what: "The stored state omits acquired records, so a new leader takes them for finished.",
+  focus: shareFocus,
+  breaks: ["I86"],
+  edits: [
+    {
+      file: "packages/replication/src/share/page-codec.ts",
+      fragment: 'const isActive = state === "active";',
+      replacement: 'const isActive = state === "active"; if (isActive) continue;',
+    },
+  ],
+} satisfies Mutant;
