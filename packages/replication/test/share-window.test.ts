@@ -267,6 +267,20 @@ test("one slow record holds back no other, and finished records are not stored",
   expect(pages.filter(({ content }) => content.length > 0)).toHaveLength(1);
 });
 
+test.each([
+  ["are correct", { written: 5_000_000, loaded: 5_000_400, waitMs: 600 }],
+  ["were set back", { written: 5_000_000, loaded: 1_000_000, waitMs: 1_000 }],
+  ["disagreed at the write", { written: null, loaded: 5_000_000, waitMs: 1_000 }],
+  ["disagree at the load", { written: 5_000_000, loaded: null, waitMs: 1_000 }],
+])("a new leader keeps a retry's delay if the clocks %s", (_, { written, loaded, waitMs }) => {
+  const before = newWindow(0);
+  take(before, "a", 1);
+  const batch = { firstOffset: 0, lastOffset: 0, acknowledgeTypes: [release], delayMs: 1_000 };
+  before.acknowledge("a", [batch], context);
+  const stored = before.takeChanges({ now: 0, wallMs: written });
+  expect(new ShareWindow(stored, { now: 0, wallMs: loaded, end: 1 }).wakeAt).toBe(waitMs);
+});
+
 test("the offsets that an unclean election has replaced are delivered again", () => {
   const before = newWindow(0);
   take(before, "a", 2_000);

@@ -8,6 +8,7 @@ import {
 } from "@sordini/base";
 import type { ShareGroupSettings, ShareProgress } from "@sordini/model";
 import { ShareWindow } from "@sordini/replication";
+import type { ClusterClock } from "../controller/cluster-clock.ts";
 import { boundsOf, readableEnd } from "../fetch/fetch-reader.ts";
 import { highWatermarkNotKnown } from "../fetch/list-offsets.ts";
 import { internalTimeoutMs } from "../limits.ts";
@@ -18,7 +19,7 @@ export interface LoadOptions {
   readonly groupId: string;
   readonly settings: ShareGroupSettings;
   readonly store: ShareStateStore;
-  readonly clock: Clock;
+  readonly clock: ClusterClock;
   readonly isClosed: () => boolean;
 }
 
@@ -47,7 +48,7 @@ export async function loadWindow(
     const window = new ShareWindow(stored, {
       end,
       now: clock.monotonicMs(),
-      wallMs: clock.wallMs(),
+      wallMs: clock.confirmedTime()?.earliestMs ?? null,
     });
     return { window, stored };
   } catch (error) {

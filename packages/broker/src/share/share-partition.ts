@@ -262,7 +262,8 @@ export class SharePartition implements ReplicaObserver {
         this.#writeAtMs = Infinity;
         if (!window.hasChanges && writtenEpoch === leader.state.leaderEpoch) return null;
         writtenEpoch = leader.state.leaderEpoch;
-        const changes = window.takeChanges({ now: clock.monotonicMs(), wallMs: clock.wallMs() });
+        const wallMs = clock.confirmedTime()?.latestMs ?? null;
+        const changes = window.takeChanges({ now: clock.monotonicMs(), wallMs });
         const { start, next, counts } = changes.progress;
         const progress = { start, next, counts, lastEpoch: leader.epochOf(next - 1) };
         return { progress, pages: changes.pages };
