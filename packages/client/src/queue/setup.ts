@@ -2,8 +2,9 @@
 
 import { configResourceCodes } from "@sordini/model";
 import { apis } from "@sordini/wire";
+import { Backoff } from "../backoff.ts";
 import { needsSordini } from "../cluster/calls.ts";
-import { throwIfError } from "../cluster/coordinators.ts";
+import { isRetriableError, throwIfError } from "../cluster/coordinators.ts";
 import type { TopicInfo } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
@@ -33,14 +34,36 @@ const readConfigs = {
 /** The space for the headers that a dead letter has in addition to those of its job. */
 const addedHeadersBytes = 16 << 10;
 
-/** Changes only the configs that differ. An error names the missing ACL and the command to run. */
+/**
+ * Changes only the configs that differ. An error names the missing ACL and the command to run. Once
+ * the topic has been found, it waits for unavailable brokers, as a running worker does.
+ */
 export async function setUpQueue(
   context: QueueContext,
   settings: WorkerSettings,
 ): Promise<FailurePolicy> {
-  const { brokers, metadata, group, topicTimeoutMs, signal, wait } = context;
+  const { brokers, metadata, topicTimeoutMs, signal, wait } = context;
   const lookup = { topicTimeoutMs, timeoutMs: brokers.requestTimeoutMs, signal, wait };
   const topic = await metadata.lookUp(context.topic.name, lookup);
+  const backoff = new Backoff(context);
+  for (;;) {
+    try {
+      return await configure(context, settings, topic);
+    } catch (error) {
+      if (!isRetriableError(error) || isUnknownTopic(error)) throw error;
+      wait?.failed(error);
+      brokers.rotate();
+      await backoff.pause();
+    }
+  }
+}
+
+async function configure(
+  context: QueueContext,
+  settings: WorkerSettings,
+  topic: TopicInfo,
+): Promise<FailurePolicy> {
+  const { group } = context;
   const { isSordini } = await requireQueues(context);
   if (!isSordini && settings.retry?.backoffMs !== undefined && settings.backoffMsMax > 0) {
     throw needsSordini("A queue's retry.backoffMs");

@@ -1,4 +1,4 @@
-import { type Job, NonRetriableError, type Queue, RetryAfter } from "@sordini/client";
+import { type Job, NonRetriableError, type Queue, RetryAfter, SordiniError } from "@sordini/client";
 import { jobsTopic } from "../../checkers/share/history.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { SimProcess } from "../../world/sim-process.ts";
@@ -47,7 +47,7 @@ export class QueueWorker extends LoadLoop {
     }
   }
 
-  /** A rejection fails the run, because no fault may stop a worker. */
+  /** No fault may stop a worker, but it fails to start if it cannot reach any broker. */
   async #run(): Promise<void> {
     const { chance, cluster } = this.#supervisor;
     const { settings, deadLetterTopic } = this.#group;
@@ -55,10 +55,19 @@ export class QueueWorker extends LoadLoop {
     const sdk = createSdk(cluster, process, { requestTimeoutMs: 2_000 });
     const queue = sdk.queue<string>(jobsTopic, { group: settings.groupId });
     this.#running = { process, queue };
-    await queue.run((job) => this.#handle(job, process), {
+    let hasStarted = false;
+    const handle = (job: Job) => {
+      hasStarted = true;
+      return this.#handle(job, process);
+    };
+    const running = queue.run(handle, {
       concurrency: chance.pick([1, 4, 20]),
       retry: { attempts: settings.deliveryCountLimit, backoffMs: [20, 500] },
       deadLetter: deadLetterTopic,
+    });
+    await running.catch((error: unknown) => {
+      if (hasStarted || !(error instanceof SordiniError && error.retriable)) throw error;
+      cluster.counts.add("queue workers that failed to start");
     });
     this.#kill();
   }
