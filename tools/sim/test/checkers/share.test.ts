@@ -29,7 +29,7 @@ function check(given: Case): string | null {
   const history = {
     name: "g",
     rules: { readsCommitted: true, deliveryCountLimit: 2, hasDeadLetters: true, ...given.rules },
-    deliveries: [{ ...got, ...given.got }],
+    deliveries: [{ ...got, clockRateMax: 1.5, ...given.got }],
     acknowledgements: given.sent ? [{ ...sent, ...given.sent }] : [],
     unansweredFetches: 0,
   };

@@ -1,5 +1,4 @@
 import type { Millis } from "@sordini/base";
-import { clockRateMax } from "../../cluster/shape.ts";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { Delivery, SentAcknowledgement, ShareHistory, ShareTruth } from "./history.ts";
 
@@ -39,7 +38,7 @@ export function checkDeliveries(history: ShareHistory, { jobs }: ShareTruth): vo
 
 /** A leader waits on its monotonic clock. Only a stored due time depends on wall clocks. */
 function waitMsMin({ delayMs, stateEpoch }: SentAcknowledgement, delivery: Delivery): Millis {
-  const { clockFault } = delivery;
+  const { clockFault, clockRateMax } = delivery;
   if (stateEpoch === delivery.stateEpoch) {
     return clockFault === "undetectable" ? delayMs / clockRateMax : delayMs;
   }

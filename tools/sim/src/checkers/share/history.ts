@@ -27,6 +27,8 @@ export interface Delivery {
   readonly stateEpoch: number;
   /** The worst clock fault so far. Brokers can detect one wrong clock, but not drift or several. */
   readonly clockFault: "none" | "detectable" | "undetectable";
+  /** The fastest that a drifting clock runs, relative to true time. */
+  readonly clockRateMax: number;
 }
 
 export interface SentAcknowledgement {

@@ -19,6 +19,7 @@ import {
   type ShareHistory,
 } from "../../checkers/share/history.ts";
 import { checkOutcomes } from "../../checkers/share/outcomes.ts";
+import { clockRateMax } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { stateOf } from "../transactions/transaction-topics.ts";
 import { type JobLog, textOf } from "./job-log.ts";
@@ -78,7 +79,13 @@ export class ObservedGroup {
     const stateEpoch = this.#storedOf(partition)?.stateEpoch ?? -1;
     const lesserFault = world.hasClockFaults ? "detectable" : "none";
     const clockFault = clockSkewMs > 0 ? "undetectable" : lesserFault;
-    this.#histories[partition]?.deliveries.push({ ...seen, receivedAtMs, stateEpoch, clockFault });
+    this.#histories[partition]?.deliveries.push({
+      ...seen,
+      receivedAtMs,
+      stateEpoch,
+      clockFault,
+      clockRateMax,
+    });
     this.#lowerInitialOffset(partition, seen.offset);
   }
 
