@@ -25,6 +25,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run chaos -- --workload transactions --minutes 10" },
     { command: "npm run chaos -- --workload scale" },
     { command: "npm run chaos -- --workload streams" },
+    { command: "npm run task chaos:queues" },
     { command: "npm run task chaos:security" },
   ],
   containers: [

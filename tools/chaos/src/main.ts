@@ -6,6 +6,7 @@ import { runGroups } from "./groups/groups-run.ts";
 import { LiveView } from "./live-view.ts";
 import { UsageError } from "@sordini/sim";
 import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
+import { describeQueuesReport, runQueues } from "./queues/queues-run.ts";
 import { describeReport } from "./report.ts";
 import { describeScaleReport, runScale } from "./scale/scale-run.ts";
 import { describeSecurityReport, runSecurity } from "./security/security-run.ts";
@@ -48,6 +49,8 @@ async function run({ mode, options }: ChaosCommand, view: LiveView) {
       return described(await runTransactions(options, view), describeTransactionsReport);
     case "streams":
       return described(await runStreams(options, view), describeStreamsReport);
+    case "queues":
+      return described(await runQueues(options, view), describeQueuesReport);
     case "scale":
       return described(await runScale(options, view), describeScaleReport);
     case "security":

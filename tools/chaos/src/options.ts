@@ -46,7 +46,7 @@ export interface ScaleOptions extends CommonOptions {
   readonly rounds: number;
 }
 
-export interface StreamsOptions extends CommonOptions {
+export interface KillRoundsOptions extends CommonOptions {
   /** The least number of processes to kill. The run completes its last round of faults. */
   readonly kills: number;
 }
@@ -62,7 +62,8 @@ export type ChaosCommand = (
   | { readonly mode: "groups"; readonly options: GroupsOptions }
   | { readonly mode: "upgrade"; readonly options: UpgradeOptions }
   | { readonly mode: "scale"; readonly options: ScaleOptions }
-  | { readonly mode: "streams"; readonly options: StreamsOptions }
+  | { readonly mode: "streams"; readonly options: KillRoundsOptions }
+  | { readonly mode: "queues"; readonly options: KillRoundsOptions }
   | { readonly mode: "security"; readonly options: ChaosOptions }
   | { readonly mode: "kills"; readonly options: ChaosOptions }
   | { readonly mode: "timed"; readonly options: TimedOptions }
@@ -81,6 +82,7 @@ Usage: npm run chaos -- --minutes M [--faults LIST] [options]
        npm run chaos -- --workload transactions [--minutes M] [--faults LIST] [options]
        npm run chaos -- --workload scale [--rounds N] [options]
        npm run chaos -- --workload streams [--kills N] [options]
+       npm run chaos -- --workload queues [--kills N] [options]
        npm run chaos -- --upgrade-from REF [options]
        npm run chaos -- --workload security [--kills N] [--target ROLE] [options]
 
@@ -116,6 +118,11 @@ Growing from 3 brokers to 5 and shrinking again, with kills in the middle of mov
 A streams app on three instances, with kills, wiped state, zombies and restarts:
   --workload streams
   --kills N         Least number of instances and brokers to kill, in rounds of 8 (default: 30)
+
+A job queue with three workers, and delayed, cancelled, failing and poison jobs:
+  --workload queues
+  --kills N         Least number of workers and brokers to kill, in rounds of 10 (default: 30)
+  --rate R          Jobs per second (default: 100)
 
 Rolling upgrade to this checkout:
   --upgrade-from REF  The commit, tag or branch that the cluster starts with
@@ -154,9 +161,10 @@ Examples:
 export function parseChaosCommand(args: readonly string[]): ChaosCommand {
   const values = parse(args);
   const seed = Math.floor(Math.random() * 2 ** 32);
+  const rate = values.workload === "queues" ? 100 : 1000;
   const common = {
     client: parseClient(values.client ?? "sordini"),
-    recordsPerSecond: numberOr(values.rate, { option: "--rate", fallback: 1000, ...upTo(1e6) }),
+    recordsPerSecond: numberOr(values.rate, { option: "--rate", fallback: rate, ...upTo(1e6) }),
     seed: numberOr(values.seed, { option: "--seed", fallback: seed, min: 0, max: 2 ** 48 }),
     durability: values["page-cache"] === true ? ("page-cache" as const) : ("fsync" as const),
     secure: values.secure ?? false,
@@ -182,13 +190,16 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     const options = { ...common, ...killOptions({ kills: "20", ...values }) };
     return { mode: "security", options, ...flags };
   }
-  if (values.workload === "streams") {
-    return { mode: "streams", options: { ...common, ...streamsOptions(values) }, ...flags };
+  if (values.workload === "streams" || values.workload === "queues") {
+    return {
+      mode: values.workload,
+      options: { ...common, ...killRoundsOptions(values) },
+      ...flags,
+    };
   }
   if (values.workload !== undefined) {
-    throw new UsageError(
-      `--workload ${values.workload}: expected groups, transactions, streams, scale or security`,
-    );
+    const known = "groups, transactions, streams, queues, scale or security";
+    throw new UsageError(`--workload ${values.workload}: expected ${known}`);
   }
   if (values["upgrade-from"] !== undefined) {
     const names = [...faultOptions, "minutes", "secure"] as const;
@@ -260,9 +271,9 @@ function scaleOptions(values: Values): Pick<ScaleOptions, "rounds"> {
   return { rounds: numberOr(values.rounds, { option: "--rounds", fallback: 2, ...upTo(20) }) };
 }
 
-function streamsOptions(values: Values): Pick<StreamsOptions, "kills"> {
+function killRoundsOptions(values: Values): Pick<KillRoundsOptions, "kills"> {
   const names = ["minutes", "faults", "report", "target", "upgrade-from", "secure"] as const;
-  refuse(values, { names, reason: "cannot be combined with --workload streams" });
+  refuse(values, { names, reason: `cannot be combined with --workload ${values.workload}` });
   return { kills: numberOr(values.kills, { option: "--kills", fallback: 30, ...upTo(1000) }) };
 }
 

@@ -127,7 +127,7 @@ test.each([
   ["--faults kill", "--faults requires --minutes"],
   [
     "--workload group",
-    "--workload group: expected groups, transactions, streams, scale or security",
+    "--workload group: expected groups, transactions, streams, queues, scale or security",
   ],
   ["--workload streams --secure", "--secure cannot be combined with --workload streams"],
   ["--workload scale --kills 3", "--kills cannot be combined with --workload scale"],

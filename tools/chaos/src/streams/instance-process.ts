@@ -17,7 +17,7 @@ export interface InstanceProcessOptions {
 const logTailMax = 2_000;
 const stopMsMax = 60_000;
 
-/** One instance of a streams app in its own process. The constructor spawns the process. */
+/** A streams instance or a queue's worker in its own process, which the constructor spawns. */
 export class InstanceProcess implements AsyncDisposable {
   readonly name: string;
   readonly stateDir: string;

@@ -3,7 +3,7 @@ import type { Client } from "@sordini/client";
 import { Chance } from "@sordini/sim";
 import type { LiveView } from "../live-view.ts";
 import { type RunContext, runUnderLoad } from "../load-run.ts";
-import type { StreamsOptions } from "../options.ts";
+import type { KillRoundsOptions } from "../options.ts";
 import { describeRun, type LoadReport, loadReportOf } from "../report-text.ts";
 import { streamsSettings } from "./app-view.ts";
 import { compare, type Result } from "./comparison.ts";
@@ -44,7 +44,7 @@ const applyWait = { attempts: 5, pauseMs: 200 } as const;
  * committed output and the final state with a direct computation. Throws if the cluster does not
  * start.
  */
-export function runStreams(options: StreamsOptions, view: LiveView): Promise<StreamsReport> {
+export function runStreams(options: KillRoundsOptions, view: LiveView): Promise<StreamsReport> {
   const faults = { instanceKills: 0, wipes: 0, brokerKills: 0, zombies: 0, restarts: 0 };
   let verdict: StreamsVerdict | null = null;
   const injectFaults = async (context: RunContext): Promise<void> => {

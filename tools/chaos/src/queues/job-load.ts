@@ -1,0 +1,59 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Queue } from "@sordini/client";
+import type { Chance } from "@sordini/sim";
+import type { JobKind, jobsTopic } from "./jobs.ts";
+import type { AddedJob } from "./verdict.ts";
+
+const tickMs = 50;
+const weights = { immediate: 11, delayed: 4, cancelled: 2, failing: 2, poison: 1 };
+const kinds = Object.entries(weights).flatMap(([kind, length]) =>
+  Array.from({ length }, () => kind as JobKind),
+);
+
+/** Adds a random mix of jobs at a steady rate, and remembers what was acknowledged. */
+export class JobLoad {
+  readonly added: AddedJob[] = [];
+  /** The errors of `add` and `cancel`, after which a job may or may not run. */
+  readonly failures: string[] = [];
+  readonly #queue: Queue<typeof jobsTopic>;
+  readonly #chance: Chance;
+
+  constructor(queue: Queue<typeof jobsTopic>, chance: Chance) {
+    this.#queue = queue;
+    this.#chance = chance;
+  }
+
+  /** Adds jobs until the signal is aborted, and resolves once every call has ended. */
+  async run(jobsPerSecond: number, signal: AbortSignal): Promise<void> {
+    const startedMs = performance.now();
+    const calls: Promise<unknown>[] = [];
+    while (!signal.aborted) {
+      const due = ((performance.now() - startedMs) / 1000) * jobsPerSecond;
+      while (calls.length < due) {
+        calls.push(this.#add(calls.length).catch((error) => this.failures.push(String(error))));
+      }
+      await sleep(tickMs);
+    }
+    await Promise.all(calls);
+  }
+
+  async #add(id: number): Promise<void> {
+    const chance = this.#chance;
+    const kind = chance.pick(kinds);
+    const job = { value: { id, kind, workMs: chance.between(0, 300) } };
+    if (kind !== "delayed" && kind !== "cancelled") {
+      await this.#queue.add(job);
+      this.added.push({ id, kind, dueMs: 0, isCancelled: false });
+      return;
+    }
+    const delayMs = chance.between(0, 8_000);
+    const dueMs = Date.now() + delayMs;
+    const time = chance.isHit(0.5) ? { delayMs } : { at: new Date(dueMs) };
+    // Half of the cancellations race with the delivery.
+    const marginMs = chance.isHit(0.5) ? chance.between(0, 40) - 20 : chance.between(0, delayMs);
+    await this.#queue.add(job, { id: `job-${id}`, ...time });
+    if (kind === "cancelled") await sleep(Math.max(0, dueMs - marginMs - Date.now()));
+    const isCancelled = kind === "cancelled" && (await this.#queue.cancel(`job-${id}`));
+    this.added.push({ id, kind, dueMs, isCancelled });
+  }
+}
