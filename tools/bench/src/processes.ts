@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import os from "node:os";
 
 // Reads the CPU time and memory of processes from /proc. Results are null on systems without /proc.
@@ -15,13 +15,24 @@ export function cpuSecondsOf(pid: number): number | null {
   return secondsIn(pid, [userTicksField, systemTicksField]);
 }
 
+/** Returns the CPU seconds of the running threads of a process whose names contain `name`. */
+export function threadCpuSecondsOf(pid: number, name: string): number {
+  return readdirSync(`/proc/${pid}/task`)
+    .map((thread) => `${pid}/task/${thread}`)
+    .filter((entry) => readProc(`/proc/${entry}/comm`)?.includes(name))
+    .reduce(
+      (total, entry) => total + (secondsIn(entry, [userTicksField, systemTicksField]) ?? 0),
+      0,
+    );
+}
+
 /** Returns the CPU seconds used by the exited children of this process. */
 function exitedChildrenSeconds(): number | null {
   return secondsIn(process.pid, [childUserTicksField, childSystemTicksField]);
 }
 
-function secondsIn(pid: number, ticksFields: readonly number[]): number | null {
-  const stat = readProc(`/proc/${pid}/stat`);
+function secondsIn(entry: number | string, ticksFields: readonly number[]): number | null {
+  const stat = readProc(`/proc/${entry}/stat`);
   if (stat === null) return null;
   // The process name in parentheses may contain spaces, so fields are counted from its end.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");

@@ -63,7 +63,7 @@ function formatDetail({ measured, unit }: Detail): string {
   return measured === null ? "-" : `${rounded(measured)} ${unit}`;
 }
 
-function inColumns(cells: readonly (readonly string[])[]): string {
+export function inColumns(cells: readonly (readonly string[])[]): string {
   const widths = (cells[0] as readonly string[]).map((_, index) =>
     Math.max(...cells.map((line) => (line[index] as string).length)),
   );
