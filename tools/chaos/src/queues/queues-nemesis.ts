@@ -67,9 +67,7 @@ export class QueuesNemesis implements AsyncDisposable {
 
   /** Reads the events of all workers so far. */
   events(): JobEvent[] {
-    return this.#workers
-      .flatMap((worker) => readFileSync(eventFileOf(worker), "utf8").split("\n").slice(0, -1))
-      .map((line) => JSON.parse(line) as JobEvent);
+    return this.#workers.flatMap(eventsOf);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -93,6 +91,9 @@ export class QueuesNemesis implements AsyncDisposable {
     const { chance } = this.#context;
     const victim = chance.pick(this.#running);
     await sleep(chance.between(100, 500));
+    await until({ what: `${victim.name} is running a job`, maxMs: progressMsMax }, async () => {
+      return eventsOf(victim).at(-1)?.what === "started";
+    });
     if (isMeasured) this.killedAtMs.set(victim.name, Date.now());
     await victim.kill();
     this.#counts.workers++;
@@ -118,6 +119,11 @@ export class QueuesNemesis implements AsyncDisposable {
     const options = { name, program, bootstrap, stateDir, logFile, environment: {} };
     this.#workers.push(new InstanceProcess(options));
   }
+}
+
+function eventsOf(worker: InstanceProcess): JobEvent[] {
+  const lines = readFileSync(eventFileOf(worker), "utf8").split("\n").slice(0, -1);
+  return lines.map((line) => JSON.parse(line) as JobEvent);
 }
 
 function eventFileOf({ stateDir, name }: Pick<InstanceProcess, "stateDir" | "name">): string {

@@ -38,16 +38,20 @@ export function runQueues(options: KillRoundsOptions, view: LiveView): Promise<Q
     await using queue = client.queue(jobsTopic, { group });
     const load = new JobLoad(queue, new Chance(options.seed));
     const ended = new AbortController();
-    await Promise.all([
+    // Even if the kills end early, the cluster is healed and the jobs are checked.
+    const [, killError] = await Promise.all([
       load.run(options.recordsPerSecond, ended.signal),
-      nemesis.run(options.kills, view).finally(() => ended.abort()),
+      errorMessageOf(() => nemesis.run(options.kills, view)).finally(() => ended.abort()),
     ]);
+    if (killError !== null) view.log(killError);
+    await context.nemesis.heal();
     const { added, failures } = load;
     view.log(`Waiting for the last of ${added.length} jobs`);
     const drainError = await drain(queue, nemesis);
     await nemesis.stop();
     const deadIds = await readDeadIds(client);
     jobs = checkJobs({ added, deadIds, events: nemesis.events(), killedAtMs: nemesis.killedAtMs });
+    if (killError !== null) throw new Error(killError);
     if (drainError !== null) throw new Error(drainError);
     if (failures.length > 0) throw new Error(`${failures.length} calls failed: ${failures[0]}`);
   };

@@ -43,7 +43,7 @@ export function checkJobs({ added, events, deadIds, killedAtMs }: QueueHistory):
   const doneIds = events.filter(({ what }) => what === "done").map(({ id }) => id);
   const done = new Set(doneIds);
   const dead = new Set(deadIds);
-  const finished = done.union(dead);
+  const finished = new Set([...done, ...dead]);
   const cancelled = added.filter(({ isCancelled }) => isCancelled);
   const lost = added.filter(({ id, isCancelled }) => !isCancelled && !finished.has(id));
   const early = added.filter(({ id, dueMs }) => byJob.get(id)?.some(({ atMs }) => atMs < dueMs));
