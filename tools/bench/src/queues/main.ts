@@ -43,7 +43,7 @@ const rows: readonly Row[] = [
   {
     name: "scheduled",
     needs: [],
-    run: (scale) => withCluster((bench) => measureScheduled(bench, scale), oneNode),
+    run: (scale) => measureScheduled(oneNode, scale),
   },
 ];
 

@@ -1,7 +1,11 @@
+import { EventEmitter, once } from "node:events";
+import { fileURLToPath } from "node:url";
 import { type Client, json } from "@sordini/client";
-import type { BenchCluster } from "../bench-cluster.ts";
+import type { ClusterOptions } from "@sordini/testing";
+import { type BenchCluster, withCluster } from "../bench-cluster.ts";
 import { Latency } from "../latency.ts";
 import { cpuSecondsOf, memoryMbOf, rssMbOf } from "../processes.ts";
+import { launcherWith } from "../stalls.ts";
 import { payload, untilCount } from "./throughput.ts";
 
 export interface Scheduled {
@@ -11,22 +15,40 @@ export interface Scheduled {
   readonly emptyMb: number;
   readonly residentMb: number;
   readonly peakMb: number;
+  /** The broker's whole heap at the end, after a full garbage collection. */
+  readonly heapMb: number;
   /** The time from when a job was due until its handler started. */
   readonly latenessP50Ms: number;
   readonly latenessP99Ms: number;
 }
 
 const topic = { name: "scheduled", value: json<{ text: string; dueMs?: number }>() };
+const heapProbe = fileURLToPath(new URL("../transactions/heap-probe.js", import.meta.url));
 const jobsPerAdd = 10_000;
 const dayMs = 86_400_000;
 /** The time for adding the jobs that become due, and for starting the worker. */
 const leadMs = 5_000;
 
 /** Schedules a million jobs for tomorrow, and then delivers 1,000 more in each of 20 seconds. */
-export async function measureScheduled(
+export function measureScheduled(options: ClusterOptions, scale: number): Promise<Scheduled> {
+  const heaps = new EventEmitter();
+  const onLogLine = (_nodeId: number, line: string): void => {
+    if (line.startsWith('{"heapBytes"')) heaps.emit("size", JSON.parse(line).heapBytes);
+  };
+  return withCluster(
+    async (bench) => {
+      const measured = await scheduleAndDeliver(bench, scale);
+      process.kill(bench.pids[0] as number, "SIGUSR2");
+      return { ...measured, heapMb: (await once(heaps, "size"))[0] / 1e6 };
+    },
+    { ...options, launcher: launcherWith([heapProbe]), onLogLine },
+  );
+}
+
+async function scheduleAndDeliver(
   { client, pids }: BenchCluster,
   scale: number,
-): Promise<Scheduled> {
+): Promise<Omit<Scheduled, "heapMb">> {
   const pid = pids[0] as number;
   await client.admin().createTopics([{ name: topic.name, partitions: 1, replicationFactor: 1 }]);
   await using queue = client.queue(topic, { group: topic.name });
