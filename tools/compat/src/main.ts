@@ -19,7 +19,7 @@ const help = `Runs unmodified Kafka clients against a real cluster and writes do
 
 Usage: npm run compat -- [options]
 
-  --client NAME   Run only this client: ${names.join(", ")}
+  --client NAME   Run only this client (repeatable): ${names.join(", ")}
   --check TEXT    Run only the checks whose name contains TEXT, such as Security
   --help          Show this text
 
@@ -28,7 +28,7 @@ Checks that do not run keep their previous results in tools/compat/results.json.
 
 const { values } = parseArgs({
   options: {
-    client: { type: "string" },
+    client: { type: "string", multiple: true },
     check: { type: "string" },
     help: { type: "boolean" },
   },
@@ -44,9 +44,9 @@ function runDocumentation(): number {
 
 async function main(): Promise<number> {
   const { client: only, check = "" } = values;
-  const chosen = clients.filter(({ name }) => only === undefined || name === only);
+  const chosen = clients.filter(({ name }) => only === undefined || only.includes(name));
   const isFullRun = only === undefined && check === "";
-  const chosenPrograms = programs.filter(({ name }) => isFullRun || name === only);
+  const chosenPrograms = programs.filter(({ name }) => isFullRun || only?.includes(name));
   const isChosen = (name: string): boolean => name.includes(check);
   if (chosen.length + chosenPrograms.length === 0 || !checkNames.some(isChosen)) {
     process.stderr.write(help);

@@ -4,6 +4,8 @@ import type { Clusters } from "./clusters.ts";
 import { runFrameworks } from "./frameworks.ts";
 import { runReassignmentTool } from "./reassignment-tool.ts";
 import { runSecurityTools } from "./security/tools.ts";
+import { shareSuites } from "./share/suites.ts";
+import { runShareTools } from "./share/tools.ts";
 import { runTools } from "./tools.ts";
 import { runTutorials } from "./tutorials.ts";
 import { runVersionGuess } from "./version-guess.ts";
@@ -30,6 +32,8 @@ export const programs: readonly ProgramSuite[] = [
     run: async (clusters, onResult) => runSecurityTools(await clusters.secure(), onResult),
   },
   { name: "frameworks", version: connectorsVersion, run: inPlaintext(runFrameworks) },
+  ...shareSuites,
+  { name: "share-tools", version: kafkaVersion, run: inPlaintext(runShareTools) },
 ];
 
 function inPlaintext(

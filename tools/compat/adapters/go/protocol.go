@@ -52,6 +52,7 @@ type Request struct {
 	Protocol          string   `json:"protocol"`
 	Instance          *string  `json:"instance"`
 	Isolation         string   `json:"isolation"`
+	Types             []int    `json:"types"`
 	TransactionalID   string   `json:"transactionalId"`
 	Input             string   `json:"input"`
 	Result            string   `json:"result"`

@@ -19,6 +19,7 @@ interface PythonClient {
 }
 
 export interface PythonClientUnderTest extends ClientUnderTest {
+  readonly version: string;
   /** Installs the library and returns the Python interpreter of its virtual environment. */
   python(): Promise<string>;
 }
@@ -28,6 +29,7 @@ function pythonClient(client: PythonClient): PythonClientUnderTest {
   const { settingsOf = (security) => security } = client;
   return {
     name,
+    version,
     partitioner,
     isIdempotent,
     python: () => installPythonPackage(client),

@@ -42,6 +42,7 @@ const sharedSettings = {
   "offsets.topic.replication.factor": "1",
   "offsets.topic.num.partitions": "2",
   "group.initial.rebalance.delay.ms": "0",
+  "group.share.min.record.lock.duration.ms": "1000",
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "50",
   "transaction.state.log.replication.factor": "1",
   "transaction.state.log.min.isr": "1",
@@ -69,11 +70,17 @@ const replicatedSettings = {
   "transaction.state.log.num.partitions": "1",
 };
 
-/** Additional settings of the Kafka node, which remove delays that would make responses vary. */
+/** Additional settings of the Kafka node, most of which remove delays that make responses vary. */
 const kafkaSettings = {
   "controller.quorum.append.linger.ms": "0",
   "group.consumer.assignment.interval.ms": "0",
   "group.consumer.assignor.offload.enable": "false",
+  "errors.deadletterqueue.topic.name.prefix": "diff-",
+  "group.share.assignment.interval.ms": "0",
+  "group.share.assignor.offload.enable": "false",
+  "share.coordinator.state.topic.min.isr": "1",
+  "share.coordinator.state.topic.num.partitions": "1",
+  "share.coordinator.state.topic.replication.factor": "1",
 };
 
 /**

@@ -3,6 +3,7 @@ import { groupVariations } from "./variations/groups.ts";
 import { randomWalk } from "./variations/random-walk.ts";
 import { recordVariations } from "./variations/records.ts";
 import { securityVariations } from "./variations/security.ts";
+import { shareVariations } from "./variations/share-groups.ts";
 import { topicVariations } from "./variations/topics.ts";
 import { transactionVariations } from "./variations/transactions.ts";
 import {
@@ -23,6 +24,8 @@ import {
   staticMembers,
 } from "./scenarios/groups.ts";
 import { mixedGroups, staticConsumers } from "./scenarios/group-protocols.ts";
+import { shareConfigs, shareGroups } from "./scenarios/share-groups.ts";
+import { shareAcknowledgements, shareAcquisition, shareDeadLetters, shareSessions } from "./scenarios/share-records.ts";
 import { logHistories } from "./scenarios/histories.ts";
 import { quotaOrder } from "./scenarios/quota-order.ts";
 import { reassignmentScenarios } from "./scenarios/reassignments.ts";
@@ -67,11 +70,13 @@ export const scenarios: readonly Scenario[] = [
   ...protocols.map(transactionOffsets),
   transactionMarkers,
   delayedEndTxn,
+  shareGroups, shareConfigs, shareSessions, shareAcknowledgements, shareAcquisition, shareDeadLetters,
   randomWalk(1),
   randomWalk(2),
   ...recordVariations,
   ...topicVariations,
   ...groupVariations,
+  ...shareVariations,
   ...transactionVariations,
   ...clusterVariations,
   ...reassignmentScenarios,

@@ -1,6 +1,8 @@
 import type { Result } from "../checks/run-checks.ts";
 import { knownFailures } from "../known-failures.ts";
 import { checkNames, type ClientReport } from "../results.ts";
+import { shareChecks } from "../share/checks.ts";
+import { shareSuites } from "../share/suites.ts";
 import { apiTable } from "./api-table.ts";
 import { featureTable } from "./features.ts";
 import { table } from "./markdown.ts";
@@ -41,6 +43,7 @@ export function compatibilityPage(reports: readonly ClientReport[]): string {
   const clientSections = Object.entries(clientTables).map(([title, names]) => {
     return clientSection(title, names.map(reportOf));
   });
+  const sharing = shareSuites.map(({ name, client }) => ({ ...reportOf(name), name: client }));
   const frameworks = reportOf("frameworks");
   const tools = reportOf("kafka-tools");
   return `# Compatibility
@@ -71,6 +74,8 @@ ${legend}
 
 ${clientSections.join("\n\n")}
 
+${clientSection("Share consumers", sharing, Object.keys(shareChecks))}
+
 ### Python tutorials
 
 These are short beginner's programs with default settings and no error handling.
@@ -95,6 +100,8 @@ ${programTable("Command", tools.results.map(asCode))}
 
 ${reassignmentSection(reportOf("reassignment-tool"))}
 
+${shareToolSection(reportOf("share-tools"))}
+
 ${securityToolSection(reportOf("security-tools"))}
 
 ${apiSection(reportOf("version-guess"))}
@@ -106,6 +113,14 @@ function reassignmentSection({ results }: ClientReport): string {
 
 These commands run in this order. The first move is throttled and then cancelled. The second one
 completes, and raises the replication factor.
+
+${programTable("Command", results.map(asCode))}`;
+}
+
+function shareToolSection({ results }: ClientReport): string {
+  return `### Share groups
+
+These commands run in this order. The group \`busy\` has a member that uses Sordini's SDK.
 
 ${programTable("Command", results.map(asCode))}`;
 }
@@ -137,9 +152,9 @@ release than 3.5, because Sordini omits AddPartitionsToTxn v4, which only Kafka'
 ${programTable("Check", results)}`;
 }
 
-function clientSection(title: string, reports: readonly ClientReport[]): string {
+function clientSection(title: string, reports: readonly ClientReport[], names = checkNames): string {
   const titles = ["Feature", ...reports.map(({ name, version }) => `${name} ${version}`)];
-  const rows = checkNames.map((name) => {
+  const rows = names.map((name) => {
     const results = reports.map((report) => report.results.find(({ check }) => check === name));
     return [name, ...results.map((result) => marks[result?.outcome ?? "untested"])];
   });

@@ -7,6 +7,8 @@ import { int64Max, type Request, type Scenario, type Session } from "../session.
 export interface Case<A extends Api> {
   /** Only the first entry of each array is varied, so arrays should have one. */
   readonly request: Request<A>;
+  /** The name of the connection on which to send it, if not the main one. */
+  readonly connection?: string;
   /** Compares what the request changed, under the given label. */
   readonly compareEffect?: (label: string) => Promise<unknown>;
 }
@@ -42,9 +44,9 @@ export function variationsOf<A extends Api>(api: A, template: Template<A>): Scen
     async run(session) {
       const createCase = await template.prepare(session);
       const send = async (label: string, version: number, variation?: Variation) => {
-        const { request, compareEffect } = await createCase();
+        const { request, compareEffect, ...sending } = await createCase();
         const varied = variation === undefined ? request : apply(request, variation, session);
-        await session.compare(api, { label, version }, varied as Request<A>);
+        await session.compare(api, { label, version, ...sending }, varied as Request<A>);
         await compareEffect?.(`after ${api.name} v${version} ${label}`);
       };
       const { request: sample } = await createCase();
