@@ -76,10 +76,9 @@ class Member {
   /** Returns `value:deliveryCount` for each acquired record. */
   async fetch(options: Partial<ShareFetch> = {}): Promise<string[]> {
     const limits = { maxWaitMs: 0, bytesMax: 1 << 20, recordsMax: 100, recordsPerRange: 100 };
-    const { records } = await this.#send(
-      { forgotten: [], isExact: true, ...limits, ...options },
-      [],
-    );
+    const result = await this.#send({ forgotten: [], isExact: true, ...limits, ...options }, []);
+    if (result === undefined) return [];
+    const { records } = result;
     this.lastBatches = records.batches;
     return recordsIn(records.batches).flatMap(({ offset, value }) => {
       const range = records.ranges.find(({ from, to }) => from <= offset && offset < to);
@@ -92,7 +91,7 @@ class Member {
     const result = await this.#send(null, [
       { firstOffset, lastOffset, acknowledgeTypes: types, ...extra },
     ]);
-    return result.acknowledgeError?.error ?? "NONE";
+    return result!.acknowledgeError?.error ?? "NONE";
   }
 
   /** Lists the partition once for each acknowledgement. */
@@ -113,7 +112,7 @@ class Member {
     const { api } = this.#cluster.broker(this.#brokerId);
     const response = await settled(this.#cluster, api.shareFetch(request, context));
     if (isFailure<ShareResponse>(response)) throw new Error(response.message);
-    return response.partitions[0]!;
+    return response.partitions[0];
   }
 }
 

@@ -98,15 +98,17 @@ export class SharePath {
     const { view, counter } = this.#host;
     const { groupId, fetch, checkAccess } = request;
     const arrivedAt = counter.next();
-    const session = this.#checkRequest(request) ?? this.#updateSession(request, connection);
-    if (isFailure<ShareSession>(session)) return session;
     const results = new Map<PartitionKey, SharePartitionResult>();
     const resultOf = (ref: PartitionRef) => resultIn(results, ref);
+    // As in Kafka, a response lists an idle partition only when the session adds it.
+    const session =
+      this.#checkRequest(request) ?? this.#updateSession(request, connection, resultOf);
+    if (isFailure<ShareSession>(session)) return session;
     const stored: Promise<void>[] = [];
     let fetcher: ShareFetcher | null = null;
     for (const partition of mergeRepeated(request.partitions)) {
-      const result = resultOf(partition);
       if (partition.acknowledgements.length === 0) continue;
+      const result = resultOf(partition);
       const onStored = (error: PartitionFailure | null): void => {
         result.acknowledgeError ??= error;
         if (error !== null) fetcher?.endWait();
@@ -159,7 +161,11 @@ export class SharePath {
     return view.isCaughtUp ? checkQueuesEnabled(view.image) : null;
   }
 
-  #updateSession(request: ShareRequest, connection: ShareConnection): ShareSession | Failure {
+  #updateSession(
+    request: ShareRequest,
+    connection: ShareConnection,
+    onAdded: (ref: PartitionRef) => void,
+  ): ShareSession | Failure {
     const { groupId, memberId, sessionEpoch, partitions, fetch } = request;
     // With the principal in the key, no user can take over the locks of another.
     const member = JSON.stringify([connection.caller.principal, groupId, memberId]);
@@ -176,7 +182,7 @@ export class SharePath {
     session.attach(connection);
     if (isOpening) session.forgetAll();
     if (fetch === null) return session;
-    if (!partitions.every((partition) => session.add(partition))) {
+    if (!partitions.every((partition) => session.add(partition, onAdded))) {
       session.close();
       const message = "This connection or this broker has too many partitions in fetch sessions";
       return failure("SHARE_SESSION_LIMIT_REACHED", message);

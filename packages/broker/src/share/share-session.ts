@@ -64,7 +64,7 @@ export class ShareSession {
   }
 
   /** Returns false if the connection or the broker has too many partitions in sessions. */
-  add({ topicId, partition }: PartitionRef): boolean {
+  add({ topicId, partition }: PartitionRef, onAdded: (ref: PartitionRef) => void): boolean {
     const ref = { topicId, partition };
     const key = partitionKey(ref);
     if (this.#partitions.has(key)) return true;
@@ -77,6 +77,7 @@ export class ShareSession {
     const entry: SessionPartition = { ref, share: null, onChanged };
     this.#partitions.set(key, entry);
     this.changed.add(entry);
+    onAdded(ref);
     return true;
   }
 

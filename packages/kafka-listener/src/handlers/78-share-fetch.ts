@@ -74,7 +74,8 @@ function fetchOf(request: Request, { pipelining }: Context): ShareFetch {
     ),
     maxWaitMs: request.maxWaitMs,
     bytesMax: request.maxBytes,
-    recordsMax: request.maxRecords,
+    // Unlike Fetch, Kafka's ShareFetch does not return a first batch if MaxBytes is 0.
+    recordsMax: request.maxBytes === 0 ? 0 : request.maxRecords,
     isExact: request.shareAcquireMode === recordLimitMode,
     recordsPerRange: request.batchSize,
     onWaiting: request.isInterruptible ? (end) => pipelining.onceNextArrives(end) : undefined,

@@ -76,7 +76,10 @@ export function recordsOf(count: number, key: string | null = "k"): readonly Sen
 }
 
 /** Reads the whole topic through Sordini's SDK, sorted by partition and offset. */
-export async function readAll({ sordini, topic }: Pick<CheckContext, "sordini" | "topic">): Promise<readonly FoundRecord[]> {
+export async function readAll({
+  sordini,
+  topic,
+}: Pick<CheckContext, "sordini" | "topic">): Promise<readonly FoundRecord[]> {
   await using consumer = sordini.consumer({ from: "earliest", stopAtEnd: true });
   const found: FoundRecord[] = [];
   for await (const { partition, offset, key, value, headers } of consumer.subscribe([topic])) {

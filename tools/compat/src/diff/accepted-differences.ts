@@ -1,5 +1,6 @@
 import type { AcceptedDifference } from "./compare.ts";
 import { securityDifferences } from "./security-differences.ts";
+import { shareDifferences } from "./share-differences.ts";
 
 /**
  * Every known difference between Kafka's responses and Sordini's, most noticeable first.
@@ -402,5 +403,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
       "IncrementalAlterConfigs v1 | node.id of * | *.errorCode: INVALID_REQUEST -> INVALID_CONFIG",
     ],
   },
+  ...shareDifferences,
   ...securityDifferences,
 ];

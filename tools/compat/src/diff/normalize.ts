@@ -17,7 +17,11 @@ export interface Exchange {
 }
 
 /** Error messages are not compared, because Sordini words them differently. */
-const ignoredFields = new Set(["errorMessage", "batchIndexErrorMessage", "acknowledgeErrorMessage"]);
+const ignoredFields = new Set([
+  "errorMessage",
+  "batchIndexErrorMessage",
+  "acknowledgeErrorMessage",
+]);
 
 /** These differ between any two nodes. Only whether they have a value is compared. */
 const opaqueFields = new Set([

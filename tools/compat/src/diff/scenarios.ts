@@ -25,7 +25,12 @@ import {
 } from "./scenarios/groups.ts";
 import { mixedGroups, staticConsumers } from "./scenarios/group-protocols.ts";
 import { shareConfigs, shareGroups } from "./scenarios/share-groups.ts";
-import { shareAcknowledgements, shareAcquisition, shareDeadLetters, shareSessions } from "./scenarios/share-records.ts";
+import {
+  shareAcknowledgements,
+  shareAcquisition,
+  shareDeadLetters,
+  shareSessions,
+} from "./scenarios/share-records.ts";
 import { logHistories } from "./scenarios/histories.ts";
 import { quotaOrder } from "./scenarios/quota-order.ts";
 import { reassignmentScenarios } from "./scenarios/reassignments.ts";
@@ -70,7 +75,12 @@ export const scenarios: readonly Scenario[] = [
   ...protocols.map(transactionOffsets),
   transactionMarkers,
   delayedEndTxn,
-  shareGroups, shareConfigs, shareSessions, shareAcknowledgements, shareAcquisition, shareDeadLetters,
+  shareGroups,
+  shareConfigs,
+  shareSessions,
+  shareAcknowledgements,
+  shareAcquisition,
+  shareDeadLetters,
   randomWalk(1),
   randomWalk(2),
   ...recordVariations,

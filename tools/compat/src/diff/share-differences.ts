@@ -117,7 +117,8 @@ export const shareDifferences: readonly AcceptedDifference[] = [
     ],
   },
   {
-    request: "A share group's request with an invalid value, such as an empty id or a negative size",
+    request:
+      "A share group's request with an invalid value, such as an empty id or a negative size",
     kafka: "`UNKNOWN_SERVER_ERROR`, `SHARE_SESSION_NOT_FOUND`, an empty acquired range, or success",
     sordini: "A specific error, or the response to the nearest valid request",
     reason: "Kafka does not validate these values.",

@@ -152,7 +152,11 @@ release than 3.5, because Sordini omits AddPartitionsToTxn v4, which only Kafka'
 ${programTable("Check", results)}`;
 }
 
-function clientSection(title: string, reports: readonly ClientReport[], names = checkNames): string {
+function clientSection(
+  title: string,
+  reports: readonly ClientReport[],
+  names = checkNames,
+): string {
   const titles = ["Feature", ...reports.map(({ name, version }) => `${name} ${version}`)];
   const rows = names.map((name) => {
     const results = reports.map((report) => report.results.find(({ check }) => check === name));

@@ -5,7 +5,8 @@ import { until } from "../until.ts";
 import type { Delivery, Outcome, ShareConsumer } from "./consumer.ts";
 
 /** `topic` is also the id of the share group. */
-export interface ShareContext extends Pick<CheckContext, "cluster" | "sordini" | "admin" | "topic"> {
+export interface ShareContext
+  extends Pick<CheckContext, "cluster" | "sordini" | "admin" | "topic"> {
   readonly consumer: ShareConsumer;
 }
 
@@ -15,6 +16,7 @@ export const shareChecks: Readonly<Record<string, (context: ShareContext) => Pro
   "Accept, release and reject": explicit,
   "Records return when a consumer closes": closing,
   "`record_limit` mode on large compressed batches": recordLimit,
+  "Redelivery from a large compressed batch": redelivery,
   "Lock renewal": renewal,
   "`read_committed`": readCommitted,
   "Dead letters": deadLetters,
@@ -70,13 +72,35 @@ async function recordLimit(context: ShareContext): Promise<void> {
   for (const compression of codecs) {
     await using producer = sordini.producer({ compression, batchBytes: 900_000, lingerMs: 100 });
     const values = numbered(600).map((value) => `${compression} ${value}`.padEnd(1_000, "."));
-    await producer.sendMany(topic, values.map((value) => ({ value })));
+    await producer.sendMany(
+      topic,
+      values.map((value) => ({ value })),
+    );
     sent.push(...values);
   }
   await consumer.join(topic, { count });
   const polls = await consumer.consume(sent.length);
   assertEqual(Math.max(...polls.map(({ length }) => length)), count, "The largest poll");
   assertDeliveries(polls, firstDeliveries(sent));
+  await untilFinished(context);
+}
+
+/** The broker sends a released record without the rest of its batch. */
+async function redelivery(context: ShareContext): Promise<void> {
+  const { consumer, sordini, topic } = context;
+  await createQueue(context);
+  await using producer = sordini.producer({ compression: "zstd", batchBytes: 900_000 });
+  const values = numbered(400).map((value) => value.padEnd(1_000, "."));
+  await producer.sendMany(
+    topic,
+    values.map((value) => ({ value })),
+  );
+  const released = [values[150], values[153], values[399]];
+  await consumer.join(topic);
+  const polls = await consumer.consume(values.length + released.length, (record) =>
+    record.deliveryCount === 1 && released.includes(record.value) ? "release" : "accept",
+  );
+  assertDeliveries(polls, [...firstDeliveries(values), ...released.map((value) => `2 ${value}`)]);
   await untilFinished(context);
 }
 
@@ -177,7 +201,10 @@ export async function createQueue(
 
 async function send({ sordini, topic }: ShareContext, values: readonly string[]): Promise<void> {
   await using producer = sordini.producer();
-  await producer.sendMany(topic, values.map((value) => ({ key: value, value })));
+  await producer.sendMany(
+    topic,
+    values.map((value) => ({ key: value, value })),
+  );
 }
 
 async function isFinished({ admin, topic }: ShareContext): Promise<boolean> {
@@ -185,7 +212,10 @@ async function isFinished({ admin, topic }: ShareContext): Promise<boolean> {
 }
 
 function untilFinished(context: ShareContext): Promise<void> {
-  return until(() => "all records were finished", () => isFinished(context));
+  return until(
+    () => "all records were finished",
+    () => isFinished(context),
+  );
 }
 
 function numbered(count: number): string[] {

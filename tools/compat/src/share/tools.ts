@@ -10,7 +10,10 @@ const jobs = "--group jobs --topic jobs";
 
 /** The topic "jobs" has ten records, and the group "busy" has a member. The order matters. */
 const calls: readonly ToolCall[] = [
-  { line: `kafka-console-share-consumer.sh ${jobs} --max-messages 4`, prints: /value 0.*value 3$/s },
+  {
+    line: `kafka-console-share-consumer.sh ${jobs} --max-messages 4`,
+    prints: /value 0.*value 3$/s,
+  },
   { line: `${tool} --list --state`, prints: /^(?=.*busy +Stable)(?=.*jobs +Empty)/s },
   { line: `${tool} --describe --group jobs`, prints: /jobs +jobs +0 +4 +6/ },
   { line: `${tool} --describe --group busy --members --verbose`, prints: /busy .* jobs:0/ },

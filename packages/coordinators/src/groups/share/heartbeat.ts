@@ -95,9 +95,13 @@ function updateMember(draft: Draft, command: ShareHeartbeat): ShareMember {
     .map(({ topicId, partitions }) => ({ topicId, partitionCount: partitions.size }));
   const rackId = command.rackId ?? before?.rackId ?? null;
   const fields = { rackId, clientId, clientHost, subscribedTopicNames, topics };
-  if (before !== undefined && JSON.stringify({ ...before, ...fields }) === JSON.stringify(before))
-    return before;
-  const value = { memberEpoch: bumpEpoch(draft), previousEpoch: command.memberEpoch, ...fields };
+  const isUnchanged = (part: Partial<ShareMember>) =>
+    JSON.stringify({ ...before, ...part }) === JSON.stringify(before);
+  if (before !== undefined && isUnchanged(fields)) return before;
+  const value =
+    before !== undefined && isUnchanged({ subscribedTopicNames, topics })
+      ? { ...before, ...fields }
+      : { memberEpoch: bumpEpoch(draft), previousEpoch: command.memberEpoch, ...fields };
   draft.add({ kind: "shareMember", key: { groupId, memberId }, value });
   for (const { topicId } of topics) addTopic(draft, topicId);
   return value;

@@ -101,7 +101,10 @@ export const shareConfigs: Scenario = {
       for (const value of values) {
         const request = groupConfigRequest(resourceName, { [key]: value });
         const label = `${key}=${value}`;
-        await session.compare(apis.incrementalAlterConfigs, label, { ...request, validateOnly: true });
+        await session.compare(apis.incrementalAlterConfigs, label, {
+          ...request,
+          validateOnly: true,
+        });
       }
     }
   },

@@ -12,7 +12,13 @@ import {
 } from "../fixtures.ts";
 import { withAliases } from "../names.ts";
 import type { Scenario, Session } from "../session.ts";
-import { acknowledgement, createQueue, joinQueue, resetRequest, Worker } from "../share-fixtures.ts";
+import {
+  acknowledgement,
+  createQueue,
+  joinQueue,
+  resetRequest,
+  Worker,
+} from "../share-fixtures.ts";
 import { awaitMarkers, createProducer, end, write } from "../transaction-fixtures.ts";
 
 const noWait = { maxWaitMs: 0 };
@@ -159,6 +165,8 @@ async function readRecord(session: Session, topic: Topic, offset: number) {
   const [record] = located ? iterateRecords(recordBytesOf(bytes, located), located.header) : [];
   if (record === undefined) throw new Error(`${topic.name} has no record at offset ${offset}`);
   const text = (field: Uint8Array | null) => field && withAliases(Buffer.from(field).toString());
-  const headers = Object.fromEntries(record.readHeaders().map(({ key, value }) => [key, text(value)]));
+  const headers = Object.fromEntries(
+    record.readHeaders().map(({ key, value }) => [key, text(value)]),
+  );
   return { key: text(record.key), value: text(record.value), headers };
 }
