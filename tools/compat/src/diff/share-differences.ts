@@ -74,7 +74,6 @@ export const shareDifferences: readonly AcceptedDifference[] = [
     reason: "There is no other broker to try.",
     patterns: [
       'Share{Fetch,Acknowledge} v* | *.currentLeader: {"leaderId":0,"leaderEpoch":0} -> absent',
-      "ShareAcknowledge v2 | after a reset | {*.currentLeader,nodeEndpoints}: * -> absent",
     ],
   },
   {

@@ -43,7 +43,6 @@ export function compatibilityPage(reports: readonly ClientReport[]): string {
   const clientSections = Object.entries(clientTables).map(([title, names]) => {
     return clientSection(title, names.map(reportOf));
   });
-  const sharing = shareSuites.map(({ name, client }) => ({ ...reportOf(name), name: client }));
   const frameworks = reportOf("frameworks");
   const tools = reportOf("kafka-tools");
   return `# Compatibility
@@ -74,7 +73,7 @@ ${legend}
 
 ${clientSections.join("\n\n")}
 
-${clientSection("Share consumers", sharing, Object.keys(shareChecks))}
+${shareConsumerSection(reportOf)}
 
 ### Python tutorials
 
@@ -115,6 +114,11 @@ These commands run in this order. The first move is throttled and then cancelled
 completes, and raises the replication factor.
 
 ${programTable("Command", results.map(asCode))}`;
+}
+
+function shareConsumerSection(reportOf: (name: string) => ClientReport): string {
+  const sharing = shareSuites.map(({ name, client }) => ({ ...reportOf(name), name: client }));
+  return clientSection("Share consumers", sharing, Object.keys(shareChecks));
 }
 
 function shareToolSection({ results }: ClientReport): string {

@@ -1,3 +1,4 @@
+import { errorName } from "@sordini/base";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import { apis } from "@sordini/wire";
 import { batch } from "../batches.ts";
@@ -48,7 +49,14 @@ export const shareSessions: Scenario = {
     await a.compareAcknowledge("close again", [], closing);
     await b.compareFetch("after the holder has closed");
     await session.send(apis.alterShareGroupOffsets, resetRequest(queue, 4));
-    await b.compareAcknowledge("after a reset", [acknowledgement([2, 3], "accept")]);
+    // Sordini's error code depends on whether the leader has already noticed the reset.
+    const stale = b.acknowledgeRequest([acknowledgement([2, 3], "accept")]);
+    const { connection } = b;
+    const { responses } = await session.send(apis.shareAcknowledge, stale, { connection });
+    const error = errorName(responses[0]?.partitions[0]?.errorCode ?? 0);
+    if (error !== "NOT_LEADER_OR_FOLLOWER" && error !== "INVALID_RECORD_STATE") {
+      throw new Error(`An acknowledgement from before a reset has the result ${error}`);
+    }
     await new Worker(session, queue).compareFetch("after a reset");
   },
 };
