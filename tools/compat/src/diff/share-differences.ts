@@ -138,4 +138,11 @@ export const shareDifferences: readonly AcceptedDifference[] = [
     reason: "Clients look up results by topic and partition.",
     patterns: ["{Describe,Alter,Delete}ShareGroupOffsets v* | *topics* twice | * #2: *"],
   },
+  {
+    request: "Acknowledgements of the same offsets in two entries for one partition",
+    kafka: "Succeeds",
+    sordini: "`INVALID_REQUEST`, as for overlapping ranges in one entry",
+    reason: "The entries could contradict each other.",
+    patterns: ["Share{Fetch,Acknowledge} v* | topics{,.partitions} twice | * -> INVALID_REQUEST"],
+  },
 ];
