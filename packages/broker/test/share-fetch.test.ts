@@ -230,7 +230,7 @@ test("a dead letter waits for its topic, survives a failover and keeps its heade
   await cluster.time.advance(500);
   expect(await member("next").fetch()).toEqual([]);
   const failed = await cluster.topic("failed", { replicas: [3], configs: optIn });
-  await cluster.time.advance(3_000);
+  await cluster.time.advance(6_000);
   expect(await cluster.at(3).read(failed)).toEqual(["poison"]);
   const [letter] = recordsIn(((await cluster.at(3).fetch(failed)) as FetchedPartition).recordSets);
   const headers = letter!.readHeaders().map(({ key, value }) => [key, utf8Decode(value!)]);
@@ -251,12 +251,12 @@ test("an oversized dead letter holds back no other, and is written once it fits"
   const worker = member("worker");
   await worker.fetch();
   await worker.acknowledge(0, [reject, reject]);
-  await cluster.time.advance(3_000);
+  await cluster.time.advance(6_000);
   expect(await cluster.at(1).read(failed)).toEqual(["small"]);
   const resource = { type: "topic", name: "failed" } as const;
   const changes = [{ resource, key: "max.message.bytes", value: "9000" }];
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
-  await cluster.time.advance(3_000);
+  await cluster.time.advance(6_000);
   expect(await cluster.at(1).read(failed)).toEqual(["small", large]);
 });
 
@@ -291,4 +291,18 @@ test.each([
   const [letter] = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
   expect(letter!.readHeaderCount()).toBeLessThan(20);
   expect(letter!.readHeaders()[0]?.key).toBe("sordini.dead-letter.omitted-headers");
+});
+
+test("a failed record that is deleted meanwhile still gets a dead letter", async () => {
+  const { cluster, ref, add, member } = await start(deadLetters);
+  await add("deleted", "kept");
+  const worker = member("worker");
+  await worker.fetch();
+  await worker.acknowledge(0, [reject, reject]);
+  const partitions = [{ ...ref, leaderEpoch: -1, beforeOffset: 1 }];
+  await settled(cluster, cluster.at(1).deleteRecords(partitions, callFrom("test")));
+  const failed = await cluster.topic("failed", { configs: optIn });
+  await cluster.time.advance(6_000);
+  const letters = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
+  expect(letters.map(({ value }) => value && utf8Decode(value))).toEqual([null, "kept"]);
 });

@@ -148,6 +148,7 @@ class Comparison {
     this.window.expireBelow(firstOffset + end);
     for (let i = 0; i < end; i++) {
       const entry = this.entries[i];
+      if (entry?.state === "deadLettering") continue;
       if (entry === undefined || isUnfinished(entry))
         this.entries[i] = { state: "expired", count: 0 };
     }

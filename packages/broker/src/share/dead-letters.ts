@@ -24,7 +24,12 @@ import type { Delivery, RecordRange } from "@sordini/replication";
 import type { TopicState } from "../api.ts";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { deadLetterHeadersMax, internalTimeoutMs, shareReadBytesMin } from "../limits.ts";
+import {
+  deadLetterHeadersMax,
+  entriesPerStepMax,
+  internalTimeoutMs,
+  shareReadBytesMin,
+} from "../limits.ts";
 import type { PartitionLeaders } from "../queue-ports.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import {
@@ -49,6 +54,8 @@ interface Target {
   readonly partition: PartitionRef;
   readonly batchBytesMax: number;
 }
+
+type Content = Pick<Chunk, "to" | "batches">;
 
 interface Letter {
   readonly offset: Offset;
@@ -86,13 +93,17 @@ export async function writeDeadLetters(
   let problem: Failure | null = null;
   for (const offset of pending.keys()) {
     if (isClosed()) break;
-    const chunk = await reader.read({
-      offset,
-      isolation: "readUncommitted",
-      recordCount: 0,
-      shouldExtract: isCostlyToSearch,
-    });
-    if (isFailure<Chunk>(chunk)) return chunk;
+    const deleted = { to: Math.min(leader.logStart, offset + entriesPerStepMax), batches: [] };
+    const chunk =
+      offset < deleted.to
+        ? deleted
+        : await reader.read({
+            offset,
+            isolation: "readUncommitted",
+            recordCount: 0,
+            shouldExtract: isCostlyToSearch,
+          });
+    if (isFailure<Content>(chunk)) return chunk;
     problem = (await append(takeLetters(chunk, pending, options), target, options)) ?? problem;
     if (problem !== null && isRetriable(problem.error)) break;
   }
@@ -118,7 +129,7 @@ function findTarget(name: string, { view, leader }: DeadLetterOptions): Target |
 
 /** Removes the offsets at the start of a chunk from `pending`, and returns their dead letters. */
 function takeLetters(
-  chunk: Chunk,
+  chunk: Content,
   pending: Map<Offset, Delivery>,
   options: DeadLetterOptions,
 ): Letter[] {
@@ -130,23 +141,24 @@ function takeLetters(
       const delivery = pending.get(record.offset);
       if (delivery === undefined) continue;
       pending.delete(record.offset);
-      letters.push({ offset: record.offset, content: letterOf(record, delivery, options) });
+      letters.push({
+        offset: record.offset,
+        content: letterOf({ offset: record.offset, record }, delivery, options),
+      });
     }
   }
-  // Compaction has replaced the remaining records with later values of their keys.
-  const compacted: Offset[] = [];
-  for (const offset of pending.keys()) {
+  // Compaction or retention has removed the remaining records.
+  for (const [offset, delivery] of pending) {
     if (offset >= end) break;
     pending.delete(offset);
-    compacted.push(offset);
+    letters.push({ offset, content: letterOf({ offset, record: null }, delivery, options) });
   }
-  options.onFinished(compacted);
   return letters;
 }
 
 /** Adds Kafka's headers. A copy also gets the record's headers and those that `redrive` reads. */
 function letterOf(
-  record: RecordView,
+  { offset, record }: { readonly offset: Offset; readonly record: RecordView | null },
   { deliveryCount, reason }: Delivery,
   { view, leader, groupId: group }: DeadLetterOptions,
 ): RecordContent {
@@ -155,13 +167,17 @@ function letterOf(
   const origin = {
     topic: view.topicName(leader.ref.topicId) ?? "",
     partition: String(leader.ref.partition),
-    offset: String(record.offset),
+    offset: String(offset),
     group,
   };
   const standard = Object.entries({ ...origin, "delivery.count": attempts, message }).map(
     ([field, value]) => ({ key: kafkaPrefix + field, value }),
   );
   if (!view.shareGroupSettings(group).copiesDeadLetters) return { value: null, headers: standard };
+  if (record === null) {
+    const omitted = { key: `${deadLetterPrefix}omitted`, value: "deleted" };
+    return { value: null, headers: [...standard, omitted] };
+  }
   const own = copiedHeadersOf(record);
   const fields = { ...origin, timestamp: String(record.timestamp), attempts, error, message };
   const added = deadLetterHeaders(fields).map(([key, value]) => ({ key, value }));
@@ -188,27 +204,33 @@ async function append(
   const { leaders, clock, crc32c, isClosed, onFinished } = options;
   const bytesMax = Math.min(shareReadBytesMin, target.batchBytesMax);
   let problem: Failure | null = null;
+  let countMax = Infinity;
   for (let start = 0; start < letters.length && !isClosed(); ) {
     let builder = new BatchBuilder({ bytesMax });
     const appendNext = () => {
       const letter = letters[start + builder.count];
       return letter !== undefined && builder.append(letter.content, clock.wallMs());
     };
-    while (appendNext());
+    while (builder.count < countMax && appendNext());
     if (builder.count === 0) {
       // A large record gets a batch of its own, so that only it can be refused.
       builder = new BatchBuilder({ bytesMax: Infinity });
       appendNext();
     }
     const offsets = letters.slice(start, start + builder.count).map(({ offset }) => offset);
-    start += builder.count;
     const batch = await compressToFit(builder.build({ crc32c }), target, options);
     const failed = isFailure<Uint8Array>(batch)
       ? batch
       : await leaders.append(target.partition, batch, internalTimeoutMs);
     if (failed === null) onFinished(offsets);
     else if (isRetriable(failed.error)) return failed;
-    else problem = failed;
+    else if (offsets.length === 1) problem = failed;
+    else {
+      // Sending the letters singly keeps one that is refused from holding back the others.
+      countMax = 1;
+      continue;
+    }
+    start += offsets.length;
   }
   return problem;
 }

@@ -326,6 +326,11 @@ export class SharePartition implements ReplicaObserver {
       this.#onChanged();
     };
     const options = { ...this.#host, groupId, leader, onFinished, isClosed: () => this.isClosed };
+    const backoff = new Backoff({
+      minMs: slowRetryMs / 4,
+      maxMs: sweepIntervalMs,
+      rng: options.rng,
+    });
     this.#isWritingDeadLetters = true;
     while (window.counts.deadLettering > 0) {
       const ranges = window.pendingDeadLetters();
@@ -336,7 +341,7 @@ export class SharePartition implements ReplicaObserver {
         logMessage: "A share group's dead letters cannot be written, and will be retried",
         fields: { group: groupId, partition: leader.name, reason: problem.message },
       });
-      await sleep(this.#host.timers, slowRetryMs);
+      await sleep(this.#host.timers, backoff.next());
     }
     this.#isWritingDeadLetters = false;
     void writer.flush();

@@ -193,10 +193,11 @@ async function alter(
   if (changes.length === 0) return;
   const { type, name } = resource;
   const configs = changes.map(({ key, value }) => `${key}=${value}`).join(" ");
+  const target = type === "group" ? "that group and its dead-letter topic" : `that ${type}`;
   signal?.throwIfAborted();
   await explained(admin.alterConfigs(changes), {
     action: `set the configs of ${type} "${name}"`,
-    grant: `AlterConfigs on that ${type}, or run: sordini config set --${type} ${name} ${configs}`,
+    grant: `AlterConfigs on ${target}, or run: sordini config set --${type} ${name} ${configs}`,
   });
   runtime.log?.info({ [type]: name, configs }, "Changed the configs of a queue");
 }

@@ -112,8 +112,11 @@ function consumerOptions({ decompressedBytesMax }: RedriveSource): ConsumerOptio
 }
 
 function destinationOf(letter: ConsumedRecord, { to }: RedriveSource): Origin | null {
-  // Such a letter only refers to a record that was too large to copy.
+  // Such a letter only refers to a record that was not copied.
   if (letter.headers.has(`${deadLetterPrefix}omitted`)) return null;
+  const isEmpty = letter.rawKey === null && letter.rawValue === null;
+  const isFromBroker = letter.headers.has("__dlq.errors.topic");
+  if (isEmpty && isFromBroker && !letter.headers.has(`${deadLetterPrefix}topic`)) return null;
   const origin = originOf(letter);
   if (to === undefined || origin?.topic === to) return origin;
   return { topic: to, partition: undefined };

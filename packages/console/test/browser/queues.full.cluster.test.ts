@@ -22,7 +22,7 @@ describeConsole("the pages of queues", { brokers: 1, secure: true }, (fixture) =
         { resourceType: "group", resourceName: "mailer", operation: "read" },
         { resourceType: "group", resourceName: "mailer", operation: "alterConfigs" },
         { resourceType: "topic", resourceName: "dlq.mailer", operation: "create" },
-        { resourceType: "topic", resourceName: "dlq.mailer", operation: "describeConfigs" },
+        { resourceType: "topic", resourceName: "dlq.mailer", operation: "alterConfigs" },
       ],
     });
     await using client = new Client(user.clientOptions);

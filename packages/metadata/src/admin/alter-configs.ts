@@ -3,7 +3,12 @@ import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "
 import type { ConfigChange } from "@sordini/model";
 import { nullable, optional } from "valibot";
 import { type AuditedChange, auditedCluster, describeConfigPair } from "../audited-changes.ts";
-import { type Decision, type PermissionChecks, resourceOfConfig } from "../authorization.ts";
+import {
+  type Decision,
+  type PermissionChecks,
+  resourceOfConfig,
+  topicResource,
+} from "../authorization.ts";
 import { effectiveListValue } from "../effective-configs.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
 import { editedLengthPerPlanMax } from "../limits.ts";
@@ -73,8 +78,12 @@ function authorizeAlterConfigs(
 ): Decision<AlterConfigs, AlterConfigsReply> {
   const { changes, replaced = [] } = command;
   const denied = new Map<string, ConfigFailure>();
+  const deniedTargets = checkDeadLetterTopics(changes, permissions);
   const isAllowed = (resource: ConfigResource): boolean => {
-    const denial = permissions.check("alterConfigs", resourceOfConfig(resource));
+    const denial =
+      permissions.check("alterConfigs", resourceOfConfig(resource)) ??
+      deniedTargets.get(configResourceKey(resource)) ??
+      null;
     if (denial !== null) denied.set(`${resource.type} ${resource.name}`, { resource, ...denial });
     return denial === null;
   };
@@ -90,6 +99,26 @@ function authorizeAlterConfigs(
     request,
     amend: ({ kind, results }) => ({ kind, results: [...results, ...denied.values()] }),
   };
+}
+
+/**
+ * Returns the denials by resource. Brokers write dead letters with their own rights, so the owner
+ * of any group could otherwise write to the dead-letter topics of other tenants.
+ */
+function checkDeadLetterTopics(
+  changes: readonly ConfigChange[],
+  permissions: PermissionChecks,
+): Map<string, Failure> {
+  const denials = new Map<string, Failure>();
+  for (const { resource, key, value } of changes) {
+    if (key !== "errors.deadletterqueue.topic.name" || !value?.trim()) continue;
+    const topic = topicResource(value.trim());
+    const denial = permissions.allows("alterConfigs", topic)
+      ? null
+      : permissions.check("write", topic);
+    if (denial !== null) denials.set(configResourceKey(resource), denial);
+  }
+  return denials;
 }
 
 /** Sets or deletes individual keys (KIP-339). One invalid key leaves its resource unchanged. */

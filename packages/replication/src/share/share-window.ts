@@ -85,7 +85,9 @@ export class ShareWindow {
       for (const range of decodePage(page, options)) this.#ranges.append(range, range.delivery);
     }
     this.#ranges.takeChanged();
-    this.#finish({ from: this.#next, to: Infinity });
+    for (const range of this.#ranges.within({ from: this.#next, to: Infinity })) {
+      this.#ranges.set(range, null);
+    }
   }
 
   get next(): Offset {
@@ -211,7 +213,13 @@ export class ShareWindow {
   /** Finishes the records that the log has deleted, and returns their number. */
   expireBelow(logStart: Offset): number {
     if (logStart <= this.start) return 0;
-    const count = this.#finish({ from: 0, to: logStart }) + Math.max(0, logStart - this.#next);
+    let count = Math.max(0, logStart - this.#next);
+    for (const range of this.#ranges.within({ from: 0, to: logStart })) {
+      // A failed record still gets its dead letter, although its content is gone.
+      if (range.delivery.state === "deadLettering") continue;
+      this.#ranges.set(range, null);
+      count += range.to - range.from;
+    }
     this.#next = Math.max(this.#next, logStart);
     this.#expiredCount += count;
     return count;
@@ -303,11 +311,5 @@ export class ShareWindow {
   #archive(range: RecordRange): void {
     this.#ranges.set(range, null);
     this.#deadCount += range.to - range.from;
-  }
-
-  #finish(span: OffsetSpan): number {
-    const before = this.unfinishedCount;
-    for (const range of this.#ranges.within(span)) this.#ranges.set(range, null);
-    return before - this.unfinishedCount;
   }
 }

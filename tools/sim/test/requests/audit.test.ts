@@ -45,6 +45,8 @@ test("every operation is audited, unless it reads or is part of producing or con
       "openMemberSession",
       "openProducerSession",
       "produce",
+      "shareFetch",
+      "shareHeartbeat",
       "syncGroup",
       "useDelegationTokens",
     ]

@@ -19,7 +19,9 @@ export function checkOutcomes(
   const { accepted, rejected, postponed, mayHaveFailed } = summarize(history);
   for (const { offset, value } of truth.deadLetters) {
     const what = `${name} has a dead letter for ${offset}`;
-    if (truth.jobs.get(offset)?.value !== value) {
+    const job = truth.jobs.get(offset);
+    const isRemoved = offset < truth.firstOffset || job?.isSuperseded || job?.isCommitted === false;
+    if (job?.value !== value && !(isRemoved && value === "")) {
       throw new InvariantViolation("I89", `${what} with the wrong value ${value}`);
     }
     if (!mayHaveFailed(offset)) throw new InvariantViolation("I86", `${what}, which never failed`);
