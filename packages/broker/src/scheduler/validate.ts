@@ -5,6 +5,8 @@ import type { RecordRules } from "./record-rules.ts";
 import type { AlterScheduleRequest, RequestedChange } from "./types.ts";
 
 const changesMax = 1_000;
+/** A round decodes at least one record, so this bounds its memory. */
+const headersMax = 10_000;
 /** The latest time that a JavaScript `Date` can hold. */
 const dueMsMax = 8.64e15;
 
@@ -27,7 +29,7 @@ export function toChange(
   rules: RecordRules,
   nowMs: Millis,
 ): ScheduleChange {
-  const { id, isCancel, atMs, delayMs } = change;
+  const { id, isCancel, atMs, delayMs, headers } = change;
   const invalidId = checkId(id, { name: "scheduled record", lengthMax: 255 });
   if (invalidId !== null) return { kind: "invalid", reason: invalidId };
   if (isCancel) return { kind: "cancel", id };
@@ -35,6 +37,10 @@ export function toChange(
   if (atMs < -1 || delayMs < 0 || dueMs > dueMsMax) {
     const message = `The time (${atMs}) and the delay (${delayMs}) must be 0 to ${dueMsMax} ms`;
     return { kind: "invalid", reason: failure("INVALID_TIMESTAMP", message) };
+  }
+  if (headers.length > headersMax) {
+    const message = `A scheduled record may have ${headersMax} headers, not ${headers.length}`;
+    return { kind: "invalid", reason: failure("INVALID_RECORD", message) };
   }
   const reason = rules.check(change);
   if (reason !== null) return { kind: "invalid", reason };

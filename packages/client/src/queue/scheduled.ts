@@ -1,4 +1,4 @@
-import { Fifo, type Millis, randomUuid, utf8Encode } from "@sordini/base";
+import { Fifo, type Millis, randomUuid, stringBytesMax, utf8Encode } from "@sordini/base";
 import type { RecordBytes } from "@sordini/records";
 import type { alterSchedule } from "@sordini/wire";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
@@ -70,6 +70,9 @@ export class ScheduledRecords {
     // A value that cannot be encoded would fail the other calls of its request.
     if (!Number.isSafeInteger(time)) throw new RangeError(`Invalid time or delay: ${time} ms`);
     if ((partition | 0) !== partition) throw new RangeError(`Invalid partition: ${partition}`);
+    if (headers.some((header) => Buffer.byteLength(header.key) > stringBytesMax)) {
+      throw new RangeError(`A delayed job's header name must fit in ${stringBytesMax} bytes`);
+    }
     const change = {
       id,
       ...(atMs === undefined ? { delayMs: time } : { atMs: time }),

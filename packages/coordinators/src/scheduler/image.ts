@@ -9,7 +9,7 @@ interface Identified {
 
 /** A scheduled record. Its content stays in the log, at `offset`. */
 export interface Job extends Identified, DuePosition {
-  /** The size of the content, which bounds how many jobs are read at a time. */
+  /** The memory of the decoded content, which bounds how many jobs are read at a time. */
   readonly sizeBytes: number;
 }
 
@@ -41,6 +41,9 @@ export interface ScheduleCounts {
   /** The earliest due time, which is in the past if a record is overdue. */
   readonly nextDueMs: Millis | null;
 }
+
+/** A header can take two bytes in a batch, but needs two objects once it is decoded. */
+const decodedHeaderBytes = 150;
 
 const compareIds = (a: Identified, b: Identified): number => compareText(a.id, b.id);
 
@@ -105,7 +108,8 @@ export function applyRecord(schedule: Schedule, record: SchedulerRecord, offset:
       if (value === null) byId = byId.without(before);
     }
     if (value !== null) {
-      const job = { id, dueMs: value.dueMs, offset, sizeBytes: contentBytesOf(value) };
+      const sizeBytes = contentBytesOf(value) + value.headers.length * decodedHeaderBytes;
+      const job = { id, dueMs: value.dueMs, offset, sizeBytes };
       byId = byId.with(job);
       byDue = byDue.with(job);
       memoryBytes += entryBytesOf(id);

@@ -130,3 +130,12 @@ test("a backlog is claimed, and a topic dropped, in bounded steps", () => {
   expect(coordinator.run({ kind: "dropTopic", topicId }).isPartial).toBe(false);
   expect([coordinator.log.size, coordinator.state.image.size]).toEqual([0, 0]);
 });
+
+test("the size of a round includes the memory of empty headers", () => {
+  const coordinator = new Coordinator();
+  const headers = Array.from({ length: 10_000 }, () => ({ key: "", value: null }));
+  const job = { kind: "schedule", dueMs: 10, content: { ...content, headers } } as const;
+  coordinator.alter(["a", "b"].map((id) => ({ ...job, id })));
+  expect(coordinator.advance(10)).toMatchObject([{ id: "a" }]);
+  expect(coordinator.advance(10)).toMatchObject([{ id: "b" }]);
+});

@@ -165,3 +165,16 @@ test("on Apache Kafka, a delay fails with a clear error", async () => {
     message: expect.stringContaining("needs a Sordini cluster") as string,
   });
 });
+
+test("a header name that cannot be encoded fails only its own job", async () => {
+  const { queue, run } = await start(single);
+  const jobs = [{ value: "a" }, { value: "b", headers: { ["h".repeat(40_000)]: "" } }];
+  const results = await run(Promise.allSettled(jobs.map((job) => queue.add(job, tomorrow))));
+  expect(results).toMatchObject([{ status: "fulfilled" }, { reason: { name: "RangeError" } }]);
+});
+
+test("a record with too many headers to decode cheaply is refused", async () => {
+  const { queue, run } = await start(single);
+  const headers = Object.fromEntries(Array.from({ length: 10_001 }, (_, i) => [`h${i}`, ""]));
+  await expect(run(queue.add({ value: "v", headers }, tomorrow))).rejects.toThrow("10000 headers");
+});
