@@ -112,7 +112,7 @@ const hints: ReadonlyMap<string, string> = new Map([
   ["OFFSET_OUT_OF_RANGE", "see `sordini offsets TOPIC`"],
   ["GROUP_ID_NOT_FOUND", "see `sordini group list` and `sordini queue list`"],
   ["TRANSACTIONAL_ID_NOT_FOUND", "see `sordini txn list`"],
-  ["NON_EMPTY_GROUP", "`sordini group describe GROUP` lists the members"],
+  ["NON_EMPTY_GROUP", "`sordini group describe` or `sordini queue describe` lists the members"],
   ["TOPIC_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],
   ["GROUP_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],
   ["TRANSACTIONAL_ID_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],

@@ -132,10 +132,11 @@ export class RecordProducer implements Producer {
   send<const T extends Topic>(
     topic: T,
     record: RecordFor<T>,
-    { signal }: SendOptions = {},
+    options?: SendOptions,
   ): Promise<RecordMetadata> {
     let trace: SendTrace | null = null;
     try {
+      const signal = signalOf(options);
       const entry = this.#entryOf(topic);
       signal?.throwIfAborted();
       const framing = this.#context.preparations.framingOf(topic);
@@ -155,8 +156,9 @@ export class RecordProducer implements Producer {
   async sendMany<const T extends Topic>(
     topic: T,
     records: Iterable<RecordFor<T>>,
-    { signal }: SendOptions = {},
+    options?: SendOptions,
   ): Promise<RecordMetadata[]> {
+    const signal = signalOf(options);
     checkIterable(records, "records");
     const entry = this.#entryOf(topic);
     if (Array.isArray(records) && records.length === 0) return [];
@@ -476,3 +478,11 @@ export class RecordProducer implements Producer {
 type KnownTopicEntry = TopicEntry & { readonly writer: TopicWriter };
 type SerializedRecord = Pick<WaitingSend, "content" | "timestampMs" | "partition" | "framing">;
 type TracedRecord = SerializedRecord & { readonly trace: SendTrace | null };
+
+/** Throws for a delay. Other fields are allowed, so that a handler can pass on its context. */
+function signalOf(
+  options: (SendOptions & { readonly delayMs?: unknown; readonly at?: unknown }) | undefined,
+): AbortSignal | undefined {
+  if (options?.delayMs === undefined && options?.at === undefined) return options?.signal;
+  throw invalid("A producer or transaction cannot delay a record. Pass delayMs or at to queue.add");
+}

@@ -1,6 +1,6 @@
 import { SordiniError } from "../errors.ts";
 import * as is from "../option-schemas.ts";
-import { checkIterable, checkTypes, closeTimeoutMs } from "../options.ts";
+import { checkIterable, checkTypes, closeTimeoutMs, invalid } from "../options.ts";
 import type { Handler } from "../types/group.ts";
 import type {
   CloseOptions,
@@ -57,6 +57,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
 
   async add(job: RecordFor<T>, options?: AddJobOptions): Promise<AddedJob> {
     if (this.#state === "closed") throw queueClosed();
+    if (typeof job === "string") throw invalid("A job has no name. Call add({ value }, options)");
     if (options !== undefined && isDelayed(options, "add")) {
       return this.#track(this.#delayed.add(job, options), options);
     }

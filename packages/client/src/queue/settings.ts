@@ -49,6 +49,9 @@ export function checkQueue(topic: Topic, options: QueueOptions): TopicDefinition
   const known = ["group", "producer"];
   checkOptionNames(options, { subject: "a queue", known, required: ["group"] });
   groupSettings({ group: options.group });
+  if ((options.producer as { transactionalId?: unknown })?.transactionalId !== undefined) {
+    throw invalid("A queue takes no transactionalId. Use tx.send to add a job in a transaction");
+  }
   return definition;
 }
 

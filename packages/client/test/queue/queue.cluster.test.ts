@@ -17,12 +17,23 @@ afterAll(async () => {
   await cluster.close();
 });
 
+test("a delay or a transaction is refused where it would have no effect", async () => {
+  const job = { value: "x" };
+  await using producer = client.producer();
+  await expect(producer.send("t", job, { delayMs: 5 } as never)).rejects.toThrow(/queue.add/);
+  const at = new Date();
+  await expect(producer.sendMany("t", [job], { at } as never)).rejects.toThrow(/queue.add/);
+  const options = { group: "g", producer: { transactionalId: "a" } };
+  expect(() => client.queue("t", options as never)).toThrow(/tx.send/);
+});
+
 test("invalid options are refused", async () => {
   expect(() => client.queue("t", {} as never)).toThrow(/group/);
   expect(() => client.queue(5 as never, { group: "g" })).toThrow(/topic/);
   expect(() => new RetryAfter(-1)).toThrow(/delayMs/);
   const jobs = client.queue("t", { group: "g" });
   const job = { value: "x" };
+  await expect(jobs.add("email" as never, { to: "a" } as never)).rejects.toThrow(/no name/);
   await expect(jobs.add(job, { delay: 5 } as never)).rejects.toThrow(/delayMs/);
   await expect(jobs.add(job, { id: "a" })).rejects.toThrow(/id requires/);
   await expect(jobs.add(job, { delayMs: 1, at: new Date() })).rejects.toThrow(/not both/);
