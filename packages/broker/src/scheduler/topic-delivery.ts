@@ -121,7 +121,9 @@ export class TopicDelivery {
   async #deliver(topic: TopicImage): Promise<void> {
     const { clock, inFlightBytes } = this.#options;
     const { topicId } = topic;
-    const hasCapacity = inFlightBytes.hasCapacity(topicId);
+    // A topic with nothing in flight may exceed the budget, but any number of them may be due.
+    const isOverrun = inFlightBytes.used >= 4 * inFlightBytes.total;
+    const hasCapacity = !isOverrun && inFlightBytes.hasCapacity(topicId);
     const delivered = this.#delivered.slice(0, 4 * jobsPerRoundMax);
     const nowMs = hasCapacity ? this.#reachedMs : -Infinity;
     const reply = await this.#execute({ kind: "advance", topicId, delivered, nowMs });

@@ -85,6 +85,10 @@ export class FakeClient implements ClientApi {
     return consumer as unknown as Consumer;
   }
 
+  queue(): never {
+    throw new Error("The command line reaches queues only through the admin");
+  }
+
   admin(): Admin {
     return { isSordini: async () => true, ...this.#parts.admin } as Admin;
   }
