@@ -26,14 +26,23 @@ async function settled<T>(cluster: TestCluster, promise: Promise<T>): Promise<T>
   return promise;
 }
 
-async function start(configs: Record<string, string> = {}, given?: TestCluster) {
+async function start(
+  configs: Record<string, string> = {},
+  { given, batchBytesMax = 1 << 20 }: { given?: TestCluster; batchBytesMax?: number } = {},
+) {
   const cluster = given ?? (await TestCluster.start([1, 2, 3]));
   cluster.controller.commit([metadataVersionRecord(newestMetadataVersion)]);
   const resource = { type: "group", name: groupId } as const;
   const changes = Object.entries({ "share.auto.offset.reset": "earliest", ...configs }).map(
     ([key, value]) => ({ resource, key, value }),
   );
-  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  const brokers = { type: "cluster", name: "" } as const;
+  const limit = { resource: brokers, key: "message.max.bytes", value: String(batchBytesMax) };
+  cluster.controller.run({
+    kind: "alterConfigs",
+    changes: [...changes, limit],
+    validateOnly: false,
+  });
   const ref = await cluster.topic("jobs", { replicas: [1, 2, 3] });
   const call = callFrom("test");
   const id = await settled(cluster, cluster.broker(1).groups.coordinatorOf(groupId, call));
@@ -71,10 +80,9 @@ class Member {
   /** Returns `value:deliveryCount` for each acquired record. */
   async fetch(options: Partial<ShareFetch> = {}): Promise<string[]> {
     const limits = { maxWaitMs: 0, bytesMax: 1 << 20, recordsMax: 100, recordsPerRange: 100 };
-    const { records } = await this.#send(
-      { forgotten: [], isExact: true, ...limits, ...options },
-      [],
-    );
+    const result = await this.#send({ forgotten: [], isExact: true, ...limits, ...options }, []);
+    if (result === undefined) return [];
+    const { records } = result;
     this.lastBatches = records.batches;
     return recordsIn(records.batches).flatMap(({ offset, value }) => {
       const range = records.ranges.find(({ from, to }) => from <= offset && offset < to);
@@ -87,6 +95,12 @@ class Member {
     const result = await this.#send(null, [
       { firstOffset, lastOffset, acknowledgeTypes: types, ...extra },
     ]);
+    return result!.acknowledgeError?.error ?? "NONE";
+  }
+
+  /** Lists the partition once for each acknowledgement. */
+  async acknowledgeSeparately(acknowledgements: Acknowledgement[]) {
+    const result = await this.#send(null, ...acknowledgements.map((each) => [each]));
     return result.acknowledgeError?.error ?? "NONE";
   }
 
@@ -94,14 +108,15 @@ class Member {
     for (const each of this.#pending) each.cancel();
   }
 
-  async #send(fetch: ShareRequest["fetch"], acknowledgements: Acknowledgement[]) {
+  async #send(fetch: ShareRequest["fetch"], ...entries: Acknowledgement[][]) {
     const session = { groupId, memberId: this.#id, sessionEpoch: this.#epoch++, isRenewal: true };
-    const request = { ...session, fetch, partitions: [{ ...this.#ref, acknowledgements }] };
+    const partitions = entries.map((acknowledgements) => ({ ...this.#ref, acknowledgements }));
+    const request = { ...session, fetch, partitions };
     const context = { ...callFrom(this.#id), pending: this.#pending };
     const { api } = this.#cluster.broker(this.#brokerId);
     const response = await settled(this.#cluster, api.shareFetch(request, context));
     if (isFailure<ShareResponse>(response)) throw new Error(response.message);
-    return response.partitions[0]!;
+    return response.partitions[0];
   }
 }
 
@@ -219,7 +234,7 @@ test("a dead letter waits for its topic, survives a failover and keeps its heade
   await cluster.time.advance(500);
   expect(await member("next").fetch()).toEqual([]);
   const failed = await cluster.topic("failed", { replicas: [3], configs: optIn });
-  await cluster.time.advance(3_000);
+  await cluster.time.advance(6_000);
   expect(await cluster.at(3).read(failed)).toEqual(["poison"]);
   const [letter] = recordsIn(((await cluster.at(3).fetch(failed)) as FetchedPartition).recordSets);
   const headers = letter!.readHeaders().map(({ key, value }) => [key, utf8Decode(value!)]);
@@ -240,18 +255,18 @@ test("an oversized dead letter holds back no other, and is written once it fits"
   const worker = member("worker");
   await worker.fetch();
   await worker.acknowledge(0, [reject, reject]);
-  await cluster.time.advance(3_000);
+  await cluster.time.advance(6_000);
   expect(await cluster.at(1).read(failed)).toEqual(["small"]);
   const resource = { type: "topic", name: "failed" } as const;
   const changes = [{ resource, key: "max.message.bytes", value: "9000" }];
   cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
-  await cluster.time.advance(3_000);
+  await cluster.time.advance(6_000);
   expect(await cluster.at(1).read(failed)).toEqual(["small", large]);
 });
 
 test("records that have left the disk are delivered again, and become dead letters", async () => {
   const topic = await TieredTopic.create([1, 2, 3]);
-  const { cluster } = await start(deadLetters, topic.cluster);
+  const { cluster } = await start(deadLetters, { given: topic.cluster });
   const failed = await cluster.topic("failed", { configs: optIn });
   await cluster.at(1).produce(topic.ref, ["poison", "slow", "new"]);
   const worker = new Member(cluster, topic.ref, "worker");
@@ -264,4 +279,51 @@ test("records that have left the disk are delivered again, and become dead lette
   await cluster.time.advance(500);
   const next = new Member(cluster, topic.ref, "next");
   expect(await next.fetch({ maxWaitMs: 1_000 })).toEqual(["slow:2", "new:1"]);
+});
+
+test("a request cannot repeat a partition to have its window scanned many times", async () => {
+  const { add, member } = await start();
+  await add("a", "b");
+  const worker = member("worker");
+  await worker.fetch();
+  const at = (offset: number) => ({
+    firstOffset: offset,
+    lastOffset: offset,
+    acknowledgeTypes: [renew],
+  });
+  expect(await worker.acknowledgeSeparately([at(0), at(0)])).toBe("INVALID_REQUEST");
+  expect(await worker.acknowledgeSeparately([at(0), at(1)])).toBe("NONE");
+});
+
+test.each([
+  ["number", Array(20_000).fill({ key: "", value: null })],
+  ["size", [{ key: new Uint8Array(1_100_000).fill(0xff), value: null }]],
+])("a dead letter omits headers of an excessive %s", async (_, headers) => {
+  const { cluster, ref, member } = await start(deadLetters, { batchBytesMax: 2 << 20 });
+  const failed = await cluster.topic("failed", { configs: optIn });
+  const builder = new BatchBuilder({ bytesMax: 2 << 20 });
+  builder.append({ value: "poison", headers }, 5);
+  cluster.at(1).sendBatches(ref, builder.build({ crc32c }));
+  const worker = member("worker");
+  await worker.fetch({ maxWaitMs: 1_000 });
+  await worker.acknowledge(0, [reject]);
+  await cluster.time.advance(1_000);
+  expect(await cluster.at(1).read(failed)).toEqual(["poison"]);
+  const [letter] = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
+  expect(letter!.readHeaderCount()).toBeLessThan(20);
+  expect(letter!.readHeaders()[0]?.key).toBe("sordini.dead-letter.omitted-headers");
+});
+
+test("a failed record that is deleted meanwhile still gets a dead letter", async () => {
+  const { cluster, ref, add, member } = await start(deadLetters);
+  await add("deleted", "kept");
+  const worker = member("worker");
+  await worker.fetch();
+  await worker.acknowledge(0, [reject, reject]);
+  const partitions = [{ ...ref, leaderEpoch: -1, beforeOffset: 1 }];
+  await settled(cluster, cluster.at(1).deleteRecords(partitions, callFrom("test")));
+  const failed = await cluster.topic("failed", { configs: optIn });
+  await cluster.time.advance(6_000);
+  const letters = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
+  expect(letters.map(({ value }) => value && utf8Decode(value))).toEqual([null, "kept"]);
 });

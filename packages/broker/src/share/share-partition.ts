@@ -271,7 +271,8 @@ export class SharePartition implements ReplicaObserver {
         this.#writeAtMs = Infinity;
         if (!window.hasChanges && writtenEpoch === leader.state.leaderEpoch) return null;
         writtenEpoch = leader.state.leaderEpoch;
-        const changes = window.takeChanges({ now: clock.monotonicMs(), wallMs: clock.wallMs() });
+        const wallMs = clock.confirmedTime()?.latestMs ?? null;
+        const changes = window.takeChanges({ now: clock.monotonicMs(), wallMs });
         const { start, next, counts } = changes.progress;
         const progress = { start, next, counts, lastEpoch: leader.epochOf(next - 1) };
         return { progress, pages: changes.pages };
@@ -334,6 +335,11 @@ export class SharePartition implements ReplicaObserver {
       this.#onChanged();
     };
     const options = { ...this.#host, groupId, leader, onFinished, isClosed: () => this.isClosed };
+    const backoff = new Backoff({
+      minMs: slowRetryMs / 4,
+      maxMs: sweepIntervalMs,
+      rng: options.rng,
+    });
     this.#isWritingDeadLetters = true;
     while (window.counts.deadLettering > 0) {
       const ranges = window.pendingDeadLetters();
@@ -344,7 +350,7 @@ export class SharePartition implements ReplicaObserver {
         logMessage: "A share group's dead letters cannot be written, and will be retried",
         fields: { group: groupId, partition: leader.name, reason: problem.message },
       });
-      await sleep(this.#host.timers, slowRetryMs);
+      await sleep(this.#host.timers, backoff.next());
     }
     this.#isWritingDeadLetters = false;
     void writer.flush();

@@ -99,15 +99,17 @@ export class SharePath {
     const { view, counter } = this.#host;
     const { groupId, fetch, checkAccess } = request;
     const arrivedAt = counter.next();
-    const session = this.#checkRequest(request) ?? this.#updateSession(request, connection);
-    if (isFailure<ShareSession>(session)) return session;
     const results = new Map<PartitionKey, SharePartitionResult>();
     const resultOf = (ref: PartitionRef) => resultIn(results, ref);
+    // As in Kafka, a response lists an idle partition only when the session adds it.
+    const session =
+      this.#checkRequest(request) ?? this.#updateSession(request, connection, resultOf);
+    if (isFailure<ShareSession>(session)) return session;
     const stored: Promise<void>[] = [];
     let fetcher: ShareFetcher | null = null;
-    for (const partition of request.partitions) {
-      const result = resultOf(partition);
+    for (const partition of mergeRepeated(request.partitions)) {
       if (partition.acknowledgements.length === 0) continue;
+      const result = resultOf(partition);
       const onStored = (error: PartitionFailure | null): void => {
         result.acknowledgeError ??= error;
         if (error !== null) fetcher?.endWait();
@@ -160,7 +162,11 @@ export class SharePath {
     return view.isCaughtUp ? checkQueuesEnabled(view.image) : null;
   }
 
-  #updateSession(request: ShareRequest, connection: ShareConnection): ShareSession | Failure {
+  #updateSession(
+    request: ShareRequest,
+    connection: ShareConnection,
+    onAdded: (ref: PartitionRef) => void,
+  ): ShareSession | Failure {
     const { groupId, memberId, sessionEpoch, partitions, fetch } = request;
     // With the principal in the key, no user can take over the locks of another.
     const member = JSON.stringify([connection.caller.principal, groupId, memberId]);
@@ -177,7 +183,7 @@ export class SharePath {
     session.attach(connection);
     if (isOpening) session.forgetAll();
     if (fetch === null) return session;
-    if (!partitions.every((partition) => session.add(partition))) {
+    if (!partitions.every((partition) => session.add(partition, onAdded))) {
       session.close();
       const message = "This connection or this broker has too many partitions in fetch sessions";
       return failure("SHARE_SESSION_LIMIT_REACHED", message);
@@ -259,6 +265,17 @@ const notStoredYet = failure(
 const noMemory = unavailable({
   message: "This broker cannot load another share partition until more records are finished",
 });
+
+/** The ranges of one partition must ascend, so a request then scans each window at most once. */
+function mergeRepeated(
+  partitions: readonly AcknowledgedPartition[],
+): readonly AcknowledgedPartition[] {
+  if (partitions.length < 2) return partitions;
+  return Array.from(Map.groupBy(partitions, partitionKey).values(), (entries) => ({
+    ...(entries[0] as AcknowledgedPartition),
+    acknowledgements: entries.flatMap(({ acknowledgements }) => acknowledgements),
+  }));
+}
 
 function keyOf(groupId: string, ref: PartitionRef): string {
   return `${partitionKey(ref)} ${groupId}`;

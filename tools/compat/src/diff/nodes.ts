@@ -69,11 +69,18 @@ const replicatedSettings = {
   "transaction.state.log.num.partitions": "1",
 };
 
-/** Additional settings of the Kafka node, which remove delays that would make responses vary. */
+/** Additional settings of the Kafka node, most of which remove delays that make responses vary. */
 const kafkaSettings = {
   "controller.quorum.append.linger.ms": "0",
   "group.consumer.assignment.interval.ms": "0",
   "group.consumer.assignor.offload.enable": "false",
+  "errors.deadletterqueue.topic.name.prefix": "diff-",
+  "group.share.assignment.interval.ms": "0",
+  "group.share.assignor.offload.enable": "false",
+  "group.share.min.record.lock.duration.ms": "1000",
+  "share.coordinator.state.topic.min.isr": "1",
+  "share.coordinator.state.topic.num.partitions": "1",
+  "share.coordinator.state.topic.replication.factor": "1",
 };
 
 /**
