@@ -30,6 +30,10 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends fish kcat prometheus zsh
+      - if: matrix.part == 'tests' || matrix.part == 'chaos'
+        run: |
+          conda create --yes --prefix "$RUNNER_TEMP/weed" --override-channels -c conda-forge seaweedfs
+          echo "$RUNNER_TEMP/weed/bin" >> "$GITHUB_PATH"
       - if: matrix.part == 'planted-bugs'
         uses: actions/cache@v4
         with:

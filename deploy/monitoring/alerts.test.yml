@@ -376,3 +376,32 @@ tests:
             exp_annotations:
               summary: Queue broken has lost unfinished jobs of t.
               runbook: docs/operations/monitoring.md#sordinijobsexpired
+
+  - name: uploads that catch up do not fire, but stalled ones and a missing backup do
+    interval: 1m
+    input_series:
+      - series: sordini_upload_lag_seconds{job="sordini",instance="stalled"}
+        values: "4000+60x20"
+      - series: sordini_upload_lag_bytes{job="sordini",instance="stalled"}
+        values: "100x20"
+      - series: sordini_upload_lag_seconds{job="sordini",instance="busy"}
+        values: "4000+60x20"
+      - series: sordini_upload_lag_bytes{job="sordini",instance="busy"}
+        values: "100-1x20"
+      - series: sordini_health_finding{job="sordini",code="backup-overdue",severity="warning"}
+        values: "1x250"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: SordiniUploadsStalled
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini, instance: stalled }
+            exp_annotations:
+              summary: The uploads of stalled are an hour behind and not catching up.
+              runbook: docs/operations/monitoring.md#sordiniuploadsstalled
+      - eval_time: 245m
+        alertname: SordiniBackupMissing
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini }
+            exp_annotations:
+              summary: The backup of cluster sordini has been overdue for four hours.
+              runbook: docs/operations/monitoring.md#sordinibackupmissing

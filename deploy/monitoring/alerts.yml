@@ -169,3 +169,25 @@ groups:
         annotations:
           summary: Queue {{ $labels.queue }} has lost unfinished jobs of {{ $labels.topic }}.
           runbook: docs/operations/monitoring.md#sordinijobsexpired
+
+      # SordiniUnhealthy warns of these two problems much earlier.
+      - alert: SordiniUploadsStalled
+        expr: |
+          max by (job, instance) (sordini_upload_lag_seconds{job=~"sordini.*"}) > 3600
+          and max by (job, instance) (deriv(sordini_upload_lag_bytes[15m])) >= 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The uploads of {{ $labels.instance }} are an hour behind and not catching up.
+          runbook: docs/operations/monitoring.md#sordiniuploadsstalled
+
+      - alert: SordiniBackupMissing
+        expr: |
+          max by (job) (
+            max_over_time(sordini_health_finding{job=~"sordini.*", code="backup-overdue"}[10m])
+          ) > 0
+        for: 240m
+        labels: { severity: critical }
+        annotations:
+          summary: The backup of cluster {{ $labels.job }} has been overdue for four hours.
+          runbook: docs/operations/monitoring.md#sordinibackupmissing

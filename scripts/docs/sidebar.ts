@@ -73,6 +73,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Remove a broker": "operations/remove-a-broker",
     "Replace a machine": "operations/replace-a-machine",
     "Move replicas": "operations/moving-replicas",
+    "Object store": "operations/object-store",
     "Back up and restore": "operations/backup",
     "Disk failures": "operations/disk-failures",
     "Quarantined records": "operations/quarantined-records",

@@ -32,7 +32,8 @@ describe.skipIf(!isInstalled)("Prometheus scrapes a secure cluster", () => {
     cluster = await startCluster({
       secure: true,
       http: true,
-      settings: { "min.insync.replicas": "2" },
+      objectStore: true,
+      settings: { "min.insync.replicas": "2", "sordini.backup.interval.ms": "10000" },
     });
     user = await cluster.security.createUser("prometheus", {
       acls: [{ resourceType: "cluster", operation: "describe" }],

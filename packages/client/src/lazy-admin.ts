@@ -62,6 +62,7 @@ const methods: Record<MethodName, true> = {
   describeQuorum: true,
   describeQuotas: true,
   describeTopics: true,
+  describeObjectStore: true,
   describeTraffic: true,
   describeHistory: true,
   describeTransaction: true,

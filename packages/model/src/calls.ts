@@ -11,6 +11,7 @@ import type {
   QuorumFacts,
   Sample,
 } from "./health/facts.ts";
+import type { ObjectStoreStatus, StoredPartition } from "./object-store.ts";
 import type { Exchange, NoFields, RegistryOperations } from "./schemas/operations.ts";
 import type { HistoryQuery, HistorySeries, TrafficSample } from "./traffic.ts";
 
@@ -22,6 +23,11 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   inspectCluster: Exchange<BrokerSelection, InspectedCluster>;
   /** Describes the broker that receives the call. It involves no other node. */
   inspectBroker: Exchange<NoFields, BrokerReport & { hasSession: boolean }>;
+  /** Describes the uploads of the receiving broker, and the topic's partitions that it leads. */
+  describeObjectStore: Exchange<
+    { topic: string | null },
+    { status: ObjectStoreStatus | null; partitions: readonly StoredPartition[] }
+  >;
   describeTraffic: Exchange<{ includeTopics: boolean }, { sample: TrafficSample | null }>;
   /** Returns the part that the receiving broker has measured, or null if it keeps no history. */
   describeHistory: Exchange<HistoryQuery, { series: readonly HistorySeries[] | null }>;

@@ -11,6 +11,7 @@ export type * from "./health/types.ts";
 export * from "./partitions.ts";
 export * from "./producers.ts";
 export * from "./quotas.ts";
+export type * from "./object-store.ts";
 export type * from "./remote-pointer.ts";
 export * from "./security.ts";
 export * from "./share-groups.ts";

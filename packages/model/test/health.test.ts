@@ -273,3 +273,28 @@ describe("queues", () => {
     });
   });
 });
+
+describe("the object store", () => {
+  const backups = { intervalMs: 900_000, completeAgeMs: 1_000_000, problemCount: 0, error: null };
+  const usual = { error: null, partitionsBehind: 1, bytesBehind: 9, behindMs: 300_000, backups };
+  const withBackups = (more: object) => ({ backups: { ...backups, ...more } });
+
+  test.each([
+    [{}, /^$/],
+    [null, /^object-store-failing .* broker 3: sordini.object.store.url is not set/],
+    [{ error: "no bucket" }, /^object-store-failing .* broker 3: no bucket/],
+    [{ behindMs: 1_000_000 }, /^uploads-behind .* broker 3/],
+    [withBackups({ problemCount: 2 }), /^backup-incomplete .* 2 problems/],
+    [withBackups({ completeAgeMs: 3_000_000, error: "slow" }), /^backup-overdue .* old.*slow/],
+    [withBackups({ completeAgeMs: null, problemCount: 1 }), /^backup-overdue No complete/],
+    [withBackups({ completeAgeMs: null }), /^$/],
+    [withBackups({ completeAgeMs: 3_000_000, intervalMs: 0 }), /^$/],
+  ])("%j is reported as %s", (more, expected) => {
+    const brokers = healthy.brokers.map((broker) => {
+      const own = broker.nodeId === 3 ? more : { backups: null };
+      return { ...broker, ...reporting({ objectStore: own && { ...usual, ...own } }) };
+    });
+    const { findings } = assessHealth({ ...healthy, brokers });
+    expect(findings.map(({ code, message }) => `${code} ${message}`).join()).toMatch(expected);
+  });
+});

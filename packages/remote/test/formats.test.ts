@@ -46,7 +46,9 @@ function createPartition() {
   };
   const startsOf = async (extents: Extent[], options: Partial<WalkOptions> = {}) => {
     const walk = walkExtents(extents, { ...options, readPage: (page) => getPage(target, page) });
-    return (await Array.fromAsync(walk)).flatMap(({ level, from }) => (level === 0 ? from : []));
+    const starts: number[] = [];
+    for await (const { level, from } of walk) if (level === 0) starts.push(from);
+    return starts;
   };
   return { target, append, startsOf };
 }

@@ -69,6 +69,18 @@ test("the CLI connects to the cluster", () => {
   expect(stdout).toContain(cluster.bootstrap.split(":")[1]);
 });
 
+test("AWS's SDK is loaded for an S3 store, and by no static import", () => {
+  const lib = join(directory, "node_modules/sordini/lib");
+  const importsIt = (file: string) =>
+    /^(const \S+ = )?require\("\.\/s3-driver/m.test(readFileSync(join(lib, file), "utf8"));
+  expect(readdirSync(lib).filter(importsIt)).toEqual([]);
+  const login = ["AWS_ACCESS_KEY_ID=a", "AWS_SECRET_ACCESS_KEY=b"];
+  const url = "s3://bucket?endpoint=http://127.0.0.1:1";
+  const command = ["node", join(lib, "sordini.js"), "dev", "--object-store", url];
+  const { stderr } = new UserShell(directory).run("env", ...login, ...command);
+  expect(stderr).toContain("ECONNREFUSED");
+});
+
 test.each(["client", "node_modules/sordini"])(
   "%s contains no path of the build machine",
   (built) => {

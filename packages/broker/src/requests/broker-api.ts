@@ -29,6 +29,7 @@ import * as shareGroupOperations from "./share-group-operations.ts";
 import * as healthOperations from "./health-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
 import { describeMoves } from "./move-operations.ts";
+import { describeObjectStore } from "./object-store-operations.ts";
 import type { Operation, RequestContext } from "./operation.ts";
 import type { ClientCursor, CursorRequest } from "./partition-operations.ts";
 import * as partitionOperations from "./partition-operations.ts";
@@ -59,6 +60,7 @@ export const operations = {
   ...schemaOperations,
   changeQuorum,
   describeMoves,
+  describeObjectStore,
   describeBacklogs,
   describeTraffic,
   describeHistory,

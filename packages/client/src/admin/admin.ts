@@ -72,6 +72,7 @@ import { listEpochEnds } from "./epoch-ends.ts";
 import { listEvents } from "./events.ts";
 import { readBatches } from "./read-batches.ts";
 import { listConnections } from "./list-connections.ts";
+import { describeObjectStore } from "./object-store.ts";
 import { describeHistory, describeTraffic } from "./traffic.ts";
 import { deleteGroupOffsets, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
@@ -256,6 +257,14 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin | keyof BackupA
     const { brokers } = this.#context;
     const requested = await this.#describeBrokers(nodeIds);
     return Promise.all(requested.map((each) => listConnections(brokers, each, { plaintextOnly })));
+  }
+
+  async describeObjectStore(filter: { readonly topic?: string } = {}) {
+    checkOptions(filter, { subject: "describeObjectStore", fields: { topic: is.string } });
+    const { topic = null } = filter;
+    const { brokers } = this.#context;
+    const all = await this.#describeBrokers(undefined);
+    return Promise.all(all.map((each) => describeObjectStore(brokers, each, { topic })));
   }
 
   async describeTraffic(options: TrafficOptions = {}): Promise<BrokerTraffic[]> {

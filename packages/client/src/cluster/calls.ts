@@ -22,6 +22,7 @@ const features: Partial<Record<CallName, string>> = {
   checkAcl: "Checking an access against the ACLs",
   createBackup: "A backup",
   describeHistory: "The history of traffic and lag",
+  describeObjectStore: "Describing the object store",
   describeTraffic: "Describing traffic",
   findSchemaRegistry: "A schema registry without the client option schemaRegistry: { url }",
   listBackups: "A backup",

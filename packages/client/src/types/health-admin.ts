@@ -1,7 +1,22 @@
-import type { HealthOptions, SkippedHealthChecks, StopObstacle } from "@sordini/model";
+import type {
+  HealthOptions,
+  ObjectStoreStatus,
+  SkippedHealthChecks,
+  StopObstacle,
+  StoredPartition,
+} from "@sordini/model";
+import type { SordiniError } from "../errors.ts";
 import type { GroupListing, GroupFilter } from "./group-admin.ts";
 
-export type { HealthCheck, HealthOptions, SkippedHealthChecks, StopObstacle } from "@sordini/model";
+export type {
+  BackupProgress,
+  HealthCheck,
+  HealthOptions,
+  ObjectStoreStatus,
+  SkippedHealthChecks,
+  StopObstacle,
+  StoredPartition,
+} from "@sordini/model";
 
 // The types for the methods of `Admin` that show the state of a cluster.
 
@@ -108,6 +123,17 @@ export interface GroupSummaries {
   readonly warnings: readonly string[];
 }
 
+/** A result of `describeObjectStore`. */
+export interface BrokerObjectStore {
+  readonly nodeId: number;
+  /** Null if the broker has no object store, or if `error` is set. */
+  readonly status: ObjectStoreStatus | null;
+  /** The partitions of the requested topic that the broker leads. */
+  readonly partitions: readonly StoredPartition[];
+  /** Why the broker could not be described, or null. */
+  readonly error: SordiniError | null;
+}
+
 /**
  * The methods of `Admin` that show the state of a cluster. They also work during an outage: they
  * wait only a few seconds for each broker, and report what they could not find out.
@@ -132,6 +158,11 @@ export interface HealthAdmin {
    * unknown id.
    */
   checkStop(nodeId: number, options?: StopOptions): Promise<StopCheck>;
+  /**
+   * Describes each broker's uploads and, with `topic`, which of its records are local and remote.
+   * Only Sordini has it. It needs Describe on the cluster and on that topic.
+   */
+  describeObjectStore(filter?: { readonly topic?: string }): Promise<BrokerObjectStore[]>;
   /** Lists the topics with their state, size and lag. The size needs Describe on the cluster. */
   summarizeTopics(): Promise<TopicSummaries>;
   /** Lists the groups with their members and their lag in the topics that you may describe. */

@@ -4,6 +4,7 @@ import { hasView } from "./client/features.ts";
 import { Card, EmptyState, LinkButton, Page, Toasts } from "./components/index.ts";
 import { AppPage } from "./pages/apps/app-page.tsx";
 import { AppsPage } from "./pages/apps/apps-page.tsx";
+import { BackupsPage } from "./pages/cluster/backups-page.tsx";
 import { BrokerPage } from "./pages/cluster/broker-page.tsx";
 import { BrokersPage } from "./pages/cluster/brokers-page.tsx";
 import { ConnectionsPage } from "./pages/cluster/connections-page.tsx";
@@ -53,6 +54,7 @@ const views: { readonly [V in View]: ComponentType<ViewProps<V>> } = {
   events: EventsPage,
   moves: MovesPage,
   connections: ConnectionsPage,
+  backups: BackupsPage,
   transactions: TransactionsPage,
   schemas: SubjectsPage,
   subject: SubjectPage,

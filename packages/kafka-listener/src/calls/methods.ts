@@ -26,6 +26,8 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
     ),
   inspectBroker: (_, { broker, context, encode }) =>
     broker.describeBrokerHealth({}, context, encode),
+  describeObjectStore: (request, { broker, context, encode }) =>
+    broker.describeObjectStore(request, context, encode),
   describeHistory: (request, { broker, context, encode }) =>
     broker.describeHistory(request, context, encode),
   describeTraffic: (request, { broker, context, encode }) =>
@@ -85,7 +87,8 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
     const current = credentials.filter(({ isSuperseded }) => isSuperseded !== true);
     for (const step of current.length < credentials.length ? [credentials, current] : [current]) {
       const set = step.map(({ mechanism, salt, iterations, storedKey, serverKey }) => {
-return { mechanism, salt, iterations, storedKey, serverKey };});
+        return { mechanism, salt, iterations, storedKey, serverKey };
+      });
       const changes = [{ user, set, remove: [] }];
       const reply = await broker.alterUsers({ kind: "alterUsers", changes }, context);
       for (const result of isFailure(reply) ? [reply] : reply.results) {

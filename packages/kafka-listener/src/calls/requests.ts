@@ -83,6 +83,7 @@ export const requestSchemas: {
 } = {
   inspectCluster: v.object({ brokerId: v.nullable(int32), wholeHost: flag }),
   inspectBroker: noFields,
+  describeObjectStore: v.object({ topic: v.nullable(text) }),
   describeHistory: v.object({
     of: choice<"traffic" | "lag">(),
     topic: v.optional(text),

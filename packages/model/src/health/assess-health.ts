@@ -4,6 +4,7 @@ import { type Finding, severities } from "./findings.ts";
 import { checkClocks } from "./clock-rules.ts";
 import { checkConfigs, checkRefusals } from "./config-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
+import { checkBackups, checkUploads } from "./object-store-rules.ts";
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
 import { checkQueues, checkSchedules } from "./queue-rules.ts";
 import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
@@ -43,6 +44,8 @@ export function assessHealth(
     ...checkDisks(reports, diskUsedPercentMax),
     ...checkLogs(reports),
     ...checkQuarantines(reports),
+    ...checkUploads(reports),
+    ...checkBackups(reports),
     ...checkSchedules(reports),
     ...checkQueues(facts.queues ?? []),
   ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));

@@ -1,5 +1,6 @@
 import type { Millis, NodeId, Offset } from "@sordini/base";
 import type { BrokerMode } from "../brokers.ts";
+import type { ObjectStoreStatus } from "../object-store.ts";
 
 /** What could be learned about a cluster. The rules never treat a missing fact as a good one. */
 export interface ClusterFacts {
@@ -85,6 +86,7 @@ export interface BrokerReport extends ConfigReport {
   readonly corruptReplicas: Sample;
   /** The partitions that it leads and that a hanging transaction blocks. */
   readonly hangingTransactions: Sample;
+  readonly objectStore?: ObjectStoreStatus | null;
   /** The number of share groups that it coordinates. */
   readonly queueCount?: number;
   /** The topics for which it holds a record that is late by more than `scheduleOverdueMs`. */

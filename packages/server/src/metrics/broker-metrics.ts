@@ -9,6 +9,7 @@ import { groupLines } from "./group-lines.ts";
 import { HealthMetrics } from "./health-metrics.ts";
 import { HistorySampler } from "./history-sampler.ts";
 import { KnownOffsets } from "./known-offsets.ts";
+import { objectStoreLines } from "./object-store-lines.ts";
 import {
   clusterLines,
   partitionLines,
@@ -86,6 +87,7 @@ export class BrokerMetrics {
     yield* single("sordini_log_scrubbed_bytes_total", verifiedBytes);
     yield* single("sordini_log_corrupt_ranges_total", corruptRanges);
     yield* single("sordini_log_repaired_ranges_total", repairedRanges);
+    yield* objectStoreLines(statistics.objectStore);
     yield* budgetLines(statistics.budgets);
     const replicas = yield* replicaRowsOf(statistics);
     yield* replicaLines(replicas);

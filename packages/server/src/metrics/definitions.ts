@@ -226,6 +226,20 @@ const requests = {
   sordini_throttle_seconds_total: counter("The sum of those waits.", ["quota"]),
 };
 
+const objectStore = {
+  sordini_object_store_failing: gauge("1 if this broker has an error from the object store."),
+  sordini_upload_lag_seconds: gauge(
+    "The longest time for which a partition's upload has been behind. Up to 300 is normal.",
+  ),
+  sordini_upload_lag_bytes: gauge("The estimated size of the records that await their upload."),
+  sordini_upload_bytes_total: counter("The bytes of the records that this broker has uploaded."),
+  sordini_upload_failures_total: counter("The uploads that have failed. They are retried."),
+  sordini_object_store_deleted_objects_total: counter("The unused objects that were deleted."),
+  sordini_backup_age_seconds: gauge(
+    "The age of the newest complete backup. Only the broker that runs the backups reports it.",
+  ),
+};
+
 const logs = {
   kafka_log_log_size: gauge("The size of this broker's replica, in bytes.", ofPartition),
   sordini_log_scrubbed_bytes_total: counter("The bytes that the scrubber has read."),
@@ -361,6 +375,12 @@ export const metricSections: readonly MetricSection[] = [
   },
   { title: "Logs", reportedBy: "Every broker reports these.", isClusterWide: false, metrics: logs },
   {
+    title: "Object store",
+    reportedBy: "Every broker with an object store reports these for the partitions that it leads.",
+    isClusterWide: false,
+    metrics: objectStore,
+  },
+  {
     title: "Controllers",
     reportedBy: "Every controller reports these.",
     isClusterWide: false,
@@ -387,6 +407,7 @@ export const metrics = {
   ...traffic,
   ...requests,
   ...logs,
+  ...objectStore,
   ...controller,
   ...node,
   ...runtime,

@@ -48,7 +48,7 @@ function s3LocationOf({ host, pathname, searchParams, hash }: URL): S3Location {
   if (!/^(\/[\w.=-]+)*\/?$/.test(pathname + hash)) {
     throw invalidUrl("may have only letters, digits, single slashes and . _ = - in its prefix");
   }
-  const unknown = searchParams.keys().find((name) => !parameters.includes(name));
+  const unknown = [...searchParams.keys()].find((name) => !parameters.includes(name));
   if (unknown !== undefined) {
     throw invalidUrl(`has the unknown parameter "${unknown}". Use ${parameters.join(", ")}`);
   }

@@ -23,7 +23,13 @@ let client: Client;
 let admin: Admin;
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 3, secure: true, http: true });
+  cluster = await startCluster({
+    brokers: 3,
+    secure: true,
+    http: true,
+    objectStore: true,
+    settings: { "sordini.backup.interval.ms": "4000" },
+  });
   client = new Client(cluster.clientOptions);
   admin = client.admin();
   await admin.createTopics([{ name: topic, partitions: 4, replicationFactor: 3 }]);
@@ -128,6 +134,9 @@ test("bytes in and out are the bytes that the leaders store", async () => {
 });
 
 test("every metric in the table is reported with its labels, and no other", async () => {
+  const backupAges = async () =>
+    (await scrape(cluster.node(1), "/metrics")).values("sordini_backup_age_seconds");
+  await expect.poll(backupAges, { interval: 250 }).toHaveLength(1);
   await admin.alterQuotas([{ entity: { user: null }, limits: { producerByteRate: 1_000 } }]);
   await using producer = client.producer();
   await admin.createTopics([{ name: "throttled" }]);

@@ -79,6 +79,7 @@ export class ScriptedBroker {
       hasControllerSession: true,
       budgets: {},
       bytesLeftToMove: 0,
+      objectStore: null,
       scrubCounts: { verifiedBytes: 0, corruptRanges: 0, repairedRanges: 0 },
       image,
       replicas: () => this.#replicas(),

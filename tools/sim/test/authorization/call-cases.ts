@@ -51,6 +51,13 @@ const methods: Record<CallName, Variant | Variant[]> = {
   inspectCluster: describesCluster({ brokerId: 1, wholeHost: false }),
   inspectBroker: describesCluster({}),
   describeTraffic: describesCluster({ includeTopics: true }),
+  describeObjectStore: [
+    describesCluster({ topic: null }),
+    {
+      variant: "of a topic",
+      ...reads([onCluster("describe"), onTopic("describe")], ({ topic }) => ({ topic })),
+    },
+  ],
   describeHistory: [
     describesCluster({ of: "traffic" }),
     {

@@ -1,5 +1,6 @@
 import type { Endpoint } from "../endpoint.ts";
 import { appEndpoints } from "./apps.ts";
+import { backupEndpoints } from "./backups.ts";
 import { clusterEndpoints } from "./cluster.ts";
 import { eventEndpoints } from "./events.ts";
 import { historyEndpoints } from "./history.ts";
@@ -24,6 +25,7 @@ export const endpoints = {
   ...queueEndpoints,
   ...appEndpoints,
   ...clusterEndpoints,
+  ...backupEndpoints,
   ...eventEndpoints,
   ...moveEndpoints,
   ...schemaEndpoints,

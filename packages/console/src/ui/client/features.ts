@@ -14,6 +14,7 @@ export function hasSchemaRegistry(): boolean {
 
 const requirements: Partial<Record<View, () => boolean>> = {
   events: isSordini,
+  backups: isSordini,
   connections: isSordini,
   schemas: hasSchemaRegistry,
   topicSchema: hasSchemaRegistry,

@@ -19,6 +19,7 @@ const paths = {
   events: "cluster/events",
   moves: "cluster/moves",
   connections: "cluster/connections",
+  backups: "cluster/backups",
   transactions: "cluster/transactions",
   schemas: "schemas",
   subject: "schemas/:subject",

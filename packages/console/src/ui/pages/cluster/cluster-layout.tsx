@@ -10,6 +10,7 @@ const tabs = [
   { label: "Quorum", view: "quorum" },
   { label: "Events", view: "events" },
   { label: "Moves", view: "moves" },
+  { label: "Backups", view: "backups" },
   { label: "Connections", view: "connections" },
   { label: "Transactions", view: "transactions" },
 ] as const;

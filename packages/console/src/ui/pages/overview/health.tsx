@@ -18,6 +18,7 @@ const brokers = { label: "Show brokers", href: link("brokers") };
 const quorum = { label: "Show quorum", href: link("quorum") };
 const topics = { label: "Show topics", href: link("topics") };
 const queues = { label: "Show queues", href: link("queues") };
+const backups = { label: "Show backups", href: link("backups") };
 const moves = { label: "Show moves", href: link("moves") };
 
 /** The view in which each kind of problem can be examined or fixed. */
@@ -50,6 +51,10 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "brokers-in-maintenance": brokers,
   "replicas-share-hosts": moves,
   "brokers-draining": moves,
+  "object-store-failing": backups,
+  "uploads-behind": backups,
+  "backup-overdue": backups,
+  "backup-incomplete": backups,
   "dead-letters-blocked": queues,
   "jobs-expiring": queues,
   "jobs-expired": queues,

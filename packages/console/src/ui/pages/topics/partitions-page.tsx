@@ -1,6 +1,7 @@
 import type { PartitionDescription, PartitionMove } from "@sordini/client";
 import { Copy, Plus } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { isSordini } from "../../client/features.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {
   Badge,
@@ -21,6 +22,7 @@ import { replicasColumn } from "../cluster/plan-dialog.tsx";
 import { copiedFraction } from "../cluster/work-card.tsx";
 import { Traffic } from "../overview/traffic.tsx";
 import { AddPartitionsDialog, ReplicationFactorDialog } from "./partition-dialogs.tsx";
+import { StoredPartitions } from "./stored-partitions.tsx";
 import { TopicPage } from "./topic-page.tsx";
 
 interface PartitionRow extends PartitionDescription {
@@ -78,7 +80,7 @@ function Partitions({ topic, partitions }: Props) {
         <Stat
           label="Size"
           value={formatBytes(sumOf(rows, (row) => row.sizeBytes))}
-          detail="Of one replica"
+          detail="Of one replica, on disk"
         />
       </Stats>
       <Traffic topic={topic} />
@@ -95,6 +97,7 @@ function Partitions({ topic, partitions }: Props) {
           empty={null}
         />
       </Card>
+      {isSordini() && <StoredPartitions topic={topic} />}
     </>
   );
 }

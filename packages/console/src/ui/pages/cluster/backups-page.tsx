@@ -1,0 +1,181 @@
+import type { BackupSummary } from "@sordini/client";
+import { useState } from "preact/hooks";
+import type { Output } from "../../client/calls.ts";
+import { useQuery } from "../../client/hooks.ts";
+import {
+  Badge,
+  Button,
+  Card,
+  ChangeDialog,
+  CodeBlock,
+  type Column,
+  Dialog,
+  EmptyState,
+  Notice,
+  numberColumn,
+  QueryView,
+  Stat,
+  Stats,
+  Table,
+  textColumn,
+  Warnings,
+} from "../../components/index.ts";
+import { hrefWith, setUrlParameters, urlParameter } from "../../routing/location.ts";
+import { cli } from "../../text/cli.ts";
+import {
+  formatAge,
+  formatBytes,
+  formatCount,
+  formatDateTime,
+  formatDuration,
+} from "../../text/format.ts";
+import { ClusterLayout } from "./cluster-layout.tsx";
+
+type Brokers = Output<"backups.uploads">;
+
+/** Each refresh of the list makes requests to the object store, which cost money. */
+const listRefreshMs = 60_000;
+
+const columns: readonly Column<BackupSummary>[] = [
+  {
+    id: "created",
+    header: "Created",
+    sortBy: ({ createdAtMs }) => createdAtMs,
+    cell: ({ id, createdAtMs }) => <a href={hrefWith({ id })}>{formatDateTime(createdAtMs)}</a>,
+  },
+  textColumn("Id", ({ id }) => id, { optional: true }),
+  {
+    id: "state",
+    header: "State",
+    width: 130,
+    cell: ({ problems }) =>
+      problems.length === 0 ? (
+        <Badge tone="success">Complete</Badge>
+      ) : (
+        <Badge tone="warning">{formatCount(problems.length, "problem")}</Badge>
+      ),
+  },
+  numberColumn("Topics", ({ topicCount }) => topicCount, { optional: true }),
+  numberColumn("Groups", ({ groupCount }) => groupCount, { optional: true }),
+  numberColumn("Size", ({ bytes }) => bytes, { format: formatBytes, optional: true }),
+];
+
+export function BackupsPage() {
+  const query = useQuery("backups.uploads", {});
+  return (
+    <ClusterLayout>
+      <QueryView query={query}>
+        {(brokers) =>
+          brokers.some(({ status }) => status !== null) ? (
+            <>
+              <Uploads brokers={brokers} />
+              <Backups />
+            </>
+          ) : (
+            <EmptyState title="This cluster has no object store">
+              Set <code>sordini.object.store.url</code> on every node to start continuous backups.
+            </EmptyState>
+          )
+        }
+      </QueryView>
+    </ClusterLayout>
+  );
+}
+
+function Uploads({ brokers }: { brokers: Brokers }) {
+  const statuses = brokers.flatMap(({ status }) => status ?? []);
+  const backups = statuses.find((each) => each.backups !== null)?.backups;
+  const sum = (key: "bytesBehind" | "partitionsBehind") =>
+    statuses.reduce((total, each) => total + each[key], 0);
+  const failing = brokers.filter(({ status, error }) => error === null && status?.error !== null);
+  const schedule = backups?.intervalMs
+    ? `Every ${formatDuration(backups.intervalMs)}`
+    : "Periodic backups are off";
+  return (
+    <>
+      {failing.length > 0 && (
+        <Notice tone="danger">
+          The object store fails on {failing.map(({ nodeId }) => `broker ${nodeId}`).join(", ")}:{" "}
+          {failing[0]?.status?.error ?? "sordini.object.store.url is not set there."}
+        </Notice>
+      )}
+      {failing.length === 0 && backups?.error && (
+        <Notice tone="warning">Creating or expiring a backup failed: {backups.error}</Notice>
+      )}
+      <Warnings sentences={brokers.map(({ error }) => error && `Uploads are unknown: ${error}`)} />
+      <Stats>
+        <Stat
+          label="Last complete backup"
+          value={formatAge(backups?.completeAgeMs)}
+          detail={backups && schedule}
+        />
+        <Stat
+          label="Upload lag"
+          value={formatDuration(Math.max(...statuses.map(({ behindMs }) => behindMs)))}
+          detail="Up to 5 minutes is normal"
+        />
+        <Stat
+          label="Waiting for upload"
+          value={formatBytes(sum("bytesBehind"))}
+          detail={`In ${formatCount(sum("partitionsBehind"), "partition")}`}
+        />
+      </Stats>
+    </>
+  );
+}
+
+function Backups() {
+  const query = useQuery("backups.list", {}, { refreshMs: listRefreshMs });
+  const [isCreating, setCreating] = useState(false);
+  const selected = query.data?.find(({ id }) => id === urlParameter("id"));
+  const action = (
+    <Button small onClick={() => setCreating(true)}>
+      Back up now
+    </Button>
+  );
+  return (
+    <Card title="Latest backups" description="Backups share their records." actions={action} flush>
+      <QueryView query={query}>
+        {(backups) => (
+          <Table
+            label="Backups"
+            rows={backups}
+            columns={columns}
+            rowKey={({ id }) => id}
+            defaultSort="-created"
+            empty={<EmptyState title="No backup yet" />}
+          />
+        )}
+      </QueryView>
+      {selected && <BackupDialog {...selected} />}
+      {isCreating && (
+        <ChangeDialog
+          title="Back up now"
+          action="Create backup"
+          endpoint="backups.create"
+          input={{}}
+          command={cli("backup create", [])}
+          success={({ problems }) =>
+            problems.length === 0 ? "Created a backup." : "Created a backup, but it is incomplete."
+          }
+          onClose={() => setCreating(false)}
+        >
+          <p>The brokers first upload all committed records. Clients keep running.</p>
+        </ChangeDialog>
+      )}
+    </Card>
+  );
+}
+
+function BackupDialog({ id, createdAtMs, problems }: BackupSummary) {
+  const title = `Backup of ${formatDateTime(createdAtMs)}`;
+  return (
+    <Dialog title={title} onClose={() => setUrlParameters({ id: null })}>
+      <Warnings sentences={problems} />
+      <p>
+        Use this id with <code>sordini backup verify</code> or <code>sordini restore</code>.
+      </p>
+      <CodeBlock label="id" text={id} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,61 @@
+import { counted, type Millis, type NodeId } from "@sordini/base";
+import { inBytes, inLongTime } from "@sordini/base/amounts";
+import type { BrokerReport } from "./facts.ts";
+import { type Finding, finding } from "./findings.ts";
+import { nodes, sampleOf } from "./wording.ts";
+
+type Report = BrokerReport & { readonly nodeId: NodeId };
+
+/** A quiet partition is uploaded after a third of this time. */
+const uploadOverdueMs: Millis = 15 * 60_000;
+
+/** A backup is overdue after two intervals and this time, which it may need for its uploads. */
+const backupDurationMs: Millis = 5 * 60_000;
+
+/** Finds the brokers that cannot use the object store, or do not keep up with their uploads. */
+export function checkUploads(reports: readonly Report[]): Finding[] {
+  if (reports.every(({ objectStore }) => !objectStore)) return [];
+  const failing = reports.filter(({ objectStore }) => objectStore?.error !== null);
+  const failingIds = failing.map(({ nodeId }) => nodeId);
+  const reason = failing[0]?.objectStore?.error ?? "sordini.object.store.url is not set there";
+  const behind = reports.flatMap(({ nodeId, objectStore }) =>
+    objectStore && objectStore.behindMs > uploadOverdueMs ? { ...objectStore, nodeId } : [],
+  );
+  const behindIds = behind.map(({ nodeId }) => nodeId);
+  const time = inLongTime(Math.max(0, ...behind.map(({ behindMs }) => behindMs)));
+  const size = inBytes(behind.reduce((sum, { bytesBehind }) => sum + bytesBehind, 0));
+  return [
+    ...finding("object-store-failing", sampleOf(failingIds), {
+      message: `The object store fails on ${nodes("broker", failingIds)}: ${reason}`,
+      advice: "Fix the store; the brokers keep retrying. Watch the disks if topics are tiered.",
+    }),
+    ...finding("uploads-behind", sampleOf(behindIds), {
+      message: `The uploads of ${nodes("broker", behindIds)} are ${time} and ${size} behind`,
+      advice: "Check the store and the bandwidth to it. A first upload can also take this long.",
+    }),
+  ];
+}
+
+/** Finds out whether a recent and complete backup exists, unless periodic backups are disabled. */
+export function checkBackups(reports: readonly Report[]): Finding[] {
+  const report = reports.find(({ objectStore }) => objectStore?.backups);
+  if (!report?.objectStore?.backups) return [];
+  const { intervalMs, completeAgeMs, problemCount, error } = report.objectStore.backups;
+  if (intervalMs === 0) return [];
+  const sample = sampleOf([report.nodeId]);
+  const advice = "See `sordini backup list`, fix the cause, and run `sordini backup create`.";
+  const problem =
+    problemCount === 0 ? null : `The newest backup has ${counted(problemCount, "problem")}`;
+  const cause = error === null ? problem : `Creating or expiring a backup failed: ${error}`;
+  const isOverdue =
+    completeAgeMs === null ? cause !== null : completeAgeMs > 2 * intervalMs + backupDurationMs;
+  if (!isOverdue) {
+    return cause === null ? [] : finding("backup-incomplete", sample, { message: cause, advice });
+  }
+  const age =
+    completeAgeMs === null
+      ? "No complete backup is known"
+      : `The newest complete backup is ${inLongTime(completeAgeMs)} old`;
+  const message = cause === null ? age : `${age}. ${cause}`;
+  return finding("backup-overdue", sample, { message, advice });
+}
