@@ -27,7 +27,7 @@ import {
 import type { DirectoryDescription } from "../api.ts";
 import { controllerShortTimeoutMs, reconnectDelayMsMin, transactionOverdueMs } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
-import { objectStoreStatusOf } from "../statistics/object-store-status.ts";
+import { objectStoreStatusOf } from "../remote/object-store-status.ts";
 import type { BrokerCore } from "./core.ts";
 import { type HandlerScope, mapInSlices, operation } from "./operation.ts";
 import type { Rule } from "./rules.ts";

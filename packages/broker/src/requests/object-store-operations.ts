@@ -3,7 +3,7 @@ import { clusterResource, topicByName, topicResource } from "@sordini/metadata";
 import type { StoredPartition } from "@sordini/model";
 import type { CallRequest, CallResponse } from "@sordini/model/calls";
 import type { RemoteLog } from "../remote/remote-log.ts";
-import { objectStoreStatusOf } from "../statistics/object-store-status.ts";
+import { objectStoreStatusOf } from "../remote/object-store-status.ts";
 import { mapInSlices, operation } from "./operation.ts";
 
 /** Describes this broker's uploads, and the partitions of a topic that it leads. */

@@ -20,7 +20,7 @@ import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
 import type { Scheduler, TopicScheduleCounts } from "../scheduler/scheduler.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
-import { type ObjectStoreParts, objectStoreStatusOf } from "./object-store-status.ts";
+import { type ObjectStoreParts, objectStoreStatusOf } from "../remote/object-store-status.ts";
 import { runInSlices } from "./run-in-slices.ts";
 import type { Budgets } from "../quotas/budgets.ts";
 

@@ -88,6 +88,7 @@ function Uploads({ brokers }: { brokers: Brokers }) {
   const sum = (key: "bytesBehind" | "partitionsBehind") =>
     statuses.reduce((total, each) => total + each[key], 0);
   const failing = brokers.filter(({ status, error }) => error === null && status?.error !== null);
+  const names = failing.map(({ nodeId }) => `broker ${nodeId}`).join(", ");
   const schedule = backups?.intervalMs
     ? `Every ${formatDuration(backups.intervalMs)}`
     : "Periodic backups are off";
@@ -95,7 +96,7 @@ function Uploads({ brokers }: { brokers: Brokers }) {
     <>
       {failing.length > 0 && (
         <Notice tone="danger">
-          The object store fails on {failing.map(({ nodeId }) => `broker ${nodeId}`).join(", ")}:{" "}
+          The object store fails on {names}:{" "}
           {failing[0]?.status?.error ?? "sordini.object.store.url is not set there."}
         </Notice>
       )}

@@ -2,7 +2,7 @@ import type { Clock } from "@sordini/base";
 import { hasTieredPartitions } from "@sordini/metadata";
 import type { BackupProgress, BackupStatus, ObjectStoreStatus } from "@sordini/model";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import type { RemoteStorage } from "../remote/remote-storage.ts";
+import type { RemoteStorage } from "./remote-storage.ts";
 
 export interface ObjectStoreParts {
   readonly view: ClusterView;
