@@ -4,6 +4,7 @@ import {
   credentialsOf,
   type Image,
   partsOfEntity,
+  targetReplicas,
   type TopicImage,
   userNamesOf,
 } from "@sordini/metadata";
@@ -27,7 +28,7 @@ export function exportTopic(view: ClusterView, topic: TopicImage): Omit<BackupTo
     .filter((key) => !(key in configs))
     .map((key) => [key, String(view.topicSetting(name, key)).replace(/^none$/, "")] as const);
   const first = topic.partitions.get(0);
-  const replicationFactor = (first?.reassignment?.target ?? first?.replicas)?.length ?? 1;
+  const replicationFactor = first === undefined ? 1 : targetReplicas(first).length;
   const inheritedConfigs = Object.fromEntries(inherited);
   return { name, topicId, replicationFactor, configs, inheritedConfigs };
 }
