@@ -64,7 +64,7 @@ export class ThreadQueue {
   }
 }
 
-function workKindOf({ kind }: RecordsQuery): "check" | "find" | "clean" {
+function workKindOf({ kind }: RecordsQuery): "check" | "find" | "extract" | "clean" {
   if (kind === "content") return "check";
   return kind === "keys" || kind === "keep" ? "clean" : kind;
 }

@@ -5,7 +5,7 @@ import { closeTimeoutMsDefault } from "../limits.ts";
 export class Shutdown {
   readonly #controller = new AbortController();
   /** Aborted once the worker must take no more jobs. */
-  readonly signal = this.#controller.signal;
+  readonly signal: AbortSignal = this.#controller.signal;
   readonly #clock: Clock;
   #deadlineMs = Infinity;
   #failure: { readonly error: unknown } | null = null;
