@@ -52,15 +52,16 @@ async function start(replicas = [1]) {
 }
 
 test("a backup names open transactions, offline partitions and missing groups", async () => {
-  const { cluster, ref, create, write } = await start([1, 2]);
+  const { cluster, ref, groups, create, write, configure, finish } = await start([1, 2]);
   await write("a=1");
   await cluster.topic("b", { replicas: [2] });
-  await cluster.topic("__consumer_offsets", { replicas: [2] });
+  await configure({ "offsets.topic.num.partitions": "2" });
+  await finish(groups.coordinatorOf("app", call));
   expect((await create()).problems).toEqual([]);
   await new TransactionalPartition(cluster, ref).write();
   cluster.killAndFence(2);
   expect((await create()).problems).toEqual([
-    "The groups of __consumer_offsets-0 are missing: It has no leader",
+    expect.stringMatching(/^The groups of __consumer_offsets-\d are missing: It has no leader/),
     expect.stringMatching(/^a-0 ends at offset 1: .* a transaction is still open/),
     "b-0 ends at offset 0: It has no leader",
   ]);
@@ -108,18 +109,17 @@ test("backups expire, but not by a suspect clock, and never the newest complete 
 });
 
 test("verify names every corrupt or missing object", async () => {
-  const { store, ports, prefix, files, upload, create, finish } = await start();
-  for (let i = 0; i < 5; i++) await upload(`a=${i}`);
+  const { store, ports, prefix, copy, upload, create, finish } = await start();
+  for (let i = 0; i < 8; i++) await upload(`a=${i}`);
   const backup = await create();
-  expect(await finish(verifyBackup(ports, backup))).toMatchObject({ objectCount: 5, errors: [] });
-  const page = files().find((file) => file.endsWith(".page"))!;
-  const [missing, corrupt] = files()
-    .filter((file) => file.endsWith(".data"))
-    .slice(3);
+  expect(await finish(verifyBackup(ports, backup))).toMatchObject({ objectCount: 8, errors: [] });
+  const { extents } = await copy();
+  const page = extents.find(({ level }) => level > 0)!.file;
+  const [missing, corrupt] = extents.map(({ file }) => file);
   for (const file of [page, missing]) store.objects.delete(prefix + file);
   store.objects.get(prefix + corrupt)![7]! ^= 1;
   const { errors } = await finish(verifyBackup(ports, backup));
-  expect(errors).toEqual([page, missing!, corrupt!].map((file) => expect.stringContaining(file)));
+  expect(errors).toEqual([missing!, corrupt!, page].map((file) => expect.stringContaining(file)));
 });
 
 test.each([

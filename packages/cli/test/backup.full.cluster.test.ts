@@ -12,10 +12,10 @@ const settings = {
   "offsets.topic.num.partitions": "2",
   "transaction.state.log.num.partitions": "1",
   "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-  "allow.everyone.if.no.acl.found": "true",
+  "super.users": "User:ANONYMOUS",
   "sordini.backup.interval.ms": "0",
 };
-const patient = { timeout: 60_000, interval: 100 };
+const patient = { timeout: 30_000, interval: 100 };
 const site = topology("site", ({ stream }) => ({ counts: stream("clicks").count("counts") }));
 
 async function run({ bootstrap }: Pick<Cluster, "bootstrap">, line: string, exitCode = 0) {
@@ -152,4 +152,4 @@ test("a backup of three brokers restores onto one, and brings a deleted topic ba
   expect(await read(live, "old-prices")).toEqual(expected.prices);
   await using producer = live.producer();
   expect((await producer.send("orders", { value: "new" })).offset).toBeGreaterThan(10);
-}, 240_000);
+}, 120_000);

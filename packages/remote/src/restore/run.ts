@@ -36,8 +36,9 @@ export async function runRestore(
     if (existing?.isPending === false) return;
     pending.set(source.topicId, { source, name: definition.name, topicId });
   });
-  await copyTopics(ports, { backup, pending, newIds }, events);
+  // The members of a live group wait for these offsets, so they precede the slow copy.
   await eachConcurrently(backup.groups, (group) => restoreGroup(ports, group, pending));
+  await copyTopics(ports, { backup, pending, newIds }, events);
   const scheduled = backup.topics.find(({ name }) => name === scheduledRecordsTopic);
   if (scheduled !== undefined && pending.size > 0) {
     const sources = storedPartitionsOf(ports, backup, scheduled);

@@ -1,0 +1,56 @@
+import { crc32c } from "@sordini/base";
+import { MemoryObjectStore } from "@sordini/storage-testing";
+import { expect, test } from "vitest";
+import { type Backup, backupNamesOf, putDocument, summaryOf } from "../src/index.ts";
+import { planRestore, type RestorePorts } from "../src/restore/index.ts";
+import { portableMetadataOf } from "../src/restore/streams.ts";
+
+const topic = {
+  name: "a",
+  topicId: "old",
+  replicationFactor: 1,
+  configs: {},
+  inheritedConfigs: { "cleanup.policy": "delete", "retention.ms": "1000" },
+  partitions: [],
+};
+
+/** The backups are 1 ms apart from the time 0, and the target is the empty cluster "new". */
+async function portsWith(...backups: Partial<Backup>[]): Promise<RestorePorts> {
+  const ports = { store: new MemoryObjectStore(), crc32c };
+  const rest = { problems: [], groups: [], configs: [], users: [], acls: [], quotas: [] };
+  for (const [createdAtMs, fields] of backups.entries()) {
+    const id = `000000000000${createdAtMs}-00000000`;
+    const backup = { id, createdAtMs, clusterId: "old", topics: [topic], ...rest, ...fields };
+    await putDocument(ports, `clusters/${backup.clusterId}`, {});
+    await putDocument(ports, backupNamesOf(backup).document, backup);
+    await putDocument(ports, backupNamesOf(backup).marker, summaryOf(backup));
+  }
+  const admin = {
+    describeCluster: async () => ({ clusterId: "new", brokers: [{ mode: "active" }] }),
+    listTopics: async () => [],
+    createTopics: async () => [],
+  };
+  return { ...ports, clock: { wallMs: () => 5000 }, target: { admin } } as unknown as RestorePorts;
+}
+
+test("an incomplete or ambiguous backup, or the target's own, is never the default", async () => {
+  const ports = await portsWith({}, { problems: ["a-0 is offline"] }, { clusterId: "new" });
+  await expect(planRestore(ports, {})).rejects.toThrow("a-0 is offline");
+  expect((await planRestore(ports, { atMs: 0 })).backup.createdAtMs).toBe(0);
+  const named = await planRestore(ports, { backupId: "0000000000001-00000000" });
+  expect(named.notes[0]).toContain("a-0 is offline");
+  await expect(planRestore(await portsWith({}, { clusterId: "b" }), {})).rejects.toThrow("b, old");
+  await expect(planRestore(await portsWith({ clusterId: "new" }), {})).rejects.toThrow("no backup");
+});
+
+test("retention does not delete the records of an old backup at once", async () => {
+  const { topics, notes } = await planRestore(await portsWith({}), {});
+  expect(topics[0]?.definition.config["retention.ms"]).toBe("6000");
+  expect(notes).toEqual([expect.stringContaining("raised from 1000 to 6000")]);
+});
+
+test("commit metadata loses only what refers to the old cluster", () => {
+  expect(portableMetadataOf('my epoch=3\nsordini:{"clusterId":"a"}')).toBe("my epoch=3");
+  const ofApp = "host:1 hasState=1 offset=5 epoch=3 epochStart=2 time=7";
+  expect(portableMetadataOf(ofApp)).toBe(" hasState=1 offset=5 time=7");
+});
