@@ -1,4 +1,4 @@
-import { assert, type Offset, recordBatchBytesMax } from "@sordini/base";
+import { assert, type Millis, type Offset, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import type { PartitionRef } from "@sordini/metadata";
 import {
@@ -31,6 +31,7 @@ type FindPartition = () => PartitionRef | undefined;
 
 export interface NumberedRecord extends CommittedRecord {
   readonly offset: Offset;
+  readonly timestamp: Millis;
   readonly headers: readonly HeaderView[];
 }
 
@@ -88,6 +89,11 @@ export class TransactionalLog<T> {
     return this.#highWatermark;
   }
 
+  get lastStable(): Offset {
+    const { highWatermark } = this;
+    return Math.min(highWatermark, ...this.#open.values().map(([first]) => first?.offset ?? 0));
+  }
+
   #catchUp(): void {
     for (const { header, marker, records } of this.#nextBatches()) {
       const { producerId } = header;
@@ -138,10 +144,10 @@ export function followBatches(
       }
       const stored = iterateRecords(recordBytesOf(bytes, batch, decompression), header);
       const records = Array.from(stored, (record) => {
-        const { key, value } = record;
+        const { key, value, timestamp } = record;
         const headers = record.readHeaders();
         const headerNames = headers.map((each) => each.key);
-        return { offset: record.offset, key, value, headers, headerNames };
+        return { offset: record.offset, timestamp, key, value, headers, headerNames };
       });
       batches.push({ header, marker: undefined, records });
     }

@@ -9,6 +9,7 @@ import { drawDirectSyncs, drawIo, drawStorage, drawSync, shortTailBytes } from "
 import { type InstanceFault, instanceFaults } from "./instance-faults.ts";
 import { drawMoveShape, moveConfigsOf, type MoveShape } from "./move-shape.ts";
 import { instantIo, type IoMs, type SyncMs } from "./sim-disk.ts";
+import { drawStoreShape, storeConfigsOf, type StoreShape } from "./store-shape.ts";
 
 /** The session timeout of consumer group members. */
 export const sessionMs: Millis = 1_500;
@@ -21,7 +22,7 @@ export const earlyExpirationMs: Millis = 500;
 export const clockRateMax = 1.5;
 
 /** The cluster configuration and workload that a seed selects. */
-export interface Shape extends MoveShape {
+export interface Shape extends MoveShape, StoreShape {
   /** The number of initial voters. */
   readonly controllers: number;
   /** The number of controllers that start as observers and may become voters. */
@@ -182,6 +183,7 @@ export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape
     scheduleWriters: chance.isHit(1 / 6) ? 2 : 0,
     shareMembers: chance.isHit(1 / 8) ? chance.pick([2, 3]) : 0,
     usesQueueWorkers: chance.isHit(0.35),
+    ...drawStoreShape(chance),
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
     controller: { ...random.controller, autoJoin, ...overrides.controller },
@@ -203,6 +205,7 @@ export function withValidReplication(shape: Shape): Shape {
 }
 
 type DrawnLast =
+  | keyof StoreShape
   | "hosts"
   | "checksConnectionsStrictly"
   | "timeoutGraceMs"
@@ -316,6 +319,7 @@ export function withManyPartitions(shape: Shape): Shape {
     expiresProducers: false,
     transactionalWriters: 0,
     isSecure: false,
+    hasStore: false,
     moveIntervalMs: 0,
     shareMembers: 0,
     registryWriters: 0,
@@ -386,6 +390,7 @@ export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
     ...groupConfigsOf(shape),
     ...transactionConfigsOf(shape),
     ...moveConfigsOf(shape),
+    ...storeConfigsOf(shape),
     ["log.message.timestamp.type", shape.timestampType],
     ["compression.type", shape.compression],
     ["log.message.timestamp.before.max.ms", `${timestampMsMax.before}`],

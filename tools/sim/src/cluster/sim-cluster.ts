@@ -48,6 +48,7 @@ import { durableRaftOf } from "./durable-raft.ts";
 import { countChanges } from "./metadata-changes.ts";
 import type { Shape } from "./shape.ts";
 import { ReplacedError, DiskSpaceFreedError, type NodeSecurity, SimNode } from "./sim-node.ts";
+import { SimObjectStore } from "./sim-object-store.ts";
 
 /** The topic for which clients schedule records. */
 export const delayedTopic = "delayed";
@@ -61,7 +62,7 @@ export interface SimClusterOptions {
   /** The authorizer, ACL settings and request observer of every broker. Default: none. */
   readonly pipeline?: SimPipeline;
   readonly security?: NodeSecurity | null;
-  /** The interval between a broker's retention checks. Default: one second. */
+  /** The interval between a broker's retention checks. Default: one second, or less with a store. */
   readonly retentionCheckMs?: Millis;
   /** Replaces the replay of metadata in every broker. */
   readonly applyEntries?: typeof applyEntries;
@@ -87,6 +88,7 @@ export class SimCluster implements ClusterView, Listeners {
   readonly counts = new Counts();
   /** The batches of the topics whose committed records the checkers follow. */
   readonly appended = new AppendedBatches(({ topicId }) => {
+    if (this.shape.hasStore) return true;
     const name = this.image.topics.get(topicId)?.name ?? "";
     return (
       [offsetsTopic, schemasTopic, delayedTopic].includes(name) ||
@@ -95,6 +97,7 @@ export class SimCluster implements ClusterView, Listeners {
     );
   });
   readonly clusterId: Uuid;
+  readonly objectStore: SimObjectStore | null;
   readonly machines = new Map<NodeId, SimNode>();
   /** The ids of voters and observers. */
   readonly controllerIds: readonly NodeId[];
@@ -136,6 +139,7 @@ export class SimCluster implements ClusterView, Listeners {
     this.network = new Network(world, (...address) => this.#listener(...address));
     this.network.config = shape.network;
     this.clusterId = randomUuid(world.stream("cluster id"));
+    this.objectStore = shape.hasStore ? new SimObjectStore(world, this.counts) : null;
     this.#firstVoters = ids(shape.combined ? 1 : firstControllerId, shape.controllers);
     this.#spares = ids(firstControllerId + shape.controllers, shape.spareControllers);
     this.controllerIds = [...this.#firstVoters, ...this.#spares];
@@ -335,9 +339,10 @@ export class SimCluster implements ClusterView, Listeners {
       clusterId: this.clusterId,
       counts: this.counts,
       appended: this.appended,
+      objectStore: this.objectStore,
       pipeline: this.#options.pipeline ?? {},
       security: this.#options.security ?? null,
-      retentionCheckMs: this.#options.retentionCheckMs ?? 1_000,
+      retentionCheckMs: this.#options.retentionCheckMs ?? (this.shape.hasStore ? 300 : 1_000),
       applyEntries: this.#options.applyEntries,
       log: (node: SimNode) => this.#log(node),
       onRan: (node: SimNode) => void this.#touched.add(node),

@@ -50,6 +50,8 @@ import { simSchemaRegistry } from "./sim-schema-registry.ts";
 import { SimInspector } from "./sim-inspector.ts";
 import { openKafkaListener } from "./sim-kafka-listener.ts";
 import { SimDisk } from "./sim-disk.ts";
+import type { SimObjectStore } from "./sim-object-store.ts";
+import { remoteLimitsOf } from "./store-shape.ts";
 import { TouchedLogs } from "./touched-logs.ts";
 
 /** The environment that all nodes share. */
@@ -61,6 +63,7 @@ export interface NodeHost {
   readonly clusterId: Uuid;
   readonly counts: Counts;
   readonly appended: AppendedBatches;
+  readonly objectStore: SimObjectStore | null;
   readonly pipeline: PipelineOptions;
   readonly security: NodeSecurity | null;
   readonly retentionCheckMs: Millis;
@@ -287,7 +290,7 @@ export class SimNode implements NodeView {
   }
 
   #brokerOptions(process: SimProcess, eventLog: EventLog): BrokerOptions {
-    const { shape, clusterId, network, listeners, log, onMetadata } = this.#host;
+    const { shape, clusterId, network, listeners, log, onMetadata, objectStore } = this.#host;
     const inspector = new SimInspector(process, new Chance(this.#rng("inspector")));
     const ports = { clock: process, timers: process, crc32c, log: log(this), inspector };
     const staticConfigs = staticConfigsOf(shape);
@@ -331,6 +334,10 @@ export class SimNode implements NodeView {
       events: eventLog,
       ...this.#host.pipeline,
       matchTopics,
+      ...(objectStore && {
+        objectStore: objectStore.connect(process),
+        remoteLimits: remoteLimitsOf(shape),
+      }),
       applyEntries: this.#host.applyEntries,
       openSchemaRegistry: simSchemaRegistry(process, new Chance(this.#rng("schema checker"))),
       onSpaceFreed: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),

@@ -1,11 +1,13 @@
-import { assert, recordBatchBytesMax, utf8Decode } from "@sordini/base";
+import { assert, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { RecordName } from "../checkers/history.ts";
+import { type PlainRecord, plainRecordOf } from "../checkers/remote/records.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { DisasterConsumer } from "./disaster-consumer.ts";
 import { DisasterRun } from "./disaster-run.ts";
+import { DisasterStore } from "./disaster-store.ts";
 import { type Disaster, disasters } from "./disasters.ts";
 import { loseMetadata } from "./lost-metadata.ts";
 
@@ -33,11 +35,14 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     });
     return;
   }
+  const store = cluster.objectStore && new DisasterStore(run, cluster.objectStore);
   await run.startNodes();
   await run.createTopic();
+  await store?.prepare();
   const consumer = new DisasterConsumer(run);
   for (let round = 1; round <= disastersPerRun; round++) {
     await run.recover();
+    store?.startFaults();
     await run.writeForAWhile();
     const disaster = run.chance.pick(disasters);
     cluster.counts.add(`disaster: ${disaster.name}`);
@@ -51,8 +56,9 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     if (disaster.quarantines === "none" && quarantinedFiles(cluster).length > fileCount) {
       throw new InvariantViolation("I80", `records were quarantined after a ${disaster.name}`);
     }
-    await consumer.checkReceives(await run.complete("the leader's log", readLeader(run)));
-    await checkRecords(run, disaster);
+    await store?.awaitUpload();
+    await consumer.checkReceives(await run.complete("the leader's log", readLeader(run, store)));
+    await checkRecords(run, disaster, store);
   }
 }
 
@@ -80,12 +86,16 @@ function interruptQuarantines(run: DisasterRun): void {
 }
 
 /** Ends with a power failure, so that only the durable part of the quarantines counts. */
-async function checkRecords(run: DisasterRun, disaster: Disaster): Promise<void> {
+async function checkRecords(
+  run: DisasterRun,
+  disaster: Disaster,
+  store: DisasterStore | null,
+): Promise<void> {
   const { cluster, acknowledged } = run;
   const expected = [...acknowledged];
-  const served = new Set(await run.complete("the leader's log", readLeader(run)));
+  const served = new Set(await run.complete("the leader's log", readLeader(run, store)));
   run.losePower(cluster.brokerIds);
-  const quarantined = new Set(quarantinedFiles(cluster).flatMap(namesIn));
+  const quarantined = new Set(namesOf(quarantinedFiles(cluster).flatMap(recordsIn)));
   for (const [name, offset] of expected) {
     if (offset < run.deletedTo || served.has(name)) continue;
     const record = `${disaster.name}: the acknowledged record ${name} at offset ${offset}`;
@@ -98,16 +108,22 @@ async function checkRecords(run: DisasterRun, disaster: Disaster): Promise<void>
   }
 }
 
-async function readLeader({ cluster, state }: DisasterRun): Promise<RecordName[]> {
+/** Returns the records of both tiers. */
+async function readLeader(
+  { cluster, state }: DisasterRun,
+  store: DisasterStore | null,
+): Promise<RecordName[]> {
   const log = cluster.node(state.leader).logDirectory?.get(state);
   assert(log !== undefined, "the leader must have a log");
-  const names: RecordName[] = [];
+  const found: PlainRecord[] = [];
   for (let offset = log.logStart; offset < log.logEnd; ) {
     const read = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
-    names.push(...read.recordSets.flatMap(namesIn));
+    found.push(...read.recordSets.flatMap(recordsIn));
     offset = Math.max(read.nextOffset, log.logStart);
   }
-  return names;
+  const records = found.filter(({ offset }) => offset >= log.logStart);
+  store?.checkContinues({ from: log.logStart, to: log.logEnd, records });
+  return namesOf([...(store?.tieredBelow(log.logStart) ?? []), ...records]);
 }
 
 function quarantinedFiles({ machines }: SimCluster): Uint8Array[] {
@@ -121,9 +137,13 @@ function isQuarantined(path: string): boolean {
   return path.includes("/quarantine");
 }
 
-function namesIn(bytes: Uint8Array): RecordName[] {
+function recordsIn(bytes: Uint8Array): PlainRecord[] {
   return [...iterateBatches(bytes)].flatMap((batch) => {
     const records = iterateRecords(recordBytesOf(bytes, batch, decompression), batch.header);
-    return Array.from(records, ({ value }) => Number(utf8Decode(value as Uint8Array)));
+    return Array.from(records, plainRecordOf);
   });
+}
+
+function namesOf(records: readonly PlainRecord[]): RecordName[] {
+  return records.map(({ value }) => Number(value));
 }

@@ -11,6 +11,7 @@ import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
 import { checkHistory } from "../checkers/log-history.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
+import { isStoreTopic } from "../checkers/remote/history.ts";
 import { inspectSegments, inspectSidecars } from "../checkers/segment-files.ts";
 import { isShareTopic } from "../checkers/share/history.ts";
 import { isAppTopic } from "../checkers/streams/app.ts";
@@ -58,6 +59,7 @@ export class FinalChecks {
       await this.#checkTransactions();
       await this.#checkRegistry();
       await this.#checkScheduler();
+      await this.#checkStore();
       await this.#checkConvergence();
       await this.#checkKeys();
     }
@@ -189,6 +191,15 @@ export class FinalChecks {
     await this.#simulation.runUntil(deadlines.scheduler, () => isDone, describeFailure);
   }
 
+  async #checkStore(): Promise<void> {
+    const { store } = this.#simulation.workloads;
+    if (store === null) return;
+    let isDone = false;
+    void store.finish().then(() => (isDone = true));
+    const describeFailure = () => store.outstanding;
+    await this.#simulation.runUntil(deadlines.store, () => isDone, describeFailure);
+  }
+
   async #checkKeys(): Promise<void> {
     const { keyed } = this.#simulation.workloads;
     if (keyed === null || !this.#isReadable({ topic: keyedTopic, partition: 0 })) return;
@@ -235,7 +246,7 @@ export class FinalChecks {
     const { image, shape } = this.#simulation.cluster;
     const topics = topicsOf(image).filter(
       ({ internal, name }) =>
-        !internal && !unrecordedTopics.has(name) && !isAppTopic(name) && !isShareTopic(name),
+        !internal && !unrecordedTopics.has(name) && !isAppTopic(name) && !isShareTopic(name) && !isStoreTopic(name),
     );
     const all = topics.flatMap((topic) =>
       partitionsOf(topic).map(({ partition }) => ({ topic: topic.name, partition })),

@@ -42,6 +42,7 @@ const noClients: ShapeOverrides = {
   transactionalWriters: 0,
   isSecure: false,
   shareMembers: 0,
+  hasStore: false,
   registryWriters: 0,
   scheduleWriters: 0,
   usesSerdes: false,

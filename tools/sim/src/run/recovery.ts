@@ -19,6 +19,7 @@ export class Recovery {
     const { world, cluster, nemesis, workloads } = this.#simulation;
     world.note("HEAL");
     nemesis.end();
+    workloads.store?.endFaults();
     const moves = workloads.operator && new MoveRecovery(this.#simulation, workloads.operator);
     moves?.begin();
     const healedAtMs = world.nowMs;

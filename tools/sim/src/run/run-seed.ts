@@ -121,6 +121,12 @@ async function start(simulation: Simulation): Promise<void> {
   if (workloads.share !== null) {
     await simulation.complete(workloads.share.prepare(), () => "the share group was not created");
   }
+  if (workloads.store !== null) {
+    await simulation.complete(
+      workloads.store.prepare(),
+      () => "the tiered topics were not created",
+    );
+  }
   cluster.startSpares();
   workloads.start();
   void raiseProducerBound(cluster, scenario.faultsMs);

@@ -25,6 +25,9 @@ const disastersEvery = 20;
 /** In one of this many disaster seeds, a quorum of three loses committed entries. */
 const lostMetadataEvery = 3;
 
+/** Two in this many of the other disaster seeds have an object store. */
+const disasterStoreEvery = 7;
+
 /** Returns the scenario of a seed. */
 export function drawScenario(seed: number): Scenario {
   const hasDisasters = seed % disastersEvery === disastersEvery - 2;
@@ -47,6 +50,7 @@ export function drawDisasterScenario(seed: number): Scenario {
     retention: { retentionMs: -1, retentionBytes: -1 },
     deleters: losesMetadata ? 0 : chance.pick([0, 1]),
     moveIntervalMs: 0,
+    hasStore: !losesMetadata && seed % disasterStoreEvery < 2,
   });
   return { seed, shape, faultsMs: 0, actions: [], hasDisasters: true };
 }

@@ -113,6 +113,7 @@ const simplifications: readonly Simplify[] = [
   without("isSecure"),
   without("looksLikeKafka3"),
   without("hasCopartitionedGroup"),
+  without("hasStore"),
   disable("moveIntervalMs"),
   disable("spareBrokers"),
   fewer("shareMembers", 0),
@@ -140,7 +141,9 @@ function shorter(scenario: Scenario): Scenario[] {
   return lessThan(faultsMs, Math.ceil(lastMs) + 1).map((less) => ({ ...scenario, faultsMs: less }));
 }
 
-function without(feature: "isSecure" | "looksLikeKafka3" | "hasCopartitionedGroup"): Simplify {
+function without(
+  feature: "isSecure" | "hasStore" | "looksLikeKafka3" | "hasCopartitionedGroup",
+): Simplify {
   return (scenario) => {
     const { shape } = scenario;
     return shape[feature] ? [{ ...scenario, shape: { ...shape, [feature]: false } }] : [];

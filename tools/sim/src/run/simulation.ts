@@ -48,6 +48,7 @@ export const deadlines = {
   // A crashed instance may leave a transaction open until its timeout of 60 seconds.
   streams: { invariant: "L15", msMax: 90_000 },
   share: { invariant: "L17", msMax: 60_000 },
+  store: { invariant: "L19", msMax: 60_000 },
   moves: { invariant: "L7", msMax: 60_000 },
   removals: { invariant: "L11", msMax: 30_000 },
   drains: { invariant: "L12", msMax: 120_000 },

@@ -16,6 +16,7 @@ import { MoveOperator } from "../workload/moves/move-operator.ts";
 import { RecordDeletions } from "../workload/record-deletions.ts";
 import type { Recorder } from "../workload/recorder.ts";
 import { RecurringLoad } from "../workload/recurring-load.ts";
+import { StoreLoad } from "../workload/remote/store-load.ts";
 import { SchedulerLoad } from "../workload/scheduler/scheduler-load.ts";
 import { RegistryLoad } from "../workload/schemas/registry-load.ts";
 import { SdkLoad } from "../workload/sdk-load.ts";
@@ -59,6 +60,7 @@ export class Workloads {
   readonly scheduler: SchedulerLoad | null;
   readonly streams: StreamsLoad | null;
   readonly share: ShareLoad | null;
+  readonly store: StoreLoad | null;
   /** All but `recurring`, which ends by itself, and `operator`, which ends with the faults. */
   readonly #stoppable: readonly Workload[];
   #isStopped = false;
@@ -123,7 +125,8 @@ export class Workloads {
     this.streams = shape.streamsHosts > 0 ? new StreamsLoad(withLogs) : null;
     this.scheduler = shape.scheduleWriters > 0 ? new SchedulerLoad(cluster, truth) : null;
     this.share = shape.shareMembers > 0 ? new ShareLoad(withLogs) : null;
-    const optional = [this.registry, this.streams, this.scheduler, this.share];
+    this.store = cluster.objectStore && new StoreLoad(withLogs, cluster.objectStore);
+    const optional = [this.registry, this.streams, this.scheduler, this.share, this.store];
     this.#stoppable = [...stoppable, ...optional].filter((each) => each !== null);
   }
 

@@ -39,7 +39,7 @@ export class SmallCluster {
     this.world = new World({ seed: 1, afterEvent: () => this.cluster.afterEvent() });
     this.cluster = new SimCluster({
       world: this.world,
-      shape: { ...drawShape(new Chance(1)), ...defaults, ...shape },
+      shape: { ...drawShape(new Chance(1), { hasStore: false }), ...defaults, ...shape },
       checkers: () => checkers,
       trace: false,
       pipeline,

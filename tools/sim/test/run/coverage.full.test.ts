@@ -21,6 +21,7 @@ const preconditions: readonly (readonly [name: RegExp, isMet: (shape: Shape) => 
   [/^queue jobs/, (shape) => shape.usesQueueWorkers],
   [/foreign record/, (shape) => shape.hasForeignRegistry],
   [/scheduled records/, (shape) => shape.scheduleWriters > 0],
+  [/^remote /, (shape) => shape.hasStore && shape.storeFaultShare > 0],
   [/decoded/, (shape) => shape.usesSerdes],
   [
     /(?<!Streams )transaction|Txn|zombies|markers|last epoch|exactly once|^aborted|^committed/,

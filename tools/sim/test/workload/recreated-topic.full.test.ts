@@ -43,7 +43,7 @@ class RecreatingRun {
     this.#cluster = new SimCluster({
       world: this.world,
       shape: {
-        ...drawShape(new Chance(this.world.stream("shape"))),
+        ...drawShape(new Chance(this.world.stream("shape")), { hasStore: false }),
         ...size,
         minInsync: 2,
         retention: keepsAll,

@@ -31,7 +31,7 @@ class FaultyRun {
     this.#cluster = new SimCluster({
       world: this.world,
       shape: {
-        ...drawShape(new Chance(this.world.stream("shape"))),
+        ...drawShape(new Chance(this.world.stream("shape")), { hasStore: false }),
         ...size,
         minInsync: 2,
         retention: keepsAll,

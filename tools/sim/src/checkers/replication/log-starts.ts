@@ -9,7 +9,7 @@ export const longRetentionMs = 14 * 86_400_000;
  * replica's log start (I43). Retention by size must keep at least `retention.bytes`, while
  * retention by time may delete any committed record. Also checks that no later leader serves
  * records whose deletion was acknowledged, and that neither a follower nor a wrong clock decides a
- * deletion (I81).
+ * deletion (I81). A tiered partition may also delete the local records that the store has (I98).
  */
 export class LogStarts implements ReplicaRule {
   /** A deletion can finish after its leader has become a follower, or has restarted. */
@@ -19,7 +19,13 @@ export class LogStarts implements ReplicaRule {
     checkDeleted(observation);
     const { model, nodeId, log, now } = observation;
     if (now.role === "leader") this.#pastLeaders.add(`${model.name} ${nodeId}`);
+    model.localStart = Math.max(model.localStart, now.logStart);
     if (now.logStart <= model.logStart) return;
+    if (now.logStart <= model.tieredEnd) {
+      // A deletion may finish after tiering was disabled, which gives up the remote records.
+      if (model.tieredStart === null) model.logStart = now.logStart;
+      return;
+    }
     const { retentionMs, retentionBytes } = log.config;
     const isEnough = retentionBytes >= 0 && log.sizeBytes >= retentionBytes;
     const isRequested = now.logStart <= model.deletionRequestedTo;
@@ -40,8 +46,9 @@ export class LogStarts implements ReplicaRule {
 
 function checkDeleted({ model, nodeId, now }: ReplicaObservation): void {
   const isLeader = now.role === "leader" && now.leaderEpoch === model.state?.leaderEpoch;
-  if (!isLeader || now.logStart >= model.deletedTo) return;
-  const where = `${model.name} on leader ${nodeId} starts at ${now.logStart}`;
+  const logStart = model.tieredStart ?? now.logStart;
+  if (!isLeader || logStart >= model.deletedTo) return;
+  const where = `${model.name} on leader ${nodeId} starts at ${logStart}`;
   throw new InvariantViolation(
     "I43",
     `${where}, but records below ${model.deletedTo} were deleted`,

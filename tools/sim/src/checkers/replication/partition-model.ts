@@ -6,6 +6,7 @@ import {
   type Offset,
 } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
+import type { RemotePointer } from "@sordini/model";
 import type { IsrProposal, Replica } from "@sordini/replication";
 import type { PartitionLog } from "@sordini/storage";
 
@@ -35,8 +36,14 @@ export class PartitionModel {
   visible = { epoch: -1, offset: 0 };
   /** The highest high watermark that clients could see in earlier epochs. */
   visibleBefore = 0;
-  /** The highest log start that any replica ever had. */
+  /** The highest log start that clients could ever see. */
   logStart: Offset = 0;
+  /** The highest local start that any replica ever had. Only tiering takes it beyond `logStart`. */
+  localStart: Offset = 0;
+  /** The log start in the committed pointer, or null while the partition is not tiered. */
+  tieredStart: Offset | null = null;
+  /** The highest offset below which a tiered pointer has made the local records dispensable. */
+  tieredEnd: Offset = 0;
   /** The highest offset of any DeleteRecords request. */
   deletionRequestedTo: Offset = 0;
   /** The highest low watermark of any DeleteRecords response. */
@@ -64,6 +71,13 @@ export class PartitionModel {
     this.proposals = this.proposals.filter(
       ({ partitionEpoch }) => partitionEpoch >= state.partitionEpoch,
     );
+  }
+
+  /** Adopts the committed pointer. `PointerChecker` has checked its log start and its records. */
+  setPointer({ isTiered, logStart, end }: RemotePointer): void {
+    this.tieredStart = isTiered ? logStart : null;
+    this.logStart = Math.max(this.logStart, isTiered ? logStart : this.localStart);
+    if (isTiered) this.tieredEnd = Math.max(this.tieredEnd, logStart, end);
   }
 
   /** Records the durable end of a follower in a leader epoch. */

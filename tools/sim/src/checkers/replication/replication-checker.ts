@@ -6,6 +6,7 @@ import {
   partitionOf,
   type PartitionRef,
   type PartitionState,
+  remotePointerOf,
 } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
 import {
@@ -66,13 +67,13 @@ export class ReplicationChecker implements StateChecker {
     this.#recovered,
   ];
 
-  /** Returns the highest log start offset that any replica ever had. */
+  /** Returns the highest log start offset that clients could ever see. */
   logStartOf({ topicId, partition }: Pick<Shown, "topicId" | "partition">): Offset {
     return this.#models.get(partitionKey({ topicId, partition }))?.logStart ?? 0;
   }
 
-  /** Returns the true high watermark, and the epochs of the offsets below it. */
-  committedOf(ref: PartitionRef): Pick<PartitionModel, "highWatermark" | "epochs"> | undefined {
+  /** Returns the true state of a partition, such as its high watermark and committed epochs. */
+  committedOf(ref: PartitionRef): Readonly<PartitionModel> | undefined {
     return this.#models.get(partitionKey(ref));
   }
 
@@ -133,6 +134,8 @@ export class ReplicationChecker implements StateChecker {
         model.state = null;
         continue;
       }
+      const pointer = remotePointerOf(image, now);
+      if (pointer !== undefined) model.setPointer(pointer);
       checkFenced(model, now, image);
       if (now === was) continue;
       checkIsrChange(model, { was, now, before, image });

@@ -12,7 +12,7 @@ export class Truncations implements ReplicaRule {
     if (before === null || newEnd >= before.logEnd) return;
     if (now.leaderEpoch !== model.state?.leaderEpoch) return;
     // A leader does not know the epochs of deleted or compacted offsets.
-    if (newEnd < model.logStart || log.config.compaction !== null) return;
+    if (newEnd < model.localStart || log.config.compaction !== null) return;
     if (newEnd >= model.highWatermark) return;
     if (before.epochs.epochOf(newEnd) !== model.epochs.epochOf(newEnd)) return;
     const text = `${model.name} on ${nodeId} truncated committed records from offset ${newEnd}`;

@@ -1,9 +1,16 @@
-import { type NodeId, type Offset, recordBatchBytesMax } from "@sordini/base";
+import {
+  type ErrorName,
+  errorName,
+  type NodeId,
+  type Offset,
+  recordBatchBytesMax,
+} from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { iterateBatches, iterateRecords, readMarker, recordBytesOf } from "@sordini/records";
 import { apis } from "@sordini/wire";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
-import type { CommittedRead, ReadRecord } from "../../checkers/transactions/history.ts";
+import { type PlainRecord, plainRecordOf } from "../../checkers/remote/records.ts";
+import type { CommittedRead } from "../../checkers/transactions/history.ts";
 import { rackOf } from "../../cluster/shape.ts";
 import type { Response } from "../../network/kafka-socket.ts";
 import type { PartitionName } from "../cluster-client.ts";
@@ -17,10 +24,12 @@ export interface CommittedFetch extends PartitionName {
   readonly bytesMax: number;
   /** The replica to read from. By default it is the leader. */
   readonly brokerId?: NodeId;
+  readonly onError?: (error: ErrorName) => void;
 }
 
 export interface FetchedRange extends CommittedRead {
   readonly to: Offset;
+  readonly plainRecords: readonly PlainRecord[];
   readonly highWatermark: Offset;
 }
 
@@ -94,6 +103,7 @@ export async function fetchCommitted(
   const data = response?.responses[0]?.partitions[0];
   if (data?.errorCode !== 0 || data.preferredReadReplica >= 0) {
     client.invalidateMetadata(topic);
+    if (data !== undefined) fetch.onError?.(errorName(data.errorCode));
     return null;
   }
   const { highWatermark, lastStableOffset } = data;
@@ -112,7 +122,8 @@ export async function fetchCommitted(
     atMs: cluster.nowMs,
     from,
     to,
-    records,
+    records: records.map(({ offset, value }) => ({ offset, value: value ?? "" })),
+    plainRecords: records,
     highWatermark,
   };
 }
@@ -124,7 +135,7 @@ export async function fetchCommitted(
 function filterCommitted({ records: bytes, abortedTransactions }: PartitionData, from: Offset) {
   const upcoming = (abortedTransactions ?? []).toSorted((a, b) => b.firstOffset - a.firstOffset);
   const abortedProducers = new Set<number>();
-  const records: ReadRecord[] = [];
+  const records: PlainRecord[] = [];
   let [to, abortedCount] = [from, 0];
   const recordSet = bytes ?? new Uint8Array(0);
   for (const batch of iterateBatches(recordSet)) {
@@ -139,8 +150,8 @@ function filterCommitted({ records: bytes, abortedTransactions }: PartitionData,
     } else if (header.isTransactional && abortedProducers.has(header.producerId)) abortedCount += 1;
     else {
       const recordBytes = recordBytesOf(recordSet, batch, decompression);
-      for (const { offset, value } of iterateRecords(recordBytes, header)) {
-        if (offset >= from) records.push({ offset, value: Buffer.from(value ?? []).toString() });
+      for (const record of iterateRecords(recordBytes, header)) {
+        if (record.offset >= from) records.push(plainRecordOf(record));
       }
     }
   }

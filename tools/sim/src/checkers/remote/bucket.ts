@@ -1,0 +1,122 @@
+// Reads the bucket directly. It shares only types with the production code for these formats.
+
+import { type Offset, recordBatchBytesMax, utf8Decode, type Uuid } from "@sordini/base";
+import { nodeCompression } from "@sordini/compression";
+import type { PartitionRef } from "@sordini/metadata";
+import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import type { Backup, Extent, Footer, Manifest } from "@sordini/remote";
+import { InvariantViolation } from "../cluster-view.ts";
+import { type PlainRecord, plainRecordOf } from "./records.ts";
+
+/** The copy of a partition that a pointer or a backup names. */
+export interface RemoteCopy extends PartitionRef {
+  readonly manifest: string | null;
+  readonly logStart: Offset;
+  readonly end: Offset;
+}
+
+const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
+
+/** A method throws InvariantViolation (I97) if an object that it needs is missing. */
+export class Bucket {
+  readonly objects: ReadonlyMap<string, Uint8Array>;
+  readonly #clusterId: Uuid;
+  readonly #documents = new WeakMap<Uint8Array, unknown>();
+  readonly #records = new WeakMap<Uint8Array, readonly PlainRecord[]>();
+
+  constructor(objects: ReadonlyMap<string, Uint8Array>, clusterId: Uuid) {
+    this.objects = objects;
+    this.#clusterId = clusterId;
+  }
+
+  backupAt(name: string): Backup {
+    return this.#documentAt(name) as Backup;
+  }
+
+  /** Returns the names of the objects that a reader of the copy needs. */
+  namesOf(copy: RemoteCopy): string[] {
+    if (copy.manifest === null) return [];
+    const files = [copy.manifest, ...this.#extentsOf(copy, copy.manifest).map(({ file }) => file)];
+    return files.map((file) => this.#nameOf(copy, file));
+  }
+
+  /** Like `namesOf`, but includes the objects below the log start, and skips missing ones. */
+  listedBy(copy: RemoteCopy, file = copy.manifest): string[] {
+    const name = this.#nameOf(copy, file ?? "");
+    if (!this.objects.has(name)) return [];
+    const extents = name.endsWith(".data") ? [] : (this.#documentAt(name) as Manifest).extents;
+    return [name, ...extents.flatMap((each) => this.listedBy(copy, each.file))];
+  }
+
+  /** Returns what a `read_committed` consumer of the copy receives. */
+  recordsOf(copy: RemoteCopy): PlainRecord[] {
+    return this.#extentsOf(copy, copy.manifest)
+      .filter(({ level }) => level === 0)
+      .flatMap((extent) => this.#recordsAt(this.#nameOf(copy, extent.file), extent))
+      .filter(({ offset }) => offset >= copy.logStart && offset < copy.end);
+  }
+
+  /** Returns the size of the batches in the data objects that a reader needs. */
+  sizeOf(copy: RemoteCopy): number {
+    const objects = this.#extentsOf(copy, copy.manifest).filter(({ level }) => level === 0);
+    return objects.reduce((sum, { bytes }) => sum + bytes, 0);
+  }
+
+  #extentsOf(copy: RemoteCopy, file: string | null): Extent[] {
+    if (file === null) return [];
+    return (this.#documentAt(this.#nameOf(copy, file)) as Manifest).extents
+      .filter(({ to }) => to > copy.logStart)
+      .flatMap((each) => [each, ...this.#extentsOf(copy, each.level > 0 ? each.file : null)]);
+  }
+
+  #recordsAt(name: string, extent: Extent): readonly PlainRecord[] {
+    const bytes = this.#bytesAt(name);
+    const known = this.#records.get(bytes);
+    if (known !== undefined) return known;
+    const { aborted } = parse(bytes.subarray(extent.bytes)) as Footer;
+    const records = [...iterateBatches(bytes.subarray(0, extent.bytes))].flatMap((batch) => {
+      const { producerId, baseOffset, isControl, isTransactional } = batch.header;
+      const isAborted = aborted
+        .filter((each) => each.producerId === producerId)
+        .some((each) => each.firstOffset <= baseOffset && baseOffset < each.markerOffset);
+      if (isControl || (isTransactional && isAborted)) return [];
+      const stored = iterateRecords(recordBytesOf(bytes, batch, decompression), batch.header);
+      return Array.from(stored, plainRecordOf);
+    });
+    this.#records.set(bytes, records);
+    return records;
+  }
+
+  #documentAt(name: string): unknown {
+    const bytes = this.#bytesAt(name);
+    if (!this.#documents.has(bytes)) this.#documents.set(bytes, parse(bytes));
+    return this.#documents.get(bytes);
+  }
+
+  #bytesAt(name: string): Uint8Array {
+    const bytes = this.objects.get(name);
+    if (bytes === undefined) throw new InvariantViolation("I97", `${name} is in use, but missing`);
+    return bytes;
+  }
+
+  #nameOf({ topicId, partition }: PartitionRef, file: string): string {
+    return `${this.#clusterId}/topics/${topicId}/${partition}/${file}`;
+  }
+}
+
+/** Returns the partitions of a backup, each with its topic. */
+export function copiesOf({ topics }: Backup) {
+  return topics.flatMap((topic) =>
+    topic.partitions.map((each, partition) => ({
+      ...each,
+      topicId: topic.topicId,
+      partition,
+      topic,
+    })),
+  );
+}
+
+function parse(document: Uint8Array): unknown {
+  const text = utf8Decode(document);
+  return JSON.parse(text.slice(text.indexOf("\n")));
+}

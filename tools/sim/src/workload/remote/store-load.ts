@@ -1,0 +1,225 @@
+import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
+import { type Admin, SordiniError } from "@sordini/client";
+import {
+  brokersOf,
+  clockErrorMsMax,
+  isLive,
+  partitionsOf,
+  type PartitionState,
+  remotePointerOf,
+  topicsOf,
+} from "@sordini/metadata";
+import type { Backup } from "@sordini/remote";
+import { InvariantViolation } from "../../checkers/cluster-view.ts";
+import { checkBackupComplete, checkBackupRecords } from "../../checkers/remote/backups.ts";
+import { Bucket } from "../../checkers/remote/bucket.ts";
+import { isStoreTopic, RemoteHistory, restoredTopic } from "../../checkers/remote/history.ts";
+import { PointerChecker } from "../../checkers/remote/pointers.ts";
+import { Reachability } from "../../checkers/remote/reachability.ts";
+import type { ReplicationChecker } from "../../checkers/replication/replication-checker.ts";
+import type { SimCluster } from "../../cluster/sim-cluster.ts";
+import type { SimObjectStore } from "../../cluster/sim-object-store.ts";
+import { ClusterClient } from "../cluster-client.ts";
+import type { PartitionTruth } from "../groups/sdk-group.ts";
+import { createSdk } from "../sdk-client.ts";
+import { stateOf } from "../transactions/transaction-topics.ts";
+import { OldReader } from "./old-reader.ts";
+import { RecordFeeder } from "./record-feeder.ts";
+import { Restorer } from "./restorer.ts";
+import { StoreAdmin } from "./store-admin.ts";
+
+export interface StoreLoadOptions {
+  readonly cluster: SimCluster;
+  readonly replication: ReplicationChecker;
+  readonly isLost: PartitionTruth["isLost"];
+}
+
+const pollMs = 100;
+
+/** The clients of tiered storage and backups, and their checks. */
+export class StoreLoad {
+  /** Why `finish` has not resolved yet. */
+  outstanding = "";
+  readonly #isLost: PartitionTruth["isLost"];
+  readonly #client: ClusterClient;
+  readonly #store: SimObjectStore;
+  readonly #bucket: Bucket;
+  readonly #history: RemoteHistory;
+  readonly #reachability: Reachability;
+  readonly #feeder: RecordFeeder;
+  readonly #reader: OldReader;
+  readonly #admin: StoreAdmin;
+  readonly #restorer: Restorer;
+  readonly #sdk: Admin;
+  readonly #backups = new Map<string, Backup>();
+  #phase: "preparing" | "running" | "stopped" = "preparing";
+
+  constructor({ cluster, replication, isLost }: StoreLoadOptions, store: SimObjectStore) {
+    this.#isLost = isLost;
+    this.#client = new ClusterClient(cluster);
+    const { process } = this.#client;
+    const bucket = new Bucket(store.objects, cluster.clusterId);
+    const history = new RemoteHistory({ appended: cluster.appended, replication });
+    const mayHavePassed = (timeMs: number): boolean => {
+      const errorMs = cluster.world.hasClockFaults ? clockErrorMsMax + cluster.clockSkewMs : 0;
+      return process.wallMs() + errorMs >= timeMs;
+    };
+    this.#store = store;
+    this.#bucket = bucket;
+    this.#history = history;
+    this.#reachability = new Reachability({
+      bucket,
+      image: () => cluster.image,
+      mayHaveExpired: (createdAtMs) => mayHavePassed(createdAtMs + cluster.shape.backupRetentionMs),
+      onBackup: (backup) => this.#onBackup(backup),
+    });
+    store.listener = this.#reachability;
+    const pointers = new PointerChecker({ cluster, bucket, history, mayHavePassed });
+    cluster.onImage(() => pointers.check());
+    this.#feeder = new RecordFeeder(cluster, history);
+    this.#reader = new OldReader(cluster, history);
+    this.#admin = new StoreAdmin(cluster, replication);
+    this.#restorer = new Restorer(cluster, history);
+    this.#sdk = createSdk(cluster, process, { requestTimeoutMs: 2_000 }).admin();
+  }
+
+  /** Creates the topics and their first records. Call it while there are no faults. */
+  async prepare(): Promise<void> {
+    await this.#admin.createTopics();
+    this.#feeder.start();
+    await this.#client.process.sleep(this.#client.chance.pick([0, 1_500, 1_500]));
+  }
+
+  start(): void {
+    this.#phase = "running";
+    this.#setFaultShare(this.#client.cluster.shape.storeFaultShare);
+    this.#reader.start();
+    this.#admin.start();
+    void this.#requestBackups();
+  }
+
+  stop(): void {
+    this.#phase = "stopped";
+    this.endFaults();
+    for (const load of [this.#feeder, this.#reader, this.#admin]) load.stop();
+  }
+
+  endFaults(): void {
+    this.#setFaultShare(0);
+  }
+
+  /** Resolves once uploads, a backup, a restore and the collector have finished (L19, L20). */
+  async finish(): Promise<void> {
+    const { cluster } = this.#client;
+    const resource = { type: "cluster", name: "" } as const;
+    // A periodic backup would hide an uploader that only works on request.
+    const changes = [{ resource, key: "sordini.backup.interval.ms", value: "0" }];
+    await this.#client.submit({ kind: "alterConfigs", changes, validateOnly: false }, 1_000);
+    await this.#waitFor(() => this.#findLag());
+    this.outstanding = "a requested backup has not finished";
+    await this.#waitFor(() => (this.#isAnyLost ? null : this.#requestBackup()));
+    await this.#waitFor(() => (this.#isAnyLost ? null : this.#restorer.outstanding));
+    this.#restorer.stop();
+    for (const { name } of topicsOf(cluster.image)) if (isStoreTopic(name)) await this.#read(name);
+    await this.#waitFor(() => (cluster.nowMs > this.#store.settledAtMs ? null : "a call is late"));
+    const orphans = new Set(this.#reachability.findOrphans());
+    await this.#waitFor(() => this.#findOrphan(orphans));
+    if (!this.#isAnyLost) cluster.counts.add("remote runs checked to the end");
+  }
+
+  #setFaultShare(share: number): void {
+    this.#store.faultShare = share;
+    this.#restorer.store.faultShare = share;
+  }
+
+  #onBackup(backup: Backup): void {
+    const { cluster, chance } = this.#client;
+    this.#backups.set(backup.id, backup);
+    checkBackupRecords(backup, this.#bucket, this.#history);
+    const beganMs = cluster.world.hasClockFaults ? -Infinity : backup.createdAtMs;
+    checkBackupComplete(backup, this.#history, beganMs);
+    cluster.counts.add("remote backups checked");
+    if (this.#phase === "stopped" || (this.#phase === "running" && chance.isHit(0.4))) {
+      this.#restorer.start(backup, this.#store.objects);
+    }
+  }
+
+  async #requestBackups(): Promise<void> {
+    const { chance, process } = this.#client;
+    while (this.#phase === "running") {
+      await process.sleep(chance.within(0, 2_000));
+      if (this.#phase === "running") await this.#requestBackup();
+    }
+  }
+
+  /** Returns null if the backup is complete, and otherwise the reason. */
+  async #requestBackup(): Promise<string | null> {
+    const beganMs = this.#client.process.wallMs();
+    try {
+      const { id, problems } = await this.#sdk.createBackup();
+      const backup = this.#backups.get(id);
+      if (backup === undefined) throw new InvariantViolation("I99", `${id} was never stored`);
+      checkBackupComplete(backup, this.#history, beganMs);
+      return problems.length === 0 ? null : `the backup is incomplete: ${problems[0]}`;
+    } catch (error) {
+      if (!(error instanceof SordiniError) || error.code === "CLIENT_FAULT") throw error;
+      return `the backup has failed: ${error.message}`;
+    }
+  }
+
+  #findLag(): string | null {
+    const { image } = this.#client.cluster;
+    if (!this.#feeder.isDone && !this.#isAnyLost) return "a send or a transaction has not ended";
+    for (const state of this.#partitions) {
+      const name = image.topics.get(state.topicId)?.name;
+      if (name === offsetsTopic || name === transactionStateTopic || this.#isLost(state)) continue;
+      const { end = 0, logStart = 0 } = remotePointerOf(image, state) ?? {};
+      const { lastStable } = this.#history.logOf(state);
+      if (Math.max(end, logStart) >= lastStable) continue;
+      return `${name}-${state.partition} is uploaded only up to ${end} of ${lastStable}`;
+    }
+    return null;
+  }
+
+  async #read(topic: string): Promise<void> {
+    let position = 0;
+    await this.#waitFor(async () => {
+      const state = stateOf(this.#client.cluster, { topic, partition: 0 });
+      if (state === undefined || this.#isLost(state)) return null;
+      if (topic === restoredTopic && this.#restorer.outstanding !== null) return null;
+      for (let from = -1; from < position; ) {
+        from = position;
+        position = await this.#reader.read(topic, from);
+        if (position >= this.#history.logOf(state).lastStable) return null;
+      }
+      return `${topic} cannot be read at offset ${position}`;
+    });
+  }
+
+  /** An object whose commit was still running stops being an orphan without a deletion. */
+  #findOrphan(earlier: ReadonlySet<string>): string | null {
+    const { image } = this.#client.cluster;
+    if (!brokersOf(image).some(isLive)) return null;
+    // A leader without enough replicas may be unable to finish the upload that it has begun.
+    const lost = this.#partitions.filter(this.#isLost);
+    const orphan = this.#reachability.findOrphans()
+      .filter((name) => earlier.has(name))
+      .find((name) => !lost.some((each) => name.includes(`${each.topicId}/${each.partition}/`)));
+    return orphan === undefined ? null : `the orphan ${orphan} was not collected`;
+  }
+
+  async #waitFor(findReason: () => string | null | Promise<string | null>): Promise<void> {
+    for (let reason = await findReason(); reason !== null; reason = await findReason()) {
+      this.outstanding = reason;
+      await this.#client.process.sleep(pollMs);
+    }
+  }
+
+  get #partitions(): PartitionState[] {
+    return topicsOf(this.#client.cluster.image).flatMap(partitionsOf);
+  }
+
+  get #isAnyLost(): boolean {
+    return this.#partitions.some(this.#isLost);
+  }
+}
