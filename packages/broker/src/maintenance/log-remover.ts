@@ -15,6 +15,7 @@ import {
   possibleRemovalEpochOf,
   provenRemovalEpochOf,
   recoveryEpochGap,
+  remotePointerOf,
 } from "@sordini/metadata";
 import { asStorageError, type LogId, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -204,7 +205,8 @@ export class LogRemover {
     try {
       const evidence = await otherReplicas.compare(leader, found, recoveryEpoch);
       if (evidence === null || this.#isStopped) return false;
-      const planned = { ...fields, ...evidence, log: found, recoveryEpoch };
+      const pointer = remotePointerOf(this.#options.view.image, id);
+      const planned = { ...fields, ...evidence, log: found, recoveryEpoch, pointer };
       return await prepareDiscard(planned, this.#options);
     } catch (error) {
       const reason = asStorageError(error).message;

@@ -55,6 +55,11 @@ export class PartitionUploader {
     return pointer === undefined || !hasDiverged(this.#log, pointer);
   }
 
+  /** Whether a pointer that is rebuilt from the current manifest would be tiered. */
+  get hasTieredManifest(): boolean {
+    return this.#written?.isTiered === true;
+  }
+
   /** Tombstones from here on must stay for the fresh copy that is being made (I96). */
   get draftEnd(): Offset {
     return this.#draft?.end ?? Infinity;

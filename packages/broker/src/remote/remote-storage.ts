@@ -76,11 +76,16 @@ export class RemoteStorage implements CoordinatorLifecycle {
 
   /**
    * Returns true if this leader sees the cluster's store, and its log continues the copy there.
-   * Only then may it make the partition tiered, or delete local records because they are uploaded.
+   * Only then may it make the partition tiered.
    */
   hasUsableCopy(ref: PartitionRef): boolean {
     const uploader = this.#uploaderOf(ref);
     return this.isVerified && uploader?.remote.pointer !== undefined && uploader.isConsistent;
+  }
+
+  /** Returns true if the uploaded records would be served even after a quorum recovery. */
+  mayDeleteUploaded(ref: PartitionRef): boolean {
+    return this.hasUsableCopy(ref) && this.#uploaderOf(ref)?.hasTieredManifest === true;
   }
 
   /**

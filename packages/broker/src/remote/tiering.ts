@@ -192,7 +192,7 @@ export class Tiering implements CoordinatorLifecycle, TieringHost {
     const { tieredPointer: pointer, config } = partition;
     const limits = config.localRetention;
     if (pointer === null || limits === undefined || log.config.compaction !== null) return;
-    if (!this.#isEnabled(partition) || !remote.hasUsableCopy(partition.ref)) return;
+    if (!this.#isEnabled(partition) || !remote.mayDeleteUploaded(partition.ref)) return;
     const end = Math.min(pointer.end, leader.highWatermark);
     await partition.raiseLogStart(log.sealExpired(end, { limits, ignoresAge: clock.isSuspect }));
   }

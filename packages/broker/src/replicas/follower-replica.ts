@@ -364,7 +364,8 @@ export class FollowerReplica implements Role, ReadableReplica {
       const fields = { partition: this.name, leader: follower.leader, at, logEnd: log.logEnd };
       const { recoveryEpoch } = follower;
       const evidence = { at: isOutdated ? log.logEnd : at, provenEnd: at };
-      const planned = { ...fields, ...evidence, log, recoveryEpoch };
+      const pointer = action.kind === "restart" ? this.#partition.remotePointer : undefined;
+      const planned = { ...fields, ...evidence, log, recoveryEpoch, pointer };
       let isPrepared = false;
       // This also cancels a pending deletion, which must not remove what is being quarantined.
       await this.#producers.whileTruncating(async () => {

@@ -6,6 +6,7 @@ import {
   sleep,
   type Timers,
 } from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
 import { recordsAtRisk } from "@sordini/replication";
 import { FileError, type PartitionLog } from "@sordini/storage";
 import { slowRetryMs } from "../limits.ts";
@@ -25,6 +26,8 @@ interface PlannedDiscard extends LeaderEvidence {
   readonly leader: NodeId;
   /** See `PartitionAssignment.recoveryEpoch`. */
   readonly recoveryEpoch: Epoch;
+  /** The partition's remote pointer. It is needed only if the whole log is discarded. */
+  readonly pointer?: RemotePointer | undefined;
 }
 
 /**
@@ -63,8 +66,19 @@ export async function prepareDiscard(
 function recordsToQuarantine(planned: PlannedDiscard): ReturnType<typeof recordsAtRisk> {
   const { log, at, provenEnd, recoveryEpoch } = planned;
   const missing = recordsAtRisk(log, { at, recoveryEpoch });
-  const from = Math.max(provenEnd, log.logStart);
+  const from = Math.max(Math.min(provenEnd, unprovenTieredStart(planned)), log.logStart);
   if (from >= Math.min(at, log.logEnd)) return missing;
   if (Math.max(log.epochs.epochOf(from), 0) >= recoveryEpoch) return missing;
   return { from, status: missing?.status ?? "unconfirmed" };
+}
+
+/**
+ * A tiered leader has not deleted the offsets below its local start, and may have other records
+ * there. Returns its log start, or Infinity if this log is known to agree with the store.
+ */
+function unprovenTieredStart({ log, pointer, recoveryEpoch }: PlannedDiscard): Offset {
+  if (pointer?.isTiered !== true || log.epochs.lastEpoch >= recoveryEpoch) return Infinity;
+  const last = Math.min(pointer.end, log.logEnd) - 1;
+  const agrees = last < log.logStart || log.epochs.epochOf(last) === pointer.lastEpoch;
+  return agrees ? Infinity : pointer.logStart;
 }
