@@ -108,7 +108,7 @@ export class StoreLoad {
     this.#setFaultShare(0);
   }
 
-  /** Resolves once uploads, a backup, a restore and the collector have finished (L19, L20). */
+  /** Resolves once uploads, a backup, a restore and the collector have finished (L19). */
   async finish(): Promise<void> {
     const { cluster } = this.#client;
     const resource = { type: "cluster", name: "" } as const;
