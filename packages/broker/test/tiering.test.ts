@@ -223,3 +223,17 @@ test("a moved replica copies only the local tail, and then serves everything", a
   expect(await topic.contents(2)).toEqual(records.slice(20));
   expect(await topic.readAll()).toEqual(records);
 });
+
+test("local records stay until a manifest says that the partition is tiered", async () => {
+  const topic = await TieredTopic.create([1]);
+  const { cluster, store } = topic;
+  store.onCall = ({ operation }) =>
+    operation === "put" && topic.leader.tieredPointer !== null ? "unavailable" : undefined;
+  topic.configure({ "local.retention.bytes": "0" });
+  await topic.fill(3);
+  await cluster.time.advance(2000);
+  expect(topic.leader.tieredPointer?.end).toBeGreaterThan(0);
+  expect(topic.leader.localStart).toBe(0);
+  store.onCall = null;
+  await cluster.time.until(() => topic.leader.localStart === 3);
+});

@@ -219,6 +219,34 @@ describe("an unclean election (I95)", () => {
     expect((await started.copy()).records).toEqual(["a=1", "x=1", "y=1", "z=1"]);
   });
 
+  test.each(["follower", "removed replica"])(
+    "a %s quarantines records whose offsets the new leader has tiered (I80)",
+    async (role) => {
+      const { cluster, time, ref, store, write, upload, finish, log } = await startTiered({
+        replicas: [1, 2],
+        configs,
+      });
+      cluster.killAndFence(2);
+      store.onCall = () => "unavailable";
+      await write("only=1");
+      cluster.killAndFence(1);
+      await cluster.startBroker(2);
+      await time.until(() => cluster.state(ref).leader === 2);
+      await time.advance(100);
+      store.onCall = null;
+      await upload("x=1", "y=1", "z=1");
+      await finish(log().raiseLogStart(3));
+      if (role === "removed replica") {
+        const partitions = [{ topic: "a", partition: 0, replicas: [2] }];
+        const options = { allowReplicationFactorChange: true, validateOnly: false };
+        cluster.controller.run({ kind: "alterReassignments", partitions, ...options });
+      }
+      await cluster.startBroker(1);
+      await time.advance(3000);
+      expect(cluster.disks.get(1)?.paths().join()).toContain("quarantine");
+    },
+  );
+
   test("restarts the log at the end of a tiered copy", async () => {
     const started = await startTiered({ replicas: [1, 2], configs });
     await electStaleReplica(started);

@@ -57,7 +57,8 @@ export class PartitionUploader {
 
   /** Whether a pointer that is rebuilt from the current manifest would be tiered. */
   get hasTieredManifest(): boolean {
-    return this.#written?.isTiered === true;
+    // Records are only in the store if an earlier leader had such a manifest.
+    return this.#written?.isTiered ?? this.remote.leader.hasRemoteRecords;
   }
 
   /** Tombstones from here on must stay for the fresh copy that is being made (I96). */

@@ -91,7 +91,10 @@ export class TransactionalLog<T> {
 
   get lastStable(): Offset {
     const { highWatermark } = this;
-    return Math.min(highWatermark, ...this.#open.values().map(([first]) => first?.offset ?? 0));
+    return Math.min(
+      highWatermark,
+      ...Array.from(this.#open.values(), ([first]) => first?.offset ?? 0),
+    );
   }
 
   #catchUp(): void {

@@ -25,7 +25,7 @@ interface Speeds {
 export function drawStoreShape(chance: Chance): StoreShape {
   return {
     hasStore: chance.isHit(1 / 8),
-    storeFaultShare: chance.pick([0, 0.02, 0.02, 0.1]),
+    storeFaultShare: chance.pick([0, 0.03, 0.1, 0.2]),
     objectBytes: chance.pick([600, 4_000]),
     uploadDelayMs: chance.pick([200, 1_000]),
     remoteCacheBytes: chance.pick([4_000, 1 << 20]),

@@ -246,7 +246,11 @@ export class FinalChecks {
     const { image, shape } = this.#simulation.cluster;
     const topics = topicsOf(image).filter(
       ({ internal, name }) =>
-        !internal && !unrecordedTopics.has(name) && !isAppTopic(name) && !isShareTopic(name) && !isStoreTopic(name),
+        !internal &&
+        !unrecordedTopics.has(name) &&
+        !isAppTopic(name) &&
+        !isShareTopic(name) &&
+        !isStoreTopic(name),
     );
     const all = topics.flatMap((topic) =>
       partitionsOf(topic).map(({ partition }) => ({ topic: topic.name, partition })),

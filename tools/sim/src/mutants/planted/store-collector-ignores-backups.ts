@@ -2,5 +2,15 @@ import type { Mutant } from "../mutant.ts";
 import { storeFocus } from "../store-focus.ts";
 
 export default {
-name: "store-collector-ignores-backups", what: "The collector deletes objects that only a backup reaches.", focus: storeFocus, breaks: ["I97"], edits: [{
-file: "packages/broker/src/remote/collector.ts", fragment: "?.manifests.add(pin.manifest)", replacement: "" }] } satisfies Mutant;
+  name: "store-collector-ignores-backups",
+  what: "The collector deletes objects that only a backup reaches.",
+  focus: storeFocus,
+  breaks: ["I97"],
+  edits: [
+    {
+      file: "packages/broker/src/remote/collector.ts",
+      fragment: "?.manifests.add(pin.manifest)",
+      replacement: "",
+    },
+  ],
+} satisfies Mutant;

@@ -2,5 +2,15 @@ import type { Mutant } from "../mutant.ts";
 import { storeFocus } from "../store-focus.ts";
 
 export default {
-name: "store-deleted-topic-never-collected", what: "The objects of a deleted topic stay forever.", focus: storeFocus, breaks: ["L19"], edits: [{
-file: "packages/broker/src/remote/collector.ts", fragment: "!deleted.has(topicId)", replacement: "true" }] } satisfies Mutant;
+  name: "store-deleted-topic-never-collected",
+  what: "The objects of a deleted topic stay forever.",
+  focus: storeFocus,
+  breaks: ["L19"],
+  edits: [
+    {
+      file: "packages/broker/src/remote/collector.ts",
+      fragment: "!deleted.has(topicId)",
+      replacement: "true",
+    },
+  ],
+} satisfies Mutant;

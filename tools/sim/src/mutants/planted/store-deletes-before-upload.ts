@@ -2,5 +2,15 @@ import type { Mutant } from "../mutant.ts";
 import { storeFocus } from "../store-focus.ts";
 
 export default {
-name: "store-deletes-before-upload", what: "Local retention deletes records that have not been uploaded.", focus: storeFocus, breaks: ["I43", "I81"], edits: [{
-file: "packages/broker/src/remote/tiering.ts", fragment: "Math.min(pointer.end, leader.highWatermark)", replacement: "leader.highWatermark" }] } satisfies Mutant;
+  name: "store-deletes-before-upload",
+  what: "Local retention deletes records that have not been uploaded.",
+  focus: storeFocus,
+  breaks: ["I43", "I81"],
+  edits: [
+    {
+      file: "packages/broker/src/remote/tiering.ts",
+      fragment: "Math.min(pointer.end, leader.highWatermark)",
+      replacement: "leader.highWatermark",
+    },
+  ],
+} satisfies Mutant;

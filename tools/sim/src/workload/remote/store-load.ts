@@ -202,7 +202,8 @@ export class StoreLoad {
     if (!brokersOf(image).some(isLive)) return null;
     // A leader without enough replicas may be unable to finish the upload that it has begun.
     const lost = this.#partitions.filter(this.#isLost);
-    const orphan = this.#reachability.findOrphans()
+    const orphan = this.#reachability
+      .findOrphans()
       .filter((name) => earlier.has(name))
       .find((name) => !lost.some((each) => name.includes(`${each.topicId}/${each.partition}/`)));
     return orphan === undefined ? null : `the orphan ${orphan} was not collected`;
