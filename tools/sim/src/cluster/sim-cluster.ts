@@ -62,7 +62,7 @@ export interface SimClusterOptions {
   /** The authorizer, ACL settings and request observer of every broker. Default: none. */
   readonly pipeline?: SimPipeline;
   readonly security?: NodeSecurity | null;
-  /** The interval between a broker's retention checks. Default: one second, or less with a store. */
+  /** The interval between a broker's retention checks. Default: 1,000, or 300 with a store. */
   readonly retentionCheckMs?: Millis;
   /** Replaces the replay of metadata in every broker. */
   readonly applyEntries?: typeof applyEntries;

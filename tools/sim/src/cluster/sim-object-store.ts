@@ -6,7 +6,7 @@ import type { World } from "../world/world.ts";
 import type { Counts } from "./counts.ts";
 
 /** Observes the changes of the bucket. It may throw InvariantViolation. */
-export interface BucketListener {
+interface BucketListener {
   afterPut(name: string, previous: Uint8Array | undefined): void;
   beforeDelete(name: string): void;
 }

@@ -1,13 +1,16 @@
 import type { Millis } from "@sordini/base";
-import { configsOf, partitionOf, type RemotePointerSet } from "@sordini/metadata";
-import type { SimCluster } from "../../cluster/sim-cluster.ts";
+import { configsOf, type Image, type RemotePointerSet } from "@sordini/metadata";
+import type { LogConfig } from "@sordini/storage";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { Bucket, RemoteCopy } from "./bucket.ts";
 import type { RemoteHistory } from "./history.ts";
 import { findDifference } from "./records.ts";
 
 export interface PointerCheckerOptions {
-  readonly cluster: SimCluster;
+  readonly cluster: {
+    readonly image: Image;
+    readonly shape: { readonly retention: Pick<LogConfig, "retentionMs" | "retentionBytes"> };
+  };
   readonly bucket: Bucket;
   readonly history: RemoteHistory;
   /** Returns true if a broker may believe that this wall time has passed. */
@@ -64,8 +67,8 @@ export class PointerChecker {
     const { retention } = cluster.shape;
     const retentionBytes = Number(configs.get("retention.bytes") ?? retention.retentionBytes);
     if (retentionBytes >= 0) {
-      const leader = cluster.machines.get(partitionOf(cluster.image, copy)?.leader ?? -1);
-      const localBytes = leader?.logDirectory?.get(copy)?.sizeBytes ?? Infinity;
+      const leader = model?.replicas.get(model.state?.leader ?? -1);
+      const localBytes = leader?.log.sizeBytes ?? Infinity;
       return bucket.sizeOf(copy) + localBytes >= retentionBytes;
     }
     const retentionMs = Number(configs.get("retention.ms") ?? retention.retentionMs);

@@ -1,7 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { Image } from "@sordini/metadata";
 import type { Backup } from "@sordini/remote";
-import type { BucketListener } from "../../cluster/sim-object-store.ts";
 import { InvariantViolation } from "../cluster-view.ts";
 import { type Bucket, copiesOf, type RemoteCopy } from "./bucket.ts";
 
@@ -14,7 +13,7 @@ export interface ReachabilityOptions {
 }
 
 /** Checks that no object changes (I93), and that none is deleted while it is reachable (I97). */
-export class Reachability implements BucketListener {
+export class Reachability {
   /** The finished backups, by the names of their documents. */
   readonly backups = new Map<string, Backup>();
   readonly #options: ReachabilityOptions;

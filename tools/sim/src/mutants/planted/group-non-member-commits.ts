@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/coordinators/src/groups/offsets/commit-offsets.ts",
-      fragment: "if (generation < 0 && !draft.hasMembers) return null;",
-      replacement: "if (generation < 0) return null;",
+      fragment: "generation < 0 && !draft.hasMembers",
+      replacement: "generation < 0",
     },
   ],
 } satisfies Mutant;
