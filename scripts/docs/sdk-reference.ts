@@ -49,7 +49,7 @@ export function sdkPage(): string {
     "Schema registry": ["./types/schema-registry.ts", "@sordini/model/schemas"],
     Transactions: ["./types/transaction.ts"],
     Administration: ["./types/admin.ts", "./types/change-options.ts"],
-    "Health and lag": ["./types/health-admin.ts"],
+    "Health and lag": ["./types/health-admin.ts", "./types/backup-admin.ts"],
     ACLs: ["./types/acl-admin.ts"],
     "Group administration": ["./types/group-admin.ts"],
     "Queue administration": ["./types/queue-admin.ts"],

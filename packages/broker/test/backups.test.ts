@@ -115,11 +115,11 @@ test("verify names every corrupt or missing object", async () => {
   expect(await finish(verifyBackup(ports, backup))).toMatchObject({ objectCount: 8, errors: [] });
   const { extents } = await copy();
   const page = extents.find(({ level }) => level > 0)!.file;
-  const [missing, corrupt] = extents.map(({ file }) => file);
+  const [missing, corrupt] = extents.filter(({ level }) => level === 0).map(({ file }) => file);
   for (const file of [page, missing]) store.objects.delete(prefix + file);
   store.objects.get(prefix + corrupt)![7]! ^= 1;
   const { errors } = await finish(verifyBackup(ports, backup));
-  expect(errors).toEqual([missing!, corrupt!, page].map((file) => expect.stringContaining(file)));
+  expect(errors).toEqual([missing!, page, corrupt!].map((file) => expect.stringContaining(file)));
 });
 
 test.each([

@@ -17,7 +17,7 @@ export const backupSettings = {
   }),
 };
 
-/** The topic settings that `sordini restore` writes. They have no default, and no broker setting. */
+/** The topic settings that `sordini restore` writes. They have no default or broker setting. */
 export const restoreMarks = new Map<string, { type: ConfigType<unknown>; doc: string }>([
   [
     restorePendingKey,

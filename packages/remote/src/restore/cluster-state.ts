@@ -10,7 +10,7 @@ type Note = (text: string) => void;
 const itemsPerRequest = 500;
 const countsReplicas = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/;
 
-/** Sets the dynamic settings of the cluster and its groups, except those that the target has set. */
+/** Sets the dynamic settings of the cluster and its groups, unless the target has set them. */
 export async function restoreConfigs(
   { target: { admin } }: RestorePorts,
   { backup, brokerCount }: RestorePlan,

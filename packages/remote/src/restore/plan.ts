@@ -96,7 +96,7 @@ async function describeExisting({ target: { admin } }: RestorePorts, only: strin
   return topics;
 }
 
-/** A newer backup may have appeared since the first run, so the topics decide which one is meant. */
+/** A newer backup may have appeared since the first run, so the topics name the right one. */
 function resumedIdOf(topics: readonly ExistingTopic[], { atMs }: RestoreRequest) {
   const restored = topics.filter(({ origin }) => origin !== "");
   const finished = atMs === undefined ? restored[0] : undefined;

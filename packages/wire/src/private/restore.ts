@@ -2,7 +2,7 @@ import { api } from "../api.ts";
 import { bytes, firstPrivateNumber, int16, int32, int64, string, uuid } from "../schema.ts";
 
 /**
- * Appends batches at their own offsets to a topic that is being restored (docs/adr/0112). The leader
+ * Appends batches at their offsets to a topic that is being restored (docs/adr/0112). The leader
  * appends them only if they begin at its log end, so a retry is harmless. It needs Alter on the
  * cluster.
  */
