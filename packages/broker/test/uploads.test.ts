@@ -159,6 +159,56 @@ describe("pointers (I93)", () => {
   });
 });
 
+describe("a quorum recovery (I95)", () => {
+  test("a stale leader waits for the store, and reuses no offset", async () => {
+    const { cluster, time, ref, store, upload, copy, status } = await startTiered({
+      replicas: [1, 2],
+      configs: { "min.insync.replicas": "1" },
+    });
+    cluster.killAndFence(2);
+    const salvaged = cluster.controller.image;
+    await cluster.startBroker(2);
+    await time.until(() => cluster.state(ref).isr.length === 2);
+    cluster.killAndFence(1);
+    await time.advance(100);
+    await upload("b=1");
+    cluster.killAndFence(2);
+    await cluster.startBroker(1);
+    store.onCall = () => "unavailable";
+    await recoverQuorum(cluster, salvaged);
+    await time.advance(1000);
+    expect(cluster.state(ref).leader).toBe(1);
+    expect([...cluster.broker(1).replicas][0]?.replica.role).toBe("offline");
+    expect(status().error).toContain("a-0 needs the store");
+    store.onCall = null;
+    await time.advance(1000);
+    await upload("c=1");
+    expect((await copy()).records).toEqual(["a=1", "b=1", "c=1"]);
+    expect(status().error).toBeNull();
+  });
+
+  test("an empty partition needs the store only once", async () => {
+    const { cluster, time, store, restart, write } = await startUploading();
+    await recoverQuorum(cluster, cluster.controller.image);
+    await time.advance(1000);
+    store.onCall = () => "unavailable";
+    await restart(1, store);
+    await write("a=1");
+  });
+
+  test("deleted tiered records stay deleted", async () => {
+    const { cluster, time, ref, upload, pointer } = await startTiered();
+    await upload("b=1");
+    await time.advance(1000);
+    const salvaged = cluster.controller.image;
+    await new TransactionalPartition(cluster, ref).deleteBelow(1);
+    await time.advance(100);
+    await recoverQuorum(cluster, salvaged);
+    await time.advance(1000);
+    expect(pointer()).toMatchObject({ logStart: 1, isTiered: true });
+  });
+});
+
 describe("the identity of the store (I94)", () => {
   test("a different store is refused until every broker sees it", async () => {
     const { cluster, time, store, upload, restart, files } = await startUploading({

@@ -38,7 +38,7 @@ import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
-import { prepareTieredLeader } from "../remote/diverged-logs.ts";
+import { prepareTieredLeader, type TieredLeaderHost } from "../remote/diverged-logs.ts";
 import { IsrResignations } from "./isr-resignations.ts";
 import { LogRemover, type LogRemoverOptions } from "./log-remover.ts";
 import { LogReporter, type LogReporterOptions } from "./log-reporter.ts";
@@ -55,6 +55,7 @@ export interface PartitionManagerOptions extends LogReporterOptions, LogRemoverO
   readonly receivers: ReplicationReceivers;
   readonly senders: ReplicationSenders;
   readonly isr: Pick<IsrManager, "propose">;
+  readonly remote: TieredLeaderHost["remote"];
   readonly hosts: ReplicaHosts;
   readonly waits: Pick<LeaderWaits, "onReplicaChanged" | "onMetadata">;
 }
@@ -65,8 +66,7 @@ type Update = "role" | "brokers" | "config";
 /**
  * Applies the metadata log to this broker's replicas: it opens, creates and deletes their logs, and
  * sets their roles and configuration. It always applies the latest image, not each intermediate
- * change. For a replica whose log is being created or truncated, it waits until that work has
- * finished.
+ * change. It waits for a replica whose log is being created or truncated.
  */
 export class PartitionManager {
   readonly #options: PartitionManagerOptions;

@@ -7,6 +7,7 @@ import {
   type FileKind,
   type Manifest,
   newFileName,
+  type PartitionTarget,
   putManifest,
   trimExtents,
 } from "@sordini/remote";
@@ -20,6 +21,31 @@ interface DraftOptions {
   readonly sequence: number;
   /** The manifest to continue, or null for a fresh copy. */
   readonly base: Manifest | null;
+}
+
+/** A stored manifest, and the pointer that names it. */
+export interface Sealed {
+  readonly manifest: Manifest;
+  readonly pointer: RemotePointer;
+}
+
+/** Returns the manifest of a partition that has never had a record. */
+export function emptyManifest(topic: string): Manifest {
+  return { topic, logStart: 0, end: 0, isTiered: false, epochs: [], extents: [] };
+}
+
+/** Stores a manifest. Rejects with an ObjectStoreError. */
+export async function sealManifest(
+  target: PartitionTarget,
+  manifest: Manifest,
+  { file, sequence }: { readonly file: string; readonly sequence: number },
+): Promise<Sealed> {
+  await putManifest(target, file, manifest);
+  const { logStart, end, epochs, extents, isTiered } = manifest;
+  const lastEpoch = epochs.at(-1)?.epoch ?? -1;
+  const bytes = extents.reduce((sum, extent) => sum + extent.bytes, 0);
+  const pointer = { manifest: file, sequence, logStart, end, lastEpoch, bytes, isTiered };
+  return { manifest, pointer };
 }
 
 /** The next manifest of a partition. Its methods reject with errors of the store or the disk. */
@@ -41,8 +67,7 @@ export class CopyDraft {
     this.#log = remote.partition.log as PartitionLog;
     this.#sequence = sequence;
     this.isFresh = base === null;
-    const empty = { logStart: 0, end: 0, isTiered: false, epochs: [], extents: [] };
-    this.#manifest = base ?? { topic: remote.partition.topicName, ...empty };
+    this.#manifest = base ?? emptyManifest(remote.partition.topicName);
   }
 
   get end(): Offset {
@@ -87,16 +112,9 @@ export class CopyDraft {
   }
 
   /** Stores the manifest, and returns it with the pointer that names it. */
-  async seal(isTiered: boolean): Promise<{ manifest: Manifest; pointer: RemotePointer }> {
-    const manifest = { ...this.#manifest, isTiered };
-    const file = this.#newName("manifest");
-    await putManifest(this.#remote.target, file, manifest);
-    const { logStart, end, epochs, extents } = manifest;
-    const lastEpoch = epochs.at(-1)?.epoch ?? -1;
-    const bytes = extents.reduce((sum, extent) => sum + extent.bytes, 0);
-    const sequence = this.#sequence;
-    const pointer = { manifest: file, sequence, logStart, end, lastEpoch, bytes, isTiered };
-    return { manifest, pointer };
+  seal(isTiered: boolean): Promise<Sealed> {
+    const name = { file: this.#newName("manifest"), sequence: this.#sequence };
+    return sealManifest(this.#remote.target, { ...this.#manifest, isTiered }, name);
   }
 
   /**

@@ -18,16 +18,25 @@ export function hasDiverged(log: PartitionLog, pointer: RemotePointer): boolean 
   return end > log.logStart && log.epochs.epochOf(end - 1) !== lastEpoch;
 }
 
+/** What `prepareTieredLeader` needs from the broker. */
+export interface TieredLeaderHost {
+  readonly nodeId: NodeId;
+  readonly log: LogSink;
+  readonly timers: Timers;
+  readonly remote?: { readonly rebuilder: { prepare(partition: Partition): boolean } } | undefined;
+}
+
 /**
  * Returns true if the replica may begin a leader epoch. If the log of a tiered partition has
  * diverged from the store, the partition is instead busy until the log has been quarantined and
- * restarted at the remote end (I95). This needs only the pointer, so it works without the store.
+ * restarted at the remote end (I95). This needs the store only after a quorum recovery.
  */
-export function prepareTieredLeader(
-  partition: Partition,
-  host: { readonly nodeId: NodeId; readonly log: LogSink; readonly timers: Timers },
-): boolean {
+export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost): boolean {
   const { log, producers, remotePointer: pointer, name } = partition;
+  if (host.remote?.rebuilder.prepare(partition) === false) {
+    partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `${name} is waiting for the store`));
+    return false;
+  }
   if (pointer?.isTiered !== true || log === null || !hasDiverged(log, pointer)) return true;
   partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `The log of ${name} is being restarted`));
   if (!log.online) return false;

@@ -3,9 +3,9 @@ import type { RemotePointer } from "@sordini/model";
 import { type Manifest, ObjectStoreError } from "@sordini/remote";
 import type { PartitionLog } from "@sordini/storage";
 import { asStoreError, type RemoteContext } from "./context.ts";
-import { CopyDraft } from "./copy-draft.ts";
+import { CopyDraft, type Sealed } from "./copy-draft.ts";
 import { hasDiverged, uploadStartOf } from "./diverged-logs.ts";
-import { findNewestManifest } from "./recovered-pointers.ts";
+import { rebuildManifest } from "./recovered-pointers.ts";
 import type { RemoteLog } from "./remote-log.ts";
 
 interface UploadRequest {
@@ -13,8 +13,6 @@ interface UploadRequest {
   readonly logStart: Offset;
   readonly finish: (error: Failure | null) => void;
 }
-
-type Sealed = Awaited<ReturnType<CopyDraft["seal"]>>;
 
 /** A download can be corrupted in transit, so a manifest counts as lost only after several. */
 const manifestReadsMax = 3;
@@ -129,6 +127,8 @@ export class PartitionUploader {
     if (this.#mustRebuild) return "due";
     // A new leader's high watermark may be too low to tell when a copy is complete.
     if (leader.visibleHighWatermark === undefined && pointer?.isTiered !== true) return "waiting";
+    // A quorum recovery would undo a deletion that no manifest records.
+    if (isTrimmed && pointer?.isTiered === true) return "due";
     if (isUrgent || this.#requests.size > 0 || pendingBytes >= limits.objectBytes) return "due";
     return clock.monotonicMs() - this.behindSinceMs >= limits.uploadDelayMs ? "due" : "waiting";
   }
@@ -236,18 +236,13 @@ export class PartitionUploader {
     this.#context.log.warn("Replacing the copy of a partition in the object store", fields);
   }
 
-  /** Stores the newest manifest again in this leader epoch, which marks the pointer as rebuilt. */
+  /** Rebuilds the pointer of a leader that did not have to wait for `PointerRebuilder`. */
   async #rebuild(): Promise<void> {
-    const { remote } = this;
-    const newest = await findNewestManifest(remote.target);
-    if (newest === null || !remote.isCurrent) {
-      this.#mustRebuild = false;
-      this.#isUnusable = remote.pointer !== undefined;
-      return;
-    }
-    const { manifest } = newest;
-    const sequence = Math.max(newest.sequence, remote.pointer?.sequence ?? 0) + 1;
-    const draft = new CopyDraft(remote, this.#context, { sequence, base: manifest });
-    this.#sealed = await draft.seal(manifest.isTiered || remote.pointer?.isTiered === true);
+    const { target, partition, pointer: salvaged, leaderEpoch } = this.remote;
+    const options = { topic: partition.topicName, salvaged, leaderEpoch, rng: this.#context.rng };
+    this.#sealed = await rebuildManifest(target, options);
+    if (this.#sealed !== null) return;
+    this.#mustRebuild = false;
+    this.#isUnusable = true;
   }
 }

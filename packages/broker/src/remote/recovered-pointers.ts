@@ -1,20 +1,55 @@
 // `sordini quorum recover` may bring back an old pointer, or none, while the replicas have already
 // deleted records that only newer manifests list.
 
+import type { Epoch, Rng } from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
 import {
   type FileOrigin,
   getManifest,
   listAll,
   type Manifest,
+  newFileName,
   parseFileName,
   type PartitionSource,
+  type PartitionTarget,
 } from "@sordini/remote";
+import { emptyManifest, type Sealed, sealManifest } from "./copy-draft.ts";
+
+interface RebuildOptions {
+  readonly topic: string;
+  readonly salvaged: RemotePointer | undefined;
+  readonly leaderEpoch: Epoch;
+  readonly rng: Rng;
+}
+
+/**
+ * Stores the newest manifest, or an empty one, in this leader epoch, which marks its pointer as
+ * rebuilt. Returns null if the store has lost the manifests. Rejects with an ObjectStoreError.
+ */
+export async function rebuildManifest(
+  target: PartitionTarget,
+  { topic, salvaged, leaderEpoch, rng }: RebuildOptions,
+): Promise<Sealed | null> {
+  const newest = await findNewestManifest(target);
+  if (newest === null && salvaged !== undefined) return null;
+  const base = newest?.manifest ?? emptyManifest(topic);
+  const sequence = Math.max(newest?.sequence ?? 0, salvaged?.sequence ?? 0) + 1;
+  const isTiered = base.isTiered || salvaged?.isTiered === true;
+  const file = newFileName("manifest", { sequence, leaderEpoch }, rng);
+  const { manifest, pointer } = await sealManifest(
+    target,
+    { ...base, isTiered },
+    { file, sequence },
+  );
+  const logStart = Math.max(pointer.logStart, salvaged?.logStart ?? 0);
+  return { manifest, pointer: { ...pointer, logStart } };
+}
 
 /**
  * Returns the newest manifest whose objects exist. It need not have been committed: it is based on
  * one that was, and adds only committed records. Rejects with an ObjectStoreError.
  */
-export async function findNewestManifest(
+async function findNewestManifest(
   source: PartitionSource,
 ): Promise<(FileOrigin & { readonly manifest: Manifest }) | null> {
   const files = new Set<string>();

@@ -12,6 +12,7 @@ import { Collector } from "./collector.ts";
 import { type RemoteContext, repeat } from "./context.ts";
 import { PartitionUploader } from "./partition-uploader.ts";
 import { PointerCommitter } from "./pointer-committer.ts";
+import { PointerRebuilder } from "./pointer-rebuilder.ts";
 import { RemoteLog } from "./remote-log.ts";
 import { StoreIdentity } from "./store-identity.ts";
 import { UploadQueue } from "./upload-queue.ts";
@@ -46,6 +47,7 @@ export function isUploadedTopic(name: string): boolean {
 /** Copies the partitions that this broker leads to the object store (docs/adr/0109). */
 export class RemoteStorage implements CoordinatorLifecycle {
   readonly context: RemoteContext;
+  readonly rebuilder: PointerRebuilder;
   readonly #partitions: PartitionTable;
   readonly #identity: StoreIdentity;
   readonly #committer: PointerCommitter;
@@ -60,6 +62,7 @@ export class RemoteStorage implements CoordinatorLifecycle {
     this.#partitions = partitions;
     this.#identity = new StoreIdentity(context);
     this.#committer = new PointerCommitter(context);
+    this.rebuilder = new PointerRebuilder(context, this.#identity, this.#committer);
     this.#queue = new UploadQueue(context, this.#identity);
     this.#collector = new Collector(context, this.#identity);
   }
@@ -135,6 +138,7 @@ export class RemoteStorage implements CoordinatorLifecycle {
 
   stop(): void {
     for (const job of this.#jobs) job.cancel();
+    this.rebuilder.stop();
     this.#collector.stop();
     this.#committer.stop();
   }
@@ -172,7 +176,7 @@ export class RemoteStorage implements CoordinatorLifecycle {
   }
 
   get #sharedError(): string | null {
-    return this.#identity.error ?? this.#committer.error;
+    return this.rebuilder.error ?? this.#identity.error ?? this.#committer.error;
   }
 
   #uploaderOf(ref: PartitionRef): PartitionUploader | undefined {
