@@ -67,6 +67,20 @@ test("a backup names open transactions, offline partitions and missing groups", 
   ]);
 });
 
+test("a reupload replaces a lost object, but never a tiered copy", async () => {
+  const { api, store, prefix, files, upload, copy, finish, configure } = await start();
+  const reupload = (topic: string) => finish(api.createBackup({ reupload: topic }, call));
+  await upload("a=1");
+  store.objects.delete(prefix + files().find((file) => file.endsWith(".data")));
+  await upload("b=1");
+  await expect(copy()).rejects.toMatchObject({ kind: "missing" });
+  expect(await reupload("a")).toMatchObject({ problems: [] });
+  expect((await copy()).records).toEqual(["a=1", "b=1"]);
+  expect(await reupload("b")).toMatchObject({ error: "INVALID_REQUEST" });
+  await configure({ "remote.storage.enable": "true" }, "a");
+  expect(await reupload("a")).toMatchObject({ message: expect.stringContaining("is tiered") });
+});
+
 test("the capture is repeated if a group's next records are deleted meanwhile", async () => {
   const { cluster, api, store, ref, create, write, commit, finish } = await start();
   await write("a=1", "a=2", "a=3");

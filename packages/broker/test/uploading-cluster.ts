@@ -109,6 +109,7 @@ export async function recoverQuorum(cluster: TestCluster, salvaged: Image): Prom
   const { controller } = cluster;
   await cluster.shutdown(1);
   await cluster.time.advance(10);
+  const lastBrokerEpoch = controller.image.lastBrokerEpoch + recoveryEpochGap;
   controller.image = emptyImage;
   controller.entries.length = 0;
   controller.commit(
@@ -116,6 +117,7 @@ export async function recoverQuorum(cluster: TestCluster, salvaged: Image): Prom
       each.kind === "partition" ? { ...each, leaderEpoch: recoveryEpochGap } : each,
     ),
   );
+  controller.commit([{ kind: "brokerEpochGiven", v: 1, lastBrokerEpoch }]);
   await cluster.startBroker(1);
 }
 

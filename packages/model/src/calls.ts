@@ -52,7 +52,7 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   describeMoves: Exchange<NoFields, { moves: readonly MoveProgress[] }>;
   /** Plans the drain of these brokers or, if there are none, a balancing run. */
   planBalance: Exchange<{ drain: readonly NodeId[] }, BalancePlan>;
-  createBackup: Exchange<NoFields, BackupSummary>;
+  createBackup: Exchange<{ readonly reupload?: string | undefined }, BackupSummary>;
   listBackups: Exchange<{ limit: number }, readonly BackupSummary[]>;
   /** The group's coordinator serves it, for topics that are being restored. */
   restoreGroup: Exchange<GroupBackup, NoFields>;

@@ -1,8 +1,8 @@
 // The calls with which the broker that creates a backup reaches coordinators and leaders.
 
-import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
+import { type Failure, failure, isFailure, type Millis, type NodeId, quoted } from "@sordini/base";
 import type { CoordinatorState } from "@sordini/coordinators";
-import { remotePointerOf } from "@sordini/metadata";
+import { partitionsOf, remotePointerOf, topicByName } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import {
   backupGroupSchema,
@@ -13,6 +13,7 @@ import {
 import * as v from "valibot";
 import { highWatermarkNotKnown } from "../fetch/list-offsets.ts";
 import { internalTimeoutMs } from "../limits.ts";
+import { isUploadedTopic } from "../remote/remote-storage.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PeerBackup } from "../transaction-stream.ts";
@@ -32,6 +33,7 @@ const uploadSchema = v.object({
 
 const requestSchema = v.union([
   v.object({ shard: quantity }),
+  v.object({ reupload: v.pick(uploadSchema, ["topicId", "partition"]) }),
   v.object({ uploads: v.pipe(v.array(uploadSchema), v.maxLength(uploadsPerCallMax)) }),
 ]);
 
@@ -52,6 +54,27 @@ export function requestGroups(context: BackupContext, brokerId: NodeId, shard: n
 /** Makes a leader upload partitions, and waits a few seconds for that. */
 export function requestUploads(context: BackupContext, brokerId: NodeId, uploads: Upload[]) {
   return call(context, { brokerId, request: { uploads } }, v.array(resultSchema));
+}
+
+/** Makes the leaders of a topic replace its copies, which may have corrupt or missing objects. */
+export async function requestReupload(
+  context: BackupContext,
+  name: string,
+): Promise<Failure | null> {
+  const topic = topicByName(context.view.image, name);
+  if (topic === undefined || !isUploadedTopic(name)) {
+    return failure("INVALID_REQUEST", `No uploaded topic is named ${quoted(name)}`);
+  }
+  for (const { topicId, partition, leader: brokerId } of partitionsOf(topic)) {
+    const request = { reupload: { topicId, partition } };
+    const failed = await call(context, { brokerId, request }, v.null());
+    if (failed === null) continue;
+    return failure(
+      "INVALID_REQUEST",
+      `Cannot upload ${name}-${partition} again: ${failed.message}`,
+    );
+  }
+  return null;
 }
 
 async function call<T>(
@@ -77,6 +100,9 @@ export async function serveBackupCall(
   }
   const request = parse(json, requestSchema);
   if (isFailure<Request>(request)) return request;
+  if ("reupload" in request) {
+    return context.remote.reupload(request.reupload) ?? { kind: "backup", json: "null" };
+  }
   if ("uploads" in request) {
     const results = request.uploads.map((each) => upload(context, each, timeoutMs));
     return { kind: "backup", json: JSON.stringify(await Promise.all(results)) };

@@ -35,6 +35,8 @@ export class PartitionUploader {
   #written: RemotePointer | undefined;
   #mustRebuild: boolean;
   #isUnusable = false;
+  /** Unlike `#isUnusable`, it outlasts the commit of a step that is already running. */
+  #isDiscarded = false;
   #failedManifestReads = 0;
 
   constructor(remote: RemoteLog, context: RemoteContext) {
@@ -49,7 +51,7 @@ export class PartitionUploader {
   /** False while the pointer names a copy that the local log does not continue. */
   get isConsistent(): boolean {
     const { pointer } = this.remote;
-    if (this.#mustRebuild || this.#isUnusable) return false;
+    if (this.#mustRebuild || this.#isUnusable || this.#isDiscarded) return false;
     return pointer === undefined || !hasDiverged(this.#log, pointer);
   }
 
@@ -98,6 +100,11 @@ export class PartitionUploader {
     });
   }
 
+  /** Makes the next step begin a fresh copy, unless the partition is tiered by then. */
+  discardCopy(): void {
+    this.#isDiscarded = true;
+  }
+
   end(error: Failure): void {
     for (const request of this.#requests) request.finish(error);
   }
@@ -142,6 +149,8 @@ export class PartitionUploader {
     const lastStable = remote.leader.lastStable ?? 0;
     this.#stepStart = { atMs: this.#context.clock.monotonicMs(), lastStable };
     if (this.#mustRebuild) return this.#rebuild().then(() => 0);
+    if (this.#isDiscarded) this.#giveUpCopy("an operator has requested it");
+    this.#isDiscarded = false;
     this.#checkTieredCopy();
     if (this.#draft?.isFresh === true && remote.pointer?.isTiered === true) this.#draft = null;
     if (this.#draft === null) {

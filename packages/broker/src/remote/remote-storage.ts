@@ -108,6 +108,18 @@ export class RemoteStorage implements CoordinatorLifecycle {
     return result;
   }
 
+  /** Begins a fresh copy, for which `uploadTo` then waits. A leader change abandons it. */
+  reupload(ref: PartitionRef): Failure | null {
+    const uploader = this.#uploaderOf(ref);
+    if (uploader === undefined) return this.context.view.notLeaderError(ref);
+    if (uploader.remote.pointer?.isTiered === true) {
+      return failure("INVALID_REQUEST", "It is tiered, so the brokers lack some of its records");
+    }
+    uploader.discardCopy();
+    this.#queue.watch(uploader);
+    return null;
+  }
+
   /** Returns the offset from which a leader must keep tombstones for the store (I96). */
   tombstonesNeededFrom({ ref, remotePointer }: Partition): Offset {
     return Math.min(remotePointer?.end ?? Infinity, this.#uploaderOf(ref)?.draftEnd ?? Infinity);

@@ -1,6 +1,7 @@
 import { failure, type Offset } from "@sordini/base";
 import { auditedCluster, checkQueuesEnabled } from "@sordini/metadata";
 import type { BackupSummary, GroupBackup } from "@sordini/model";
+import { requestReupload } from "../backup/peer-calls.ts";
 import { restorePositions } from "../backup/restore-group.ts";
 import { appendRestored, type RestoreRecordsRequest } from "../backup/restore-records.ts";
 import { operation } from "./operation.ts";
@@ -12,10 +13,14 @@ const noStore = failure(
 );
 
 /** Creates a backup of everything that was committed before the request. */
-export const createBackup = operation<object, BackupSummary>({
+export const createBackup = operation<{ readonly reupload?: string | undefined }, BackupSummary>({
   authorize: onCluster("alter"),
   audit: (_, created) => [{ resource: auditedCluster, detail: created?.id ?? "create a backup" }],
-  handle: (_, { core }) => core.backups?.create() ?? noStore,
+  handle: async ({ reupload }, { core: { backups } }) => {
+    if (backups === undefined) return noStore;
+    const failed = reupload === undefined ? null : await requestReupload(backups.context, reupload);
+    return failed ?? backups.create();
+  },
 });
 
 /** Lists the newest backups of this cluster. */

@@ -10,11 +10,12 @@ const backupTimeoutMs = 300_000;
 /** Implements the methods of `BackupAdmin`. */
 export function backupAdmin(calls: AdminCalls): BackupAdmin {
   return {
-    createBackup: () =>
+    createBackup: (options = {}) =>
       calls.run(async (context) => {
+        checkOptions(options, { subject: "createBackup", fields: { reupload: is.string } });
         // An unreachable cluster is reported after the usual timeout.
         await context.brokers.capabilities();
-        const call = { name: "createBackup", request: {} } as const;
+        const call = { name: "createBackup", request: options } as const;
         return callAny(context, call, { timeoutMs: backupTimeoutMs });
       }),
     async listBackups(options = {}) {

@@ -6,9 +6,10 @@ export type { BackupSummary };
 export interface BackupAdmin {
   /**
    * Creates a backup of everything that was committed before the call, which may take up to five
-   * minutes. Check its `problems`. It needs Alter on the cluster.
+   * minutes. Check its `problems`. It needs Alter on the cluster. `reupload` names a topic whose
+   * objects are corrupt or missing, and which is not tiered. All its records are uploaded again.
    */
-  createBackup(): Promise<BackupSummary>;
+  createBackup(options?: { readonly reupload?: string | undefined }): Promise<BackupSummary>;
   /** Lists backups, newest first. `limit` is 100 by default. It needs Describe on the cluster. */
   listBackups(options?: { readonly limit?: number }): Promise<readonly BackupSummary[]>;
 }

@@ -77,7 +77,8 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
     }),
   abortTransaction: (request, { broker, context, encode }) =>
     broker.abortTransaction(request, context, encode),
-  createBackup: (_, { broker, context, encode }) => broker.createBackup({}, context, encode),
+  createBackup: (request, { broker, context, encode }) =>
+    broker.createBackup(request, context, encode),
   listBackups: (request, { broker, context, encode }) =>
     broker.listBackups(request, context, encode),
   restoreGroup: (request, { broker, context, encode }) =>

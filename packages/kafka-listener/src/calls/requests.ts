@@ -112,7 +112,7 @@ export const requestSchemas: {
   describeMoves: noFields,
   planBalance: v.object({ drain: list(int32, entriesPerRequestMax) }),
   abortTransaction: v.object({ transactionalId: text }),
-  createBackup: noFields,
+  createBackup: v.object({ reupload: v.optional(text) }),
   listBackups: v.object({ limit: smallNatural }),
   restoreGroup: v.object({
     groupId: text,
