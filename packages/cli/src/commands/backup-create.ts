@@ -16,7 +16,7 @@ export function backupCreate(context: Context): Command {
     summary: "Back up the running cluster now. Exits with 3 if the backup is incomplete.",
     examples: ["sordini backup create"],
   })
-    .option("--reupload <topic>", "upload this topic again, to replace corrupt or missing objects")
+    .option("--reupload <topic>", "Upload this topic again, to replace corrupt or missing objects")
     .addOption(outputOption())
     .action(({ output, reupload }: Options, command: Command) =>
       withAdmin(context, command, async (admin) => {
