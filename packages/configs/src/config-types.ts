@@ -175,7 +175,7 @@ export function alwaysFalse(): ConfigType<boolean> {
     check(text) {
       const checked = check(text);
       if ("problem" in checked || !checked.value) return checked;
-      return { problem: "is not allowed for all topics: enable it on each topic" };
+      return { problem: "cannot be the default for all topics: enable it on each topic" };
     },
   };
 }

@@ -146,7 +146,7 @@ const rules: readonly {
     key: /^remote\.log\.storage\.system\.enable$/,
     when: (value) => value.toLowerCase() === "true",
     action: "warn",
-    advice: "tiered storage needs no plug-in: sordini.object.store.url alone enables it",
+    advice: "tiered storage needs no plug-in: set sordini.object.store.url instead",
   },
 ];
 

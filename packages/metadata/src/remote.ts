@@ -59,6 +59,7 @@ export function hasTieredPartitions({ remote }: WithRemote): boolean {
   return topics.some((topic) => topic.values().some(({ pointer }) => pointer.isTiered));
 }
 
+/** Returns the image after one record. */
 export function replayRemote(remote: RemoteImage, record: RemoteRecord): RemoteImage {
   if (record.kind === "objectStoreSet") {
     return { ...emptyRemoteImage, storeId: record.storeId, deletedTopics: record.deletedTopics };

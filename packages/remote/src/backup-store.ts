@@ -63,7 +63,7 @@ export async function listBackups(
   return summaries.filter((each) => each !== null);
 }
 
-/** Returns null if the backup has expired. A corrupt marker is replaced by the document. */
+/** Returns null if the backup has expired. If the marker is corrupt, it reads the document. */
 export function getBackupSummary(ports: ReadPorts, ref: BackupRef): Promise<BackupSummary | null> {
   return getDocument<BackupSummary>(ports, backupNamesOf(ref).marker, backupSummarySchema)
     .catch(async (error: unknown) => {

@@ -24,8 +24,10 @@ interface DocumentOptions {
 const format = "sordini-1 ";
 const headerBytes = format.length + 9;
 
+/** The schema of an offset, a size or a count. */
 export const quantity = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
+/** Returns the header line and the JSON. They are valid only under the name in `options`. */
 export function encodeDocument(value: object, options: DocumentOptions): Uint8Array {
   const body = utf8Encode(JSON.stringify(value));
   return joinBytes([utf8Encode(headerOf(body, options)), body]);
@@ -46,6 +48,7 @@ export function decodeDocument<T>(
   throw corruptObject(options.name, parsed.issues[0].message);
 }
 
+/** Stores a value as a document. Rejects with an ObjectStoreError. */
 export function putDocument(
   { store, crc32c }: WritePorts,
   name: string,
@@ -64,6 +67,7 @@ export async function getDocument<T>(
   return decodeDocument(await store.get(name, callOptionsFor()), schema, { name, crc32c });
 }
 
+/** Returns the error for an object that fails a check. */
 export function corruptObject(name: string, reason: string): ObjectStoreError {
   return new ObjectStoreError("corrupt", `The object ${name} is corrupt: ${reason}`);
 }

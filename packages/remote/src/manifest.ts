@@ -50,10 +50,12 @@ export type Manifest = Readonly<v.InferOutput<typeof manifestSchema>>;
 export type PartitionSource = ReadPorts & { readonly prefix: string };
 export type PartitionTarget = WritePorts & { readonly prefix: string };
 
+/** Downloads and verifies a manifest. Rejects with an ObjectStoreError. */
 export function getManifest(source: PartitionSource, file: string): Promise<Manifest> {
   return getDocument(source, source.prefix + file, manifestSchema);
 }
 
+/** Stores a manifest below the partition's prefix. Rejects with an ObjectStoreError. */
 export function putManifest(
   target: PartitionTarget,
   file: string,

@@ -28,7 +28,7 @@ export class Backups implements CoordinatorLifecycle {
   #running: Promise<unknown> = Promise.resolve();
   /** The callers that arrive during one backup share the next one. */
   #queued: Promise<BackupSummary | Failure> | null = null;
-  /** The markers from the newest backup back to the newest complete one. Null until listed. */
+  /** The summaries from the newest backup back to the newest complete one. Null until listed. */
   #recent: readonly BackupSummary[] | null = null;
   #error: string | null = null;
   /** These times are on the monotonic clock. */

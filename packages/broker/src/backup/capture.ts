@@ -1,4 +1,4 @@
-// Whatever says that work is done is captured before the results of that work (docs/adr/0111).
+// Group offsets are captured before records, so a restored consumer skips nothing (docs/adr/0111).
 
 import { isFailure, type Offset, quoted, sleep } from "@sordini/base";
 import {

@@ -102,7 +102,7 @@ export class FetchReader {
   ): ReadOutcome | Promise<PartitionRead | Failure> {
     if (!canServe(replica, requested)) return notYetKnown;
     const refused = checkPosition(replica, requested);
-    if (refused !== null) return this.#mayBeUnlisted(replica, requested) ? notYetKnown : refused;
+    if (refused !== null) return this.#mayBeOnlyRemote(replica, requested) ? notYetKnown : refused;
     const bounds = boundsOf(replica);
     const end = readableEnd(bounds, limit.isolation);
     if (requested.offset >= end) return emptyResult(replica, requested);
@@ -129,7 +129,7 @@ export class FetchReader {
   }
 
   /** After a quorum recovery, only the store may know that a partition was already tiered. */
-  #mayBeUnlisted({ logStart }: ReadableReplica, requested: FetchPartition): boolean {
+  #mayBeOnlyRemote({ logStart }: ReadableReplica, requested: FetchPartition): boolean {
     if (requested.offset >= logStart) return false;
     const partition = this.#options.partitions.get(requested);
     if (partition?.config.localRetention === undefined) return false;
@@ -228,7 +228,7 @@ export class FetchReader {
     if (isFailure<ReadableReplica>(replica)) return replica;
     const empty = emptyResult(replica, requested);
     if (!canServe(replica, requested)) return { ...empty, lastStable: unknownOffset };
-    if (this.#mayBeUnlisted(replica, requested)) return empty;
+    if (this.#mayBeOnlyRemote(replica, requested)) return empty;
     return checkPosition(replica, requested) ?? empty;
   }
 

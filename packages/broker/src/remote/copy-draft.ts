@@ -159,7 +159,7 @@ export class CopyDraft {
 
 /**
  * A batch that the cleaner removes passes this flag on to its filler (docs/adr/0029). The current
- * leader keeps its own tombstones for the store, so only a restore can have flagged its batches.
+ * leader keeps its own tombstones for the store, so only the batches of earlier epochs count.
  */
 function hasDeleteHorizon({ recordSets }: ReadResult, currentEpoch: Epoch): boolean {
   for (const bytes of recordSets) {

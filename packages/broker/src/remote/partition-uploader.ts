@@ -57,7 +57,7 @@ export class PartitionUploader {
 
   /** Whether a pointer that is rebuilt from the current manifest would be tiered. */
   get hasTieredManifest(): boolean {
-    // Records are only in the store if an earlier leader had such a manifest.
+    // If records have left the disk, an earlier leader must have written such a manifest.
     return this.#written?.isTiered ?? this.remote.leader.hasRemoteRecords;
   }
 
@@ -149,7 +149,7 @@ export class PartitionUploader {
     const lastStable = remote.leader.lastStable ?? 0;
     this.#stepStart = { atMs: this.#context.clock.monotonicMs(), lastStable };
     if (this.#mustRebuild) return this.#rebuild().then(() => 0);
-    if (this.#isDiscarded) this.#giveUpCopy("an operator has requested it");
+    if (this.#isDiscarded) this.#requireFreshCopy("an operator has requested it");
     this.#isDiscarded = false;
     this.#checkTieredCopy();
     if (this.#draft?.isFresh === true && remote.pointer?.isTiered === true) this.#draft = null;
@@ -163,7 +163,7 @@ export class PartitionUploader {
     const { pointer, leader } = remote;
     await draft.trim(pointer?.isTiered === true ? pointer.logStart : leader.localStart);
     const sizeBytes = draft.isComplete ? 0 : await draft.extend(bytesMax);
-    if (draft.hasMissedTombstone) this.#giveUpCopy("it may have missed a tombstone");
+    if (draft.hasMissedTombstone) this.#requireFreshCopy("it may have missed a tombstone");
     else if (draft.isComplete) this.#sealed = await draft.seal(remote.pointer?.isTiered ?? false);
     return sizeBytes;
   }
@@ -233,12 +233,12 @@ export class PartitionUploader {
       const isLost = kind === "missing" || kind === "corrupt";
       if (!isLost || this.remote.pointer?.isTiered === true) throw error;
       if (++this.#failedManifestReads < manifestReadsMax) throw error;
-      this.#giveUpCopy(message);
+      this.#requireFreshCopy(message);
       return null;
     }
   }
 
-  #giveUpCopy(reason: string): void {
+  #requireFreshCopy(reason: string): void {
     this.#draft = null;
     this.#isUnusable = true;
     const fields = { partition: this.remote.leader.name, reason };

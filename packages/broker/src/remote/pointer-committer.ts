@@ -16,7 +16,7 @@ interface PendingChange {
 
 /**
  * Commits the pointer changes of all partitions, with one request in flight. It resends a change
- * until the metadata shows its outcome, so that no change can take effect behind a caller's back.
+ * until the metadata shows its outcome, so that no change takes effect after its promise resolves.
  * Each partition has at most one pending change.
  */
 export class PointerCommitter {

@@ -80,7 +80,7 @@ export class RemoteLog {
     return this.#cached?.file === file ? this.#cached.manifest : undefined;
   }
 
-  /** Saves the download of a manifest, if it is the current one. */
+  /** Keeps a manifest in memory, if it is the current one. */
   cacheManifest(file: string, manifest: Manifest): void {
     if (this.pointer?.manifest === file) this.#cached = { file, manifest };
   }

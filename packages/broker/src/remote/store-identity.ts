@@ -60,8 +60,8 @@ export class StoreIdentity {
   }
 
   /**
-   * Each broker that misses the marker says so in the store that it sees. If all of them have done
-   * that in one store, the operator has moved the cluster there.
+   * Each broker that cannot find the marker writes a note to its store. If the notes of all brokers
+   * are in one store, the operator has moved the cluster there.
    */
   async #replace(storeId: Uuid): Promise<string | null> {
     const { view, store, sender } = this.#context;

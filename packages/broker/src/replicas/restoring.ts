@@ -1,7 +1,7 @@
 import { type Failure, failure } from "@sordini/base";
 import type { TopicConfig } from "@sordini/metadata";
 
-/** Returns an error while a partition is being restored. Clients retry it in every request. */
+/** Returns REPLICA_NOT_AVAILABLE, which clients retry, while a partition is being restored. */
 export function checkRestored(
   partition: { readonly name: string; readonly config: TopicConfig } | undefined,
 ): Failure | null {

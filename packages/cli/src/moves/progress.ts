@@ -85,6 +85,7 @@ function amountsOf(progress: CopyProgress): string[] {
   ];
 }
 
+/** Draws a progress bar, which has question marks if the amounts are unknown. */
 export function barOf(bytesLeft: number | null, bytesTotal: number): string {
   if (bytesLeft === null || bytesTotal === 0) return `[${"?".repeat(barWidth)}]`;
   const done = Math.max(0, 1 - bytesLeft / bytesTotal);

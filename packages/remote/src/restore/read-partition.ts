@@ -32,7 +32,7 @@ export function storedPartitionsOf(
 
 /**
  * Yields the data objects from an offset to the end of the backup. It rejects if they leave out an
- * offset, or if a page is unreadable and `onBadPage` rethrows.
+ * offset, or if a page is unreadable and `onBadPage` is absent or rethrows.
  */
 export async function* dataObjectsOf(
   source: StoredPartition,

@@ -80,7 +80,7 @@ async function copyTopics(
   { backup, pending, newIds }: Copy,
   { onProgress, onNote }: RestoreEvents,
 ): Promise<void> {
-  const ofApps = new Set(appsAmong(backup.topics).map((app) => `${app}-metadata`));
+  const appMetadataTopics = new Set(appsAmong(backup.topics).map((app) => `${app}-metadata`));
   const replaceIds = (batch: StoredBatch) => withNewTopicIds(ports, batch, newIds);
   const partitions = [...pending.values()].flatMap((topic) =>
     storedPartitionsOf(ports, backup, topic.source).map((source) => ({ topic, source })),
@@ -106,7 +106,7 @@ async function copyTopics(
       onProgress({ bytes, bytesTotal });
       return logEnd;
     };
-    const rewrite = ofApps.has(name) ? replaceIds : undefined;
+    const rewrite = appMetadataTopics.has(name) ? replaceIds : undefined;
     return copyRecords(source, { append, rewrite, isStopped });
   });
 }

@@ -104,7 +104,10 @@ export class S3Driver implements StoreDriver {
       const command = new ListObjectsV2Command(input);
       const output = await this.#client.send(command, { abortSignal: signal });
       if (output.IsTruncated === undefined && output.Name === undefined) {
-        throw new ObjectStoreError("misconfigured", `the response is no list. ${endpointAdvice}`);
+        throw new ObjectStoreError(
+          "misconfigured",
+          `the response is not a listing. ${endpointAdvice}`,
+        );
       }
       const objects = (output.Contents ?? [])
         .map(({ Key = "", Size = 0 }) => ({ name: Key.slice(root.length), sizeBytes: Size }))

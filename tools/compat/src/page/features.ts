@@ -27,7 +27,7 @@ const missing: Readonly<Record<string, string>> = {
   "Kerberos (SASL/GSSAPI)": "Use SCRAM, OAUTHBEARER or mutual TLS",
   "Delegation tokens": "",
   "Streams groups (KIP-1071)": "",
-  "Multiple log directories": "Each node has one data directory",
+  "Multiple log directories": "With `--brokers N`, each of N directories has its own broker",
   "JMX metrics and client telemetry (KIP-714)": "Each node serves Prometheus metrics instead",
 };
 
