@@ -55,8 +55,11 @@ async function restoreShare(
 ): Promise<Failure | null> {
   const { groupId, topicId, partition } = share;
   const progress = { ...share.progress, lastEpoch: -1 };
-  if (progress.start > progress.next || !share.pages.every(({ content }) => isHex(content))) {
-    return failure("INVALID_REQUEST", "A queue needs start <= next, and pages in hexadecimal");
+  const { start, next, counts } = progress;
+  const hasValidPages = share.pages.every(({ index, content }) => index >= 0 && isHex(content));
+  if (!hasValidPages || Math.min(start, next - start, ...Object.values(counts)) < 0) {
+    const message = "A queue needs start <= next, no negative number, and pages in hexadecimal";
+    return failure("INVALID_REQUEST", message);
   }
   const pages = share.pages.map(({ index, content }) => ({ index, content: hexDecode(content) }));
   const ref = { groupId, partition: { topicId, partition } };

@@ -27,7 +27,10 @@ export const createBackup = operation<{ readonly reupload?: string | undefined }
 export const listBackups = operation<{ readonly limit: number }, readonly BackupSummary[]>({
   authorize: onCluster("describe"),
   cost: "query",
-  handle: ({ limit }, { core }) => core.backups?.list(limit) ?? noStore,
+  handle({ limit }, { core }) {
+    if (limit < 1) return failure("INVALID_REQUEST", `The limit must be at least 1, not ${limit}`);
+    return core.backups?.list(limit) ?? noStore;
+  },
 });
 
 /** Appends the batches of a backup to a topic that is being restored. */

@@ -50,26 +50,24 @@ const withSchema = {
 };
 const position = v.object({ topicId: text, partition: int32, leaderEpoch: int32, offset: int64 });
 const cursor = v.object({ nodeId: int32, startedAtMs: int64, sequence: int64 });
-const natural = v.pipe(int64, v.minValue(0));
-const smallNatural = v.pipe(int32, v.minValue(0));
 const restoredOffset = v.object({
   topicId: text,
   partition: int32,
-  offset: natural,
+  offset: int64,
   metadata: text,
 });
 const restoredShare = v.object({
   topicId: text,
   partition: int32,
   progress: v.object({
-    start: natural,
-    next: natural,
+    start: int64,
+    next: int64,
     counts: v.object({
-      ...v.entriesFromList(["ready", "active", "retrying", "deadLettering"], smallNatural),
-      ...v.entriesFromList(["dead", "expired"], natural),
+      ...v.entriesFromList(["ready", "active", "retrying", "deadLettering"], int32),
+      ...v.entriesFromList(["dead", "expired"], int64),
     }),
   }),
-  pages: list(v.object({ index: natural, content: text }), entriesPerRequestMax),
+  pages: list(v.object({ index: int64, content: text }), entriesPerRequestMax),
 });
 const restoredCredential = v.object({
   ...v.entriesFromList(["mechanism", "salt", "storedKey", "serverKey"], text),
@@ -113,7 +111,7 @@ export const requestSchemas: {
   planBalance: v.object({ drain: list(int32, entriesPerRequestMax) }),
   abortTransaction: v.object({ transactionalId: text }),
   createBackup: v.object({ reupload: v.optional(text) }),
-  listBackups: v.object({ limit: smallNatural }),
+  listBackups: v.object({ limit: int32 }),
   restoreGroup: v.object({
     groupId: text,
     offsets: list(restoredOffset, entriesPerRequestMax),
