@@ -41,7 +41,7 @@ async function start(replicas = [1]) {
     tryCreate,
     create: async () => getBackup(ports, succeeded(await tryCreate())),
     ids: async () => (await listBackups(ports, cluster.clusterId)).map(({ id }) => id),
-    async commit(offset: number) {
+    commit: async (offset: number) => {
       await groups.coordinatorOf("app", call);
       const offsets = [{ topic: "a", partition: 0, offset, leaderEpoch: -1, metadata: "" }];
       const sender = { groupId: "app", memberId: "", instanceId: null, generation: -1 };
@@ -171,7 +171,7 @@ test("only a marked topic accepts a restore, and clients must wait for it", asyn
 
   const later = batchOf(["x"]);
   stampBatch(later, 0, { baseOffset: 5, leaderEpoch: 0 });
-  const badHeaders = batchOf(["x"]).with(-1, 2);
+  const badHeaders = batchOf(["x"]).fill(2, -1);
   for (const batches of [
     batchOf(["x"]).subarray(0, 20),
     badHeaders,
