@@ -4,7 +4,7 @@ import { wholeNumber } from "../arguments.ts";
 import { backupColumns, fromHelp, withStore } from "../backups.ts";
 import { adminCommand, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
-import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
 
 interface Options {
   readonly from?: string;
@@ -26,6 +26,11 @@ export function backupList(context: Context): Command {
         ? withClient(context, { command }, (client) => client.admin().listBackups({ limit }))
         : listStore(from, limit));
       await printListing(context, output, { items, columns: backupColumns });
+      if (from !== undefined && items.length === 0) {
+        printWarnings(context, [
+          "This store has no backups. Check that --from equals sordini.object.store.url.",
+        ]);
+      }
     });
 }
 

@@ -173,6 +173,8 @@ async function createCluster(
         // even if the leader is lost while its followers are out of sync.
         "min.insync.replicas": String(Math.min(2, controllers)),
         "sordini.balancer.mode": "auto",
+        // With the default, someone who tries tiered storage would see no effect for five minutes.
+        ...(objectStore ? { "log.retention.check.interval.ms": "5000" } : {}),
       },
       ...(data === undefined ? {} : { dataDirectory: data }),
       ...(log === undefined

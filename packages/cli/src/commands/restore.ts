@@ -1,15 +1,16 @@
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import type { ClusterClient } from "@sordini/client/internal";
 import type { RestorePlan, RestorePorts } from "@sordini/remote/restore";
 import { type ChoiceOptions, fromHelp, withChoiceOptions, withStore } from "../backups.ts";
 import { clusterCommand, requireSordini, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
-import { oneLine, UserError } from "../errors.ts";
+import { oneLine } from "../errors.ts";
 import { barOf } from "../moves/progress.ts";
 import { counted, inBytes } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
 import { printWarnings } from "../output/listing.ts";
 import { ProgressLine } from "../output/progress-line.ts";
+import { interruptible, whenAborted } from "../signals.ts";
 
 interface Options extends ChoiceOptions {
   readonly from: string;
@@ -31,12 +32,12 @@ export function restore(context: Context): Command {
     ],
   }).requiredOption("--from <url>", fromHelp);
   return withChoiceOptions(context, base)
-    .option("--topic <name>", "Restore only this topic, with its offsets and scheduled jobs")
+    .option("--topic <name>", "Restore only this topic, with its offsets and scheduled jobs", once)
     .option("--as <name>", "Give the topic another name")
     .option("--dry-run", "Show what would be restored without changing anything")
     .action(async (options: Options, command: Command) => {
       const { backup: backupId, at: atMs, cluster: clusterId, topic, as, dryRun } = options;
-      if (as !== undefined && topic === undefined) throw new UserError("--as needs --topic");
+      if (as !== undefined && topic === undefined) command.error("error: --as needs --topic");
       const { restoreTargetOf } = await import("@sordini/client/internal");
       const { nodeCompression: compression } = await import("@sordini/compression");
       await withStore(options.from, (source, { planRestore }) =>
@@ -53,6 +54,13 @@ export function restore(context: Context): Command {
     });
 }
 
+function once(name: string, previous: string | undefined): string {
+  if (previous === undefined) return name;
+  throw new InvalidArgumentError(
+    "Name only one topic, and run the command again for each other one.",
+  );
+}
+
 async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Promise<void> {
   const { runRestore } = await import("@sordini/remote/restore");
   const line = new ProgressLine(context.stderr, { quiet: false });
@@ -60,18 +68,28 @@ async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Pr
     line.clear();
     printWarnings(context, [text]);
   };
-  try {
-    await runRestore(ports, plan, {
+  const start = (signal: AbortSignal) =>
+    runRestore({ ...ports, signal }, plan, {
       onNote,
       onProgress: ({ bytes, bytesTotal }) =>
         line.update(() => `${barOf(bytesTotal - bytes, bytesTotal)} of ${inBytes(bytesTotal)}`),
     });
-  } catch (error) {
-    onNote("The restore has stopped. Fix the following error, and run the same command again.");
-    throw error;
-  }
+  await interruptible(context, async (stop) => {
+    try {
+      // A restore can resume from any point, so Ctrl-C does not wait for the running requests.
+      await Promise.race([start(stop), whenAborted(stop).then(() => stop.throwIfAborted())]);
+    } catch (error) {
+      const advice = stop.aborted
+        ? "Its unfinished topics are unavailable until you"
+        : "Fix the following error, and";
+      onNote(`The restore has stopped. ${advice} run the same command again.`);
+      throw error;
+    }
+  });
   line.clear();
-  await write(context.stdout, `restored ${counted(plan.topics.length, "topic")}\n`);
+  const kept = plan.topics.filter(({ existing }) => existing?.isPending === false).length;
+  const rest = kept === 0 ? "" : `, and left ${kept} unchanged`;
+  await write(context.stdout, `restored ${counted(plan.topics.length - kept, "topic")}${rest}\n`);
 }
 
 function describePlan({ backup, topics, isWholeCluster }: RestorePlan, verb: string): string {

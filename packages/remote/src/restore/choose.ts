@@ -56,6 +56,7 @@ export async function chooseBackup(
     const wanted = [
       backupId ?? (atMs === Infinity ? "" : "from that time or earlier"),
       topic === undefined ? "" : `with topic "${topic}"`,
+      clusterId === undefined ? "" : `of cluster "${clusterId}"`,
       found.length > 0 ? "of another cluster" : "",
     ];
     const words = ["The store has no backup", ...wanted.filter((each) => each !== "")];

@@ -68,9 +68,13 @@ export async function planRestore(
     const existing = present.get(name);
     const origin = `${backup.id}/${source.topicId}`;
     if (existing !== undefined && existing.origin !== origin) {
+      const advice =
+        request.topic === undefined
+          ? "Restore into an empty cluster, or choose one topic with --topic"
+          : "Choose another name with --as NAME";
       throw new RestoreError(
-        `Topic "${name}" already exists, and is not from backup ${backup.id}. Delete it, or ` +
-          `restore it under another name with --topic ${source.name} --as NAME.`,
+        `Topic "${name}" already exists, and is not from backup ${backup.id}. ${advice}. ` +
+          "Delete the existing topic only if you do not need its records.",
       );
     }
     const note = (text: string) => existing === undefined && notes.push(`${name}: ${text}`);
