@@ -6,6 +6,7 @@ import { copyRecords, storedPartitionsOf, verifyBackup } from "@sordini/remote/r
 import { fillerBatch } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClusterClock } from "../src/controller/cluster-clock.ts";
+import { MetadataSync } from "../src/controller/metadata-sync.ts";
 import { batchOf, callFrom } from "./client.ts";
 import { TransactionalPartition } from "./transactional-partition.ts";
 import { startUploading } from "./uploading-cluster.ts";
@@ -207,4 +208,38 @@ test("the restore of a tiered topic waits for its uploads", async () => {
   store.onCall = null;
   await time.advance(1000);
   expect(await append()).toEqual({ logEnd: 1 });
+});
+
+test("a backup is incomplete if a restore ends while it runs", async () => {
+  const { cluster, store, ref, create, write } = await start();
+  await cluster.topic("b", { configs: pending });
+  await write("a=1");
+  store.onCall = async ({ name }) => {
+    if (!name.includes(ref.topicId)) return;
+    const resource = { type: "topic", name: "b" } as const;
+    const changes = [{ resource, key: restorePendingKey, value: null }];
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  };
+  expect((await create()).problems).toEqual(["Topic b is still being restored"]);
+});
+
+test("replacing all settings of a topic does not end its restore", async () => {
+  const { cluster, time } = await start();
+  const ref = await cluster.topic("b", { configs: pending });
+  const replaced = [{ type: "topic", name: "b" }] as const;
+  cluster.controller.run({ kind: "alterConfigs", changes: [], replaced, validateOnly: false });
+  await time.advance(10);
+  expect(await cluster.at(1).produce(ref, ["x"])).toMatchObject({ error: "REPLICA_NOT_AVAILABLE" });
+});
+
+test("a broker whose retention setting may be outdated expires no backup", async () => {
+  const { time, create, configure, ids } = await start();
+  await configure({ "sordini.backup.retention.ms": "3000" });
+  await create();
+  await create();
+  const barrier = vi.spyOn(MetadataSync.prototype, "barrier").mockResolvedValue(false);
+  onTestFinished(() => barrier.mockRestore());
+  await configure({ "sordini.backup.interval.ms": "500" });
+  await time.advance(5000);
+  expect(await ids()).toHaveLength(2);
 });

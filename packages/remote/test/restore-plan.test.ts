@@ -1,8 +1,9 @@
 import { crc32c } from "@sordini/base";
+import { restoreSourceKey } from "@sordini/model";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { type Backup, backupNamesOf, putDocument, summaryOf } from "../src/index.ts";
-import { planRestore, type RestorePorts } from "../src/restore/index.ts";
+import { planRestore, type RestorePorts, runRestore } from "../src/restore/index.ts";
 import { portableMetadataOf } from "../src/restore/streams.ts";
 
 const topic = {
@@ -53,4 +54,44 @@ test("commit metadata loses only what refers to the old cluster", () => {
   expect(portableMetadataOf('my epoch=3\nsordini:{"clusterId":"a"}')).toBe("my epoch=3");
   const ofApp = "host:1 hasState=1 offset=5 epoch=3 epochStart=2 time=7";
   expect(portableMetadataOf(ofApp)).toBe(" hasState=1 offset=5 time=7");
+});
+
+test("a whole backup is not restored into a cluster that is in use", async () => {
+  const ports = await portsWith({});
+  Object.assign(ports.target.admin, {
+    listTopics: async () => [{ name: "__consumer_offsets" }, { name: "live" }],
+    describeConfigs: async () => [],
+  });
+  await expect(planRestore(ports, {})).rejects.toThrow('has the topic "live"');
+  expect((await planRestore(ports, { topic: "a" })).topics).toHaveLength(1);
+});
+
+test("a topic that was opened too early does not count as restored", async () => {
+  const partitions = [{ manifest: null, logStart: 0, end: 5, bytes: 0 }];
+  const ports = await portsWith({ topics: [{ ...topic, partitions }] });
+  const entries = [{ key: restoreSourceKey, value: "0000000000000-00000000/old" }];
+  const end = { partition: 0, offset: 4 };
+  Object.assign(ports.target.admin, {
+    listTopics: async () => [{ name: "a" }, { name: "created-since" }],
+    describeConfigs: async () => [{ entries }],
+    listOffsets: async () => [end],
+  });
+  await expect(planRestore(ports, {})).rejects.toThrow("a-0 ends at offset 4 instead of 5");
+  end.offset = 5;
+  expect((await planRestore(ports, {})).topics[0]?.existing?.isPending).toBe(false);
+});
+
+test("no topic is opened before its ACLs exist", async () => {
+  const resource = { resourceType: "topic", resourceName: "a", patternType: "literal" };
+  const entry = { principal: "User:eve", host: "*", operation: "read", permission: "deny" };
+  const ports = await portsWith({ acls: [{ ...resource, ...entry }] });
+  const steps: string[] = [];
+  Object.assign(ports.target.admin, {
+    describeConfigs: async () => [],
+    describeUsers: async () => [],
+    createAcls: async () => steps.push("ACLs"),
+    alterConfigs: async () => steps.push("open"),
+  });
+  await runRestore(ports, await planRestore(ports, {}), { onNote() {}, onProgress() {} });
+  expect(steps).toEqual(["ACLs", "open"]);
 });

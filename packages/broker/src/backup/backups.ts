@@ -14,7 +14,7 @@ import {
 } from "@sordini/remote";
 import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
 import { asStoreError, repeat } from "../remote/context.ts";
-import { capture, findOvertaken, retryForAWhile } from "./capture.ts";
+import { capture, findOvertaken, refreshMetadata, retryForAWhile } from "./capture.ts";
 import { type BackupContext, BackupError } from "./context.ts";
 
 const capturesMax = 3;
@@ -119,8 +119,11 @@ export class Backups implements CoordinatorLifecycle {
     }
     this.#recent = recent;
     const kept = [latest?.id, recent.find(isComplete)?.id];
-    for (const entry of entries) {
-      if (kept.includes(entry.id) || !this.#hasExpired(entry)) continue;
+    const expired = entries.filter((entry) => !kept.includes(entry.id) && this.#hasExpired(entry));
+    // An isolated or starting broker may not know that the retention has been raised.
+    if (expired.length > 0) await refreshMetadata(this.context);
+    for (const entry of expired) {
+      if (!this.#hasExpired(entry)) continue;
       const { marker, document } = backupNamesOf(entry);
       await store.delete(marker, callOptionsFor());
       await store.delete(document, callOptionsFor());

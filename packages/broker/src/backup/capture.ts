@@ -35,18 +35,25 @@ const retryPauseMs = 250;
 export async function capture(context: BackupContext): Promise<Captured> {
   const { view } = context;
   const problems: string[] = [];
+  // If a restore ends during the capture, an earlier step may have missed its positions or jobs.
+  const restoring = new Set<string>();
+  const beginStep = async (): Promise<void> => {
+    await refreshMetadata(context);
+    for (const { name } of topicsOf(view.image)) {
+      if (isRestoring(view.image, name)) restoring.add(name);
+    }
+  };
+  await beginStep();
   const groups = await captureGroups(context, problems);
   const topics = new Map<string, BackupTopic>();
   for (const isInStage of stages) {
-    await refreshMetadata(context);
+    await beginStep();
     const wanted = topicsOf(view.image)
       .filter(({ name }) => isUploadedTopic(name) && isInStage(name) && !topics.has(name))
-      .filter(({ name }) => !isRestoring(view.image, name));
+      .filter(({ name }) => !restoring.has(name));
     for (const each of await captureTopics(context, wanted, problems)) topics.set(each.name, each);
   }
-  for (const { name } of topicsOf(view.image)) {
-    if (isRestoring(view.image, name)) problems.push(`Topic ${name} is still being restored`);
-  }
+  for (const name of restoring) problems.push(`Topic ${name} is still being restored`);
   return { problems, groups, topics: [...topics.values()], ...exportCluster(view.image) };
 }
 
@@ -68,17 +75,18 @@ export async function findOvertaken(context: BackupContext, captured: Captured):
     });
   const suspects = below(captured.groups);
   if (suspects.length === 0) return [];
+  await refreshMetadata(context);
   const unmoved = new Set(below(await captureGroups(context, [])));
   return suspects.filter((each) => !unmoved.has(each));
 }
 
-async function refreshMetadata(context: BackupContext): Promise<void> {
+/** Waits until the metadata is current. Throws a BackupError if that takes too long. */
+export async function refreshMetadata(context: BackupContext): Promise<void> {
   if (await retryForAWhile(context, () => context.sync.barrier(internalTimeoutMs))) return;
   throw new BackupError("The active controller is unreachable");
 }
 
 async function captureGroups(context: BackupContext, problems: string[]): Promise<BackupGroup[]> {
-  await refreshMetadata(context);
   const { view } = context;
   const shards = topicByName(view.image, offsetsTopic)?.partitions.values() ?? [];
   const reads = shards.map(async (shard) => {

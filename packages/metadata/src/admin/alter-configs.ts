@@ -1,9 +1,10 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
 import { checkConfig, configTypeOf, isDiscarded, parseList, storedValue } from "@sordini/configs";
-import type { ConfigChange } from "@sordini/model";
+import { type ConfigChange, restorePendingKey, restoreSourceKey } from "@sordini/model";
 import { nullable, optional } from "valibot";
 import { type AuditedChange, auditedCluster, describeConfigPair } from "../audited-changes.ts";
 import {
+  clusterResource,
   type Decision,
   type PermissionChecks,
   resourceOfConfig,
@@ -80,6 +81,11 @@ function authorizeAlterConfigs(
   const { changes, replaced = [] } = command;
   const denied = new Map<string, ConfigFailure>();
   const deniedTargets = checkDeadLetterTopics(changes, permissions);
+  // The marker keeps a topic out of backups, and its removal would open a half-restored topic.
+  for (const { resource, key } of changes) {
+    const denial = key === restorePendingKey ? permissions.check("alter", clusterResource) : null;
+    if (denial !== null) deniedTargets.set(configResourceKey(resource), denial);
+  }
   const isAllowed = (resource: ConfigResource): boolean => {
     const denial =
       permissions.check("alterConfigs", resourceOfConfig(resource)) ??
@@ -144,7 +150,10 @@ function* planAlterConfigs(
     if (isFailure<readonly ConfigPair[]>(pairs)) return { ...pairs, resource };
     const isReplaced = replacedIds.has(id) && !isOfInternalTopic(resource);
     const current = configsOf(image, resource);
-    const resets = isReplaced ? resetsForOmittedKeys(pairs, current) : [];
+    const omitted = isReplaced ? resetsForOmittedKeys(pairs, current) : [];
+    // A tool that manages a topic's settings does not know that a restore is running.
+    const kept = current.has(restorePendingKey) ? [restorePendingKey, restoreSourceKey] : [];
+    const resets = omitted.filter(({ key }) => !kept.includes(key));
     const change = { topic: resource.name, pairs: [...pairs, ...resets] };
     const inconsistent =
       checkCompactionLags(change.pairs, current) ??

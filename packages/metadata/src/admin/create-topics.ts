@@ -9,6 +9,7 @@ import {
   type TopicId,
 } from "@sordini/base";
 import { isDiscarded, storedValue } from "@sordini/configs";
+import { restorePendingKey } from "@sordini/model";
 import { nullable } from "valibot";
 import { type AuditedChange, describeConfigPair } from "../audited-changes.ts";
 import { clusterResource, topicResource } from "../authorization.ts";
@@ -82,10 +83,18 @@ export const createTopics: AdminCommandDefinition<CreateTopics, CreateTopicsRepl
     ),
     validateOnly: boolean,
   },
-  authorize: (command, permissions) =>
-    permissions.allows("create", clusterResource)
-      ? null
-      : eachTopic(command, (name) => permissions.check("create", topicResource(name))),
+  authorize(command, permissions) {
+    const mayCreateAny = permissions.allows("create", clusterResource);
+    // One topic with this marker makes every backup of the cluster incomplete.
+    const isMarked = ({ configs }: NewTopic) =>
+      configs.some(({ key }) => key === restorePendingKey);
+    const marked = new Set(command.topics.filter(isMarked).map(({ name }) => name));
+    if (mayCreateAny && marked.size === 0) return null;
+    return eachTopic(command, (name) => {
+      const denial = mayCreateAny ? null : permissions.check("create", topicResource(name));
+      return denial ?? (marked.has(name) ? permissions.check("alter", clusterResource) : null);
+    });
+  },
   audit: auditCreateTopics,
   plan: planCreateTopics,
   awaitsReplay: true,

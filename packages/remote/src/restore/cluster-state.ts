@@ -30,7 +30,7 @@ export async function restoreConfigs(
   }
 }
 
-/** Restores users, quotas and ACLs. They come last, because they could slow or stop the restore. */
+/** Restores users, quotas and ACLs. They follow the records, whose copy they could slow or stop. */
 export async function restoreAccess(
   { target }: RestorePorts,
   { users, quotas, acls }: Backup,

@@ -1,5 +1,6 @@
 import { counted, type TopicId } from "@sordini/base";
 import { restorePendingKey, restoreSourceKey } from "@sordini/model";
+import { isInternalTopic } from "@sordini/model/internal-topics";
 import type { Backup, BackupTopic } from "../backup.ts";
 import { type BackupChoice, chooseBackup } from "./choose.ts";
 import {
@@ -77,13 +78,39 @@ export async function planRestore(
           "Delete the existing topic only if you do not need its records.",
       );
     }
+    if (existing?.isPending === false) await checkFinished(ports, name, source);
     const note = (text: string) => existing === undefined && notes.push(`${name}: ${text}`);
     const ageMs = Math.round(ports.clock.wallMs() - backup.createdAtMs);
     const wanted = { name, ...adapt(source, { brokerCount, ageMs, origin }, note) };
     const definition = existing === undefined ? await validate(ports, wanted, note) : wanted;
     topics[index] = { source, definition, existing };
   });
+  if (request.topic === undefined) checkUnused([...present.keys()], topics);
   return { backup, isWholeCluster: request.topic === undefined, brokerCount, topics, notes };
+}
+
+/** The backup's retention defaults, users and ACLs would also apply to the cluster's own topics. */
+function checkUnused(present: readonly string[], topics: readonly PlannedTopic[]): void {
+  const isResumed = topics.length > 0 && topics.every(({ existing }) => existing !== undefined);
+  const planned = new Set(topics.map(({ definition }) => definition.name));
+  const other = present.find((name) => !isInternalTopic(name) && !planned.has(name));
+  if (isResumed || other === undefined) return;
+  throw new RestoreError(
+    "A whole restore changes settings, users and ACLs, so it needs an empty cluster. This one " +
+      `has the topic "${other}". Use another cluster, or restore single topics with --topic.`,
+  );
+}
+
+/** An operator may have removed the marker by hand. */
+async function checkFinished({ target }: RestorePorts, name: string, source: BackupTopic) {
+  for (const { partition, offset } of await target.admin.listOffsets([name], "latest")) {
+    const end = source.partitions[partition]?.end ?? 0;
+    if ((offset ?? 0) >= end) continue;
+    throw new RestoreError(
+      `${name}-${partition} ends at offset ${offset} instead of ${end}, but the topic no longer ` +
+        `has ${restorePendingKey}. Delete the topic, and run this command again.`,
+    );
+  }
 }
 
 async function describeExisting({ target: { admin } }: RestorePorts, only: string | undefined) {

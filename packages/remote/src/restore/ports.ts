@@ -55,6 +55,10 @@ export interface TargetAdmin {
     readonly brokers: readonly { readonly fenced: boolean; readonly mode: string }[];
   }>;
   listTopics(): List<{ name: string; topicId: string }>;
+  listOffsets(
+    topics: readonly string[],
+    at: "latest",
+  ): List<{ partition: number; offset: Offset | null }>;
   createTopics(
     topics: readonly NewTopic[],
     options?: { readonly validateOnly: boolean },

@@ -45,11 +45,12 @@ export async function runRestore(
     await eachConcurrently(sources, (source) => restoreJobs(ports, source, pending));
   }
   ports.signal?.throwIfAborted();
+  // With `allow.everyone.if.no.acl.found`, anyone could read an open topic that lacks its ACLs.
+  if (isWholeCluster) await restoreAccess(ports, backup, events.onNote);
   const openings = Array.from(pending.values(), ({ name }) => {
     return { resource: { type: "topic", name }, key: restorePendingKey, value: null } as const;
   });
   for (const chunk of chunksOf(openings, 500)) await ports.target.admin.alterConfigs(chunk);
-  if (isWholeCluster) await restoreAccess(ports, backup, events.onNote);
 }
 
 /** Creates the topic if necessary, and overrides the defaults that differ from the source's. */
