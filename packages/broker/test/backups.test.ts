@@ -1,13 +1,14 @@
 import { crc32c, type Failure, isFailure, joinBytes } from "@sordini/base";
 import { restorePendingKey } from "@sordini/model";
 import { stampBatch, withoutProducer } from "@sordini/records";
-import { getBackup, listBackups } from "@sordini/remote";
+import { backupNamesOf, getBackup, listBackups } from "@sordini/remote";
 import { copyRecords, storedPartitionsOf, verifyBackup } from "@sordini/remote/restore";
 import { fillerBatch } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClusterClock } from "../src/controller/cluster-clock.ts";
 import { MetadataSync } from "../src/controller/metadata-sync.ts";
 import { batchOf, callFrom } from "./client.ts";
+import { TestCluster } from "./cluster.ts";
 import { TransactionalPartition } from "./transactional-partition.ts";
 import { startUploading } from "./uploading-cluster.ts";
 
@@ -66,6 +67,45 @@ test("a backup names open transactions, offline partitions and missing groups", 
     expect.stringMatching(/^a-0 ends at offset 1: .* a transaction is still open/),
     "b-0 ends at offset 0: It has no leader",
   ]);
+});
+
+test("a backup with two corrupt objects is listed as such, and expires", async () => {
+  const { api, store, time, create, ids, configure, finish } = await start();
+  const names = Object.values(backupNamesOf(await create()));
+  for (const name of names) store.objects.set(name, new Uint8Array(1));
+  const listed = await finish(api.listBackups({ limit: 1 }, call));
+  expect(listed).toMatchObject([{ problems: [expect.stringContaining("corrupt")] }]);
+  await configure({ "sordini.backup.retention.ms": "1000" });
+  await time.advance(2000);
+  const { id } = await create();
+  await time.advance(500);
+  expect(await ids()).toEqual([id]);
+});
+
+test("a backup has inherited settings, and all values in their canonical form", async () => {
+  const { create, configure } = await start();
+  await configure({ "log.cleaner.delete.retention.ms": "7", "log.local.retention.ms": "8000" });
+  await configure({ "remote.storage.enable": "TRUE" }, "a");
+  expect((await create()).topics[0]).toMatchObject({
+    configs: { "remote.storage.enable": "true" },
+    inheritedConfigs: {
+      "delete.retention.ms": "7",
+      "local.retention.ms": "8000",
+      "max.compaction.lag.ms": "9223372036854775807",
+    },
+  });
+});
+
+test("a restore into an unfinalized cluster says what it needs", async () => {
+  const cluster = await TestCluster.start([1]);
+  const request = {
+    ...(await cluster.topic("a")),
+    leaderEpoch: -1,
+    logStart: 0,
+    batches: new Uint8Array(),
+  };
+  const reply = await cluster.broker(1).api.restoreRecords(request, call);
+  expect(reply).toMatchObject({ message: expect.stringMatching(/^Restores need/) });
 });
 
 test("a reupload replaces a lost object, but never a tiered copy", async () => {

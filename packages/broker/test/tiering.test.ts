@@ -1,6 +1,7 @@
 import { sleep } from "@sordini/base";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ClusterClock } from "../src/controller/cluster-clock.ts";
+import { RemoteReader } from "../src/downloads/remote-reader.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 import { Mover } from "./moving-cluster.ts";
@@ -53,6 +54,17 @@ test("fetches, offsets and backlogs cover both tiers", async () => {
   expect(await topic.offsets(-3)).toEqual([24]);
   await topic.deleteBelow(25);
   expect(await topic.offsets(-3, 0, 4000)).toEqual([26, 25, -1]);
+});
+
+test("a store that hangs does not delay local retention", async () => {
+  const { topic, time } = await start([1]);
+  const read = vi.spyOn(RemoteReader.prototype, "run").mockReturnValue(new Promise(() => {}));
+  onTestFinished(() => read.mockRestore());
+  topic.configure({ "retention.bytes": "100000" });
+  await time.until(() => read.mock.calls.length > 0, 1000);
+  topic.configure({ "local.retention.bytes": "0" });
+  await time.advance(1000);
+  expect(topic.leader.localStart).toBe(24);
 });
 
 test("a store that hangs delays no local partition", async () => {

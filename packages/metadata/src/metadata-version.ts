@@ -65,13 +65,13 @@ export function checkRecordLevel(kind: RecordKind, image: Image): string | null 
   );
 }
 
-/** Returns UNSUPPORTED_VERSION while a node may lack share groups and delayed delivery. */
-export function checkQueuesEnabled(image: Image): Failure | null {
+/** Returns UNSUPPORTED_VERSION while a node may lack queues, or a `subject` of their level. */
+export function checkQueuesEnabled(image: Image, subject = "Queues"): Failure | null {
   const finalized = metadataVersionOf(image);
   if (finalized >= queuesMetadataVersion) return null;
   return failure(
     "UNSUPPORTED_VERSION",
-    `Queues need metadata.version ${queuesMetadataVersion}, and the cluster has finalized ` +
+    `${subject} need metadata.version ${queuesMetadataVersion}, and the cluster has finalized ` +
       `${finalized}: upgrade every node, then run \`sordini cluster finalize\``,
   );
 }

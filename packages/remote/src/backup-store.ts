@@ -8,7 +8,10 @@ import { getDocument, type ReadPorts } from "./documents.ts";
 import { backupsPrefixOf, type RemotePartition } from "./names.ts";
 import { listAll, ObjectStoreError } from "./object-store.ts";
 
-export type BackupRef = Pick<Backup, "clusterId" | "id">;
+export interface BackupRef extends Pick<Backup, "clusterId" | "id"> {
+  /** The listed size of the document, which decides how long its download may take. */
+  readonly documentBytes?: number;
+}
 
 /** What the names in the store say about a backup. */
 export interface BackupEntry extends BackupRef {
@@ -17,6 +20,7 @@ export interface BackupEntry extends BackupRef {
 }
 
 const namePattern = /^(\d{13,16}-[\da-f]{8})\.(backup|done)$/;
+const unreadableProblem = "Its marker and its document are corrupt, so it cannot be restored";
 const summaryProblemsMax = 10;
 const concurrentReadsMax = 16;
 
@@ -36,12 +40,13 @@ export function backupNamesOf({ clusterId, id }: BackupRef) {
 export async function listBackupEntries(ports: ReadPorts, clusterId: Uuid): Promise<BackupEntry[]> {
   const prefix = backupsPrefixOf(clusterId);
   const entries = new Map<string, BackupEntry>();
-  for await (const { name } of listAll(ports.store, prefix)) {
+  for await (const { name, sizeBytes } of listAll(ports.store, prefix)) {
     const [, id, kind] = namePattern.exec(name.slice(prefix.length)) ?? [];
     if (id === undefined) continue;
     const createdAtMs = Number.parseInt(id, 10);
     // The marker's name sorts after that of the document.
-    entries.set(id, { clusterId, id, createdAtMs, isMarked: kind === "done" });
+    const documentBytes = entries.get(id)?.documentBytes ?? sizeBytes;
+    entries.set(id, { clusterId, id, createdAtMs, documentBytes, isMarked: kind === "done" });
   }
   return [...entries.values()];
 }
@@ -64,18 +69,32 @@ export async function listBackups(
 }
 
 /** Returns null if the backup has expired. If the marker is corrupt, it reads the document. */
-export function getBackupSummary(ports: ReadPorts, ref: BackupRef): Promise<BackupSummary | null> {
+export function getBackupSummary(
+  ports: ReadPorts,
+  ref: BackupEntry,
+): Promise<BackupSummary | null> {
   return getDocument<BackupSummary>(ports, backupNamesOf(ref).marker, backupSummarySchema)
     .catch(async (error: unknown) => {
-      if (!(error instanceof ObjectStoreError) || error.kind !== "corrupt") throw error;
+      if (!isCorruption(error)) throw error;
       return summaryOf(await getBackup(ports, ref));
     })
-    .catch(nullIfMissing);
+    .catch((error: unknown) => {
+      if (!isCorruption(error)) return nullIfMissing(error);
+      const { id, clusterId, createdAtMs } = ref;
+      const counts = { topicCount: 0, groupCount: 0, bytes: 0 };
+      return { id, clusterId, createdAtMs, problems: [unreadableProblem], ...counts };
+    });
+}
+
+/** Returns true if the summary stands for a backup of which both objects were corrupt. */
+export function isUnreadable({ problems }: BackupSummary): boolean {
+  return problems[0] === unreadableProblem;
 }
 
 /** Downloads a backup's document. Rejects with an ObjectStoreError. */
 export function getBackup(ports: ReadPorts, ref: BackupRef): Promise<Backup> {
-  return getDocument(ports, backupNamesOf(ref).document, backupSchema);
+  const object = { name: backupNamesOf(ref).document, sizeBytes: ref.documentBytes ?? 0 };
+  return getDocument(ports, object, backupSchema);
 }
 
 /** Returns the content of a backup's marker. */
@@ -105,6 +124,10 @@ export async function* pinnedManifests(
       }
     }
   }
+}
+
+function isCorruption(error: unknown): boolean {
+  return error instanceof ObjectStoreError && error.kind === "corrupt";
 }
 
 function nullIfMissing(error: unknown): null {

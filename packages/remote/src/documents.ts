@@ -58,13 +58,14 @@ export function putDocument(
   return store.put(name, [bytes], callOptionsFor(bytes.length));
 }
 
-/** Rejects with an ObjectStoreError. */
+/** The size of a large document extends the timeout. Rejects with an ObjectStoreError. */
 export async function getDocument<T>(
   { store, crc32c }: ReadPorts,
-  name: string,
+  object: string | { readonly name: string; readonly sizeBytes: number },
   schema: v.GenericSchema<unknown, T>,
 ): Promise<T> {
-  return decodeDocument(await store.get(name, callOptionsFor()), schema, { name, crc32c });
+  const { name, sizeBytes } = typeof object === "string" ? { name: object, sizeBytes: 0 } : object;
+  return decodeDocument(await store.get(name, callOptionsFor(sizeBytes)), schema, { name, crc32c });
 }
 
 /** Returns the error for an object that fails a check. */

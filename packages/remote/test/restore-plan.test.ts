@@ -1,8 +1,8 @@
 import { crc32c } from "@sordini/base";
 import { restoreSourceKey } from "@sordini/model";
 import { MemoryObjectStore } from "@sordini/storage-testing";
-import { expect, test } from "vitest";
-import { type Backup, backupNamesOf, putDocument, summaryOf } from "../src/index.ts";
+import { expect, test, vi } from "vitest";
+import { type Backup, backupNamesOf, listBackups, putDocument, summaryOf } from "../src/index.ts";
 import { planRestore, type RestorePorts, runRestore } from "../src/restore/index.ts";
 import { portableMetadataOf } from "../src/restore/streams.ts";
 
@@ -29,6 +29,7 @@ async function portsWith(...backups: Partial<Backup>[]): Promise<RestorePorts> {
   const admin = {
     describeCluster: async () => ({ clusterId: "new", brokers: [{ mode: "active" }] }),
     listTopics: async () => [],
+    listBackups: () => listBackups(ports, "new"),
     createTopics: async () => [],
   };
   return { ...ports, clock: { wallMs: () => 5000 }, target: { admin } } as unknown as RestorePorts;
@@ -48,6 +49,50 @@ test("retention does not delete the records of an old backup at once", async () 
   const { topics, notes } = await planRestore(await portsWith({}), {});
   expect(topics[0]?.definition.config["retention.ms"]).toBe("6000");
   expect(notes).toEqual([expect.stringContaining("raised from 1000 to 6000")]);
+});
+
+test("a cluster restores the backups of an earlier one with its id", async () => {
+  const ports = await portsWith({ clusterId: "new" });
+  ports.target.admin.listBackups = async () => [];
+  expect((await planRestore(ports, {})).backup.clusterId).toBe("new");
+});
+
+test("a corrupt document matters only if its cluster is chosen", async () => {
+  const timers = { after: (_: number, run: () => void) => queueMicrotask(run) };
+  const ports = {
+    ...(await portsWith({}, { clusterId: "new" })),
+    timers,
+  } as unknown as RestorePorts;
+  const { document } = backupNamesOf({ clusterId: "new", id: "0000000000001-00000000" });
+  (ports.store as MemoryObjectStore).objects.set(document, new Uint8Array(1));
+  expect((await planRestore(ports, {})).backup.clusterId).toBe("old");
+  await expect(planRestore(ports, { topic: "a" })).rejects.toThrow("corrupt");
+});
+
+test("a whole restore resumes only its own backup, and checks that it is complete", async () => {
+  const planAfter = async (first: { topic?: string }, problems: string[] = []) => {
+    const ports = await portsWith({ problems }, {});
+    const { topics } = await planRestore(ports, { ...first, backupId: "0000000000000-00000000" });
+    const entries = Object.entries(topics[0]!.definition.config).map(([key, value]) => ({
+      key,
+      value,
+    }));
+    Object.assign(ports.target.admin, {
+      listTopics: async () => [{ name: "a", topicId: "restored" }],
+      describeConfigs: async () => [{ entries }],
+    });
+    return planRestore(ports, {});
+  };
+  expect((await planAfter({})).backup.createdAtMs).toBe(0);
+  await expect(planAfter({ topic: "a" })).rejects.toThrow("not from backup 0000000000001");
+  await expect(planAfter({}, ["a-0 is offline"])).rejects.toThrow("incomplete");
+});
+
+test("a large document has more time for its download", async () => {
+  const ports = await portsWith({ topics: [{ ...topic, topicId: "x".repeat(256_000) }] });
+  const get = vi.spyOn(ports.store, "get");
+  await planRestore(ports, {});
+  expect(get.mock.lastCall?.[1].timeoutMs).toBeGreaterThan(11_000);
 });
 
 test("commit metadata loses only what refers to the old cluster", () => {

@@ -6,6 +6,7 @@ import {
   backupNamesOf,
   callOptionsFor,
   getBackupSummary,
+  isUnreadable,
   listBackupEntries,
   listBackups,
   newBackupId,
@@ -73,9 +74,11 @@ export class Backups implements CoordinatorLifecycle {
     return this.#queued;
   }
 
-  /** Lists the newest backups in the store. */
-  list(limit: number): Promise<BackupSummary[] | Failure> {
-    return listBackups(this.context, this.context.view.clusterId, limit).catch(toFailure);
+  /** Lists the newest backups of this cluster, but not those of another one with its id. */
+  async list(limit: number): Promise<BackupSummary[] | Failure> {
+    const { view, remote } = this.context;
+    if (remote.isRefused) return [];
+    return listBackups(this.context, view.clusterId, limit).catch(toFailure);
   }
 
   get #isResponsible(): boolean {
@@ -105,7 +108,8 @@ export class Backups implements CoordinatorLifecycle {
   async #review(): Promise<null> {
     const { view, clock, store } = this.context;
     const entries = await listBackupEntries(this.context, view.clusterId);
-    const known = new Map(this.#recent?.map((each) => [each.id, each]));
+    const readable = this.#recent?.filter((each) => !isUnreadable(each));
+    const known = new Map(readable?.map((each) => [each.id, each]));
     const recent: BackupSummary[] = [];
     for (const entry of entries.filter(({ isMarked }) => isMarked).toReversed()) {
       const summary = known.get(entry.id) ?? (await getBackupSummary(this.context, entry));
@@ -118,7 +122,9 @@ export class Backups implements CoordinatorLifecycle {
       this.#latestAtMs = clock.monotonicMs() - Math.max(0, clock.wallMs() - latest.createdAtMs);
     }
     this.#recent = recent;
-    const kept = [latest?.id, recent.find(isComplete)?.id];
+    // A backup that was only corrupted in transit may be the newest complete one.
+    const unreadable = recent.filter(isUnreadable).map(({ id }) => id);
+    const kept = [latest?.id, recent.find(isComplete)?.id, ...unreadable];
     const expired = entries.filter((entry) => !kept.includes(entry.id) && this.#hasExpired(entry));
     // An isolated or starting broker may not know that the retention has been raised.
     if (expired.length > 0) await refreshMetadata(this.context);

@@ -14,8 +14,16 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 /** Another cluster's defaults for these settings could delete or refuse the topic's records. */
 const inheritedKeys = [
   "cleanup.policy",
+  "delete.retention.ms",
+  "local.retention.bytes",
+  "local.retention.ms",
+  "max.compaction.lag.ms",
+  "max.decompressed.message.bytes",
   "max.message.bytes",
+  "message.timestamp.after.max.ms",
+  "message.timestamp.before.max.ms",
   "message.timestamp.type",
+  "min.compaction.lag.ms",
   "retention.bytes",
   "retention.ms",
 ] as const;
@@ -26,11 +34,17 @@ export function exportTopic(view: ClusterView, topic: TopicImage): Omit<BackupTo
   const configs = Object.fromEntries(configsOf(view.image, { type: "topic", name }));
   const inherited = inheritedKeys
     .filter((key) => !(key in configs))
-    .map((key) => [key, String(view.topicSetting(name, key)).replace(/^none$/, "")] as const);
+    .map((key) => [key, textOf(view.topicSetting(name, key))] as const);
   const first = topic.partitions.get(0);
   const replicationFactor = first === undefined ? 1 : targetReplicas(first).length;
   const inheritedConfigs = Object.fromEntries(inherited);
   return { name, topicId, replicationFactor, configs, inheritedConfigs };
+}
+
+/** A number cannot hold the largest long, which is the default of the unlimited settings. */
+function textOf(value: string | number): string {
+  const isUnlimited = typeof value === "number" && value >= Number.MAX_SAFE_INTEGER;
+  return isUnlimited ? "9223372036854775807" : String(value).replace(/^none$/, "");
 }
 
 /** Returns the metadata that belongs to no topic and no broker. */

@@ -97,7 +97,7 @@ function findRestoringLeader(
 /** A tiered topic may be larger than the disks, which are freed only as fast as it is uploaded. */
 function isUploadBehind({ remote, view }: RestorePorts, { ref }: LeaderReplica): boolean {
   const copy = remote?.logOf(ref);
-  if (remote === undefined || copy === undefined) return false;
+  if (remote === undefined || copy === undefined || remote.isRefused) return false;
   const { topicName: name, log } = copy.partition;
   const isTiered = configsOf(view.image, { type: "topic", name }).get("remote.storage.enable");
   const waitingBytes = log?.sizeBytesFrom(Math.max(copy.pointer?.end ?? 0, log.logStart)) ?? 0;

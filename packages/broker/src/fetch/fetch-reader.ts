@@ -134,7 +134,8 @@ export class FetchReader {
     const partition = this.#options.partitions.get(requested);
     if (partition?.config.localRetention === undefined) return false;
     const { remotePointer: pointer, replica } = partition;
-    return pointer?.isTiered !== true && mayBeOutdated(pointer, replica.leaderEpoch);
+    const { image } = this.#options.view;
+    return pointer?.isTiered !== true && mayBeOutdated(image, pointer, replica.leaderEpoch);
   }
 
   /** Never waits for the store. Only the leader reads it, because it knows the exact log start. */

@@ -52,7 +52,7 @@ export class PointerRebuilder {
     if (state?.leader !== nodeId || image.remote.storeId === null) return null;
     const canBeTiered = !isInternal && log?.config.compaction === null;
     if (!canBeTiered || this.#lostIn.get(partition) === state.leaderEpoch) return null;
-    return mayBeOutdated(pointer, state.leaderEpoch) ? state.leaderEpoch : null;
+    return mayBeOutdated(image, pointer, state.leaderEpoch) ? state.leaderEpoch : null;
   }
 
   #startQueued(): void {

@@ -72,6 +72,11 @@ export class RemoteStorage implements CoordinatorLifecycle {
     return this.#identity.isVerified;
   }
 
+  /** Whether the store belongs to another cluster with the same id. */
+  get isRefused(): boolean {
+    return this.#identity.isRefused;
+  }
+
   /** Returns undefined unless this broker leads the partition, and its topic is uploaded. */
   logOf(ref: PartitionRef): RemoteLog | undefined {
     return this.#uploaderOf(ref)?.remote;

@@ -11,6 +11,8 @@ import { asStoreError, type RemoteContext } from "./context.ts";
 export class StoreIdentity {
   /** Why the latest check has failed, or null. */
   error: string | null = null;
+  /** Whether another cluster with the same id has used the store. */
+  isRefused = false;
   readonly #context: RemoteContext;
   #verifiedId: Uuid | null = null;
   /** The id that this broker proposes. Retries reuse it, so that they leave no further objects. */
@@ -44,19 +46,60 @@ export class StoreIdentity {
 
   async #verify(): Promise<string | null> {
     const { view, store } = this.#context;
+    const unsupported = checkRecordLevel("objectStoreSet", view.image);
+    if (unsupported !== null) return unsupported;
+    const refusal = this.isVerified ? null : await this.#checkClaims();
+    if (refusal !== null) return refusal;
     const { storeId } = view.image.remote;
-    if (storeId === null)
-      return checkRecordLevel("objectStoreSet", view.image) ?? this.#adopt(null);
+    if (storeId === null) return this.#adopt(null);
     if (storeId === this.#proposedId) this.#proposedId = null;
     try {
       await store.get(this.#prefix + storeId, callOptionsFor());
     } catch (error) {
       if (asStoreError(error).kind !== "missing") throw error;
       this.#verifiedId = null;
-      return this.#replace(storeId);
+      return (await this.#checkClaims()) ?? this.#replace(storeId);
     }
+    if (this.#verifiedId !== storeId) await this.#claim(storeId);
     this.#verifiedId = storeId;
     return null;
+  }
+
+  /** A claim follows the commit of the store's id, so a failed proposal leaves none. */
+  async #claim(storeId: Uuid): Promise<void> {
+    const { image, clusterId } = this.#context.view;
+    const own = image.brokers.get(this.#context.view.nodeId);
+    for (const directoryId of own?.directoryIds ?? []) {
+      await putDocument(this.#context, `${clusterId}/claims/${storeId}.${directoryId}`, {});
+    }
+  }
+
+  /**
+   * Returns an error if only another cluster has claimed the prefix. Operators reuse cluster ids,
+   * but the ids of log directories are random, and survive the loss of all metadata.
+   */
+  async #checkClaims(): Promise<string | null> {
+    const { view, store, sync } = this.#context;
+    const prefix = `${view.clusterId}/claims/`;
+    const claimed = new Set<string | null>();
+    for await (const { name } of listAll(store, prefix)) {
+      for (const id of name.slice(prefix.length).split(".")) claimed.add(id);
+    }
+    const isForeign = () =>
+      claimed.size > 0 &&
+      !claimed.has(view.image.remote.storeId) &&
+      !brokersOf(view.image).some((each) => each.directoryIds.some((id) => claimed.has(id)));
+    // Another broker of this cluster may have adopted the store a moment ago.
+    if (isForeign() && !(await sync.barrier(internalTimeoutMs))) {
+      return "Cannot check who owns the object store, because the active controller is unreachable";
+    }
+    this.isRefused = isForeign();
+    if (!this.isRefused) return null;
+    return (
+      `Another cluster with the id ${view.clusterId} has used this object store, so this one ` +
+      "uploads nothing and has no backups. Set sordini.object.store.url to another path, or " +
+      "create this cluster with another id. `sordini restore --from` can still read the store."
+    );
   }
 
   /**

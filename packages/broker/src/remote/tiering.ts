@@ -25,7 +25,8 @@ const jobsMax = 16;
 
 /**
  * Makes the pointers of this broker's leaders follow `remote.storage.enable`, and deletes the
- * records of tiered partitions (docs/adr/0110). A partition runs one job at a time.
+ * records of tiered partitions (docs/adr/0110). A partition runs one job at a time. Total retention
+ * reads the store, so it has its own queue, and no job waits for it.
  */
 export class Tiering implements CoordinatorLifecycle, TieringHost {
   readonly reader: RemoteReader;
@@ -33,6 +34,8 @@ export class Tiering implements CoordinatorLifecycle, TieringHost {
   /** The partitions that need a job, and whether it applies retention. */
   readonly #due = new Map<Partition, boolean>();
   readonly #running = new Set<Partition>();
+  readonly #expiryDue = new Set<Partition>();
+  readonly #expiring = new Set<Partition>();
   /** The partitions that could not be switched yet. */
   readonly #postponed = new Set<Partition>();
   #timer: Timer | null = null;
@@ -69,6 +72,7 @@ export class Tiering implements CoordinatorLifecycle, TieringHost {
   stop(): void {
     this.#timer?.cancel();
     this.#due.clear();
+    this.#expiryDue.clear();
   }
 
   /** Whether the partition's log start is in its pointer, or may be about to move there. */
@@ -169,7 +173,25 @@ export class Tiering implements CoordinatorLifecycle, TieringHost {
     if (!appliesRetention || !isWritable(copy)) return;
     const log = partition.log as PartitionLog;
     await this.#applyLocalRetention(copy, log);
-    if (isWritable(copy)) await this.#applyTotalRetention(copy, log);
+    this.#expiryDue.add(partition);
+    this.#startExpiries();
+  }
+
+  #startExpiries(): void {
+    for (const partition of this.#expiryDue) {
+      if (this.#expiring.size >= jobsMax) return;
+      if (this.#expiring.has(partition)) continue;
+      this.#expiryDue.delete(partition);
+      const copy = this.#options.remote.logOf(partition.ref);
+      if (copy?.partition !== partition || !isWritable(copy)) continue;
+      this.#expiring.add(partition);
+      void this.#applyTotalRetention(copy, partition.log as PartitionLog)
+        .catch((error: unknown) => partition.failed(error))
+        .then(() => {
+          this.#expiring.delete(partition);
+          this.#startExpiries();
+        });
+    }
   }
 
   /** Returns the pointer with the topic's setting, or unchanged while that is not safe. */

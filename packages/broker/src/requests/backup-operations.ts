@@ -41,7 +41,8 @@ export const restoreRecords = operation<RestoreRecordsRequest, { readonly logEnd
     { resource: `topic:${view.topicName(topicId) ?? topicId}`, isRoutine: true },
   ],
   handle: (request, scope) =>
-    checkQueuesEnabled(scope.core.view.image) ?? appendRestored(scope.core.restore, request, scope),
+    checkQueuesEnabled(scope.core.view.image, "Restores") ??
+    appendRestored(scope.core.restore, request, scope),
 });
 
 /** Stores a group's offsets and queue progress in topics that are being restored. */

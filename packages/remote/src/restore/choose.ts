@@ -3,7 +3,7 @@ import type { Backup } from "../backup.ts";
 import { type BackupEntry, getBackup, listBackupEntries } from "../backup-store.ts";
 import type { ReadPorts } from "../documents.ts";
 import { markersPrefix } from "../names.ts";
-import { listAll } from "../object-store.ts";
+import { listAll, ObjectStoreError } from "../object-store.ts";
 import { RestoreError, type SourcePorts, withRetries } from "./ports.ts";
 
 export interface BackupChoice {
@@ -14,6 +14,13 @@ export interface BackupChoice {
   readonly atMs?: Millis | undefined;
   /** Excludes the backups that lack this topic. */
   readonly topic?: string | undefined;
+}
+
+/** The cluster into which the backup will be restored. */
+interface ChoosingCluster {
+  readonly clusterId: string;
+  /** Returns the ids of the newest backups that it has created itself. */
+  readonly listOwnIds: () => Promise<readonly string[]>;
 }
 
 /** Lists the clusters that have used a store. */
@@ -32,27 +39,26 @@ export async function listClusterIds({ store }: ReadPorts): Promise<string[]> {
 export async function chooseBackup(
   ports: SourcePorts,
   choice: BackupChoice,
-  targetId?: string,
+  target?: ChoosingCluster,
 ): Promise<Backup> {
   const { backupId, clusterId, atMs = Infinity, topic } = choice;
   const matches = ({ id, isMarked, createdAtMs }: BackupEntry) =>
     isMarked && (backupId === undefined ? createdAtMs <= atMs : id === backupId);
   const ids = clusterId ? [clusterId] : await withRetries(ports, () => listClusterIds(ports));
-  const found: Backup[] = [];
+  const isExplicit = (backupId ?? clusterId ?? topic) !== undefined;
+  const found: { clusterId: string; isOwn: boolean; backup: Backup | ObjectStoreError }[] = [];
   for (const id of ids) {
     const entries = await withRetries(ports, () => listBackupEntries(ports, id));
-    for (const entry of entries.filter(matches).toReversed()) {
-      const backup = await withRetries(ports, () => getBackup(ports, entry));
-      if (topic !== undefined && !backup.topics.some(({ name }) => name === topic)) continue;
-      found.push(backup);
-      break;
-    }
+    const backup = await findNewest(ports, entries.filter(matches), topic);
+    if (backup === null) continue;
+    // The target may have the id of the cluster that it replaces.
+    const isOwn = id === target?.clusterId && (isExplicit || (await hasCreated(target, entries)));
+    found.push({ clusterId: id, isOwn, backup });
   }
-  const preferred = found.filter((each) => (each.clusterId === targetId) === (topic !== undefined));
   // A new cluster backs itself up at once, and that backup must not pass for the one to restore.
-  const isExplicit = (backupId ?? clusterId ?? topic) !== undefined;
-  const [backup, other] = preferred.length === 0 && isExplicit ? found : preferred;
-  if (backup === undefined) {
+  const preferred = found.filter(({ isOwn }) => isOwn === (topic !== undefined));
+  const [chosen, other] = preferred.length === 0 && isExplicit ? found : preferred;
+  if (chosen === undefined) {
     const wanted = [
       backupId ?? (atMs === Infinity ? "" : "from that time or earlier"),
       topic === undefined ? "" : `with topic "${topic}"`,
@@ -62,9 +68,31 @@ export async function chooseBackup(
     const words = ["The store has no backup", ...wanted.filter((each) => each !== "")];
     throw new RestoreError(`${words.join(" ")}. See \`sordini backup list --from URL\`.`);
   }
-  if (other === undefined) return backup;
+  if (other === undefined) {
+    if (chosen.backup instanceof ObjectStoreError) throw chosen.backup;
+    return chosen.backup;
+  }
   const clusters = found.map((each) => each.clusterId).join(", ");
   throw new RestoreError(
     `The store has backups of the clusters ${clusters}. Choose with --cluster or --backup.`,
   );
+}
+
+/** Returns the error of an unreadable document, which matters only if its cluster is chosen. */
+async function findNewest(ports: SourcePorts, entries: readonly BackupEntry[], topic?: string) {
+  for (const entry of entries.toReversed()) {
+    try {
+      const backup = await withRetries(ports, () => getBackup(ports, entry));
+      if (topic === undefined || backup.topics.some(({ name }) => name === topic)) return backup;
+    } catch (error) {
+      if (error instanceof ObjectStoreError) return error;
+      throw error;
+    }
+  }
+  return null;
+}
+
+async function hasCreated(target: ChoosingCluster, entries: readonly BackupEntry[]) {
+  const ownIds = await target.listOwnIds();
+  return entries.some(({ id }) => ownIds.includes(id));
 }

@@ -38,6 +38,8 @@ export interface ExistingTopic {
   readonly topicId: TopicId;
   /** `<backup id>/<topic id>`, or empty if the topic was not restored. */
   readonly origin: string;
+  /** Whether a restore of only this topic has created it. */
+  readonly isSingle: boolean;
   readonly isPending: boolean;
 }
 
@@ -52,8 +54,9 @@ export async function planRestore(
   const brokerCount = brokers.filter(({ fenced, mode }) => !fenced && mode === "active").length;
   const present = await describeExisting(ports, request.as ?? request.topic);
   const backupId = request.backupId ?? resumedIdOf([...present.values()], request);
-  const backup = await chooseBackup(ports, { ...request, backupId }, clusterId);
-  if (backupId === undefined && backup.problems.length > 0) {
+  const target = { clusterId, listOwnIds: () => listOwnBackupIds(ports) };
+  const backup = await chooseBackup(ports, { ...request, backupId }, target);
+  if (request.backupId === undefined && backup.problems.length > 0) {
     throw new RestoreError(
       `Backup ${backup.id} is incomplete (${backup.problems[0]}). Name it with --backup to ` +
         "restore it anyway, or choose another one from `sordini backup list --from URL`.",
@@ -81,7 +84,8 @@ export async function planRestore(
     if (existing?.isPending === false) await checkFinished(ports, name, source);
     const note = (text: string) => existing === undefined && notes.push(`${name}: ${text}`);
     const ageMs = Math.round(ports.clock.wallMs() - backup.createdAtMs);
-    const wanted = { name, ...adapt(source, { brokerCount, ageMs, origin }, note) };
+    const mark = request.topic === undefined ? origin : `${origin}/single`;
+    const wanted = { name, ...adapt(source, { brokerCount, ageMs, origin: mark }, note) };
     const definition = existing === undefined ? await validate(ports, wanted, note) : wanted;
     topics[index] = { source, definition, existing };
   });
@@ -121,15 +125,29 @@ async function describeExisting({ target: { admin } }: RestorePorts, only: strin
     for (const [index, { name, topicId }] of chunk.entries()) {
       const values = new Map(configs[index]?.entries.map(({ key, value }) => [key, value]));
       const isPending = values.get(restorePendingKey) === "true";
-      topics.set(name, { topicId, origin: values.get(restoreSourceKey) ?? "", isPending });
+      const mark = values.get(restoreSourceKey) ?? "";
+      const origin = mark.replace(/\/single$/, "");
+      topics.set(name, { topicId, origin, isSingle: origin !== mark, isPending });
     }
   }
   return topics;
 }
 
+async function listOwnBackupIds({ target }: RestorePorts): Promise<string[]> {
+  try {
+    return (await target.admin.listBackups({ limit: 10 })).map(({ id }) => id);
+  } catch (error) {
+    // The cluster has no object store.
+    if (hasCode(error, "INVALID_CONFIG")) return [];
+    throw error;
+  }
+}
+
 /** A newer backup may have appeared since the first run, so the topics name the right one. */
-function resumedIdOf(topics: readonly ExistingTopic[], { atMs }: RestoreRequest) {
-  const restored = topics.filter(({ origin }) => origin !== "");
+function resumedIdOf(topics: readonly ExistingTopic[], { atMs, topic }: RestoreRequest) {
+  const restored = topics.filter(
+    ({ origin, isSingle }) => origin !== "" && isSingle === (topic !== undefined),
+  );
   const finished = atMs === undefined ? restored[0] : undefined;
   return (restored.find(({ isPending }) => isPending) ?? finished)?.origin.split("/")[0];
 }

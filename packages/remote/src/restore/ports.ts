@@ -59,6 +59,7 @@ export interface TargetAdmin {
     topics: readonly string[],
     at: "latest",
   ): List<{ partition: number; offset: Offset | null }>;
+  listBackups(options: { readonly limit: number }): List<{ id: string }>;
   createTopics(
     topics: readonly NewTopic[],
     options?: { readonly validateOnly: boolean },
