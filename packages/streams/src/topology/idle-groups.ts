@@ -23,10 +23,18 @@ export function planIdleGroups(
   const operators = [...meetings.flat(), ...tables].filter(({ kind }) => kind === "operator");
   const ownGroups = new Map<string, IdleGroup>();
   const ownScopes = new Map<string, readonly string[]>();
-  for (const node of operators) {
+  const planned = operators.map((node) => {
     const dependents = operators.filter((each) => upstreamNodesOf(graph, [each]).includes(node));
-    const group = ownGroupOf(graph, node, dependents);
-    if (!needsOwnScope(shared, topicsOf(graph, [node]), group)) continue;
+    return { node, group: ownGroupOf(graph, node, dependents) };
+  });
+  const separated = planned.filter(({ node, group }) =>
+    needsOwnScope(shared, topicsOf(graph, [node]), group),
+  );
+  for (const { node, group } of planned) {
+    // The shared watermark does not wait for the results of an operator that has its own scope, so
+    // no later operator may use it.
+    const feeders = feedersOf(graph, [node]);
+    if (!separated.some((each) => feeders.includes(each.node))) continue;
     Object.assign(node, { time: { ...timeUseOf(node), scope: group.scope } });
     ownGroups.set(group.scope, group);
     const carriers = recordSourcesOf(graph, [node]).map(({ topicName }) => topicName);
@@ -122,9 +130,14 @@ function topicsOf(graph: Graph, nodes: readonly PlanNode[]): string[] {
 }
 
 function recordSourcesOf(graph: Graph, nodes: readonly PlanNode[]): SourceNode[] {
+  return feedersOf(graph, nodes).filter((node) => node.kind === "source");
+}
+
+/** Returns the nodes and all whose records reach them, without the tables that they wait for. */
+function feedersOf(graph: Graph, nodes: readonly PlanNode[]): PlanNode[] {
   const recordInputsOf = (node: PlanNode) =>
     timeUseOf(node).awaitsTables ? node.inputs.slice(0, 1) : inputsOf(graph, node);
-  return reachable(nodes, recordInputsOf).filter((node) => node.kind === "source");
+  return reachable(nodes, recordInputsOf);
 }
 
 function nodesWithTimersOf(graph: Graph): PlanNode[] {

@@ -42,6 +42,7 @@ export const namedChains: readonly (readonly StepName[])[] = [
   ["leftJoin", "rekeyedTable"],
   ["timers", "mapAsync", "changingTable", "silence"],
   ["hopping", "silence"],
+  ["leftJoinRekeyed", "leftJoinRekeyed", "loopedTable"],
   ["keyBy", "merge", "silence"],
 ];
 

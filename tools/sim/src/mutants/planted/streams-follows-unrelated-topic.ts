@@ -14,7 +14,7 @@ export default {
   edits: [
     {
       file: "packages/streams/src/topology/idle-groups.ts",
-      fragment: "!needsOwnScope(shared, topicsOf(graph, [node]), group)",
+      fragment: "!separated.some((each) => feeders.includes(each.node))",
       replacement: "true",
     },
   ],
