@@ -183,7 +183,7 @@ export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape
     scheduleWriters: chance.isHit(1 / 6) ? 2 : 0,
     shareMembers: chance.isHit(1 / 8) ? chance.pick([2, 3]) : 0,
     usesQueueWorkers: chance.isHit(0.35),
-    ...drawStoreShape(chance),
+    ...drawStoreShape(chance, random.streamsHosts > 0),
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
     controller: { ...random.controller, autoJoin, ...overrides.controller },

@@ -22,9 +22,10 @@ interface Speeds {
   readonly network: { readonly latencyMs: { readonly max: Millis } };
 }
 
-export function drawStoreShape(chance: Chance): StoreShape {
+/** Uploading the many topics of a Streams app would make a run too slow. */
+export function drawStoreShape(chance: Chance, hasStreamsApp: boolean): StoreShape {
   return {
-    hasStore: chance.isHit(1 / 8),
+    hasStore: chance.isHit(1 / 8) && !hasStreamsApp,
     storeFaultShare: chance.pick([0, 0.03, 0.1, 0.2]),
     objectBytes: chance.pick([600, 4_000]),
     uploadDelayMs: chance.pick([200, 1_000]),

@@ -44,7 +44,10 @@ export class Restorer {
     if (this.#hasStarted || copies.length === 0) return;
     this.#hasStarted = true;
     for (const [name, bytes] of objects) this.store.objects.set(name, bytes);
-    process.soon(() => void this.#restore(backup, chance.pick(copies)));
+    // An early backup has few records, so the longest partition is preferred.
+    const longest = copies.reduce((a, b) => (b.end - b.logStart > a.end - a.logStart ? b : a));
+    const copy = chance.isHit(0.5) ? longest : chance.pick(copies);
+    process.soon(() => void this.#restore(backup, copy));
   }
 
   stop(): void {

@@ -1,3 +1,4 @@
+import { isFailure } from "@sordini/base";
 import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
 import { type Admin, SordiniError } from "@sordini/client";
 import {
@@ -111,10 +112,7 @@ export class StoreLoad {
   /** Resolves once uploads, a backup, a restore and the collector have finished (L19). */
   async finish(): Promise<void> {
     const { cluster } = this.#client;
-    const resource = { type: "cluster", name: "" } as const;
-    // A periodic backup would hide an uploader that only works on request.
-    const changes = [{ resource, key: "sordini.backup.interval.ms", value: "0" }];
-    await this.#client.submit({ kind: "alterConfigs", changes, validateOnly: false }, 1_000);
+    await this.#waitFor(() => this.#endPeriodicBackups());
     await this.#waitFor(() => this.#findLag());
     this.outstanding = "a requested backup has not finished";
     await this.#waitFor(() => (this.#isAnyLost ? null : this.#requestBackup()));
@@ -165,6 +163,16 @@ export class StoreLoad {
       if (!(error instanceof SordiniError) || error.code === "CLIENT_FAULT") throw error;
       return `the backup has failed: ${error.message}`;
     }
+  }
+
+  /** A periodic backup would hide an uploader that only works on request. */
+  async #endPeriodicBackups(): Promise<string | null> {
+    const resource = { type: "cluster", name: "" } as const;
+    const changes = [{ resource, key: "sordini.backup.interval.ms", value: "0" }];
+    const command = { kind: "alterConfigs", changes, validateOnly: false } as const;
+    const result = await this.#client.submit(command, 1_000);
+    const isDone = result.outcome === "responded" && !isFailure(result.reply);
+    return isDone || this.#isAnyLost ? null : "the periodic backups cannot be turned off";
   }
 
   #findLag(): string | null {
