@@ -1,12 +1,14 @@
-import { crc32c, type Failure, isFailure, joinBytes } from "@sordini/base";
-import { restorePendingKey } from "@sordini/model";
-import { stampBatch, withoutProducer } from "@sordini/records";
+import { crc32c, type Failure, isFailure, joinBytes, sleep } from "@sordini/base";
+import { emptyState, offsetsOf } from "@sordini/coordinators";
+import { restorePendingKey, type TransactionRef } from "@sordini/model";
+import { BatchBuilder, stampBatch, withoutProducer } from "@sordini/records";
 import { backupNamesOf, getBackup, listBackups } from "@sordini/remote";
 import { copyRecords, storedPartitionsOf, verifyBackup } from "@sordini/remote/restore";
 import { fillerBatch } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClusterClock } from "../src/controller/cluster-clock.ts";
 import { MetadataSync } from "../src/controller/metadata-sync.ts";
+import type { Groups } from "../src/groups/groups.ts";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 import { TransactionalPartition } from "./transactional-partition.ts";
@@ -37,18 +39,18 @@ async function start(replicas = [1]) {
   return {
     ...base,
     api,
-    groups,
+    groups: groups as Groups,
     ports,
     configure,
     tryCreate,
     create: async () => getBackup(ports, succeeded(await tryCreate())),
     ids: async () => (await listBackups(ports, cluster.clusterId)).map(({ id }) => id),
-    commit: async (offset: number) => {
+    commit: async (offset: number, transaction?: TransactionRef) => {
       await groups.coordinatorOf("app", call);
       const offsets = [{ topic: "a", partition: 0, offset, leaderEpoch: -1, metadata: "" }];
       const sender = { groupId: "app", memberId: "", instanceId: null, generation: -1 };
       const command = { kind: "commitOffsets", ...sender, retentionMs: -1, offsets } as const;
-      succeeded(await groups.submit(command, call).reply);
+      succeeded(await groups.submit({ ...command, transaction }, call).reply);
     },
   };
 }
@@ -126,7 +128,7 @@ test("the capture is repeated if a group's next records are deleted meanwhile", 
   const { cluster, api, store, ref, create, write, commit, finish } = await start();
   await write("a=1", "a=2", "a=3");
   await finish(commit(1));
-  const changelog = await cluster.topic("app-counts-changelog");
+  const changelog = await cluster.topic("counts-changelog");
   await cluster.at(1).produce(changelog, ["state"]);
   store.onCall = async ({ name }) => {
     if (!name.includes(changelog.topicId)) return;
@@ -283,3 +285,68 @@ test("a broker whose retention setting may be outdated expires no backup", async
   await time.advance(5000);
   expect(await ids()).toHaveLength(2);
 });
+
+test("a transaction whose marker reaches its group last is captured with its offsets", async () => {
+  const { cluster, ref, groups, time, create, commit, finish } = await start();
+  await cluster.topic("app-counts-changelog");
+  await finish(commit(0));
+  const coordinator = new TransactionalPartition(cluster, ref);
+  const transaction = {
+    transactionalId: "t",
+    producerId: 1,
+    producerEpoch: 0,
+    version: 2,
+  } as const;
+  const committing = commit(1, transaction);
+  await coordinator.verify(null);
+  await finish(committing);
+  expect(await create()).toMatchObject({
+    problems: [expect.stringContaining('App "app" may not match its offsets')],
+    groups: [{ offsets: [{ offset: 0 }] }],
+  });
+  const cut = groups.cutShard(0, () => true, 1000);
+  await time.advance(10);
+  const topicId = cluster.controller.image.topicIds.get("__consumer_offsets")!;
+  const marker = { ...transaction, producerEpoch: 1, coordinatorEpoch: 0 };
+  await finish(
+    groups.writeMarker({ ...marker, result: "commit", partition: { topicId, partition: 0 } }, 1000),
+  );
+  const { offsets, ...rest } = succeeded(await finish(cut));
+  expect(rest).toEqual({ producers: [{ producerId: 1, endEpoch: 1 }], openGroups: [] });
+  expect(offsetsOf({ ...emptyState.image, offsets }, "app")).toMatchObject([
+    { committed: { offset: 1 } },
+  ]);
+});
+
+test.each([
+  { cleanup: "delete", problems: [] },
+  { cleanup: "compact", problems: [expect.stringContaining("it was compacted meanwhile")] },
+])(
+  "a changelog is cut unless the cleaner passes the cut: $cleanup",
+  async ({ cleanup, problems }) => {
+    const { cluster, groups, time, create, commit, configure, finish } = await start();
+    await configure({ "log.cleaner.backoff.ms": "10" });
+    const configs = {
+      "cleanup.policy": cleanup,
+      "segment.ms": "1",
+      "min.cleanable.dirty.ratio": "0",
+    };
+    const changelog = await cluster.topic("app-counts-changelog", { configs });
+    await finish(commit(0));
+    const readShard = groups.readShard.bind(groups);
+    const reads = vi.spyOn(groups, "readShard").mockImplementation(async (...args) => {
+      for (const value of ["1", "2", "3"]) {
+        const builder = new BatchBuilder({ bytesMax: 1000 });
+        builder.append({ key: "a", value }, time.wallMs());
+        cluster.at(1).sendBatches(changelog, builder.build({ crc32c }));
+        await sleep(time, 100);
+      }
+      return readShard(...args);
+    });
+    const backup = await create();
+    const { partitions } = backup.topics.find(({ topicId }) => topicId === changelog.topicId)!;
+    expect(backup.problems).toEqual(problems);
+    expect(partitions[0]!.cutStart).toBe(cleanup === "compact" ? undefined : 0);
+    expect(reads).toHaveBeenCalledTimes(cleanup === "compact" ? 3 : 1);
+  },
+);

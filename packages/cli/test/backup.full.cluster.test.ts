@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Client } from "@sordini/client";
-import { topology } from "@sordini/streams";
+import { topology, tumbling } from "@sordini/streams";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { expect, test } from "vitest";
 import { runInProcess } from "./support/console.ts";
@@ -82,6 +82,51 @@ async function click(client: Client, stateDir: string, total: number): Promise<v
   await expect.poll(() => app.tables.counts.get("a"), patient).toBe(total);
 }
 
+const votes = topology("poll", ({ stream }) => {
+  const byChoice = stream("votes").keyBy("by-choice", (vote) => String(vote));
+  const closed = byChoice
+    .window(tumbling({ sizeMs: 10, graceMs: 0 }))
+    .count("windows")
+    .closed();
+  return {
+    counts: byChoice.count("counts"),
+    sums: closed.aggregate(
+      "sums",
+      () => 0,
+      (sum, count) => sum + count,
+    ),
+  };
+});
+const firstVoteMs = Date.now() - 600_000;
+
+/** Runs `work` while an app is committing as often as it can. */
+async function whileVoting<T>(client: Client, stateDir: string, work: () => Promise<T>) {
+  await client.admin().createTopics([{ name: "votes", partitions: 1 }]);
+  await using producer = client.producer();
+  await using app = await votes.start(client, { stateDir, commitIntervalMs: 1 });
+  const done = new AbortController();
+  const vote = async () => {
+    for (let timestampMs = firstVoteMs; !done.signal.aborted; timestampMs++) {
+      await producer.send("votes", { value: "yes", timestampMs });
+    }
+  };
+  const workWhenBusy = async () => {
+    await expect.poll(() => app.tables.sums.get("yes"), patient).toBeGreaterThan(0);
+    return work();
+  };
+  return (await Promise.all([workWhenBusy().finally(() => done.abort()), vote()]))[0];
+}
+
+async function expectExactVotes(client: Client, stateDir: string): Promise<void> {
+  const total = (await read(client, "votes")).length;
+  await using producer = client.producer();
+  await producer.send("votes", { value: "last", timestampMs: Date.now() });
+  await using app = await votes.start(client, { stateDir });
+  await expect.poll(() => app.tables.counts.get("last"), patient).toBe(1);
+  expect(await app.tables.counts.get("yes")).toBe(total);
+  await expect.poll(() => app.tables.sums.get("yes"), patient).toBe(total);
+}
+
 /** Returns a function that repairs the object. */
 async function corrupt(url: string, topicId: string) {
   const files = await readdir(fileURLToPath(url), { recursive: true });
@@ -114,7 +159,10 @@ test("a backup of three brokers restores onto one, and brings a deleted topic ba
   await Promise.all([fillQueue(live), click(live, state.path, 1)]);
   const expected = await stateOf(live);
   expect(expected.orders).toHaveLength(3);
-  expect(await run(source, "backup create")).toContain(" complete");
+  const votesDir = join(state.path, "votes");
+  expect(await whileVoting(live, votesDir, () => run(source, "backup create"))).toContain(
+    " complete",
+  );
   const id = (await live.admin().listBackups())[0]!.id;
   expect(await run(source, "backup verify")).toContain("found 0 problems");
   // The app's local state is now ahead of the backup.
@@ -137,6 +185,7 @@ test("a backup of three brokers restores onto one, and brings a deleted topic ba
   await live.admin().createBackup();
   expect(await run(target, restore)).toMatch(new RegExp(`${id}.*resumed`, "s"));
   expect(await stateOf(client)).toEqual(expected);
+  await expectExactVotes(client, votesDir);
 
   await using queue = client.queue("emails", { group: "mailer" });
   expect(await queue.counts()).toMatchObject(jobCounts);

@@ -14,7 +14,11 @@ export const backupPartitionSchema = v.object({
   /** The backup has the offsets from `logStart` up to, but excluding, this one. */
   end: quantity,
   bytes: quantity,
+  /** From this offset on, only the transactions that `Backup.producers` includes are restored. */
+  cutStart: v.optional(quantity),
 });
+
+export const backupProducerSchema = v.object({ producerId: quantity, endEpoch: quantity });
 
 const topicSchema = v.object({
   name: text,
@@ -79,6 +83,8 @@ export const backupSchema = v.object({
   ...headerEntries,
   topics: v.array(topicSchema),
   groups: v.array(backupGroupSchema),
+  /** The offsets include the transactions below `endEpoch`. A producer may be listed repeatedly. */
+  producers: v.optional(v.array(backupProducerSchema)),
   /** The dynamic settings of the cluster and of groups. */
   configs: v.array(
     v.object({ type: v.picklist(["cluster", "group"]), name: text, values: settings }),

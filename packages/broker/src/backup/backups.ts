@@ -160,8 +160,8 @@ export class Backups implements CoordinatorLifecycle {
       // Ids keep their order even if this broker's clock is wrong.
       const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
       const createdAtMs = Math.max(nowMs, (previous?.createdAtMs ?? 0) + 1);
-      const captured = await capture(context);
-      const overtaken = await findOvertaken(context, captured);
+      const { races, ...captured } = await capture(context);
+      const overtaken = [...races, ...(await findOvertaken(context, captured))];
       if (overtaken.length > 0 && attempt < capturesMax) continue;
       const id = newBackupId(createdAtMs, rng);
       const problems = [...captured.problems, ...overtaken];

@@ -16,9 +16,16 @@ import type { Backup, BackupGroup, BackupPartition, BackupTopic } from "@sordini
 import { offsetsTopic } from "../groups/offsets-topic.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import { isUploadedTopic } from "../remote/remote-storage.ts";
+import { cutStartOf, isAppTopic, type LogHistory, type Uploaded } from "./app-topics.ts";
 import { type BackupContext, BackupError } from "./context.ts";
 import { exportCluster, exportTopic } from "./export-metadata.ts";
-import { copyOf, requestGroups, requestUploads, uploadsPerCallMax } from "./peer-calls.ts";
+import {
+  copyOf,
+  requestGroups,
+  requestUploads,
+  type ShardExport,
+  uploadsPerCallMax,
+} from "./peer-calls.ts";
 
 export type Captured = Omit<Backup, "id" | "clusterId" | "createdAtMs">;
 
@@ -31,8 +38,11 @@ const stages: readonly ((topic: string) => boolean)[] = [
 
 const retryPauseMs = 250;
 
-/** Captures the cluster once. Throws a BackupError if it cannot get current metadata. */
-export async function capture(context: BackupContext): Promise<Captured> {
+/**
+ * Captures the cluster once. `races` are the problems that another capture may not have. Throws a
+ * BackupError if it cannot get current metadata.
+ */
+export async function capture(context: BackupContext): Promise<Captured & { races: string[] }> {
   const { view } = context;
   const problems: string[] = [];
   // If a restore ends during the capture, an earlier step may have missed its positions or jobs.
@@ -44,8 +54,12 @@ export async function capture(context: BackupContext): Promise<Captured> {
     }
   };
   await beginStep();
-  const groups = await captureGroups(context, problems);
-  const topics = new Map<string, BackupTopic>();
+  const appTopics = topicsOf(view.image).filter(
+    ({ name }) => isAppTopic(name) && !isRestoring(view.image, name),
+  );
+  const earlier = await captureTopics(context, appTopics, problems);
+  const { groups, producers } = await captureGroups(context, problems);
+  const topics = new Map<string, UploadedTopic>();
   for (const isInStage of stages) {
     await beginStep();
     const wanted = topicsOf(view.image)
@@ -54,7 +68,34 @@ export async function capture(context: BackupContext): Promise<Captured> {
     for (const each of await captureTopics(context, wanted, problems)) topics.set(each.name, each);
   }
   for (const name of restoring) problems.push(`Topic ${name} is still being restored`);
-  return { problems, groups, topics: [...topics.values()], ...exportCluster(view.image) };
+  const cut = cutAppTopics(earlier, [...topics.values()]);
+  const isCut = cut.topics.some(({ partitions }) => partitions.some((each) => "cutStart" in each));
+  return {
+    problems: [...new Set(problems)],
+    groups,
+    ...(isCut && { producers }),
+    ...cut,
+    ...exportCluster(view.image),
+  };
+}
+
+type UploadedTopic = Omit<BackupTopic, "partitions"> & { readonly partitions: Uploaded[] };
+
+function cutAppTopics(earlier: readonly UploadedTopic[], all: readonly UploadedTopic[]) {
+  const before = new Map(earlier.map((each) => [each.topicId, each.partitions]));
+  const races: string[] = [];
+  const topics = all.map((topic): BackupTopic => {
+    const { name, topicId } = topic;
+    const partitions = topic.partitions.map((each, index) => {
+      const start = isAppTopic(name) ? cutStartOf(before.get(topicId)?.[index], each) : null;
+      if (typeof start === "string") {
+        races.push(`${name}-${index} may be ahead of its app's offsets: ${start} meanwhile`);
+      }
+      return typeof start === "number" ? { ...each.copy, cutStart: start } : each.copy;
+    });
+    return { ...topic, partitions };
+  });
+  return { topics, races };
 }
 
 /**
@@ -76,7 +117,7 @@ export async function findOvertaken(context: BackupContext, captured: Captured):
   const suspects = below(captured.groups);
   if (suspects.length === 0) return [];
   await refreshMetadata(context);
-  const unmoved = new Set(below(await captureGroups(context, [])));
+  const unmoved = new Set(below((await captureGroups(context, [])).groups));
   return suspects.filter((each) => !unmoved.has(each));
 }
 
@@ -86,23 +127,32 @@ export async function refreshMetadata(context: BackupContext): Promise<void> {
   throw new BackupError("The active controller is unreachable");
 }
 
-async function captureGroups(context: BackupContext, problems: string[]): Promise<BackupGroup[]> {
+async function captureGroups(context: BackupContext, problems: string[]) {
   const { view } = context;
   const shards = topicByName(view.image, offsetsTopic)?.partitions.values() ?? [];
   const reads = shards.map(async (shard) => {
-    const found = { groups: [] as BackupGroup[], problem: "" };
-    const isRead = await retryForAWhile(context, async () => {
+    const found = { shard: null as ShardExport | null, problem: "" };
+    await retryForAWhile(context, async () => {
       const leader = partitionOf(view.image, shard)?.leader ?? -1;
       const reply = await requestGroups(context, leader, shard.partition);
-      if (isFailure<BackupGroup[]>(reply)) found.problem = reply.message;
-      else found.groups = reply;
-      return !isFailure(reply);
+      if (isFailure<ShardExport>(reply)) found.problem = reply.message;
+      else found.shard = reply;
+      return found.shard?.openGroups.length === 0;
     });
     const name = `${offsetsTopic}-${shard.partition}`;
-    if (!isRead) problems.push(`The groups of ${name} are missing: ${found.problem}`);
-    return found.groups;
+    if (found.shard === null) problems.push(`The groups of ${name} are missing: ${found.problem}`);
+    for (const groupId of found.shard?.openGroups ?? []) {
+      problems.push(
+        `App ${quoted(groupId)} may not match its offsets: a transaction is still open`,
+      );
+    }
+    return found.shard ?? [];
   });
-  return (await Promise.all(reads)).flat();
+  const all = (await Promise.all(reads)).flat();
+  return {
+    groups: all.flatMap((each) => each.groups),
+    producers: all.flatMap((each) => each.producers),
+  };
 }
 
 interface PartitionCapture {
@@ -111,13 +161,14 @@ interface PartitionCapture {
   end: Offset | null;
   problem: string;
   copy?: BackupPartition;
+  history?: LogHistory;
 }
 
 async function captureTopics(
   context: BackupContext,
   topics: readonly TopicImage[],
   problems: string[],
-): Promise<BackupTopic[]> {
+): Promise<UploadedTopic[]> {
   const { view } = context;
   const exists = ({ topicId }: { readonly topicId: string }) => view.image.topics.has(topicId);
   const all = topics.flatMap(partitionsOf).map(({ topicId, partition }): PartitionCapture => {
@@ -132,10 +183,10 @@ async function captureTopics(
   const byTopic = Map.groupBy(all, ({ topicId }) => topicId);
   return topics.filter(exists).map((topic) => {
     const partitions = (byTopic.get(topic.topicId) ?? []).map((each) => {
-      if (each.copy !== undefined) return each.copy;
+      if (each.copy !== undefined) return { copy: each.copy, history: each.history };
       const copy = copyOf(remotePointerOf(view.image, each));
       problems.push(`${topic.name}-${each.partition} ends at offset ${copy.end}: ${each.problem}`);
-      return copy;
+      return { copy };
     });
     return { ...exportTopic(view, topic), partitions };
   });

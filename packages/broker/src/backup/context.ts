@@ -11,7 +11,7 @@ export interface BackupContext extends RemoteContext {
   readonly clock: ClusterClock;
   readonly remote: RemoteStorage;
   readonly partitions: PartitionTable;
-  readonly groups: Pick<Groups, "readShard">;
+  readonly groups: Pick<Groups, "readShard" | "cutShard">;
   readonly callBroker: CallBroker;
 }
 

@@ -9,7 +9,7 @@ import type { Image } from "@sordini/metadata";
 import type { GroupBackup, ShareBackup } from "@sordini/model";
 
 /** Returns the positions of a shard's groups, without the offsets of open transactions. */
-export function exportGroups({ image }: CoordinatorState, cluster: Image): GroupBackup[] {
+export function exportGroups(image: CoordinatorState["image"], cluster: Image): GroupBackup[] {
   const consumers = image.offsets.keys().map((groupId) => {
     const offsets = offsetsOf(image, groupId).flatMap(({ topic, partition, committed }) => {
       const { offset, metadata } = committed;

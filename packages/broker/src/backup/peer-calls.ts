@@ -4,19 +4,23 @@ import { type Failure, failure, isFailure, type Millis, type NodeId, quoted } fr
 import type { CoordinatorState } from "@sordini/coordinators";
 import { partitionsOf, remotePointerOf, topicByName } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
+import { isNamedAfterApp } from "@sordini/model/internal-topics";
 import {
   backupGroupSchema,
   type BackupPartition,
   backupPartitionSchema,
+  backupProducerSchema,
   quantity,
 } from "@sordini/remote";
 import * as v from "valibot";
 import { highWatermarkNotKnown } from "../fetch/list-offsets.ts";
+import type { OffsetsCut } from "../groups/offset-transactions.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import { isUploadedTopic } from "../remote/remote-storage.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PeerBackup } from "../transaction-stream.ts";
+import { appTopicsOf } from "./app-topics.ts";
 import type { BackupContext } from "./context.ts";
 import { exportGroups } from "./export-groups.ts";
 
@@ -37,18 +41,31 @@ const requestSchema = v.union([
   v.object({ uploads: v.pipe(v.array(uploadSchema), v.maxLength(uploadsPerCallMax)) }),
 ]);
 
+const shardSchema = v.object({
+  groups: v.array(backupGroupSchema),
+  producers: v.array(backupProducerSchema),
+  openGroups: v.array(v.string()),
+});
+
+const historySchema = v.object({
+  leaderEpoch: quantity,
+  cleanerReadEnd: quantity,
+  version1CommitEnd: quantity,
+});
+
 /** A retry passes `end` again, so that it does not chase a partition that keeps growing. */
 const resultSchema = v.union([
-  v.object({ copy: backupPartitionSchema }),
+  v.object({ copy: backupPartitionSchema, history: historySchema }),
   v.object({ end: v.nullable(quantity), problem: v.string() }),
 ]);
 
+export type ShardExport = v.InferOutput<typeof shardSchema>;
 export type Upload = v.InferOutput<typeof uploadSchema>;
 type Request = v.InferOutput<typeof requestSchema>;
 
 /** Reads the groups of one partition of `__consumer_offsets` from its leader. */
 export function requestGroups(context: BackupContext, brokerId: NodeId, shard: number) {
-  return call(context, { brokerId, request: { shard } }, v.array(backupGroupSchema));
+  return call(context, { brokerId, request: { shard } }, shardSchema);
 }
 
 /** Makes a leader upload partitions, and waits a few seconds for that. */
@@ -107,9 +124,23 @@ export async function serveBackupCall(
     const results = request.uploads.map((each) => upload(context, each, timeoutMs));
     return { kind: "backup", json: JSON.stringify(await Promise.all(results)) };
   }
-  const state = await context.groups.readShard(request.shard, timeoutMs);
+  return exportShard(context, request.shard, timeoutMs);
+}
+
+async function exportShard(
+  { groups, view }: BackupContext,
+  shard: number,
+  timeoutMs: Millis,
+): Promise<PeerBackup | Failure> {
+  const state = await groups.readShard(shard, timeoutMs);
   if (isFailure<CoordinatorState>(state)) return state;
-  return { kind: "backup", json: JSON.stringify(exportGroups(state, context.view.image)) };
+  const isApp = (groupId: string) =>
+    appTopicsOf(view.image).some((topic) => isNamedAfterApp(topic, groupId));
+  const cut = await groups.cutShard(shard, isApp, timeoutMs / 2);
+  if (isFailure<OffsetsCut>(cut)) return cut;
+  const { offsets, ...transactions } = cut;
+  const exported = exportGroups({ ...state.image, offsets }, view.image);
+  return { kind: "backup", json: JSON.stringify({ groups: exported, ...transactions }) };
 }
 
 async function upload(
@@ -123,7 +154,12 @@ async function upload(
   if (end === undefined) return { end: null, problem: highWatermarkNotKnown(leader).message };
   const failed = await context.remote.uploadTo(leader.ref, { end, timeoutMs });
   if (failed !== null) return { end, problem: failed.message };
-  return { copy: copyOf(remotePointerOf(context.view.image, request)) };
+  const history = {
+    leaderEpoch: request.leaderEpoch,
+    cleanerReadEnd: context.partitions.get(request)?.cleanerReadEnd ?? leader.logEnd,
+    version1CommitEnd: leader.version1CommitEnd,
+  };
+  return { copy: copyOf(remotePointerOf(context.view.image, request)), history };
 }
 
 /** Returns what a backup stores of a pointer. */

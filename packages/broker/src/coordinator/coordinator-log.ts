@@ -85,6 +85,10 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     return !this.#isLoaded && !this.#isStopped;
   }
 
+  get isInDoubt(): boolean {
+    return !this.#isStopped && this.#replayedEnd < this.#inDoubtEnd;
+  }
+
   committed(): Image {
     return this.#image;
   }
@@ -104,8 +108,7 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
    * append. A member that got its older assignment from this one would never be sent the newer one.
    */
   confirm(): Promise<Refused | null> {
-    const isInDoubt = !this.#isStopped && this.#replayedEnd < this.#inDoubtEnd;
-    return isInDoubt ? Promise.resolve(busy) : this.confirmRead();
+    return this.isInDoubt ? Promise.resolve(busy) : this.confirmRead();
   }
 
   /**

@@ -62,6 +62,8 @@ export interface Shard<T extends CoordinatorTypes> {
   readonly state: T["state"];
   /** The image of the batches that have committed. */
   readonly committedImage: ImageOf<T>;
+  /** True while the log has a failed append that may still commit, which `state` lacks. */
+  readonly isInDoubt: boolean;
   /** Returns why the shard cannot serve requests, or null if it can. */
   checkActive(): Failure | null;
   /**
@@ -189,6 +191,10 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   get state(): T["state"] {
     this.#rollBack();
     return this.#state;
+  }
+
+  get isInDoubt(): boolean {
+    return this.#log.isInDoubt;
   }
 
   get committedImage(): ImageOf<T> {

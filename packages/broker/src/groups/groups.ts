@@ -70,6 +70,7 @@ import { parsePattern } from "./internal-topic-patterns.ts";
 import type { MayDescribe } from "./member-permissions.ts";
 import { GroupMemory } from "./group-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
+import type { OffsetsCut } from "./offset-transactions.ts";
 import { offsetsTopicSpec } from "./offsets-topic.ts";
 import type { MatchTopics } from "./resolved-patterns.ts";
 import { groupSettingsOf } from "./settings.ts";
@@ -148,6 +149,16 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
   /** Returns a state of one shard with everything that was committed before the call. */
   readShard(partition: number, timeoutMs: Millis): Promise<CoordinatorState | Failure> {
     return this.#runtime.readPartition(partition, { timeoutMs, isLinearizable: true });
+  }
+
+  /** See `OffsetTransactions.cut`. Only `readShard` confirms the leadership. */
+  async cutShard(
+    partition: number,
+    isAwaited: (groupId: string) => boolean,
+    timeoutMs: Millis,
+  ): Promise<OffsetsCut | Failure> {
+    const shard = this.#runtime.shardAt(partition);
+    return "handler" in shard ? shard.handler.transactions.cut(isAwaited, timeoutMs) : shard;
   }
 
   coordinatorOf(groupId: string, { timeoutMs }: Call): Promise<NodeId | Failure> {

@@ -89,6 +89,8 @@ export class Partition implements ReplicaView {
   config: TopicConfig;
   /** The pointer in the latest metadata, even if this broker has no object store. */
   remotePointer: RemotePointer | undefined;
+  /** How far the cleaner's passes in this process may have read, including a running one. */
+  cleanerReadEnd: Offset = 0;
   /** The last leader epoch in which this replica sent an attach request, or -1. */
   attachedEpoch = -1;
   /** The partition epoch in which this replica proposed to leave the ISR, or -1. */

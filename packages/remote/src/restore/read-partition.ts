@@ -11,6 +11,7 @@ import { type SourcePorts, withRetries } from "./ports.ts";
 export interface StoredPartition extends SourcePorts, BackupPartition {
   readonly partition: number;
   readonly prefix: string;
+  readonly producers: Backup["producers"];
 }
 
 export interface StoredBatch {
@@ -21,12 +22,12 @@ export interface StoredBatch {
 /** Returns the partitions of one topic of a backup. */
 export function storedPartitionsOf(
   ports: SourcePorts,
-  { clusterId }: Backup,
+  { clusterId, producers }: Backup,
   { topicId, partitions }: BackupTopic,
 ): StoredPartition[] {
   return partitions.map((each, partition) => {
     const prefix = partitionPrefixOf({ clusterId, topicId, partition });
-    return { ...ports, ...each, partition, prefix };
+    return { ...ports, ...each, partition, prefix, producers };
   });
 }
 
@@ -89,12 +90,26 @@ export async function* committedBlocksOf(
   }
 }
 
-/** Yields the committed batches that end after `from`. Rejects with an ObjectStoreError. */
+/**
+ * Yields the committed batches that end after `from`, except those that a Streams app wrote after
+ * its offsets were captured. Rejects with an ObjectStoreError.
+ */
 export async function* committedBatchesOf(
   source: StoredPartition,
   from: Offset,
 ): AsyncGenerator<StoredBatch> {
+  const { cutStart = Infinity, producers = [] } = source;
+  const endEpochs = new Map<number, number>();
+  for (const { producerId, endEpoch } of cutStart < source.end ? producers : []) {
+    endEpochs.set(producerId, Math.max(endEpoch, endEpochs.get(producerId) ?? 0));
+  }
+  const isIncluded = ({ header }: StoredBatch): boolean =>
+    !header.isTransactional ||
+    header.baseOffset < cutStart ||
+    header.producerEpoch < (endEpochs.get(header.producerId) ?? 0);
   for await (const extent of dataObjectsOf(source, from)) {
-    for await (const batches of committedBlocksOf(source, extent, from)) yield* batches;
+    for await (const batches of committedBlocksOf(source, extent, from)) {
+      yield* batches.filter(isIncluded);
+    }
   }
 }
