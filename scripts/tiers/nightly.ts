@@ -26,6 +26,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run chaos -- --workload scale" },
     { command: "npm run chaos -- --workload streams" },
     { command: "npm run task chaos:queues" },
+    { command: "npm run task chaos:restore", needs: `weed version && ${java}` },
     { command: "npm run task chaos:security" },
   ],
   containers: [

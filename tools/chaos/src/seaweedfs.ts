@@ -20,12 +20,30 @@ export function hasSeaweed(): boolean {
   return spawnSync("weed", ["version"]).error === undefined;
 }
 
+/**
+ * Starts a server, and gives its credentials to this process and its children. SIGINT and SIGTERM
+ * then run the process's exit handlers. Throws if `weed` is not installed.
+ */
+export function startSeaweedForCommand(): Promise<Seaweed> {
+  if (!hasSeaweed()) {
+    throw new Error("SeaweedFS's weed is not on PATH. Install seaweedfs from conda-forge.");
+  }
+  delete process.env["AWS_PROFILE"];
+  delete process.env["AWS_SESSION_TOKEN"];
+  Object.assign(process.env, seaweedCredentials);
+  for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(130));
+  return Seaweed.start();
+}
+
 /** A real S3 server with one bucket, on free ports and in a temporary directory. */
 export class Seaweed implements AsyncDisposable {
   readonly #directory = mkdtempSync(join(tmpdir(), "sordini-seaweedfs-"));
   readonly #ports: readonly number[];
   #child: ChildProcess | null = null;
-  readonly #onExit = (): void => void this.#child?.kill("SIGKILL");
+  readonly #onExit = (): void => {
+    this.#child?.kill("SIGKILL");
+    rmSync(this.#directory, { recursive: true, force: true, maxRetries: 3 });
+  };
 
   private constructor(ports: readonly number[]) {
     this.#ports = ports;

@@ -1,0 +1,31 @@
+import { type BenchCluster, createTopic, withCluster } from "../bench-cluster.ts";
+import { CpuMeter } from "../processes.ts";
+import { fill, finishUploads, median } from "./fill.ts";
+
+const rounds = 3;
+
+/** Returns the brokers' CPU seconds per GB. Two clusters take turns, after a round of warm-up. */
+export function measureUploads(objectStore: string, roundBytes: number) {
+  const compare = async (plain: BenchCluster, uploading: BenchCluster) => {
+    const shape = { partitions: 3, replicationFactor: 3, durability: "fsync" } as const;
+    const topic = await createTopic(plain.client, shape);
+    await createTopic(uploading.client, shape);
+    const costOf = async (bench: BenchCluster): Promise<number> => {
+      const meter = new CpuMeter(bench.pids);
+      await fill(bench.client, topic, roundBytes);
+      if (bench === uploading) await finishUploads(bench.client);
+      const cost = meter.perGb(roundBytes).brokerCpuSPerGb ?? Number.NaN;
+      const name = bench === uploading ? "with" : "without";
+      process.stderr.write(`A round ${name} uploads took ${cost.toFixed(1)} CPU s/GB.\n`);
+      return cost;
+    };
+    const [without, withUploads]: [number[], number[]] = [[], []];
+    for (let round = 0; round <= rounds; round++) {
+      without.push(await costOf(plain));
+      withUploads.push(await costOf(uploading));
+    }
+    return { without: median(without.slice(1)), withUploads: median(withUploads.slice(1)) };
+  };
+  const options = { objectStore, settings: { "sordini.backup.interval.ms": "0" } };
+  return withCluster((plain) => withCluster((uploading) => compare(plain, uploading), options));
+}
