@@ -57,7 +57,8 @@ async function measure(only: string | undefined, bytes: number): Promise<void> {
   printRow(`MB/s: four downloads at a time ${read}`, [rates.parallelRate, large.readRate], 0.7);
   const [a, b] = [small, large].map(({ remoteBytes }) => (remoteBytes / 1e9).toFixed(1));
   const sizes = `${a} GB (A) and ${b} GB (B) remote`;
-  printRow(`Leader's peak memory, MB: ${sizes}`, [small.peakMb, large.peakMb], sameRatioMax);
+  printRow(`Leader's live memory, MB: ${sizes}`, [small.liveMb, large.liveMb], sameRatioMax);
+  printRow(`Leader's peak RSS, MB: ${sizes}`, [small.peakMb, large.peakMb], sameRatioMax);
   printRow(`Time of a move, ms: ${sizes}`, [small.moveMs, large.moveMs], sameRatioMax);
 }
 

@@ -15,10 +15,17 @@ const config = {
   "local.retention.bytes": String(localBytes),
 };
 const settings = { "log.retention.check.interval.ms": "500", "sordini.backup.interval.ms": "0" };
+const probe = new URL("./memory-probe.js", import.meta.url);
+const launcher = ["env", `NODE_OPTIONS=--expose-gc --import=${probe.href}`];
 
 /** Grows one tiered partition to two sizes, and measures it at each. Rates are in MB/s. */
 export function measureTiering(url: string, smallBytes: number, largeBytes: number) {
-  const run = async ({ client, pids }: BenchCluster) => {
+  const liveSizesMb: number[] = [];
+  const onLogLine = (_: number, line: string): void => {
+    if (line.startsWith("liveBytes ")) liveSizesMb.push(Number(line.split(" ")[1]) / 1e6);
+  };
+  const run = async ({ cluster, client, pids }: BenchCluster) => {
+    await cluster.addBroker();
     const admin = client.admin();
     const assignments = [{ partition: 0, replicas: [1] }];
     await admin.createTopics([{ name: topic, assignments, config }]);
@@ -28,9 +35,12 @@ export function measureTiering(url: string, smallBytes: number, largeBytes: numb
       const { localStartOffset, remoteBytes } = await untilTrimmed(admin);
       const readRate = await read(client, localStartOffset);
       const peakMb = memoryMbOf(pids[0] as number, "VmHWM") ?? Number.NaN;
+      process.kill(pids[0] as number, "SIGURG");
+      await until("the leader has reported its memory", () => liveSizesMb.length > 0);
+      const liveMb = liveSizesMb.pop() as number;
       const movesMs = [];
       for (const nodeId of [2, 1, 2, 1]) movesMs.push(await move(admin, nodeId));
-      return { remoteBytes, readRate, peakMb, moveMs: median(movesMs.slice(1)) };
+      return { remoteBytes, readRate, peakMb, liveMb, moveMs: median(movesMs.slice(1)) };
     };
     const small = await growBy(smallBytes);
     await download(url, 1); // This is the warm-up.
@@ -38,7 +48,7 @@ export function measureTiering(url: string, smallBytes: number, largeBytes: numb
     const serialRate = await download(url, 1);
     return { small, large, serialRate, parallelRate: await download(url, 4) };
   };
-  return withCluster(run, { objectStore: url, settings });
+  return withCluster(run, { brokers: 1, objectStore: url, settings, launcher, onLogLine });
 }
 
 async function untilTrimmed(admin: Admin): Promise<StoredPartition> {
