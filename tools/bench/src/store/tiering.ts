@@ -75,7 +75,8 @@ async function read(client: Client, end: number): Promise<number> {
 /** Downloads the same data as whole objects, with the S3 client that brokers use. */
 async function download(url: string, concurrency: number): Promise<number> {
   const store = openObjectStore(url);
-  const all = await Array.fromAsync(listAll(store, ""));
+  const all = [];
+  for await (const object of listAll(store, "")) all.push(object);
   const objects = all.filter(({ name }) => name.endsWith(".data")).values();
   const startedMs = performance.now();
   let bytes = 0;

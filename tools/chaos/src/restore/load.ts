@@ -83,7 +83,7 @@ function send(tx: Transaction, { name, partitions }: (typeof topics)[number], nu
     const [partition, timestampMs] = [index % partitions, Date.now()];
     const { offset } = await tx.send(name, { key, value, partition, timestampMs });
     const content = `${timestampMs} ${value}`;
-    return { partition: `${name}-${partition}`, offset: offset as number, key, content };
+    return { partition: `${name}-${partition}`, offset, key, content };
   });
 }
 

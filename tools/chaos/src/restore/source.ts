@@ -96,7 +96,8 @@ async function untilTieredAndCompacted(client: Client, { committed }: Load): Pro
   await until({ what: "the cleaner has removed records", maxMs: waitMsMax }, async () => {
     const sent = committed.filter(({ partition }) => partition.startsWith(compactedTopic));
     await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
-    const kept = await Array.fromAsync(consumer.subscribe(compactedTopic), ({ offset }) => offset);
+    const kept: number[] = [];
+    for await (const { offset } of consumer.subscribe(compactedTopic)) kept.push(offset);
     return sent.some(({ offset }) => offset < (kept.at(-1) ?? 0) && !kept.includes(offset));
   });
 }
