@@ -50,7 +50,8 @@ async function start(replicas = [1]) {
       const offsets = [{ topic: "a", partition: 0, offset, leaderEpoch: -1, metadata: "" }];
       const sender = { groupId: "app", memberId: "", instanceId: null, generation: -1 };
       const command = { kind: "commitOffsets", ...sender, retentionMs: -1, offsets } as const;
-      succeeded(await groups.submit({ ...command, transaction }, call).reply);
+      const reply = await groups.submit({ ...command, transaction }, call).reply;
+      return succeeded(reply).offsets[0]?.failure;
     },
   };
 }
@@ -236,6 +237,39 @@ test("only a marked topic accepts a restore, and clients must wait for it", asyn
   const request = { groupId: "app", partitions, member: null, requireStable: false };
   const [fetched] = await finish(groups.fetchOffsets([request], call));
   expect(fetched).toMatchObject({ error: "COORDINATOR_LOAD_IN_PROGRESS" });
+});
+
+test("clients cannot move a restored position, and health names its topic", async () => {
+  const { api, groups, ref, commit, configure, finish } = await start();
+  await finish(commit(0));
+  await configure(pending, "a");
+  const offsets = [{ ...ref, offset: 3, metadata: "" }];
+  await finish(api.restoreGroup({ groupId: "app", offsets, shares: [] }, call));
+  const refused = { error: "POLICY_VIOLATION" };
+  expect(await finish(commit(9))).toMatchObject(refused);
+  expect(await finish(commit(3))).toBeNull();
+  const items = [{ topic: "a", partition: 0, offset: 9 }];
+  const reset = groups.submit({ kind: "alterShareOffsets", groupId: "queue", items }, call);
+  expect(await finish(reset.reply)).toMatchObject({ results: [refused] });
+  const health = await finish(api.describeClusterHealth({ brokerId: null }, call));
+  expect(health).toMatchObject({ restoring: { count: 1, examples: ["a"] } });
+  await configure({ [restorePendingKey]: null }, "a");
+  expect(await finish(commit(9))).toBeNull();
+});
+
+test("restored overdue jobs are delivered in the order of their due times", async () => {
+  const { cluster, api, time, configure, finish } = await start();
+  const ref = await cluster.topic("b", { configs: pending });
+  for (const [sequence, atMs] of [3, 1, 2].entries()) {
+    const content = { partition: 0, key: null, value: Buffer.from(`${atMs}`), headers: [] };
+    const changes = [{ ...content, id: `${atMs}`, isCancel: false, atMs, delayMs: 0 }];
+    const request = { topic: "b", writerId: "restore", sequence, changes };
+    succeeded(await finish(api.alterSchedule(request, call)));
+    await time.advance(1000);
+  }
+  await configure({ [restorePendingKey]: null }, "b");
+  await time.advance(3000);
+  expect(await cluster.at(1).read(ref, 0)).toEqual(["1", "2", "3"]);
 });
 
 test("the restore of a tiered topic waits for its uploads", async () => {

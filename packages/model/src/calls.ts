@@ -88,6 +88,8 @@ export interface InspectedCluster {
   readonly selectedBrokerIds: readonly NodeId[];
   /** See `ClusterFacts.sharingHosts`. */
   readonly sharingHosts: Sample;
+  /** See `ClusterFacts.restoring`. Older brokers omit it. */
+  readonly restoring?: Sample;
 }
 
 export interface ReadPosition {

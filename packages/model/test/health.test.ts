@@ -105,6 +105,7 @@ describe("assessHealth", () => {
     ["partitions-offline", withPartitions({ hasLeader: false, isr: [3] })],
     ["partitions-under-min-isr", withPartitions({ isr: [3] })],
     ["partitions-under-replicated", withPartitions({ isr: [1, 3] })],
+    ["restore-unfinished", { restoring: { count: 1, examples: ["orders"] } }],
     ["replicas-share-hosts", { sharingHosts: { count: 1, examples: ["orders-0"] } }],
     ["replicas-on-unregistered-brokers", { brokers: [broker(1), broker(2)] }],
     [

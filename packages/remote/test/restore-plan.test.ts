@@ -95,6 +95,14 @@ test("a large document has more time for its download", async () => {
   expect(get.mock.lastCall?.[1].timeoutMs).toBeGreaterThan(11_000);
 });
 
+test("overwritten values do not push live keys beyond retention.bytes", async () => {
+  const configs = { "cleanup.policy": "compact,delete", "retention.bytes": "100" };
+  const partitions = [{ manifest: null, logStart: 0, end: 5, bytes: 180 }];
+  const ports = await portsWith({ topics: [{ ...topic, configs, partitions }] });
+  const { topics } = await planRestore(ports, {});
+  expect(topics[0]?.definition.config["retention.bytes"]).toBe("280");
+});
+
 test("commit metadata loses only what refers to the old cluster", () => {
   expect(portableMetadataOf('my epoch=3\nsordini:{"clusterId":"a"}')).toBe("my epoch=3");
   const ofApp = "host:1 hasState=1 offset=5 epoch=3 epochStart=2 time=7";
@@ -124,6 +132,40 @@ test("a topic that was opened too early does not count as restored", async () =>
   await expect(planRestore(ports, {})).rejects.toThrow("a-0 ends at offset 4 instead of 5");
   end.offset = 5;
   expect((await planRestore(ports, {})).topics[0]?.existing?.isPending).toBe(false);
+});
+
+test("a finished restore brings back nothing that was deleted since", async () => {
+  const ports = await portsWith({
+    topics: [topic, { ...topic, name: "deleted", topicId: "other" }],
+    users: [{ user: "eve", credentials: [] }],
+    configs: [{ type: "cluster", name: "", values: { "log.retention.ms": "1" } }],
+  });
+  const source = { key: restoreSourceKey, value: "0000000000000-00000000/old" };
+  const steps: string[] = [];
+  Object.assign(ports.target, { restoreUser: async () => steps.push("user") });
+  Object.assign(ports.target.admin, {
+    listTopics: async () => [{ name: "a" }],
+    describeConfigs: async () => [{ entries: [source] }],
+    listOffsets: async () => [],
+    describeUsers: async () => [],
+    createTopics: async () => steps.push("topic"),
+    alterConfigs: async () => steps.push("setting"),
+  });
+  const events = { onNote() {}, onProgress() {} };
+  await runRestore(ports, await planRestore(ports, {}), events);
+  expect(steps).toEqual([]);
+  await runRestore(ports, await planRestore(ports, { repeatAccess: true }), events);
+  expect(steps).toEqual(["user"]);
+  source.value += "/single";
+  expect(await planRestore(ports, {})).toMatchObject({ hasConfigs: true, hasAccess: true });
+});
+
+test("a tiered topic is created with the retention that its local retention needs", async () => {
+  const configs = { "remote.storage.enable": "true", "local.retention.ms": "9000000000" };
+  const inheritedConfigs = { "cleanup.policy": "delete", "retention.ms": "-1" };
+  const ports = await portsWith({ topics: [{ ...topic, configs, inheritedConfigs }] });
+  const { topics } = await planRestore(ports, {});
+  expect(topics[0]?.definition.config).toMatchObject({ ...configs, ...inheritedConfigs });
 });
 
 test("no topic is opened before its ACLs exist", async () => {

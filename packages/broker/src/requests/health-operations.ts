@@ -17,6 +17,7 @@ import {
   hostOf,
   type Image,
   isLive,
+  isRestoring,
   awaitedReplicas,
   isUnderReplicated,
   originalReplicas,
@@ -73,7 +74,11 @@ export const describeClusterHealth = operation<ClusterInspectionRequest, Cluster
     const selectedBrokerIds = selectBrokers(image, request);
     const partitions = await groupPartitions({ ...request, selectedBrokerIds }, scope);
     const sharingHosts = await findSharingHosts(request, scope);
-    return { isCurrent, quorum, brokers, partitions, selectedBrokerIds, sharingHosts };
+    const restoring = emptySample();
+    await mapInSlices(core.view.topics(), scope.pause, ({ name }) => {
+      if (isRestoring(image, name)) addTo(restoring, name, () => request.mayName?.(name) ?? true);
+    });
+    return { isCurrent, quorum, brokers, partitions, selectedBrokerIds, sharingHosts, restoring };
   },
 });
 

@@ -8,6 +8,7 @@ import {
 } from "@sordini/coordinators/scheduler";
 import {
   checkQueuesEnabled,
+  isRestoring,
   scheduledRecordsTopic,
   topicByName,
   type TopicImage,
@@ -95,7 +96,10 @@ export class Scheduler implements CoordinatorLifecycle {
     const time = clock.confirmedTime();
     if (time === null && request.changes.some(({ isCancel }) => !isCancel)) return clockUnconfirmed;
     const rules = new RecordRules(view, topic);
-    const changes = request.changes.map((each) => toChange(each, rules, time?.latestMs ?? 0));
+    const nowMs = time?.latestMs ?? 0;
+    // Restored jobs keep their times in the past, and with them their order.
+    const earliestMs = isRestoring(view.image, topic.name) ? 0 : nowMs;
+    const changes = request.changes.map((each) => toChange(each, rules, { nowMs, earliestMs }));
     const { writerId, sequence } = request;
     const pending = this.#runtime.newCall(call.timeoutMs, call.caller.principal);
     void this.#runtime.submit({ kind: "alter", topicId, writerId, sequence, changes }, pending);

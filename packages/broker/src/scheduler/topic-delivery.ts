@@ -16,7 +16,7 @@ import {
   type SchedulerCommand,
   type SchedulerReply,
 } from "@sordini/coordinators/scheduler";
-import type { TopicImage } from "@sordini/metadata";
+import { isRestoring, type TopicImage } from "@sordini/metadata";
 import type { Shard } from "../coordinator/shard.ts";
 import { internalTimeoutMs, slowRetryMs } from "../limits.ts";
 import { JobSender } from "./job-sender.ts";
@@ -97,6 +97,9 @@ export class TopicDelivery {
   /** Returns the time until a round has something to do. */
   #idleMs(): Millis {
     if (this.#delivered.length > 0) return 0;
+    // A restore adds overdue jobs in any order, and those that follow a claim would sort after it.
+    const { view } = this.#options;
+    if (isRestoring(view.image, view.topicName(this.#topicId) ?? "")) return Infinity;
     const { byDue, claim } = this.#schedule;
     const [next] = byDue.after(claim);
     const untilRetryMs = this.waiting.readyAtMs - this.#options.clock.monotonicMs();

@@ -23,17 +23,17 @@ export function checkRequest({ topic, writerId, changes }: AlterScheduleRequest)
   return checkId(writerId, { name: "writer", lengthMax: 64 });
 }
 
-/** Validates one change, and computes its due time. A time in the past counts as `nowMs`. */
+/** Validates one change, and computes its due time, which is at least `earliestMs`. */
 export function toChange(
   change: RequestedChange,
   rules: RecordRules,
-  nowMs: Millis,
+  { nowMs, earliestMs }: { readonly nowMs: Millis; readonly earliestMs: Millis },
 ): ScheduleChange {
   const { id, isCancel, atMs, delayMs, headers } = change;
   const invalidId = checkId(id, { name: "scheduled record", lengthMax: 255 });
   if (invalidId !== null) return { kind: "invalid", reason: invalidId };
   if (isCancel) return { kind: "cancel", id };
-  const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, nowMs);
+  const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, earliestMs);
   if (atMs < -1 || delayMs < 0 || dueMs > dueMsMax) {
     const message = `The time (${atMs}) and the delay (${delayMs}) must be 0 to ${dueMsMax} ms`;
     return { kind: "invalid", reason: failure("INVALID_TIMESTAMP", message) };

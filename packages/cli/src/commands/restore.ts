@@ -16,6 +16,7 @@ interface Options extends ChoiceOptions {
   readonly from: string;
   readonly topic?: string;
   readonly as?: string;
+  readonly repeatAccess?: boolean;
   readonly dryRun?: boolean;
 }
 
@@ -34,10 +35,14 @@ export function restore(context: Context): Command {
   return withChoiceOptions(context, base)
     .option("--topic <name>", "Restore only this topic, with its offsets and scheduled jobs", once)
     .option("--as <name>", "Give the topic another name")
+    .option("--repeat-access", "Restore users, quotas and ACLs again after a finished restore")
     .option("--dry-run", "Show what would be restored without changing anything")
     .action(async (options: Options, command: Command) => {
       const { backup: backupId, at: atMs, cluster: clusterId, topic, as, dryRun } = options;
       if (as !== undefined && topic === undefined) command.error("error: --as needs --topic");
+      const { repeatAccess } = options;
+      if (repeatAccess && topic !== undefined)
+        command.error("error: --repeat-access cannot be used with --topic");
       const { restoreTargetOf } = await import("@sordini/client/internal");
       const { nodeCompression: compression } = await import("@sordini/compression");
       await withStore(options.from, (source, { planRestore }) =>
@@ -45,7 +50,8 @@ export function restore(context: Context): Command {
           await requireSordini(client.admin(), "A restore");
           const target = restoreTargetOf(client as ClusterClient);
           const ports = { ...source, target, compression, clock: { wallMs: context.now } };
-          const plan = await planRestore(ports, { backupId, atMs, clusterId, topic, as });
+          const request = { backupId, atMs, clusterId, topic, as, repeatAccess };
+          const plan = await planRestore(ports, request);
           await write(context.stdout, describePlan(plan, dryRun ? "would restore" : "restoring"));
           printWarnings(context, plan.notes);
           if (dryRun !== true) await run(context, ports, plan);
@@ -92,7 +98,7 @@ async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Pr
   await write(context.stdout, `restored ${counted(plan.topics.length - kept, "topic")}${rest}\n`);
 }
 
-function describePlan({ backup, topics, isWholeCluster }: RestorePlan, verb: string): string {
+function describePlan({ backup, topics, hasAccess }: RestorePlan, verb: string): string {
   const lines = topics.map(({ source, definition: { name, partitions }, existing }) => {
     const size = inBytes(source.partitions.reduce((sum, { bytes }) => sum + bytes, 0));
     const state = existing?.isPending ? ", resumed" : ", already restored";
@@ -100,7 +106,7 @@ function describePlan({ backup, topics, isWholeCluster }: RestorePlan, verb: str
   });
   const { id, clusterId, createdAtMs, groups, users, acls, quotas } = backup;
   const others = Object.entries({ group: groups, user: users, ACL: acls, quota: quotas });
-  if (isWholeCluster) lines.push(others.map(([noun, all]) => counted(all.length, noun)).join(", "));
+  if (hasAccess) lines.push(others.map(([noun, all]) => counted(all.length, noun)).join(", "));
   const time = new Date(createdAtMs).toISOString();
   const title = oneLine(`${verb} backup ${id} of cluster ${clusterId}, created at ${time}`);
   return `${[title, ...lines.map((each) => `  ${oneLine(each)}`)].join("\n")}\n`;

@@ -132,6 +132,7 @@ export class Inspector {
       brokers: await Promise.all(brokers),
       partitions,
       sharingHosts: inspection.sharingHosts,
+      restoring: inspection.restoring,
     };
   }
 

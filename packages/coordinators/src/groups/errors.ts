@@ -50,3 +50,12 @@ export function groupIsFull(groupId: string, size: number): Failure {
   const message = `Group ${quoted(groupId)} has reached its maximum size of ${size} members`;
   return failure("GROUP_MAX_SIZE_REACHED", message);
 }
+
+/** It is not retriable, because a retry would replace the position as soon as the topic opens. */
+export function beingRestored(topic: string): Failure {
+  return failure(
+    "POLICY_VIOLATION",
+    `Cannot change a position in topic ${quoted(topic)} until \`sordini restore\` has finished. ` +
+      "Restart any consumer that has read the topic before the restore.",
+  );
+}

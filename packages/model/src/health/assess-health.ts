@@ -4,7 +4,7 @@ import { type Finding, severities } from "./findings.ts";
 import { checkClocks } from "./clock-rules.ts";
 import { checkConfigs, checkRefusals } from "./config-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
-import { checkBackups, checkUploads } from "./object-store-rules.ts";
+import { checkBackups, checkRestores, checkUploads } from "./object-store-rules.ts";
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
 import { checkQueues, checkSchedules } from "./queue-rules.ts";
 import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
@@ -45,6 +45,7 @@ export function assessHealth(
     ...checkLogs(reports),
     ...checkQuarantines(reports),
     ...checkUploads(reports),
+    ...checkRestores(facts),
     ...checkBackups(reports),
     ...checkSchedules(reports),
     ...checkQueues(facts.queues ?? []),

@@ -11,6 +11,8 @@ export interface ClusterFacts {
   readonly partitions: readonly PartitionGroup[];
   /** The partitions whose replicas share a host although another host could take one of them. */
   readonly sharingHosts?: Sample | undefined;
+  /** The topics that a restore has created, but not opened yet. */
+  readonly restoring?: Sample | undefined;
   /** The share groups that the caller may describe. */
   readonly queues?: readonly QueueFacts[];
 }

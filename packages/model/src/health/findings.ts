@@ -32,6 +32,7 @@ export const severities = {
   "committed-records-quarantined": "warning",
   "object-store-failing": "warning",
   "uploads-behind": "warning",
+  "restore-unfinished": "warning",
   "backup-overdue": "warning",
   "dead-letters-blocked": "warning",
   "jobs-expiring": "warning",

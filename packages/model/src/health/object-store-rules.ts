@@ -1,6 +1,6 @@
 import { counted, type Millis, type NodeId } from "@sordini/base";
 import { inBytes, inLongTime } from "@sordini/base/amounts";
-import type { BrokerReport } from "./facts.ts";
+import type { BrokerReport, ClusterFacts } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { nodes, sampleOf } from "./wording.ts";
 
@@ -58,4 +58,15 @@ export function checkBackups(reports: readonly Report[]): Finding[] {
       : `The newest complete backup is ${inLongTime(completeAgeMs)} old`;
   const message = cause === null ? age : `${age}. ${cause}`;
   return finding("backup-overdue", sample, { message, advice });
+}
+
+/** Finds the pending topics. A restore runs in a client, so brokers cannot tell if it has died. */
+export function checkRestores({ restoring }: ClusterFacts): Finding[] {
+  if (restoring === undefined) return [];
+  const names =
+    restoring.examples.length === 0 ? "" : `, including ${restoring.examples.join(", ")}`;
+  return finding("restore-unfinished", restoring, {
+    message: `An unfinished restore blocks ${counted(restoring.count, "topic")}${names}`,
+    advice: "If `sordini restore` is no longer running, run it again or delete these topics.",
+  });
 }

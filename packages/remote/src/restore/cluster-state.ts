@@ -64,7 +64,7 @@ export async function restoreAccess(
     if (!hasCode(error, "SECURITY_DISABLED")) throw error;
     note(
       "The ACLs are not restored, because this cluster has no authorizer and allows everything. " +
-        "To restore them, set authorizer.class.name and run this command again.",
+        "To restore them, set authorizer.class.name and run this command with --repeat-access.",
     );
   }
 }

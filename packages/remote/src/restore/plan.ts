@@ -15,6 +15,8 @@ import {
 export interface RestoreRequest extends BackupChoice {
   /** The new name of `topic`. */
   readonly as?: string | undefined;
+  /** Restores users, quotas and ACLs even if the whole restore has finished before. */
+  readonly repeatAccess?: boolean | undefined;
 }
 
 export interface PlannedTopic {
@@ -26,8 +28,10 @@ export interface PlannedTopic {
 
 export interface RestorePlan {
   readonly backup: Backup;
-  /** If false, only one topic is restored, with its groups' positions and its scheduled jobs. */
-  readonly isWholeCluster: boolean;
+  /** Whether the settings of the cluster and its groups are restored. */
+  readonly hasConfigs: boolean;
+  /** Whether users, quotas and ACLs are restored. */
+  readonly hasAccess: boolean;
   readonly brokerCount: number;
   readonly topics: readonly PlannedTopic[];
   /** How the result will differ from the source, as sentences. */
@@ -63,9 +67,11 @@ export async function planRestore(
     );
   }
   const notes = backup.problems.map((problem) => `The backup is incomplete: ${problem}`);
-  const sources = backup.topics.filter(
-    ({ name }) => name !== scheduledRecordsTopic && name === (request.topic ?? name),
-  );
+  const isFinished = request.topic === undefined && hasFinished(backup, [...present.values()]);
+  if (isFinished) notes.push(finishedNote);
+  const sources = backup.topics
+    .filter(({ name }) => name !== scheduledRecordsTopic && name === (request.topic ?? name))
+    .filter(({ name }) => !isFinished || isFromWholeRestore(backup, present.get(name)));
   const topics: PlannedTopic[] = [];
   await eachConcurrently([...sources.entries()], async ([index, source]) => {
     const name = request.as ?? source.name;
@@ -90,7 +96,23 @@ export async function planRestore(
     topics[index] = { source, definition, existing };
   });
   if (request.topic === undefined) checkUnused([...present.keys()], topics);
-  return { backup, isWholeCluster: request.topic === undefined, brokerCount, topics, notes };
+  const hasConfigs = request.topic === undefined && !isFinished;
+  const hasAccess = isFinished ? request.repeatAccess === true : hasConfigs;
+  return { backup, hasConfigs, hasAccess, brokerCount, topics, notes };
+}
+
+const finishedNote =
+  "This restore has already finished. A topic that was deleted since returns only with --topic, " +
+  "and users, quotas and ACLs only with --repeat-access.";
+
+/** Opening the topics is the last step, so whatever is missing after it was deleted on purpose. */
+function hasFinished(backup: Backup, present: readonly ExistingTopic[]): boolean {
+  const restored = present.filter((each) => isFromWholeRestore(backup, each));
+  return restored.length > 0 && restored.every(({ isPending }) => !isPending);
+}
+
+function isFromWholeRestore({ id }: Backup, topic: ExistingTopic | undefined): boolean {
+  return topic?.isSingle === false && topic.origin.startsWith(`${id}/`);
 }
 
 /** The backup's retention defaults, users and ACLs would also apply to the cluster's own topics. */
@@ -112,7 +134,7 @@ async function checkFinished({ target }: RestorePorts, name: string, source: Bac
     if ((offset ?? 0) >= end) continue;
     throw new RestoreError(
       `${name}-${partition} ends at offset ${offset} instead of ${end}, but the topic no longer ` +
-        `has ${restorePendingKey}. Delete the topic, and run this command again.`,
+        `has ${restorePendingKey}. Delete the topic, and restore it again.`,
     );
   }
 }
@@ -172,6 +194,15 @@ function adapt(
     }
   }
   const effective = { ...source.inheritedConfigs, ...config };
+  if (config["remote.storage.enable"] === "true") {
+    // The target would check the tiering settings against its own defaults, and might refuse them.
+    Object.assign(config, without(effective, /message\./));
+  }
+  if (config["remote.storage.enable"] === "true" && config["remote.log.copy.disable"] === "true") {
+    // It can only equal `retention.ms`, which may be raised below.
+    delete config["local.retention.ms"];
+    note("remote.log.copy.disable is set, so all records must fit on the disks");
+  }
   const retentionMs = Number(effective["retention.ms"]);
   const expires = retentionMs >= 0 && effective["cleanup.policy"]?.includes("delete") === true;
   if (expires && ageMs > retentionMs / 10) {
@@ -179,6 +210,18 @@ function adapt(
     note(
       `retention.ms is raised from ${retentionMs} to ${retentionMs + ageMs}, so that the ` +
         "records of this old backup are not deleted at once. Lower it when they have been read.",
+    );
+  }
+  const retentionBytes = Number(effective["retention.bytes"]);
+  const bytes = source.partitions.reduce((max, each) => Math.max(max, each.bytes), 0);
+  const hasBothPolicies = ["compact", "delete"].every((each) =>
+    effective["cleanup.policy"]?.includes(each),
+  );
+  if (hasBothPolicies && retentionBytes >= 0 && bytes > retentionBytes) {
+    config["retention.bytes"] = String(retentionBytes + bytes);
+    note(
+      `retention.bytes is raised from ${retentionBytes} to ${retentionBytes + bytes}, because a ` +
+        "backup also has overwritten values. Lower it when the topic has been compacted.",
     );
   }
   return { partitions: source.partitions.length, replicationFactor, config };

@@ -24,8 +24,8 @@ export async function runRestore(
   plan: RestorePlan,
   events: RestoreEvents,
 ): Promise<void> {
-  const { backup, isWholeCluster } = plan;
-  if (isWholeCluster) await restoreConfigs(ports, plan, events.onNote);
+  const { backup, hasConfigs, hasAccess } = plan;
+  if (hasConfigs) await restoreConfigs(ports, plan, events.onNote);
   const newIds = new Map<TopicId, TopicId>();
   const pending = new Map<TopicId, CreatedTopic>();
   await eachConcurrently(plan.topics, async (topic) => {
@@ -46,7 +46,7 @@ export async function runRestore(
   }
   ports.signal?.throwIfAborted();
   // With `allow.everyone.if.no.acl.found`, anyone could read an open topic that lacks its ACLs.
-  if (isWholeCluster) await restoreAccess(ports, backup, events.onNote);
+  if (hasAccess) await restoreAccess(ports, backup, events.onNote);
   const openings = Array.from(pending.values(), ({ name }) => {
     return { resource: { type: "topic", name }, key: restorePendingKey, value: null } as const;
   });

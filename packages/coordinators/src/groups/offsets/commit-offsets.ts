@@ -1,11 +1,11 @@
 import { type Failure, failure, groupTextLengthMax, type Millis, quoted } from "@sordini/base";
-import { topicByName } from "@sordini/metadata";
+import { isRestoring, topicByName } from "@sordini/metadata";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkConsumerCommit } from "../consumer/check-epoch.ts";
 import type { Draft } from "../draft.ts";
-import { noSuchGroup, rebalancing } from "../errors.ts";
-import { offsetsPerRequestMax } from "./offsets.ts";
+import { beingRestored, noSuchGroup, rebalancing } from "../errors.ts";
+import { latestOffsetAt, offsetsPerRequestMax } from "./offsets.ts";
 
 /**
  * Commits offsets. If the group has members, only a current member may commit, so that a consumer
@@ -24,7 +24,9 @@ export function planCommitOffsets(
   renewSession(draft, command.memberId);
   const offsets = command.offsets.map((offset) => {
     const { topic, partition } = offset;
-    return { topic, partition, failure: commitOffset(draft, offset, command.retentionMs) };
+    const failed =
+      checkRestore(draft, offset, command) ?? commitOffset(draft, offset, command.retentionMs);
+    return { topic, partition, failure: failed };
   });
   const isWritten = offsets.some((each) => each.failure === null);
   if (isWritten) draft.wakeWithin(expiryCheckDelayMs(draft, command));
@@ -89,6 +91,23 @@ function checkTransactionalCommitter(draft: Draft, command: CommitOffsets): Fail
 
 function isNonMember({ memberId, instanceId, generation }: CommitOffsets): boolean {
   return generation < 0 && memberId === "" && instanceId === null;
+}
+
+/** Only a restore moves the offsets of a pending topic, and it moves no others (docs/adr/0112). */
+function checkRestore(
+  draft: Draft,
+  { topic, partition, offset }: NewOffset,
+  command: CommitOffsets,
+): Failure | null {
+  const { cluster } = draft.context;
+  const isPending = isRestoring(cluster, topic);
+  if (isPending === (command.isRestore === true)) return null;
+  if (!isPending)
+    return failure("POLICY_VIOLATION", `Topic ${quoted(topic)} is not being restored`);
+  // A consumer that waits for the topic keeps committing the restored offset.
+  const stored = latestOffsetAt(draft.image, { group: draft.groupId, topic, partition });
+  const isUnchanged = stored?.offset === offset && stored.topicId === cluster.topicIds.get(topic);
+  return isUnchanged ? null : beingRestored(topic);
 }
 
 /** The ListOffsets sentinel for the earliest offset. The sentinel for the latest offset is -1. */

@@ -1,7 +1,7 @@
 import { type Failure, failure, quoted } from "@sordini/base";
-import { topicByName } from "@sordini/metadata";
+import { isRestoring, topicByName } from "@sordini/metadata";
 import type { Draft } from "../draft.ts";
-import { notEmpty } from "../errors.ts";
+import { beingRestored, notEmpty } from "../errors.ts";
 import type { AlterShareOffsets, DeleteShareOffsets, ShareOffsetsReply } from "./commands.ts";
 import { progressAt, shareStateOf } from "./group.ts";
 import {
@@ -37,6 +37,7 @@ function resetPartition(
     const message = `Partition ${partition} of topic ${quoted(topic)} not found`;
     return failure("UNKNOWN_TOPIC_OR_PARTITION", message);
   }
+  if (isRestoring(draft.context.cluster, topic)) return beingRestored(topic);
   if (offset < -1)
     return failure("OFFSET_OUT_OF_RANGE", `Cannot start at the negative offset ${offset}`);
   const key = { groupId: draft.groupId, topicId: known.topicId, partition };
@@ -64,6 +65,7 @@ export function planDeleteShareOffsets(
       const message = `The group has no offsets for topic ${quoted(topic)}`;
       return failure("UNKNOWN_TOPIC_OR_PARTITION", message);
     }
+    if (isRestoring(context.cluster, topic)) return beingRestored(topic);
     topicIds.add(topicId);
     return null;
   });

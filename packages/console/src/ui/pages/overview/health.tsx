@@ -53,6 +53,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "brokers-draining": moves,
   "object-store-failing": backups,
   "uploads-behind": backups,
+  "restore-unfinished": backups,
   "backup-overdue": backups,
   "backup-incomplete": backups,
   "dead-letters-blocked": queues,
