@@ -101,7 +101,7 @@ class Member {
   /** Lists the partition once for each acknowledgement. */
   async acknowledgeSeparately(acknowledgements: Acknowledgement[]) {
     const result = await this.#send(null, ...acknowledgements.map((each) => [each]));
-    return result.acknowledgeError?.error ?? "NONE";
+    return result?.acknowledgeError?.error ?? "NONE";
   }
 
   disconnect(): void {
@@ -296,7 +296,7 @@ test("a request cannot repeat a partition to have its window scanned many times"
 });
 
 test.each([
-  ["number", Array(20_000).fill({ key: "", value: null })],
+  ["number", Array.from({ length: 20_000 }, () => ({ key: "", value: null }))],
   ["size", [{ key: new Uint8Array(1_100_000).fill(0xff), value: null }]],
 ])("a dead letter omits headers of an excessive %s", async (_, headers) => {
   const { cluster, ref, member } = await start(deadLetters, { batchBytesMax: 2 << 20 });
