@@ -173,6 +173,8 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "testing",
       "sim",
       "compat",
+      "remote",
+      "cli",
     ],
   },
   compat: {
