@@ -187,6 +187,21 @@ describe("a quorum recovery (I95)", () => {
     expect(status().error).toBeNull();
   });
 
+  test("a leader waits even if the metadata has lost the store", async () => {
+    const { cluster, time, store, upload, log, finish, pointer } = await startTiered();
+    await upload(...many);
+    await finish(log().raiseLogStart(25));
+    await time.advance(2000);
+    store.onCall = () => "unavailable";
+    await recoverQuorum(cluster, { ...cluster.controller.image, remote: emptyImage.remote });
+    await time.advance(1000);
+    const role = () => [...cluster.broker(1).replicas][0]?.replica.role;
+    expect(role()).toBe("offline");
+    store.onCall = null;
+    await time.until(() => role() === "leader");
+    expect(pointer()).toMatchObject({ logStart: 0, isTiered: true });
+  });
+
   test("an empty partition needs the store only once", async () => {
     const { cluster, time, store, restart, write } = await startUploading();
     await recoverQuorum(cluster, cluster.controller.image);

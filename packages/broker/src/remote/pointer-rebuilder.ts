@@ -49,7 +49,9 @@ export class PointerRebuilder {
     const { image, nodeId } = this.#context.view;
     const { ref, log, isInternal, remotePointer: pointer } = partition;
     const state = partitionOf(image, ref);
-    if (state?.leader !== nodeId || image.remote.storeId === null) return null;
+    if (state?.leader !== nodeId) return null;
+    // The recovery may also have lost the store's id. A log that starts at 0 lacks no record.
+    if (image.remote.storeId === null && log?.logStart === 0) return null;
     const canBeTiered = !isInternal && log?.config.compaction === null;
     if (!canBeTiered || this.#lostIn.get(partition) === state.leaderEpoch) return null;
     return mayBeOutdated(image, pointer, state.leaderEpoch) ? state.leaderEpoch : null;
@@ -89,10 +91,10 @@ export class PointerRebuilder {
     const { storeId } = image.remote;
     const { ref, topicName: topic } = partition;
     const leaderEpoch = this.#waitingEpochOf(partition);
-    if (leaderEpoch === null || storeId === null) return;
+    if (leaderEpoch === null) return;
     const { isVerified, error } = this.#identity;
     if (!isVerified && error !== null) throw new ObjectStoreError("unavailable", error);
-    if (!isVerified) return sleep(timers, limits.uploadCheckMs);
+    if (!isVerified || storeId === null) return sleep(timers, limits.uploadCheckMs);
     const target = { store, crc32c, prefix: partitionPrefixOf({ clusterId, ...ref }) };
     const salvaged = remotePointerOf(image, ref);
     const rebuilt = await rebuildManifest(target, { topic, salvaged, leaderEpoch, rng });

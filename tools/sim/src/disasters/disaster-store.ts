@@ -1,5 +1,5 @@
 import type { Offset } from "@sordini/base";
-import { newestMetadataVersion, remotePointerOf } from "@sordini/metadata";
+import { remotePointerOf } from "@sordini/metadata";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { Bucket, copiesOf } from "../checkers/remote/bucket.ts";
 import { Reachability } from "../checkers/remote/reachability.ts";
@@ -44,10 +44,6 @@ export class DisasterStore {
   async awaitUpload(): Promise<void> {
     const run = this.#run;
     this.#store.faultShare = 0;
-    // A rebuild without any old metadata returns to the first level.
-    const metadataVersion = newestMetadataVersion;
-    const finalize = { kind: "updateFeatures", validateOnly: false, metadataVersion } as const;
-    await run.complete("finalizing", run.client.submit(finalize, 1_000));
     const { leaderEpoch } = run.state;
     await run.until("an upload", () => (this.#copy?.lastEpoch ?? -1) >= leaderEpoch);
   }
