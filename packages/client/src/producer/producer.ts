@@ -483,6 +483,7 @@ type TracedRecord = SerializedRecord & { readonly trace: SendTrace | null };
 function signalOf(
   options: (SendOptions & { readonly delayMs?: unknown; readonly at?: unknown }) | undefined,
 ): AbortSignal | undefined {
+  if (options === null) throw invalid("The options of a send must be an object, but they are null");
   if (options?.delayMs === undefined && options?.at === undefined) return options?.signal;
   throw invalid("A producer or transaction cannot delay a record. Pass delayMs or at to queue.add");
 }
