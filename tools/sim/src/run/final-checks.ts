@@ -70,17 +70,22 @@ export class FinalChecks {
 
   /**
    * Waits until the scrubbers have repaired every file. They must find the corruption without the
-   * help of a failed read (I77).
+   * help of a failed read (I77). A round over thousands of segments takes minutes, so the deadline
+   * counts from the last progress.
    */
   async #awaitRepairs(): Promise<void> {
     const { world, mayFlipBits } = this.#simulation;
     const { invariant, msMax } = deadlines.scrubbing;
-    const deadlineMs = world.nowMs + msMax;
+    let deadlineMs = 0;
+    let fewestProblems = Number.POSITIVE_INFINITY;
     const intact = new Set<PartitionLog>();
     for (;;) {
       await this.#recovery.awaitInSync();
-      const [problem] = mayFlipBits ? this.#inspectLogs(intact) : [];
+      const problems = mayFlipBits ? this.#inspectLogs(intact) : [];
+      const [problem] = problems;
       if (problem === undefined) return;
+      if (problems.length < fewestProblems) deadlineMs = world.nowMs + msMax;
+      fewestProblems = Math.min(fewestProblems, problems.length);
       if (world.nowMs > deadlineMs) throw new InvariantViolation(invariant, problem);
       await world.run(world.nowMs + 500, () => false);
     }
