@@ -80,7 +80,7 @@ test("a coordinator keeps loading while the high watermark is in an offset gap",
   const reads: string[] = [];
   const ticks: (() => void)[] = [];
   const followers = { probes: {} };
-  const leader = { logStart: 0, logEnd: 6, highWatermark: 3, read, observe: vi.fn(), followers };
+  const leader = { localStart: 0, logEnd: 6, highWatermark: 3, read, observe: vi.fn(), followers };
   const onLoaded = vi.fn();
   const log = new CoordinatorLog({
     leader: leader as unknown as LeaderReplica,

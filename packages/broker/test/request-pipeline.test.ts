@@ -91,7 +91,7 @@ test.each<[string, object, (broker: BrokerApi, call: RequestContext) => Promise<
   ],
   [
     "ListOffsets requests that wait for timestamp lookups",
-    { waits: { waitForAll: () => null }, offsets: { list: never } },
+    { waits: { waitForAll: () => null }, offsets: { list: never, mayBeSlow: () => true } },
     (broker, call) => broker.listOffsets(manyPartitions(1_000), call),
   ],
   [

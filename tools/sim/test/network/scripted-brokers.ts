@@ -128,7 +128,7 @@ export class ScriptedBrokers {
       produce: { scheduler: new FairScheduler({ timers: time }), path: { produce } },
       producerIds: { init: () => ({ producerId: this.#producers++, producerEpoch: 0 }) },
       fetch: { openCursor: () => this.#openCursor(brokerId) },
-      offsets: { list },
+      offsets: { list, mayBeSlow: () => false },
       quotas: { isEmpty: true, accountOf: () => null },
       sync: {
         barrier: async () => null,
