@@ -12,6 +12,7 @@ import {
 } from "@sordini/metadata";
 import { moveRates } from "../../cluster/move-shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
+import type { CorruptionBudget } from "../../faults/corruption-budget.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { setBrokerMode, setClusterConfig, submitMs, throttleKey } from "./commands.ts";
@@ -27,13 +28,15 @@ const pollMs = 5;
 export class MoveOperator extends LoadLoop {
   readonly #cluster: SimCluster;
   readonly #client: ClusterClient;
+  readonly #budget: CorruptionBudget;
   /** Every broker that the operator has tried to drain. Any such request may still take effect. */
   readonly #drained = new Set<NodeId>();
   #pending = 0;
 
-  constructor(cluster: SimCluster) {
+  constructor(cluster: SimCluster, budget: CorruptionBudget) {
     super();
     this.#cluster = cluster;
+    this.#budget = budget;
     this.#client = new ClusterClient(cluster);
   }
 
@@ -113,6 +116,8 @@ export class MoveOperator extends LoadLoop {
   async #reassign(state: PartitionState, replicas: readonly NodeId[] | null): Promise<void> {
     const topic = this.#cluster.image.topics.get(state.topicId)?.name;
     if (topic === undefined) return;
+    // As in `allowsStaleLogs`, no guarantee covers a partition whose only replica is rolled back.
+    if (replicas?.length === 1 && replicas[0] === this.#budget.staleNodeId) return;
     const partitions = [{ topic, partition: state.partition, replicas }];
     const options = { allowReplicationFactorChange: true, validateOnly: false };
     await this.#submit({ kind: "alterReassignments", partitions, ...options });
@@ -122,6 +127,7 @@ export class MoveOperator extends LoadLoop {
     const { chance } = this.#client;
     const { name: topic } = chance.pick(topicsOf(this.#cluster.image));
     const replicationFactor = chance.pick([1, 2, 3, 3, 4]);
+    if (replicationFactor === 1 && this.#budget.staleNodeId !== null) return;
     await this.#submit({
       kind: "alterReplicationFactor",
       topic,
