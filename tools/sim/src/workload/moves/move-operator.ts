@@ -12,7 +12,6 @@ import {
 } from "@sordini/metadata";
 import { moveRates } from "../../cluster/move-shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
-import type { CorruptionBudget } from "../../faults/corruption-budget.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { setBrokerMode, setClusterConfig, submitMs, throttleKey } from "./commands.ts";
@@ -21,6 +20,11 @@ import { setBrokerMode, setClusterConfig, submitMs, throttleKey } from "./comman
 const watchMsMax = 1_000;
 const pollMs = 5;
 
+interface FaultBudget {
+  /** The broker that has lost records undetectably and has not caught up yet, or null. */
+  readonly staleNodeId: NodeId | null;
+}
+
 /**
  * An operator who keeps moving partitions, adding and draining brokers, and balancing the cluster.
  * It does not wait for one command to end before it sends the next, so they interfere.
@@ -28,12 +32,12 @@ const pollMs = 5;
 export class MoveOperator extends LoadLoop {
   readonly #cluster: SimCluster;
   readonly #client: ClusterClient;
-  readonly #budget: CorruptionBudget;
+  readonly #budget: FaultBudget;
   /** Every broker that the operator has tried to drain. Any such request may still take effect. */
   readonly #drained = new Set<NodeId>();
   #pending = 0;
 
-  constructor(cluster: SimCluster, budget: CorruptionBudget) {
+  constructor(cluster: SimCluster, budget: FaultBudget) {
     super();
     this.#cluster = cluster;
     this.#budget = budget;
