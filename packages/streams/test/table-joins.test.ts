@@ -187,3 +187,37 @@ test("no value that a joined table accepts blocks the next update of its key", a
   }
   expect(driver.deadLetters.length).toBeGreaterThan(0);
 });
+
+describe("a stream that feeds the table that it is joined with", () => {
+  const same = (value: string) => value;
+  const definitions: Record<string, (sources: Sources) => void> = {
+    "through an operator that was defined before the table"({ stream }) {
+      stream(a).map(same).leftJoin(stream(a).count("counts"), pair).to(out);
+    },
+    "through a mapAsync"({ stream }) {
+      const mapped = stream(a).mapAsync(async (value) => value);
+      mapped.leftJoin(stream(a).map(same).count("counts"), pair).to(out);
+    },
+    "while the table's branch joins a table of the stream's branch"({ stream }) {
+      const [first, second] = [stream(a).map(same), stream(a).map(same)];
+      first.leftJoin(second.count("counts"), pair).to(out);
+      second.leftJoin(first.count("others"), pair).to(c);
+    },
+    "after a keyBy"({ stream }) {
+      const keyed = stream(a).keyBy("all", () => "all");
+      keyed.leftJoin(keyed.count("counts"), pair).to(out);
+    },
+    "together with another stream"({ stream }) {
+      stream(a)
+        .leftJoin(stream(a).merge(stream(c)).count("counts"), pair)
+        .to(out);
+    },
+  };
+
+  test.each(Object.entries(definitions))("%s sees its own update", async (_name, define) => {
+    const sends = [1, 2, 3].map((timeMs): Send => [a, timeMs]);
+    for (const mode of ["live", "backlog", "crashing", "idle"]) {
+      expect(await run(define, sends, mode)).toEqual({ values: ["v 1", "v 2", "v 3"], late: 0 });
+    }
+  });
+});

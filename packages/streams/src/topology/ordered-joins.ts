@@ -7,8 +7,9 @@ import type { OperatorNode, PlanNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
 import type { KeyCodec } from "../operators/keys.ts";
 import { orderInput } from "../operators/ordered-input.ts";
+import type { KeyedStore } from "../operators/tables.ts";
 import type { Graph } from "./graph.ts";
-import { inputsOf, timeUseOf, upstreamNodesOf } from "./traversal.ts";
+import { inputsOf, reachable, timeUseOf, upstreamNodesOf } from "./traversal.ts";
 import { checkedValueCodec } from "./validation.ts";
 
 interface Ordering {
@@ -21,16 +22,15 @@ interface Ordering {
 
 /** Orders the inputs of each join whose table can be updated out of order, and of that table. */
 export function orderTableJoins(graph: Graph): void {
+  updateTablesFirst(graph);
   const ordered = new Set<PlanNode>();
   const joinCounts = new Map<string, number>();
   for (const { node, keys, stores } of graph.tableJoins) {
-    const tables = stores.map((store) => ({
-      store,
-      owner: graph.nodes.find(
-        (each) => each.kind === "operator" && each.store === store.definition.name,
-      ) as PlanNode,
-    }));
-    const unordered = tables.filter(({ owner }) => isFedOutOfOrder(graph, owner));
+    const tables = stores.map((store) => ({ store, owner: ownerOf(graph, store) }));
+    // If two branches each join the other's table, no order of the nodes suits both.
+    const unordered = tables.filter(
+      ({ owner }) => isFedOutOfOrder(graph, owner) || reachesJoinFirst(graph, node, owner),
+    );
     if (unordered.length === 0) continue;
     for (const { store, owner } of unordered) {
       if (ordered.has(owner)) continue;
@@ -48,6 +48,37 @@ export function orderTableJoins(graph: Graph): void {
     orderBefore(graph, node, { name: `${table}-join-${number}`, keys, delayMs: 1, awaited });
     Object.assign(node, { time: { joinsTable: true, hasOrderedInput: true } });
   }
+}
+
+/**
+ * Lets a record that feeds both a table and a join with that table update the table first. A task
+ * passes a record to the branches in the order of their nodes, so the table's branch moves up.
+ */
+function updateTablesFirst(graph: Graph): void {
+  const { nodes } = graph;
+  for (const { node: join, stores } of graph.tableJoins) {
+    for (const table of stores.map((store) => ownerOf(graph, store))) {
+      if (isFedOutOfOrder(graph, table) || !reachesJoinFirst(graph, join, table)) continue;
+      const [source, ...branch] = upstreamNodesOf(graph, [table]).reverse();
+      for (const node of branch) nodes.splice(nodes.indexOf(node), 1);
+      nodes.splice(nodes.indexOf(source as PlanNode) + 1, 0, ...branch);
+    }
+  }
+}
+
+/** Whether a record can reach a join before it has updated the joined table. */
+function reachesJoinFirst(graph: Graph, join: PlanNode, table: PlanNode): boolean {
+  const streamNodes = reachable([join], ({ inputs }) => inputs);
+  return upstreamNodesOf(graph, [table]).some((tableNode) =>
+    streamNodes
+      .filter(({ inputs }) => inputs.some((input) => tableNode.inputs.includes(input)))
+      .some((sibling) => graph.nodes.indexOf(sibling) < graph.nodes.indexOf(tableNode)),
+  );
+}
+
+function ownerOf(graph: Graph, { definition }: KeyedStore): PlanNode {
+  const isOwner = (node: PlanNode) => node.kind === "operator" && node.store === definition.name;
+  return graph.nodes.find(isOwner) as PlanNode;
 }
 
 /** Only a table that reads one of the user's topics directly receives its updates in order. */
