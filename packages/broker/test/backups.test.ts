@@ -12,7 +12,7 @@ import type { Groups } from "../src/groups/groups.ts";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 import { TransactionalPartition } from "./transactional-partition.ts";
-import { startUploading } from "./uploading-cluster.ts";
+import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
 
 const call = callFrom("test");
 const pending = { [restorePendingKey]: "true" };
@@ -255,6 +255,28 @@ test("clients cannot move a restored position, and health names its topic", asyn
   expect(health).toMatchObject({ restoring: { count: 1, examples: ["a"] } });
   await configure({ [restorePendingKey]: null }, "a");
   expect(await finish(commit(9))).toBeNull();
+});
+
+/** Returns a request that schedules a record whose id and value are its due time. */
+function scheduling({ topic, sequence, atMs }: { topic: string; sequence: number; atMs: number }) {
+  const content = { partition: 0, key: null, value: Buffer.from(`${atMs}`), headers: [] };
+  const changes = [{ ...content, id: `${atMs}`, isCancel: false, atMs, delayMs: 0 }];
+  return { topic, writerId: "writer", sequence, changes };
+}
+
+test("I90: the scheduled records of a topic survive a quorum recovery that loses it", async () => {
+  const { cluster, api, time, finish } = await start();
+  const job = { sequence: 0, atMs: time.wallMs() + 60_000 };
+  succeeded(await finish(api.alterSchedule(scheduling({ ...job, topic: "a" }), call)));
+  const withoutTopic = cluster.controller.image;
+  await cluster.topic("b");
+  succeeded(await finish(api.alterSchedule(scheduling({ ...job, topic: "b" }), call)));
+  for (const salvaged of [withoutTopic, cluster.controller.image]) {
+    await recoverQuorum(cluster, salvaged);
+    await time.advance(5000);
+  }
+  const counts = await finish(cluster.broker(1).api.describeSchedule({ topic: "b" }, call));
+  expect(counts).toMatchObject({ scheduled: 1 });
 });
 
 test("restored overdue jobs are delivered in the order of their due times", async () => {

@@ -28,7 +28,7 @@ test.each(["new", "moved"])(
     cluster.controller.commit([metadataVersionRecord(2)]);
     if (kind === "moved") {
       cluster.controller.commit([
-        { kind: "objectStoreSet", v: 1, storeId: cluster.clusterId, deletedTopics: [] },
+        { kind: "objectStoreSet", v: 1, storeId: cluster.clusterId },
       ]);
     }
     cluster.brokerOptions = first.cluster.brokerOptions;

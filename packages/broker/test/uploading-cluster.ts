@@ -110,11 +110,12 @@ export async function recoverQuorum(cluster: TestCluster, salvaged: Image): Prom
   await cluster.shutdown(1);
   await cluster.time.advance(10);
   const lastBrokerEpoch = controller.image.lastBrokerEpoch + recoveryEpochGap;
+  const leaderEpoch = lastBrokerEpoch - (lastBrokerEpoch % recoveryEpochGap);
   controller.image = emptyImage;
   controller.entries.length = 0;
   controller.commit(
     imageToRecords(salvaged).map((each) =>
-      each.kind === "partition" ? { ...each, leaderEpoch: recoveryEpochGap } : each,
+      each.kind === "partition" ? { ...each, leaderEpoch } : each,
     ),
   );
   controller.commit([{ kind: "brokerEpochGiven", v: 1, lastBrokerEpoch }]);

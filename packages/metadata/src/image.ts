@@ -33,6 +33,8 @@ export interface Image {
   readonly quotas: Quotas;
   readonly scram: ScramImage;
   readonly remote: RemoteImage;
+  /** The ids of the latest deleted topics, oldest first. See `withDeletedTopic`. */
+  readonly deletedTopics: readonly TopicId[];
   /** True while a balancing run is in progress. */
   readonly balancing: boolean;
   /** The highest broker epoch assigned so far, or 0 if no broker has registered. */
@@ -80,6 +82,7 @@ export const emptyImage: Image = {
   quotas: PersistentMap.empty(),
   scram: emptyScramImage,
   remote: emptyRemoteImage,
+  deletedTopics: [],
   balancing: false,
   lastBrokerEpoch: 0,
   nextProducerId: 0,

@@ -37,6 +37,7 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   featureLevel: 1,
   objectStoreSet: 2,
   remotePointerSet: 2,
+  deletedTopicsSet: 2,
 };
 
 /** Queues add no metadata records, but records of coordinators and calls between brokers. */

@@ -32,6 +32,7 @@ export type MetadataRecord =
   | QuotaSet
   | ScramRecord
   | RemoteRecord
+  | DeletedTopicsSet
   | BalancingSet
   | ProducerIdsGiven
   | FeatureLevel;
@@ -265,4 +266,11 @@ export interface FeatureLevel {
   readonly v: 1;
   readonly feature: string;
   readonly level: number;
+}
+
+/** Carries `Image.deletedTopics` in a snapshot. The log never has this record. */
+export interface DeletedTopicsSet {
+  readonly kind: "deletedTopicsSet";
+  readonly v: 1;
+  readonly topicIds: readonly TopicId[];
 }

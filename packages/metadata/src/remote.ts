@@ -9,7 +9,6 @@ export interface ObjectStoreSet {
   readonly kind: "objectStoreSet";
   readonly v: 1;
   readonly storeId: Uuid;
-  readonly deletedTopics: readonly TopicId[];
 }
 
 export interface RemotePointerSet {
@@ -28,17 +27,12 @@ export interface RemoteImage {
   /** Names the marker object that every broker must see. Null until a store has been used. */
   readonly storeId: Uuid | null;
   readonly pointers: PersistentMap<TopicId, PersistentMap<number, RemotePointerSet>>;
-  /** The latest deletions, oldest first. They are the proof that the collector needs. */
-  readonly deletedTopics: readonly TopicId[];
 }
 
 export const emptyRemoteImage: RemoteImage = {
   storeId: null,
   pointers: PersistentMap.empty(),
-  deletedTopics: [],
 };
-
-const deletedTopicsMax = 10_000;
 
 type WithRemote = { readonly remote: RemoteImage };
 type Ref = Pick<RemotePointerSet, "topicId" | "partition">;
@@ -61,25 +55,22 @@ export function hasTieredPartitions({ remote }: WithRemote): boolean {
 
 /** Returns the image after one record. */
 export function replayRemote(remote: RemoteImage, record: RemoteRecord): RemoteImage {
-  if (record.kind === "objectStoreSet") {
-    return { ...emptyRemoteImage, storeId: record.storeId, deletedTopics: record.deletedTopics };
-  }
+  if (record.kind === "objectStoreSet") return { ...emptyRemoteImage, storeId: record.storeId };
   const { topicId, partition } = record;
   const topic = remote.pointers.get(topicId) ?? PersistentMap.empty<number, RemotePointerSet>();
   return { ...remote, pointers: remote.pointers.set(topicId, topic.set(partition, record)) };
 }
 
-/** A topic without pointers is recorded too, because its first upload may have begun. */
-export function withDeletedTopic(remote: RemoteImage, topicId: TopicId): RemoteImage {
-  if (remote.storeId === null) return remote;
-  const deletedTopics = [...remote.deletedTopics.slice(1 - deletedTopicsMax), topicId];
-  return { ...remote, pointers: remote.pointers.delete(topicId), deletedTopics };
+/** Removes the pointers of a deleted topic. */
+export function withoutPointers(remote: RemoteImage, topicId: TopicId): RemoteImage {
+  if (!remote.pointers.has(topicId)) return remote;
+  return { ...remote, pointers: remote.pointers.delete(topicId) };
 }
 
 /** Yields the records of a snapshot, in an order that does not depend on the history. */
 export function* remoteRecords(remote: RemoteImage): Generator<RemoteRecord, void, undefined> {
-  const { storeId, pointers, deletedTopics } = remote;
-  if (storeId !== null) yield { kind: "objectStoreSet", v: 1, storeId, deletedTopics };
+  const { storeId, pointers } = remote;
+  if (storeId !== null) yield { kind: "objectStoreSet", v: 1, storeId };
   for (const [, topic] of [...pointers].sort((a, b) => (a[0] < b[0] ? -1 : 1))) {
     yield* topic.values().toSorted((a, b) => a.partition - b.partition);
   }

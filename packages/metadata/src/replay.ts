@@ -10,7 +10,8 @@ import {
 } from "./image.ts";
 import { PersistentList } from "./persistent-list.ts";
 import { replayQuotaSet } from "./quotas/entities.ts";
-import { replayRemote, withDeletedTopic } from "./remote.ts";
+import { withDeletedTopic } from "./deleted-topics.ts";
+import { replayRemote, withoutPointers } from "./remote.ts";
 import { replayPartitions, replayPartitionUpdates, topicWithId } from "./replay-partitions.ts";
 import { replayScram } from "./scram.ts";
 import { collisionName, hasCollisionCharacters } from "./topic-names.ts";
@@ -66,6 +67,8 @@ export function replay(image: Image, record: MetadataRecord): Image {
     case "objectStoreSet":
     case "remotePointerSet":
       return { ...image, remote: replayRemote(image.remote, record) };
+    case "deletedTopicsSet":
+      return { ...image, deletedTopics: record.topicIds };
     case "aclCreated":
       return { ...image, acls: withAcl(image.acls, record.acl) };
     case "aclDeleted":
@@ -217,7 +220,8 @@ function replayTopicRemoved(image: Image, topicId: TopicId): Image {
     replicasByBroker,
     reassignments: image.reassignments.delete(topicId),
     imbalancedPartitions: image.imbalancedPartitions.delete(topicId),
-    remote: withDeletedTopic(image.remote, topicId),
+    remote: withoutPointers(image.remote, topicId),
+    deletedTopics: withDeletedTopic(image, topicId),
     topics: image.topics.delete(topicId),
     topicIds: image.topicIds.delete(topic.name),
     collidingNames: withColliding(image, topic.name, (names) =>

@@ -61,6 +61,8 @@ function* recordsOf(image: Image): Records {
   yield* brokerRecords(image);
   yield* scramRecords(image.scram);
   yield* topicRecords(image);
+  const { deletedTopics: topicIds } = image;
+  if (topicIds.length > 0) yield { kind: "deletedTopicsSet", v: 1, topicIds };
   yield* remoteRecords(image.remote);
   yield* quotaRecords(image.quotas);
   yield* configRecords(image);

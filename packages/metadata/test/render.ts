@@ -61,6 +61,7 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       return `acl created: ${formatAcl(record.acl)}`;
     case "aclDeleted":
       return `acl deleted: ${formatAcl(record.acl)}`;
+    case "deletedTopicsSet":
     case "objectStoreSet":
     case "remotePointerSet":
       return JSON.stringify(record);

@@ -138,7 +138,7 @@ export class Collector {
   }
 
   async #candidatesAmong(names: readonly string[], image: Image): Promise<Map<string, Candidates>> {
-    const deleted = new Set<TopicId>(image.remote.deletedTopics);
+    const deleted = new Set<TopicId>(image.deletedTopics);
     const byPrefix = new Map<string, Candidates>();
     for (const [index, name] of names.entries()) {
       if (index % namesPerTickMax === 0) await yieldToEventLoop(this.#context.timers);

@@ -93,6 +93,10 @@ export class Scheduler implements CoordinatorLifecycle {
     const { topicId } = topic;
     const refused = checkQueuesEnabled(view.image) ?? (await this.#checkCoordinator(topicId, call));
     if (refused !== null) return refused;
+    // A deletion that precedes the creation of the internal topic is not listed in the metadata.
+    if (!view.image.topics.has(topicId)) {
+      return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic "${topic.name}" not found`);
+    }
     const time = clock.confirmedTime();
     if (time === null && request.changes.some(({ isCancel }) => !isCancel)) return clockUnconfirmed;
     const rules = new RecordRules(view, topic);

@@ -18,7 +18,7 @@ import {
 } from "@sordini/coordinators/scheduler";
 import { isRestoring, type TopicImage } from "@sordini/metadata";
 import type { Shard } from "../coordinator/shard.ts";
-import { internalTimeoutMs, slowRetryMs } from "../limits.ts";
+import { slowRetryMs } from "../limits.ts";
 import { JobSender } from "./job-sender.ts";
 import type { DeliveryOptions, SchedulerTypes } from "./types.ts";
 import { WaitingJobs } from "./waiting-jobs.ts";
@@ -137,15 +137,19 @@ export class TopicDelivery {
     if (jobs.length > 0) await this.#sender.send(topic, jobs);
   }
 
-  /**
-   * This broker may not have replayed the topic's creation yet. After a barrier it has, because the
-   * creation preceded the jobs. If the topic is still missing then, the log records its deletion.
-   */
+  /** Removes the jobs of a missing topic, but only if the metadata lists its deletion (I90). */
   async #dropIfDeleted(): Promise<void> {
-    const { sync, view, log } = this.#options;
+    const { view, clock, log, warnings } = this.#options;
     const topicId = this.#topicId;
-    if (!(await sync.barrier(internalTimeoutMs)) || view.image.topics.has(topicId)) return;
     const count = this.#schedule.byId.size;
+    if (!view.image.deletedTopics.includes(topicId)) {
+      this.#notBeforeMs = clock.monotonicMs() + slowRetryMs;
+      warnings.report("UNKNOWN_TOPIC_ID", {
+        logMessage: "Keeping the scheduled records of a topic that the metadata lacks",
+        fields: { topicId, count },
+      });
+      return;
+    }
     const reply = await this.#execute({ kind: "dropTopic", topicId });
     if (reply === null || count === 0) return;
     log.info("Removed the scheduled records of a deleted topic", { topicId, count });

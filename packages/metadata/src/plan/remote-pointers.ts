@@ -46,12 +46,12 @@ export function planAdoptObjectStore(
   const broker = registeredProcess(image, command);
   if (isFailure(broker)) return broker;
   const draft = new Draft(image);
-  const { storeId, deletedTopics } = image.remote;
+  const { storeId } = image.remote;
   if (command.previousStoreId === storeId && command.storeId !== storeId) {
     if (hasTieredPartitions(image)) {
       return failure("POLICY_VIOLATION", "Cannot replace the object store while a topic is tiered");
     }
-    draft.add({ kind: "objectStoreSet", v: 1, storeId: command.storeId, deletedTopics });
+    draft.add({ kind: "objectStoreSet", v: 1, storeId: command.storeId });
   }
   return draft.plan({ kind: "adoptObjectStore" });
 }
