@@ -10,6 +10,7 @@ import {
 } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { describe, expect, test, vi } from "vitest";
+import { batchOf } from "./client.ts";
 import { corruptSegment } from "./corrupt-segment.ts";
 import { TransactionalPartition } from "./transactional-partition.ts";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
@@ -260,16 +261,17 @@ describe("the identity of the store (I94)", () => {
 describe("an unclean election (I95)", () => {
   const configs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
 
-  /** Elects broker 2, which lacks two uploaded records, while the store is down. */
+  /** Elects broker 2, which lacks two uploaded records. It then writes while the store is down. */
   async function electStaleReplica(started: Awaited<ReturnType<typeof startUploading>>) {
     const { cluster, time, ref, store, upload, write } = started;
     cluster.killAndFence(2);
     await upload("b=1", "c=1");
     cluster.killAndFence(1);
-    store.onCall = () => "unavailable";
+    if (started.pointer()?.isTiered !== true) store.onCall = () => "unavailable";
     await cluster.startBroker(2);
     await time.until(() => cluster.state(ref).leader === 2);
     await time.advance(100);
+    store.onCall = () => "unavailable";
     await write("x=1", "y=1", "z=1");
     store.onCall = null;
     await upload();
@@ -311,6 +313,33 @@ describe("an unclean election (I95)", () => {
       expect(cluster.disks.get(1)?.paths().join()).toContain("quarantine");
     },
   );
+
+  test("does not store the retry of a tiered batch again (I27)", async () => {
+    const started = await startTiered({ replicas: [1, 2], configs });
+    const { cluster, time, ref, store, upload, status } = started;
+    const send = async (baseSequence: number) => {
+      const batch = batchOf(["x"], { id: 0, epoch: 0, baseSequence });
+      const { responses } = cluster.at(cluster.state(ref).leader).sendBatches(ref, batch);
+      await time.until(() => responses.length > 0);
+      return responses[0];
+    };
+    cluster.killAndFence(2);
+    for (let sequence = 0; sequence < 20; sequence++) await send(sequence);
+    await upload();
+    cluster.killAndFence(1);
+    store.onCall = () => "unavailable";
+    await cluster.startBroker(2);
+    await time.until(() => cluster.state(ref).leader === 2);
+    await time.advance(1000);
+    expect(await send(19)).toMatchObject({ error: "NOT_LEADER_OR_FOLLOWER" });
+    expect(status().error).toContain("a-0 needs the store");
+    store.onCall = null;
+    await time.advance(1000);
+    await started.restart(2, store);
+    for (let sequence = 15; sequence <= 20; sequence++) {
+      expect(await send(sequence)).toMatchObject({ baseOffset: sequence + 1 });
+    }
+  });
 
   test("restarts the log at the end of a tiered copy", async () => {
     const started = await startTiered({ replicas: [1, 2], configs });

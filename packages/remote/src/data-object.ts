@@ -3,8 +3,8 @@
 // base offsets and leader epochs, which the CRC of a batch leaves out.
 
 import type { Crc32c, Millis, Offset } from "@sordini/base";
-import type { AbortedTransaction } from "@sordini/model";
-import { iterateBatches } from "@sordini/records";
+import { type AbortedTransaction, producerBatchesMax } from "@sordini/model";
+import { type BatchHeader, iterateBatches } from "@sordini/records";
 import * as v from "valibot";
 import { corruptObject, decodeDocument, encodeDocument, quantity } from "./documents.ts";
 import type { Extent, PartitionSource, PartitionTarget } from "./manifest.ts";
@@ -19,14 +19,26 @@ const blockSchema = v.object({
   checksum: quantity,
 });
 
+const producerBatchSchema = v.object({
+  producerId: v.number(),
+  producerEpoch: v.number(),
+  /** It is -1 for a transaction marker. */
+  baseSequence: v.number(),
+  baseOffset: quantity,
+  lastOffsetDelta: quantity,
+});
+
 const footerSchema = v.object({
   blocks: v.array(blockSchema),
   /** Every aborted transaction that has a batch in the object, even if its marker comes later. */
   aborted: v.array(
     v.object({ producerId: quantity, firstOffset: quantity, markerOffset: quantity }),
   ),
+  /** Each producer's last five data batches and any marker after them, in offset order. */
+  producerBatches: v.optional(v.array(producerBatchSchema), []),
 });
 
+type ProducerBatch = v.InferOutput<typeof producerBatchSchema>;
 export type Block = Readonly<v.InferOutput<typeof blockSchema>>;
 export type Footer = Readonly<v.InferOutput<typeof footerSchema>>;
 
@@ -37,6 +49,7 @@ export class DataObjectBuilder {
   readonly #parts: Uint8Array[] = [];
   readonly #blocks: v.InferOutput<typeof blockSchema>[] = [];
   readonly #aborted = new Map<Offset, AbortedTransaction>();
+  readonly #batchesByProducer = new Map<number, ProducerBatch[]>();
   #sizeBytes = 0;
 
   /** A block ends with the record set that takes it to `blockBytes`. */
@@ -63,6 +76,7 @@ export class DataObjectBuilder {
       for (const { header } of iterateBatches(bytes)) {
         block.to = header.nextOffset;
         block.maxTimestampMs = Math.max(block.maxTimestampMs, header.maxTimestamp);
+        if (header.producerId !== -1) this.#addProducerBatch(header);
       }
       block.length += bytes.length;
       block.checksum = this.#crc32c(bytes, block.checksum);
@@ -79,13 +93,26 @@ export class DataObjectBuilder {
     const name = prefix + fields.file;
     const blocks = this.#blocks;
     const bytes = this.#sizeBytes;
+    const producerBatches = [...this.#batchesByProducer.values()]
+      .flat()
+      .sort((a, b) => a.baseOffset - b.baseOffset);
     const footer = encodeDocument(
-      { blocks, aborted: [...this.#aborted.values()] },
+      { blocks, aborted: [...this.#aborted.values()], producerBatches },
       { name, crc32c },
     );
     await store.put(name, [...this.#parts, footer], callOptionsFor(bytes + footer.length));
     const maxTimestampMs = Math.max(-1, ...blocks.map((block) => block.maxTimestampMs));
     return { ...fields, level: 0, bytes, footerBytes: footer.length, maxTimestampMs };
+  }
+
+  #addProducerBatch(header: BatchHeader): void {
+    const { producerId, producerEpoch, baseSequence, baseOffset, lastOffsetDelta } = header;
+    const batches = this.#batchesByProducer.get(producerId) ?? [];
+    this.#batchesByProducer.set(producerId, batches);
+    // A marker matters only for its epoch, which the producer's next batch supersedes.
+    if (batches.at(-1)?.baseSequence === -1) batches.pop();
+    if (baseSequence !== -1 && batches.length === producerBatchesMax) batches.shift();
+    batches.push({ producerId, producerEpoch, baseSequence, baseOffset, lastOffsetDelta });
   }
 }
 

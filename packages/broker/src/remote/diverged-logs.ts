@@ -1,6 +1,6 @@
 import { failure, type LogSink, type NodeId, type Offset, type Timers } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
-import type { PartitionLog } from "@sordini/storage";
+import type { LogSnapshot, PartitionLog } from "@sordini/storage";
 import { IdleRole, type Partition } from "../replicas/partition.ts";
 import { prepareDiscard } from "../replicas/quarantine.ts";
 
@@ -23,13 +23,19 @@ export interface TieredLeaderHost {
   readonly nodeId: NodeId;
   readonly log: LogSink;
   readonly timers: Timers;
-  readonly remote?: { readonly rebuilder: { prepare(partition: Partition): boolean } } | undefined;
+  readonly remote?: { readonly rebuilder: Rebuilder } | undefined;
+}
+
+/** See `TieredStateRebuilder`. */
+interface Rebuilder {
+  prepare(partition: Partition): boolean;
+  takeProducers(partition: Partition): LogSnapshot | null;
 }
 
 /**
  * Returns true if the replica may begin a leader epoch. If the log of a tiered partition has
  * diverged from the store, the partition is instead busy until the log has been quarantined and
- * restarted at the remote end (I95). This needs the store only after a quorum recovery.
+ * restarted at the remote end (I95), with the producer state of that offset (I27).
  */
 export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost): boolean {
   const { log, producers, remotePointer: pointer, name } = partition;
@@ -41,6 +47,7 @@ export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost
   partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `The log of ${name} is being restarted`));
   if (!log.online) return false;
   const at = uploadStartOf(pointer);
+  const snapshot = host.remote?.rebuilder.takeProducers(partition) ?? null;
   const fields = { partition: name, leader: host.nodeId, logEnd: log.logEnd };
   partition.exclusively(async () => {
     await producers?.whileTruncating(async () => {
@@ -50,7 +57,7 @@ export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost
         ...fields,
         at,
       });
-      await log.truncateFullyAndStartAt(at);
+      await log.truncateFullyAndStartAt(at, snapshot);
       partition.role = new IdleRole({ ...partition.replica, highWatermark: at });
     });
   });

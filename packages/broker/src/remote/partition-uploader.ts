@@ -245,7 +245,7 @@ export class PartitionUploader {
     this.#context.log.warn("Replacing the copy of a partition in the object store", fields);
   }
 
-  /** Rebuilds the pointer of a leader that did not have to wait for `PointerRebuilder`. */
+  /** Rebuilds the pointer of a leader that did not have to wait for `TieredStateRebuilder`. */
   async #rebuild(): Promise<void> {
     const { target, partition, pointer: salvaged, leaderEpoch } = this.remote;
     const options = { topic: partition.topicName, salvaged, leaderEpoch, rng: this.#context.rng };

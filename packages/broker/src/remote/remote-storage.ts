@@ -12,7 +12,7 @@ import { Collector } from "./collector.ts";
 import { type RemoteContext, repeat } from "./context.ts";
 import { PartitionUploader } from "./partition-uploader.ts";
 import { PointerCommitter } from "./pointer-committer.ts";
-import { PointerRebuilder } from "./pointer-rebuilder.ts";
+import { TieredStateRebuilder } from "./tiered-state-rebuilder.ts";
 import { RemoteLog } from "./remote-log.ts";
 import { StoreIdentity } from "./store-identity.ts";
 import { UploadQueue } from "./upload-queue.ts";
@@ -47,7 +47,7 @@ export function isUploadedTopic(name: string): boolean {
 /** Copies the partitions that this broker leads to the object store (docs/adr/0109). */
 export class RemoteStorage implements CoordinatorLifecycle {
   readonly context: RemoteContext;
-  readonly rebuilder: PointerRebuilder;
+  readonly rebuilder: TieredStateRebuilder;
   readonly #partitions: PartitionTable;
   readonly #identity: StoreIdentity;
   readonly #committer: PointerCommitter;
@@ -62,7 +62,7 @@ export class RemoteStorage implements CoordinatorLifecycle {
     this.#partitions = partitions;
     this.#identity = new StoreIdentity(context);
     this.#committer = new PointerCommitter(context);
-    this.rebuilder = new PointerRebuilder(context, this.#identity, this.#committer);
+    this.rebuilder = new TieredStateRebuilder(context, this.#identity, this.#committer);
     this.#queue = new UploadQueue(context, this.#identity);
     this.#collector = new Collector(context, this.#identity);
   }

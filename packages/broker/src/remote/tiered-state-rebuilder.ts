@@ -1,20 +1,32 @@
-import { type Epoch, sleep } from "@sordini/base";
+import { type Epoch, joinBytes, sleep } from "@sordini/base";
 import { partitionOf, pointerRevisionOf, remotePointerOf } from "@sordini/metadata";
-import { ObjectStoreError, partitionPrefixOf } from "@sordini/remote";
+import type { RemotePointer } from "@sordini/model";
+import { ObjectStoreError, partitionPrefixOf, type PartitionTarget } from "@sordini/remote";
+import { encodeProducers } from "@sordini/replication";
+import type { LogSnapshot } from "@sordini/storage";
 import { mayBeOutdated } from "../downloads/outdated-pointers.ts";
 import type { Partition } from "../replicas/partition.ts";
 import { asStoreError, type RemoteContext } from "./context.ts";
+import { hasDiverged } from "./diverged-logs.ts";
 import type { PointerCommitter } from "./pointer-committer.ts";
 import { rebuildManifest } from "./recovered-pointers.ts";
 import type { StoreIdentity } from "./store-identity.ts";
+import { downloadProducers } from "./uploaded-producers.ts";
+
+interface DownloadedProducers {
+  /** The copy at whose end the snapshot was taken. */
+  readonly pointer: RemotePointer;
+  readonly snapshot: LogSnapshot;
+}
 
 const rebuildsMax = 16;
 
 /**
- * After a quorum recovery, only the store knows whether a partition is tiered, and where its log
- * starts and ends. An elected leader therefore takes its role only with a rebuilt pointer (I95).
+ * Downloads what an elected leader needs before it takes its role. After a quorum recovery, only
+ * the store knows whether a partition is tiered, and where its log starts and ends (I95). If the
+ * leader lacks tiered records, only the store knows which batches their producers may retry (I27).
  */
-export class PointerRebuilder {
+export class TieredStateRebuilder {
   /** Why partitions are still waiting, or null. */
   error: string | null = null;
   readonly #context: RemoteContext;
@@ -24,6 +36,7 @@ export class PointerRebuilder {
   readonly #running = new Set<Partition>();
   /** The leader epoch in which the store turned out to have lost all manifests of a partition. */
   readonly #lostIn = new WeakMap<Partition, Epoch>();
+  readonly #producers = new WeakMap<Partition, DownloadedProducers>();
   #isStopped = false;
 
   constructor(context: RemoteContext, identity: StoreIdentity, committer: PointerCommitter) {
@@ -39,12 +52,32 @@ export class PointerRebuilder {
   /** Returns true if the replica may lead. Otherwise its role is assigned again later. */
   prepare(partition: Partition): boolean {
     if (this.#running.has(partition)) return false;
-    if (this.#waitingEpochOf(partition) === null) return true;
+    if (!this.#isWaiting(partition)) return true;
     this.#queued.add(partition);
     this.#startQueued();
     return false;
   }
 
+  /** Returns the producer state with which a diverged log restarts, once `prepare` allows that. */
+  takeProducers(partition: Partition): LogSnapshot | null {
+    const downloaded = this.#producers.get(partition);
+    this.#producers.delete(partition);
+    return downloaded?.pointer === partition.tieredPointer ? downloaded.snapshot : null;
+  }
+
+  #isWaiting(partition: Partition): boolean {
+    return this.#waitingEpochOf(partition) !== null || this.#needsProducers(partition);
+  }
+
+  #needsProducers(partition: Partition): boolean {
+    const { image, nodeId } = this.#context.view;
+    const { ref, log, tieredPointer: pointer } = partition;
+    if (pointer === null || pointer.end <= pointer.logStart) return false;
+    if (log?.online !== true || partitionOf(image, ref)?.leader !== nodeId) return false;
+    return hasDiverged(log, pointer) && this.#producers.get(partition)?.pointer !== pointer;
+  }
+
+  /** Returns the leader epoch that needs a rebuilt pointer, or null if the pointer is current. */
   #waitingEpochOf(partition: Partition): Epoch | null {
     const { image, nodeId } = this.#context.view;
     const { ref, log, isInternal, remotePointer: pointer } = partition;
@@ -69,25 +102,41 @@ export class PointerRebuilder {
   async #run(partition: Partition): Promise<void> {
     const { timers, limits, log } = this.#context;
     try {
-      await this.#rebuild(partition);
+      if (this.#waitingEpochOf(partition) !== null) await this.#rebuildPointer(partition);
+      else if (this.#needsProducers(partition)) await this.#downloadProducers(partition);
     } catch (error) {
       const { message: reason } = asStoreError(error);
       const fields = { partition: partition.name, reason };
       if (this.error === null) log.error("A leader is waiting for the object store", fields);
-      this.error = `${partition.name} needs the store after a quorum recovery: ${reason}`;
+      this.error = `${partition.name} needs the store before its leader can serve: ${reason}`;
       await sleep(timers, limits.retryMs);
     }
     this.#running.delete(partition);
-    const isOver = this.#running.size === 0 && this.#waitingEpochOf(partition) === null;
+    const isOver = this.#running.size === 0 && !this.#isWaiting(partition);
     if (isOver) this.error = null;
     // The end of exclusive work makes the manager assign the role, which retries a failure.
     partition.exclusively(() => Promise.resolve());
     this.#startQueued();
   }
 
-  async #rebuild(partition: Partition): Promise<void> {
-    const { view, store, crc32c, rng, timers, limits } = this.#context;
-    const { image, clusterId } = view;
+  async #downloadProducers(partition: Partition): Promise<void> {
+    const { view, clock } = this.#context;
+    const pointer = partition.tieredPointer as RemotePointer;
+    const options = { clock, expirationMs: view.setting("producer.id.expiration.ms") };
+    const state = await downloadProducers(this.#targetOf(partition), pointer, options);
+    const content = joinBytes([...encodeProducers(state, clock.monotonicMs())]);
+    const snapshot = { end: state.end, epoch: pointer.lastEpoch, content };
+    this.#producers.set(partition, { pointer, snapshot });
+  }
+
+  #targetOf({ ref }: Partition): PartitionTarget {
+    const { view, store, crc32c } = this.#context;
+    return { store, crc32c, prefix: partitionPrefixOf({ clusterId: view.clusterId, ...ref }) };
+  }
+
+  async #rebuildPointer(partition: Partition): Promise<void> {
+    const { view, rng, timers, limits } = this.#context;
+    const { image } = view;
     const { storeId } = image.remote;
     const { ref, topicName: topic } = partition;
     const leaderEpoch = this.#waitingEpochOf(partition);
@@ -95,7 +144,7 @@ export class PointerRebuilder {
     const { isVerified, error } = this.#identity;
     if (!isVerified && error !== null) throw new ObjectStoreError("unavailable", error);
     if (!isVerified || storeId === null) return sleep(timers, limits.uploadCheckMs);
-    const target = { store, crc32c, prefix: partitionPrefixOf({ clusterId, ...ref }) };
+    const target = this.#targetOf(partition);
     const salvaged = remotePointerOf(image, ref);
     const rebuilt = await rebuildManifest(target, { topic, salvaged, leaderEpoch, rng });
     if (rebuilt === null) this.#lostIn.set(partition, leaderEpoch);

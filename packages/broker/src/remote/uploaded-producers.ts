@@ -1,0 +1,52 @@
+import type { Clock, Millis } from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
+import {
+  type Extent,
+  getFooter,
+  getManifest,
+  getPage,
+  type PartitionSource,
+  walkExtents,
+} from "@sordini/remote";
+import { type ProducerSnapshot, ProducerTable } from "@sordini/replication";
+import { uploadStartOf } from "./diverged-logs.ts";
+
+const concurrentFooters = 16;
+
+/**
+ * Rebuilds the producer state at the end of a partition's copy from the footers of its objects,
+ * except those that are older than `expirationMs`. Uploads stop at the last stable offset, so the
+ * state has no open transaction. Rejects with an ObjectStoreError.
+ */
+export async function downloadProducers(
+  source: PartitionSource,
+  pointer: RemotePointer,
+  { clock, expirationMs }: { readonly clock: Clock; readonly expirationMs: Millis },
+): Promise<ProducerSnapshot> {
+  const { extents } = await getManifest(source, pointer.manifest);
+  // Either this broker's clock or the last uploader's may be ahead.
+  const nowMs = Math.min(clock.wallMs(), extents.at(-1)?.uploadedAtMs ?? 0);
+  // Once an object is recent, all later ones are too, whatever their uploader's clock showed.
+  let hasRecent = false;
+  const isRecent = (extent: Extent) => hasRecent || extent.uploadedAtMs >= nowMs - expirationMs;
+  const readPage = async (page: Extent) => (isRecent(page) ? getPage(source, page) : []);
+  const table = new ProducerTable();
+  const waiting: Extent[] = [];
+  const replayWaiting = async (): Promise<void> => {
+    const footers = await Promise.all(waiting.splice(0).map((each) => getFooter(source, each)));
+    for (const batch of footers.flatMap((footer) => footer.producerBatches)) {
+      table.replay({ ...batch, ...unknownContent }, clock.monotonicMs());
+    }
+  };
+  for await (const extent of walkExtents(extents, { from: pointer.logStart, readPage })) {
+    if (extent.level > 0 || !isRecent(extent)) continue;
+    hasRecent = true;
+    waiting.push(extent);
+    if (waiting.length === concurrentFooters) await replayWaiting();
+  }
+  await replayWaiting();
+  return { ...table.snapshot(), end: uploadStartOf(pointer) };
+}
+
+/** No batch has this codec, so the leader recognizes a retry by its sequence numbers alone. */
+const unknownContent = { codec: -1, recordsCrc: 0, maxTimestamp: -1 };
