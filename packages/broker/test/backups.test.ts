@@ -283,15 +283,27 @@ test("restored overdue jobs are delivered in the order of their due times", asyn
   const { cluster, api, time, configure, finish } = await start();
   const ref = await cluster.topic("b", { configs: pending });
   for (const [sequence, atMs] of [3, 1, 2].entries()) {
-    const content = { partition: 0, key: null, value: Buffer.from(`${atMs}`), headers: [] };
-    const changes = [{ ...content, id: `${atMs}`, isCancel: false, atMs, delayMs: 0 }];
-    const request = { topic: "b", writerId: "restore", sequence, changes };
+    const request = { ...scheduling({ topic: "b", sequence, atMs }), isRestore: true };
     succeeded(await finish(api.alterSchedule(request, call)));
     await time.advance(1000);
   }
   await configure({ [restorePendingKey]: null }, "b");
   await time.advance(3000);
   expect(await cluster.at(1).read(ref, 0)).toEqual(["1", "2", "3"]);
+});
+
+test("only a restore schedules jobs for a pending topic, and only until it opens", async () => {
+  const { cluster, api, configure, finish } = await start();
+  await cluster.topic("b", { configs: { ...pending, "cleanup.policy": "compact" } });
+  const send = (sequence: number, isRestore: boolean) => {
+    const request = { ...scheduling({ topic: "b", sequence, atMs: 1 }), isRestore };
+    return finish(api.alterSchedule(request, call));
+  };
+  expect(await send(0, false)).toMatchObject({ error: "REPLICA_NOT_AVAILABLE" });
+  // The job has no key, so the compacted topic refuses it. That must not stop the restore.
+  expect(await send(1, true)).toEqual([{ isRemoved: false }]);
+  await configure({ [restorePendingKey]: null }, "b");
+  expect(await send(2, true)).toMatchObject({ error: "POLICY_VIOLATION" });
 });
 
 test("the restore of a tiered topic waits for its uploads", async () => {

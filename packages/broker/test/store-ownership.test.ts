@@ -27,9 +27,7 @@ test.each(["new", "moved"])(
     cluster.controller.entries.length = 0;
     cluster.controller.commit([metadataVersionRecord(2)]);
     if (kind === "moved") {
-      cluster.controller.commit([
-        { kind: "objectStoreSet", v: 1, storeId: cluster.clusterId },
-      ]);
+      cluster.controller.commit([{ kind: "objectStoreSet", v: 1, storeId: cluster.clusterId }]);
     }
     cluster.brokerOptions = first.cluster.brokerOptions;
     await cluster.startBroker(1);

@@ -5,6 +5,7 @@ import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { GroupsApi } from "../groups/api.ts";
 import type { LoadedShareState, ShareStateStore } from "../queue-ports.ts";
+import { notBeingRestored } from "../replicas/restoring.ts";
 
 interface Ports {
   readonly view: ClusterView;
@@ -12,8 +13,8 @@ interface Ports {
 }
 
 /**
- * Stores a group's positions in topics that are being restored. The group may have members, because
- * none of them can have read those topics. Repeating it is harmless.
+ * Stores a group's positions in topics that are being restored. If the group subscribes to one of
+ * them, its members must rejoin. Repeating the call is harmless.
  */
 export async function restorePositions(
   { view, groups }: Ports,
@@ -25,9 +26,7 @@ export async function restorePositions(
     if (topic === undefined) {
       return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic with id ${quoted(topicId)} not found`);
     }
-    if (!isRestoring(view.image, topic)) {
-      return failure("POLICY_VIOLATION", `Topic ${quoted(topic)} is not being restored`);
-    }
+    if (!isRestoring(view.image, topic)) return notBeingRestored(topic);
   }
   if (offsets.length > 0) {
     const named = offsets.map((each) => {

@@ -31,6 +31,7 @@ import {
 } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { validatePushedBatches } from "../replicas/pushed-batches.ts";
+import { notBeingRestored } from "../replicas/restoring.ts";
 
 export interface RestorePorts extends ReplicaLookup {
   readonly crc32c: Crc32c;
@@ -86,7 +87,7 @@ function findRestoringLeader(
   const leader = findLeaderReplica(ports, partition);
   if (isFailure<LeaderReplica>(leader)) return leader;
   const { name, config } = leader;
-  if (!config.isRestoring) return failure("POLICY_VIOLATION", `${name} is not being restored`);
+  if (!config.isRestoring) return notBeingRestored(name);
   if (isUploadBehind(ports, leader)) {
     const message = `The restore of ${name} waits for its uploads to the object store`;
     return failure("THROTTLING_QUOTA_EXCEEDED", message);

@@ -5,7 +5,16 @@ import type { TopicConfig } from "@sordini/metadata";
 export function checkRestored(
   partition: { readonly name: string; readonly config: TopicConfig } | undefined,
 ): Failure | null {
-  if (partition?.config.isRestoring !== true) return null;
-  const message = `${partition.name} is not available until \`sordini restore\` has finished`;
+  return partition?.config.isRestoring === true ? awaitsRestore(partition.name) : null;
+}
+
+/** Returns the retriable error for a client of a topic or partition that is being restored. */
+export function awaitsRestore(name: string): Failure {
+  const message = `${name} is not available until \`sordini restore\` has finished`;
   return failure("REPLICA_NOT_AVAILABLE", message);
+}
+
+/** Returns the error for a restore that tries to change a topic or partition that is open. */
+export function notBeingRestored(name: string): Failure {
+  return failure("POLICY_VIOLATION", `${name} is not being restored`);
 }

@@ -3,13 +3,15 @@ import {
   contentBytesOf,
   type ScheduleCounts,
 } from "@sordini/coordinators/scheduler";
-import { topicResource } from "@sordini/metadata";
+import { clusterResource, topicResource } from "@sordini/metadata";
 import type { AlterScheduleRequest } from "../scheduler/types.ts";
 import { operation } from "./operation.ts";
 
 /** Schedules, replaces and cancels records. It is authorized and charged like a produce request. */
 export const alterSchedule = operation<AlterScheduleRequest, readonly ChangeResult[]>({
-  authorize: ({ topic }, permissions) => permissions.check("write", topicResource(topic)),
+  authorize: ({ topic, isRestore = false }, permissions) =>
+    permissions.check("write", topicResource(topic)) ??
+    (isRestore ? permissions.check("alter", clusterResource) : null),
   quota: {
     key: "producer_byte_rate",
     apply({ changes }, account) {

@@ -17,6 +17,7 @@ import type { Call } from "../admission/caller.ts";
 import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
 import { CoordinatorRuntime } from "../coordinator/runtime.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { awaitsRestore, notBeingRestored } from "../replicas/restoring.ts";
 import { RecordRules } from "./record-rules.ts";
 import { SchedulerShard } from "./scheduler-shard.ts";
 import { schedulerTopicSpec } from "./topic.ts";
@@ -97,14 +98,17 @@ export class Scheduler implements CoordinatorLifecycle {
     if (!view.image.topics.has(topicId)) {
       return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic "${topic.name}" not found`);
     }
+    const { writerId, sequence, isRestore = false } = request;
+    // A second restore must not bring back a job that has since been delivered or cancelled, and a
+    // restore must not overwrite a client's change.
+    if (isRestore !== isRestoring(view.image, topic.name)) {
+      return isRestore ? notBeingRestored(topic.name) : awaitsRestore(topic.name);
+    }
     const time = clock.confirmedTime();
     if (time === null && request.changes.some(({ isCancel }) => !isCancel)) return clockUnconfirmed;
     const rules = new RecordRules(view, topic);
     const nowMs = time?.latestMs ?? 0;
-    // Restored jobs keep their times in the past, and with them their order.
-    const earliestMs = isRestoring(view.image, topic.name) ? 0 : nowMs;
-    const changes = request.changes.map((each) => toChange(each, rules, { nowMs, earliestMs }));
-    const { writerId, sequence } = request;
+    const changes = request.changes.map((each) => toChange(each, rules, { nowMs, isRestore }));
     const pending = this.#runtime.newCall(call.timeoutMs, call.caller.principal);
     void this.#runtime.submit({ kind: "alter", topicId, writerId, sequence, changes }, pending);
     const reply = await pending.reply;

@@ -39,6 +39,7 @@ export interface AlterScheduleRequest {
   readonly topic: string;
   readonly writerId: string;
   readonly sequence: number;
+  readonly isRestore?: boolean;
   readonly changes: readonly RequestedChange[];
 }
 

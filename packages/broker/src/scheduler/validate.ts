@@ -23,17 +23,20 @@ export function checkRequest({ topic, writerId, changes }: AlterScheduleRequest)
   return checkId(writerId, { name: "writer", lengthMax: 64 });
 }
 
-/** Validates one change, and computes its due time, which is at least `earliestMs`. */
+/**
+ * Validates one change, and computes its due time. A restored job keeps a time in the past, and so
+ * its order. It is also kept if the topic's settings now refuse it, as it was in its old cluster.
+ */
 export function toChange(
   change: RequestedChange,
   rules: RecordRules,
-  { nowMs, earliestMs }: { readonly nowMs: Millis; readonly earliestMs: Millis },
+  { nowMs, isRestore }: { readonly nowMs: Millis; readonly isRestore: boolean },
 ): ScheduleChange {
   const { id, isCancel, atMs, delayMs, headers } = change;
   const invalidId = checkId(id, { name: "scheduled record", lengthMax: 255 });
   if (invalidId !== null) return { kind: "invalid", reason: invalidId };
   if (isCancel) return { kind: "cancel", id };
-  const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, earliestMs);
+  const dueMs = atMs === -1 ? nowMs + delayMs : Math.max(atMs, isRestore ? 0 : nowMs);
   if (atMs < -1 || delayMs < 0 || dueMs > dueMsMax) {
     const message = `The time (${atMs}) and the delay (${delayMs}) must be 0 to ${dueMsMax} ms`;
     return { kind: "invalid", reason: failure("INVALID_TIMESTAMP", message) };
@@ -42,7 +45,7 @@ export function toChange(
     const message = `A scheduled record may have ${headersMax} headers, not ${headers.length}`;
     return { kind: "invalid", reason: failure("INVALID_RECORD", message) };
   }
-  const reason = rules.check(change);
+  const reason = isRestore ? null : rules.check(change);
   if (reason !== null) return { kind: "invalid", reason };
   return { kind: "schedule", id, dueMs, content: change };
 }

@@ -27,7 +27,8 @@ export function restoreTargetOf(client: { admin(): Admin; leadersContext(): Lead
     async schedule(topic: string, changes: readonly RestoredJob[]): Promise<void> {
       sequence += 1;
       const route = new SchedulerRoute(context, topic);
-      const { results } = await route.alter({ topic, writerId, sequence, changes });
+      const request = { topic, writerId, sequence, changes, isRestore: true };
+      const { results } = await route.alter(request);
       for (const result of results) throwIfError(result);
     },
   };

@@ -58,7 +58,8 @@ export function plan(state: CoordinatorState, command: GroupCommand, context: Pl
   if (consumerGroup !== undefined && consumerGroup.members !== before) {
     if (hasOnlyClassicMembers(consumerGroup)) downgrade(draft, consumerGroup);
   }
-  // Offsets do not affect membership, so a failed commit must not abort a rebalance.
+  // A failed commit must not abort a rebalance. Only a restore's commit affects the membership, and
+  // it then leaves no members.
   const survivesFailedAppend = progressKinds.has(command.kind) && draft.hasMembers;
   const planned = draft.plan(reply, { survivesFailedAppend });
   const refused =

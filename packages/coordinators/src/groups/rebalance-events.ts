@@ -15,6 +15,7 @@ const memberCauses = {
   resubscribed: "changed its subscription",
   rejoined: "asked for a new assignment",
   restarted: "replaced an earlier member with its instance id",
+  topicRestored: "must fetch the offsets of a restored topic",
 } as const;
 
 /** What a member did, or failed to do, that makes its group rebalance. */

@@ -33,6 +33,8 @@ export const alterSchedule = api({
     /** Increases with each request that is not a retry. It may have gaps. */
     sequence: int64(),
     timeoutMs: int32(),
+    /** Set by a restore, which needs Alter on the cluster. Only it may change a pending topic. */
+    isRestore: bool({ default: false }),
     /** At most 1,000. */
     changes: array({
       /** 1 to 255 characters. A record replaces the scheduled record with the same id. */

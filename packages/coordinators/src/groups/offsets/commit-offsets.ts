@@ -6,6 +6,7 @@ import { checkConsumerCommit } from "../consumer/check-epoch.ts";
 import type { Draft } from "../draft.ts";
 import { beingRestored, noSuchGroup, rebalancing } from "../errors.ts";
 import { latestOffsetAt, offsetsPerRequestMax } from "./offsets.ts";
+import { removeSubscribers } from "./restored-members.ts";
 
 /**
  * Commits offsets. If the group has members, only a current member may commit, so that a consumer
@@ -29,6 +30,10 @@ export function planCommitOffsets(
     return { topic, partition, failure: failed };
   });
   const isWritten = offsets.some((each) => each.failure === null);
+  if (isWritten && command.isRestore === true) {
+    const topics = offsets.map(({ topic }) => topic);
+    removeSubscribers(draft, topics);
+  }
   if (isWritten) draft.wakeWithin(expiryCheckDelayMs(draft, command));
   return { kind: "commitOffsets", offsets };
 }
