@@ -27,6 +27,8 @@ export class DisasterRun {
   readonly chance: Chance;
   /** The offsets of the acknowledged records that the partition is still expected to have. */
   readonly acknowledged = new Map<RecordName, Offset>();
+  /** Each batch has its own idempotent producer, whose id is the name of its first record. */
+  readonly producerIds = new Set<RecordName>();
   /** The highest offset of any DeleteRecords request. */
   deletedTo: Offset = 0;
   imageWithoutTopic: Image = emptyImage;
@@ -130,7 +132,9 @@ export class DisasterRun {
     const { topicId, partition, leader, leaderEpoch } = this.state;
     const { chance, process } = this.client;
     const names = Array.from({ length: chance.between(1, 3) }, () => this.#nextName++);
-    const batches = batchOf(names, { startMs: process.wallMs() });
+    const producer = { id: names[0] as RecordName, epoch: 0, baseSequence: 0 };
+    this.producerIds.add(producer.id);
+    const batches = batchOf(names, { startMs: process.wallMs(), producer });
     void this.client.request(leader, "produce", async ({ api }) =>
       api.produce(
         {

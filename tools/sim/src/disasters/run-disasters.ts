@@ -94,6 +94,7 @@ async function checkRecords(
   const { cluster, acknowledged } = run;
   const expected = [...acknowledged];
   const served = new Set(await run.complete("the leader's log", readLeader(run, store)));
+  checkProducersKnown(run, served);
   run.losePower(cluster.brokerIds);
   const quarantined = new Set(namesOf(quarantinedFiles(cluster).flatMap(recordsIn)));
   for (const [name, offset] of expected) {
@@ -106,6 +107,16 @@ async function checkRecords(
     acknowledged.delete(name);
     cluster.counts.add("acknowledged records quarantined");
   }
+}
+
+/** Checks that the leader would recognize a retry of each batch that it serves (I27). */
+function checkProducersKnown(run: DisasterRun, served: ReadonlySet<RecordName>): void {
+  const { leader, topicId } = run.state;
+  const replicas = [...(run.cluster.brokerAt(leader)?.replicas ?? [])];
+  const table = replicas.find(({ ref }) => ref.topicId === topicId)?.producers?.table;
+  const forgotten = [...run.producerIds].find((id) => served.has(id) && table?.has(id) === false);
+  if (forgotten === undefined) return;
+  throw new InvariantViolation("I27", `the leader would store record ${forgotten} twice`);
 }
 
 /** Returns the records of both tiers. */

@@ -50,6 +50,9 @@ export function drawDisasterScenario(seed: number): Scenario {
     retention: { retentionMs: -1, retentionBytes: -1 },
     deleters: losesMetadata ? 0 : chance.pick([0, 1]),
     moveIntervalMs: 0,
+    // Each batch has its own producer, which the leader must remember.
+    producerEntriesMax: 0,
+    expiresProducers: false,
     hasStore: !losesMetadata && seed % disasterStoreEvery < 2,
   });
   return { seed, shape, faultsMs: 0, actions: [], hasDisasters: true };

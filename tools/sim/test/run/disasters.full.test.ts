@@ -5,7 +5,7 @@ import { drawDisasterScenario } from "../../src/run/scenario.ts";
 
 test("no acknowledged record is destroyed beyond the fault model (I80)", async () => {
   let quarantined = 0;
-  for (const seed of [1, 2, 3, 4]) {
+  for (const seed of [1, 2, 3, 4, 7]) {
     const scenario = parseScenario(JSON.stringify(drawDisasterScenario(seed)));
     const { violation, counts } = await runScenario(scenario);
     expect(violation).toBeNull();
