@@ -34,7 +34,8 @@ const client = { rackId: null, clientId: "worker", clientHost: "/10.0.0.1" };
 let coordinator: Coordinator;
 beforeEach(() => {
   coordinator = new Coordinator();
-  coordinator.cluster = replay(smallCluster, metadataVersionRecord(2));
+  const cluster = withTopic(smallCluster, "__consumer_offsets", { partitions: 1 });
+  coordinator.cluster = replay(cluster, metadataVersionRecord(2));
 });
 
 const run = (request: Request) => coordinator.submit(request).plan.reply;
@@ -226,6 +227,17 @@ describe("progress", () => {
     run(deleteGroup);
     expect([compactedLog(), listGroups(coordinator.state)]).toEqual([[], []]);
     expect(offsetBytesOf(coordinator.state.image, groupId)).toBe(0);
+  });
+
+  test("I86: the progress survives a quorum recovery that loses its topic", () => {
+    run(write(loaded()));
+    const { cluster } = coordinator;
+    coordinator.cluster = { ...withoutTopic(cluster, "trains"), deletedTopics: [] };
+    coordinator.failOver();
+    run({ kind: "wakeGroup", groupId });
+    coordinator.cluster = cluster;
+    const expected = { progress: { next: 20 }, pages: [page(0, 1)] };
+    expect(loaded({ initialOffset: 100 })).toMatchObject(expected);
   });
 
   test("a failed write leaves the sessions alone, and can be repeated", () => {
