@@ -85,7 +85,7 @@ function maximum(suffix: string, defaultValue: number, type: ConfigType<number>)
 
 const isoDuration = /^P(?=.)(?:(\d+)D)?(?:T(?=.)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d*)?)S)?)?$/i;
 
-/** `share.auto.offset.reset`. The value of `by_duration` (KIP-1106) is in milliseconds. */
+/** The type of `share.auto.offset.reset`. It parses `by_duration` (KIP-1106) to milliseconds. */
 export function offsetReset(): ConfigType<"earliest" | "latest" | Millis> {
   const allowed = "earliest, latest, or by_duration:PnDTnHnMnS, such as by_duration:PT1H";
   return {

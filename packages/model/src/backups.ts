@@ -64,13 +64,13 @@ export interface UserBackup {
   }[];
 }
 
-/** The schema of RestoreRecords in `wire` describes the fields. */
+/** Batches to restore into one partition. RestoreRecords in `wire` describes the fields. */
 export interface RestoredRecords extends PartitionId {
   readonly logStart: number;
   readonly batches: Uint8Array;
 }
 
-/** The schema of AlterSchedule in `wire` describes the fields. */
+/** A scheduled record to restore. AlterSchedule in `wire` describes the fields. */
 export interface RestoredJob {
   readonly id: string;
   readonly atMs: number;

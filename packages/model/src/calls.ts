@@ -54,9 +54,9 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
   planBalance: Exchange<{ drain: readonly NodeId[] }, BalancePlan>;
   createBackup: Exchange<{ readonly reupload?: string | undefined }, BackupSummary>;
   listBackups: Exchange<{ limit: number }, readonly BackupSummary[]>;
-  /** The group's coordinator serves it, for topics that are being restored. */
+  /** Stores a group's positions in topics that are being restored. Send it to the coordinator. */
   restoreGroup: Exchange<GroupBackup, NoFields>;
-  /** Kafka's API needs the salted password, which a cluster does not keep. */
+  /** Stores SCRAM credentials. Kafka's API needs the salted password, which a backup lacks. */
   restoreUser: Exchange<UserBackup, NoFields>;
   setBalancing: Exchange<{ enabled: boolean }, { wasRunning: boolean }>;
   setBrokerMode: Exchange<

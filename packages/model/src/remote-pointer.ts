@@ -7,8 +7,9 @@ export interface RemotePointer {
   /** Counts the manifests from 1. Changing only `logStart` or `isTiered` leaves it as it is. */
   readonly sequence: number;
   /**
-   * The store has the offsets from here to `end`, or none if a deletion has passed `end`. Both
-   * decrease only when a copy that is not tiered is replaced.
+   * The store has the offsets from `logStart` up to `end`. It has none if retention or
+   * DeleteRecords has moved `logStart` past `end`. The two offsets decrease only when a partition
+   * that is not tiered is uploaded again.
    */
   readonly logStart: Offset;
   readonly end: Offset;

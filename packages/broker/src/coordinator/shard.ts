@@ -62,7 +62,7 @@ export interface Shard<T extends CoordinatorTypes> {
   readonly state: T["state"];
   /** The image of the batches that have committed. */
   readonly committedImage: ImageOf<T>;
-  /** True while the log has a failed append that may still commit, which `state` lacks. */
+  /** True while a failed append may still commit. `state` does not include its records. */
   readonly isInDoubt: boolean;
   /** Returns why the shard cannot serve requests, or null if it can. */
   checkActive(): Failure | null;

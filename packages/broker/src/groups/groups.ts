@@ -151,7 +151,10 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
     return this.#runtime.readPartition(partition, { timeoutMs, isLinearizable: true });
   }
 
-  /** See `OffsetTransactions.cut`. Only `readShard` confirms the leadership. */
+  /**
+   * Returns a shard's offsets for a backup (see `OffsetTransactions.cut`). It does not confirm that
+   * this broker still leads the shard, so call `readShard` first.
+   */
   async cutShard(
     partition: number,
     isAwaited: (groupId: string) => boolean,
@@ -347,7 +350,8 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
 
   async writeShareState(request: WriteShareState, timeoutMs: Millis): Promise<Failure | null> {
     if (request.pages.length === 0) {
-      // The leader may only check its state epoch, which a deposed coordinator must not confirm.
+      // A leader checks its state epoch by repeating a sequence number. That appends nothing, so
+      // only a linearizable read keeps a deposed coordinator from confirming the epoch.
       const state = await this.#runtime.read(request.groupId, { timeoutMs, isLinearizable: true });
       if (isFailure<CoordinatorState>(state)) return state;
       const stored = shareStateOf(shareGroupOf(state.image, request.groupId), request.partition);

@@ -26,7 +26,7 @@ export interface OffsetTransactionsOptions {
   readonly wheel: DeadlineWheel;
 }
 
-/** The offsets of a shard, and the transactions that have produced them. */
+/** A snapshot of a shard's offsets for a backup, which says what transactions it includes. */
 export interface OffsetsCut {
   readonly offsets: Image["offsets"];
   /** The offsets include each producer's transactions below this epoch (KIP-890). */
@@ -44,8 +44,8 @@ export interface OffsetsCut {
 export class OffsetTransactions {
   readonly #shard: Shard<GroupTypes>;
   readonly #options: OffsetTransactionsOptions;
-  /** The fetches that are waiting for a marker. */
-  readonly #fetches: Conditions;
+  /** The offset fetches and the backups that are waiting for a marker. */
+  readonly #markerWaits: Conditions;
   readonly #connections: OffsetConnections;
   readonly #markerListeners = new Set<(marker: MarkerRequest) => void>();
 
@@ -53,7 +53,7 @@ export class OffsetTransactions {
     this.#shard = shard;
     this.#options = options;
     this.#connections = new OffsetConnections(options.producerConnections);
-    this.#fetches = new Conditions(options.wheel);
+    this.#markerWaits = new Conditions(options.wheel);
   }
 
   /** Verifies the transaction with its coordinator, appends the offsets and replies to `call`. */
@@ -76,7 +76,7 @@ export class OffsetTransactions {
       this.#connections.check(transaction, caller, state);
     if (refused !== null) return call.respond(refused);
     await this.#shard.submit(command, call);
-    this.#fetches.recheck();
+    this.#markerWaits.recheck();
   }
 
   /** Appends a marker, and resolves to null once fetches see its effect (I37, B52). */
@@ -85,17 +85,18 @@ export class OffsetTransactions {
     const refused = this.#shard.checkActive() ?? checkMarker(request, state);
     if (refused !== null) return refused;
     this.#shard.leader.verifications.onMarker(request);
-    // A cut that begins after the append has this marker already.
+    // A later call of `cut` finds this marker in the shard's state, and must not apply it twice.
     const listeners = [...this.#markerListeners];
     const failed = await this.#shard.appendMarker(request);
     if (failed === null) for (const listener of listeners) listener(request);
-    this.#fetches.recheck();
+    this.#markerWaits.recheck();
     return failed;
   }
 
   /**
-   * Returns the offsets that are in the log now, once the pending ones of the awaited groups have
-   * been committed or aborted. Their markers may already be in other partitions (docs/adr/0111).
+   * Takes a snapshot of the offsets for a backup. It waits for the open transactions of the groups
+   * that `isAwaited` selects and applies their outcomes, because other partitions of the backup may
+   * already have their markers (docs/adr/0111).
    */
   async cut(
     isAwaited: (groupId: string) => boolean,
@@ -123,7 +124,7 @@ export class OffsetTransactions {
       endEpochs.set(marker.producerId, marker.producerEpoch);
     };
     this.#markerListeners.add(listener);
-    await this.#fetches.until(() => open.size === 0, timeoutMs);
+    await this.#markerWaits.until(() => open.size === 0, timeoutMs);
     this.#markerListeners.delete(listener);
     const producers = Array.from(endEpochs, ([producerId, endEpoch]) => ({ producerId, endEpoch }));
     return { offsets: image.offsets, producers, openGroups: [...new Set(open.values())] };
@@ -137,7 +138,7 @@ export class OffsetTransactions {
   ): Promise<void> {
     const isStable = () =>
       !partitions.some((each) => isPending(this.#shard.committedImage, groupId, each));
-    return this.#fetches.until(isStable, timeoutMs);
+    return this.#markerWaits.until(isStable, timeoutMs);
   }
 }
 

@@ -159,8 +159,9 @@ function denialEvent(caller: Caller, action: Action, decision: AclDecision): Aud
 }
 
 /**
- * The scheduler's topic holds records of all topics, so a wildcard or a missing ACL must not open
- * it. A reader also needs Alter on the cluster, with which it could grant itself any permission.
+ * Returns whether the action reads `__scheduled_records`. That topic holds records of all topics,
+ * so a wildcard or a missing ACL must not open it. A reader also needs Alter on the cluster, with
+ * which it could grant itself any permission.
  */
 function readsScheduledRecords({ operation, resource: { type, name } }: Action): boolean {
   return operation === "read" && type === "topic" && name === scheduledRecordsTopic;

@@ -10,7 +10,7 @@ import type { Rule } from "./rules.ts";
 
 export type CommandOf<Kind> = Extract<GroupRequest, { readonly kind: Kind }>;
 
-/** Returns the row of a command that the group's coordinator runs. */
+/** Defines an operation that passes its request to the group's coordinator as a command. */
 export function groupCommand<Kind extends GroupRequest["kind"]>(
   authorize: Rule<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>>,
   audit?: AuditDescription<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>>,
@@ -80,7 +80,7 @@ export function authorizeDescriptions<D extends Description>(
   };
 }
 
-/** A group's description shows its assigned topics, so the caller must be allowed to see each. */
+/** Returns a denial if the description names a topic that the caller may not describe. */
 function checkAssignedTopics(
   described: Description | Failure,
   permissions: Permissions,

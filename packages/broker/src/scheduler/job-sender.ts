@@ -10,7 +10,7 @@ import type { DeliveryOptions } from "./types.ts";
 import type { WaitingJobs } from "./waiting-jobs.ts";
 
 export interface JobSenderOptions extends DeliveryOptions {
-  /** The scheduler's log. */
+  /** The partition of `__scheduled_records` that stores the contents of the jobs. */
   readonly source: ReadableReplica;
   readonly waiting: WaitingJobs;
   /** Returns false once the job has been replaced, or the shard has stopped. */
@@ -19,7 +19,7 @@ export interface JobSenderOptions extends DeliveryOptions {
   readonly onAppended: (jobs: readonly Job[]) => void;
 }
 
-interface Loaded {
+interface LoadedJob {
   readonly job: Job;
   readonly content: JobContent;
 }
@@ -34,7 +34,10 @@ interface Destination {
 const appendWaitMs = 20;
 const missing = failure("CORRUPT_MESSAGE", "The record is missing from the scheduler's log");
 
-/** Appends claimed jobs to their topic. Each job is either reported or returned to `waiting`. */
+/**
+ * Appends claimed jobs to their topic. It passes the jobs that have committed to `onAppended`, and
+ * returns the others to `waiting`, unless they are no longer wanted.
+ */
 export class JobSender {
   readonly #options: JobSenderOptions;
   #lastPartition = -1;
@@ -49,8 +52,8 @@ export class JobSender {
     const contents = await readJobs(source, jobs.filter(isWanted));
     const rules = new RecordRules(view, topic);
     const nowMs = clock.monotonicMs();
-    const anyPartition = this.#choosePartition(topic);
-    const byPartition = new Map<number, Loaded[]>();
+    const keylessPartition = this.#choosePartition(topic);
+    const byPartition = new Map<number, LoadedJob[]>();
     for (const job of jobs.filter(isWanted)) {
       const read = contents.get(job.offset) ?? missing;
       const content = isFailure<JobContent>(read) ? read : (rules.check(read) ?? read);
@@ -58,7 +61,7 @@ export class JobSender {
         this.#refuse(topic, job, content);
         continue;
       }
-      const partition = requiredPartitionOf(content, topic) ?? anyPartition;
+      const partition = requiredPartitionOf(content, topic) ?? keylessPartition;
       if (!waiting.admits(partition, job, nowMs)) waiting.add(partition, job);
       else if (byPartition.has(partition)) byPartition.get(partition)?.push({ job, content });
       else byPartition.set(partition, [{ job, content }]);
@@ -66,7 +69,8 @@ export class JobSender {
     const appends = [...byPartition].map(([partition, loaded]) =>
       this.#appendAll({ topic, partition, bytesMax: rules.batchBytesMax }, loaded),
     );
-    // A rejection is a bug, and must not be lost if the wait has ended by then.
+    // A rejection is a bug. It stays unhandled, so that it is noticed even after the wait has
+    // ended.
     const done = Promise.withResolvers<unknown>();
     void Promise.all(appends).then(done.resolve);
     await within(this.#options, done.promise, appendWaitMs);
@@ -84,7 +88,8 @@ export class JobSender {
     return partition;
   }
 
-  async #appendAll(destination: Destination, loaded: readonly Loaded[]): Promise<void> {
+  /** Appends the jobs in order. After a retriable error, the remaining ones return to `waiting`. */
+  async #appendAll(destination: Destination, loaded: readonly LoadedJob[]): Promise<void> {
     const { clock, waiting, inFlightBytes, isWanted, onAppended } = this.#options;
     const { topic, partition } = destination;
     const bytes = loaded.reduce((sum, { job }) => sum + job.sizeBytes, 0);
@@ -113,7 +118,7 @@ export class JobSender {
   }
 
   /** Appends as many of the jobs as fit in one batch, which is at least one. */
-  async #appendBatch({ topic, partition, bytesMax }: Destination, loaded: readonly Loaded[]) {
+  async #appendBatch({ topic, partition, bytesMax }: Destination, loaded: readonly LoadedJob[]) {
     const { clock, crc32c, leaders } = this.#options;
     const builder = new BatchBuilder({ bytesMax });
     const timestamp = Math.floor(clock.wallMs());

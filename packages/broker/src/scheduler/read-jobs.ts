@@ -1,5 +1,5 @@
 import type { Failure, Offset } from "@sordini/base";
-import { type Job, type JobContent, schedulerMachine } from "@sordini/coordinators/scheduler";
+import { decodeRecord, type Job, type JobContent } from "@sordini/coordinators/scheduler";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 
@@ -64,7 +64,7 @@ function collect(
       if (!wanted.delete(view.offset) || view.key === null || view.value === null) continue;
       // The copy lets the rest of the batch be freed.
       const value = new Uint8Array(view.value);
-      const record = schedulerMachine.decodeRecord({ key: view.key, value });
+      const record = decodeRecord({ key: view.key, value });
       if (record.kind === "job" && record.value !== null) contents.set(view.offset, record.value);
     }
   }

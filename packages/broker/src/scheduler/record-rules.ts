@@ -6,7 +6,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 
 /** Predicts whether a topic will accept a record, according to its current settings. */
 export class RecordRules {
-  /** The size of an uncompressed batch that the topic accepts. */
+  /** The size of the largest uncompressed batch that the topic accepts. */
   readonly batchBytesMax: number;
   readonly #topic: TopicImage;
   readonly #requiresKey: boolean;

@@ -82,7 +82,10 @@ export class Scheduler implements CoordinatorLifecycle {
     for (const { handler } of this.#runtime.shards.values()) handler.onStopped();
   }
 
-  /** Applies the changes, and resolves after their commit. It creates the internal topic. */
+  /**
+   * Schedules, replaces and cancels records, and resolves after the changes have committed. The
+   * first call creates `__scheduled_records`.
+   */
   async alter(
     request: AlterScheduleRequest,
     call: Call,
@@ -94,7 +97,8 @@ export class Scheduler implements CoordinatorLifecycle {
     const { topicId } = topic;
     const refused = checkQueuesEnabled(view.image) ?? (await this.#checkCoordinator(topicId, call));
     if (refused !== null) return refused;
-    // A deletion that precedes the creation of the internal topic is not listed in the metadata.
+    // The topic may have been deleted while `__scheduled_records` was being created. The metadata
+    // may not list such a deletion, so the new jobs would never be removed.
     if (!view.image.topics.has(topicId)) {
       return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic "${topic.name}" not found`);
     }
@@ -145,7 +149,10 @@ export class Scheduler implements CoordinatorLifecycle {
       });
   }
 
-  /** The client may know of a topic or a partition before this broker does. */
+  /**
+   * Looks up a topic. If the topic or the partition is missing, it first catches up with the
+   * metadata log, because the client may have learned of them before this broker.
+   */
   async #findTopic(name: string, partition: number): Promise<TopicImage | SchedulerFailure> {
     const { view, sync } = this.#options;
     if (!topicByName(view.image, name)?.partitions.has(partition)) await sync.catchUp();

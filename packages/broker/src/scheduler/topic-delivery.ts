@@ -31,12 +31,13 @@ export interface TopicDeliveryOptions extends DeliveryOptions {
 
 /** The minimum time between the starts of two rounds. It forms batches, and paces a backlog. */
 const roundIntervalMs = 10;
-/** A writer is forgotten after it has been idle for between one and two of these periods. */
+/** A client's last request is forgotten after between one and two of these periods. */
 const writerIdleMs = 15 * 60_000;
 
 /**
- * Delivers the jobs of one topic in rounds. A round commits the tombstones of the jobs that have
- * been delivered and a claim on those that are due, and only then appends the claimed jobs.
+ * Delivers the jobs of one topic in rounds. A round first commits tombstones for the delivered jobs
+ * and a claim on the jobs that are due, after which clients cannot cancel them. Only then does it
+ * append the claimed jobs to the topic.
  */
 export class TopicDelivery {
   readonly waiting: WaitingJobs;
@@ -97,7 +98,8 @@ export class TopicDelivery {
   /** Returns the time until a round has something to do. */
   #idleMs(): Millis {
     if (this.#delivered.length > 0) return 0;
-    // A restore adds overdue jobs in any order, and those that follow a claim would sort after it.
+    // A restore adds overdue jobs in any order. Claiming some before it has finished would deliver
+    // them ahead of jobs that were due earlier.
     const { view } = this.#options;
     if (isRestoring(view.image, view.topicName(this.#topicId) ?? "")) return Infinity;
     const { byDue, claim } = this.#schedule;
@@ -124,7 +126,8 @@ export class TopicDelivery {
   async #deliver(topic: TopicImage): Promise<void> {
     const { clock, inFlightBytes } = this.#options;
     const { topicId } = topic;
-    // A topic with nothing in flight may exceed the budget, but any number of them may be due.
+    // The budget always admits a topic with nothing in flight. Any number of topics may be due at
+    // once, so their total needs a limit too.
     const isOverrun = inFlightBytes.used >= 4 * inFlightBytes.total;
     const hasCapacity = !isOverrun && inFlightBytes.hasCapacity(topicId);
     const delivered = this.#delivered.slice(0, 4 * jobsPerRoundMax);
@@ -167,8 +170,9 @@ export class TopicDelivery {
   }
 
   /**
-   * Resolves to null, and delays the next round, if the command has failed. A claim that commits
-   * nevertheless was in doubt, which ends this leadership, so the next leader delivers its jobs.
+   * Runs a command on the shard. If it fails, this resolves to null and delays the next round. A
+   * failed claim may still commit, but this leadership then ends, and the next leader delivers the
+   * claimed jobs.
    */
   async #execute(command: SchedulerCommand): Promise<SchedulerReply | null> {
     const reply = await this.#options.shard.execute(command);

@@ -29,7 +29,7 @@ export interface SchedulerOptions extends CoordinatorPorts {
 
 /** What the deliveries of all topics share. */
 export interface DeliveryOptions extends SchedulerOptions {
-  /** The contents that have been read and not yet appended, by topic id. */
+  /** Counts the bytes of the jobs whose appends are in flight, by topic id. */
   readonly inFlightBytes: Budget;
   readonly warnings: RateLimitedLogger;
 }
@@ -50,5 +50,5 @@ export interface RequestedChange extends JobContent {
   readonly delayMs: Millis;
 }
 
-/** With NOT_COORDINATOR, it names the coordinator if this broker knows it. */
+/** An error of the scheduler. NOT_COORDINATOR names the coordinator if this broker knows it. */
 export type SchedulerFailure = Failure & { readonly coordinatorId?: NodeId };

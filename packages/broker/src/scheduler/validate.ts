@@ -5,7 +5,7 @@ import type { RecordRules } from "./record-rules.ts";
 import type { AlterScheduleRequest, RequestedChange } from "./types.ts";
 
 const changesMax = 1_000;
-/** A round decodes at least one record, so this bounds its memory. */
+/** Bounds the memory of one decoded record, because a delivery round always reads at least one. */
 const headersMax = 10_000;
 /** The latest time that a JavaScript `Date` can hold. */
 const dueMsMax = 8.64e15;
@@ -24,8 +24,9 @@ export function checkRequest({ topic, writerId, changes }: AlterScheduleRequest)
 }
 
 /**
- * Validates one change, and computes its due time. A restored job keeps a time in the past, and so
- * its order. It is also kept if the topic's settings now refuse it, as it was in its old cluster.
+ * Validates one change, and computes its due time. A restored job keeps a due time in the past,
+ * which preserves the order of delivery. It is not checked against the topic's settings, because
+ * its original cluster has already acknowledged it.
  */
 export function toChange(
   change: RequestedChange,

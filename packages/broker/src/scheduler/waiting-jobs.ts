@@ -12,7 +12,7 @@ import {
 import { slowRetryMs } from "../limits.ts";
 
 /** A partition that has an append in flight, or jobs that wait for it. */
-interface Target {
+interface PartitionQueue {
   jobs: DueJobs;
   /** The monotonic time from which the next append may start, or Infinity during an append. */
   readyAtMs: Millis;
@@ -28,24 +28,25 @@ const refusedRetryMs = 10_000;
  * has its own queue, so one that is slow or offline delays no other.
  */
 export class WaitingJobs {
-  readonly #targets = new Map<number, Target>();
+  readonly #queues = new Map<number, PartitionQueue>();
   /** The jobs whose partition is not known: those of an earlier leader, or refused ones. */
   #unrouted: DueJobs;
-  /** The end of `#unrouted`, while that is a snapshot of the whole schedule. */
-  #unroutedEnd: DuePosition | null;
+  /** At first `#unrouted` is the whole schedule, and only its jobs up to this claim count. */
+  #inheritedClaim: DuePosition | null;
+  /** The jobs that the topic has refused, or that could not be read. */
   #refused = noJobs;
   #refusedRetryAtMs = Infinity;
 
   /** Starts with the jobs that earlier leaders have claimed. */
   constructor({ byDue, claim }: Schedule) {
     this.#unrouted = claim === null ? noJobs : byDue;
-    this.#unroutedEnd = claim;
+    this.#inheritedClaim = claim;
   }
 
   /** The monotonic time from which `take` has work to do. */
   get readyAtMs(): Millis {
     let atMs = this.#unrouted.size > 0 ? -Infinity : this.#refusedRetryAtMs;
-    for (const { readyAtMs } of this.#targets.values()) atMs = Math.min(atMs, readyAtMs);
+    for (const { readyAtMs } of this.#queues.values()) atMs = Math.min(atMs, readyAtMs);
     return atMs;
   }
 
@@ -63,12 +64,12 @@ export class WaitingJobs {
       }
       return rest;
     };
-    for (const [partition, target] of [...this.#targets]) {
-      if (target.readyAtMs > nowMs || isFull()) continue;
+    for (const [partition, queue] of [...this.#queues]) {
+      if (queue.readyAtMs > nowMs || isFull()) continue;
       // Inserting it again moves the partition to the back, so that all are served in rotation.
-      this.#targets.delete(partition);
-      if (target.jobs.size > 0) this.#targets.set(partition, target);
-      target.jobs = takeFrom(target.jobs, target.failures > 0 ? 1 : Infinity);
+      this.#queues.delete(partition);
+      if (queue.jobs.size > 0) this.#queues.set(partition, queue);
+      queue.jobs = takeFrom(queue.jobs, queue.failures > 0 ? 1 : Infinity);
     }
     const count = this.#countUnrouted(nowMs);
     this.#unrouted = takeFrom(this.#unrouted, count);
@@ -77,19 +78,19 @@ export class WaitingJobs {
 
   /** Returns whether the job may be appended now, without overtaking an earlier one. */
   admits(partition: number, job: Job, nowMs: Millis): boolean {
-    const target = this.#targets.get(partition);
-    if (target === undefined) return true;
-    return target.readyAtMs <= nowMs && compareDue(job, target.jobs.first ?? job) <= 0;
+    const queue = this.#queues.get(partition);
+    if (queue === undefined) return true;
+    return queue.readyAtMs <= nowMs && compareDue(job, queue.jobs.first ?? job) <= 0;
   }
 
   /** Returns whether the partition has neither an append in flight nor waiting jobs. */
   isIdle(partition: number): boolean {
-    return !this.#targets.has(partition);
+    return !this.#queues.has(partition);
   }
 
   add(partition: number, job: Job): void {
-    const target = this.#targetOf(partition);
-    target.jobs = target.jobs.with(job);
+    const queue = this.#queueOf(partition);
+    queue.jobs = queue.jobs.with(job);
   }
 
   /** Keeps a job that cannot be delivered until something changes, such as a topic's setting. */
@@ -101,27 +102,27 @@ export class WaitingJobs {
   /** Forgets a job that has been replaced. */
   remove(job: Job): void {
     this.#refused = this.#refused.without(job);
-    for (const target of this.#targets.values()) target.jobs = target.jobs.without(job);
+    for (const queue of this.#queues.values()) queue.jobs = queue.jobs.without(job);
   }
 
   onAppendStarted(partition: number): void {
-    this.#targetOf(partition).readyAtMs = Infinity;
+    this.#queueOf(partition).readyAtMs = Infinity;
   }
 
   onAppendEnded(partition: number, { hasFailed, nowMs }: { hasFailed: boolean; nowMs: Millis }) {
-    const target = this.#targetOf(partition);
-    target.failures = hasFailed ? target.failures + 1 : 0;
-    target.readyAtMs = nowMs + Math.min(slowRetryMs, target.failures * retryBackoffMs);
-    if (target.jobs.size === 0) this.#targets.delete(partition);
+    const queue = this.#queueOf(partition);
+    queue.failures = hasFailed ? queue.failures + 1 : 0;
+    queue.readyAtMs = nowMs + Math.min(slowRetryMs, queue.failures * retryBackoffMs);
+    if (queue.jobs.size === 0) this.#queues.delete(partition);
   }
 
-  /** Counts the unrouted jobs. If none is left, the refused jobs may become the next ones. */
+  /** Counts the unrouted jobs. If none is left, refused jobs that are due a retry replace them. */
   #countUnrouted(nowMs: Millis): number {
-    const end = this.#unroutedEnd;
+    const end = this.#inheritedClaim;
     const count = end === null ? this.#unrouted.size : this.#unrouted.countThrough(end);
     if (count > 0) return count;
     this.#unrouted = noJobs;
-    this.#unroutedEnd = null;
+    this.#inheritedClaim = null;
     if (nowMs < this.#refusedRetryAtMs) return 0;
     this.#unrouted = this.#refused;
     this.#refused = noJobs;
@@ -129,9 +130,9 @@ export class WaitingJobs {
     return this.#unrouted.size;
   }
 
-  #targetOf(partition: number): Target {
-    const target = this.#targets.get(partition) ?? { jobs: noJobs, readyAtMs: 0, failures: 0 };
-    this.#targets.set(partition, target);
-    return target;
+  #queueOf(partition: number): PartitionQueue {
+    const queue = this.#queues.get(partition) ?? { jobs: noJobs, readyAtMs: 0, failures: 0 };
+    this.#queues.set(partition, queue);
+    return queue;
   }
 }

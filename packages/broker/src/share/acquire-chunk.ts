@@ -50,7 +50,7 @@ export function acquireChunk(
   return { batches, sizeBytes, ranges };
 }
 
-/** Extends the last range if it continues there and is shorter than `lengthMax`. */
+/** Adds a range, or merges it into an adjacent last range that is shorter than `lengthMax`. */
 function addRange(ranges: AcquiredRange[], range: AcquiredRange, lengthMax: number): void {
   const last = ranges.at(-1);
   const { from, to, deliveryCount } = range;

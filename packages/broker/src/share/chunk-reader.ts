@@ -90,6 +90,7 @@ export class ChunkReader {
     return chunk;
   }
 
+  /** Returns a chunk with only about `bytesMax` of the first batch's records, uncompressed. */
   async #extract(chunk: Chunk, bytesMax: number): Promise<Chunk | Failure> {
     const { inspector, crc32c } = this.#options;
     const stored = chunk.batches[0] as ChunkBatch;
@@ -113,6 +114,7 @@ export function isCostlyToSearch({ header, isExtracted }: ChunkBatch): boolean {
   return !isExtracted && (header.compression !== "none" || header.sizeBytes > shareReadBytesMin);
 }
 
+/** Returns the batches of a read, except for control batches, aborted batches and empty ones. */
 function deliverableBatchesOf({ recordSets, aborted = [] }: FetchedPartition): ChunkBatch[] {
   const batches: ChunkBatch[] = [];
   // The aborted transactions are in the order of their first batches in the read.

@@ -57,13 +57,13 @@ interface Target {
 
 type Content = Pick<Chunk, "to" | "batches">;
 
-interface Letter {
+interface DeadLetter {
   readonly offset: Offset;
   readonly content: RecordContent;
 }
 
 const kafkaPrefix = "__dlq.errors.";
-/** Errors are not stored, so a new leader does not know them. */
+/** Stands in for a consumer's error after a leader change, because that error is not stored. */
 const unknownReason = {
   name: "Failed",
   message: "The record was rejected, or has reached the group's share.delivery.count.limit",
@@ -90,7 +90,7 @@ export async function writeDeadLetters(
     return null;
   }
   const reader = new ChunkReader(leader, options);
-  let problem: Failure | null = null;
+  let lastError: Failure | null = null;
   for (const offset of pending.keys()) {
     if (isClosed()) break;
     const deleted = { to: Math.min(leader.logStart, offset + entriesPerStepMax), batches: [] };
@@ -104,13 +104,16 @@ export async function writeDeadLetters(
             shouldExtract: isCostlyToSearch,
           });
     if (isFailure<Content>(chunk)) return chunk;
-    problem = (await append(takeLetters(chunk, pending, options), target, options)) ?? problem;
-    if (problem !== null && isRetriable(problem.error)) break;
+    lastError = (await append(takeLetters(chunk, pending, options), target, options)) ?? lastError;
+    if (lastError !== null && isRetriable(lastError.error)) break;
   }
-  return problem;
+  return lastError;
 }
 
-/** The broker writes with its own rights, so the topic must have opted in. */
+/**
+ * Finds the partition for the dead letters. The topic must have opted in, because the broker
+ * appends to it without checking ACLs.
+ */
 function findTarget(name: string, { view, leader }: DeadLetterOptions): Target | Failure {
   const topic = view.topicState(name);
   if (isFailure<TopicState>(topic)) return topic;
@@ -132,8 +135,8 @@ function takeLetters(
   chunk: Content,
   pending: Map<Offset, Delivery>,
   options: DeadLetterOptions,
-): Letter[] {
-  const letters: Letter[] = [];
+): DeadLetter[] {
+  const letters: DeadLetter[] = [];
   const end = chunk.batches.find(isCostlyToSearch)?.from ?? chunk.to;
   for (const { from, bytes, header } of chunk.batches) {
     if (from >= end) break;
@@ -143,7 +146,7 @@ function takeLetters(
       pending.delete(record.offset);
       letters.push({
         offset: record.offset,
-        content: letterOf({ offset: record.offset, record }, delivery, options),
+        content: deadLetterOf({ offset: record.offset, record }, delivery, options),
       });
     }
   }
@@ -151,13 +154,16 @@ function takeLetters(
   for (const [offset, delivery] of pending) {
     if (offset >= end) break;
     pending.delete(offset);
-    letters.push({ offset, content: letterOf({ offset, record: null }, delivery, options) });
+    letters.push({ offset, content: deadLetterOf({ offset, record: null }, delivery, options) });
   }
   return letters;
 }
 
-/** Adds Kafka's headers. A copy also gets the record's headers and those that `redrive` reads. */
-function letterOf(
+/**
+ * Builds a dead letter with Kafka's headers. If the group copies records, the dead letter also gets
+ * the original key, value and headers, and the headers that `redrive` reads.
+ */
+function deadLetterOf(
   { offset, record }: { readonly offset: Offset; readonly record: RecordView | null },
   { deliveryCount, reason }: Delivery,
   { view, leader, groupId: group }: DeadLetterOptions,
@@ -184,7 +190,10 @@ function letterOf(
   return { key: record.key, value: record.value, headers: [...own, ...standard, ...added] };
 }
 
-/** A small compressed batch can have millions of headers. Parsing them would exhaust the heap. */
+/**
+ * Returns the headers to copy into a dead letter, or only their count if they exceed the limits. A
+ * small compressed batch can have millions of headers, and parsing them would exhaust the heap.
+ */
 function copiedHeadersOf(record: RecordView) {
   const count = record.readHeaderCount();
   if (count > deadLetterHeadersMax.count || record.headersSizeBytes > deadLetterHeadersMax.bytes) {
@@ -196,14 +205,15 @@ function copiedHeadersOf(record: RecordView) {
     .map(({ key, value }) => ({ key: escapedBytesOf(key) ?? key, value }));
 }
 
+/** Appends dead letters in batches, and returns the last error. A retriable error stops it. */
 async function append(
-  letters: readonly Letter[],
+  letters: readonly DeadLetter[],
   target: Target,
   options: DeadLetterOptions,
 ): Promise<Failure | null> {
   const { leaders, clock, crc32c, isClosed, onFinished } = options;
   const bytesMax = Math.min(shareReadBytesMin, target.batchBytesMax);
-  let problem: Failure | null = null;
+  let lastError: Failure | null = null;
   let countMax = Infinity;
   for (let start = 0; start < letters.length && !isClosed(); ) {
     let builder = new BatchBuilder({ bytesMax });
@@ -224,7 +234,7 @@ async function append(
       : await leaders.append(target.partition, batch, internalTimeoutMs);
     if (failed === null) onFinished(offsets);
     else if (isRetriable(failed.error)) return failed;
-    else if (offsets.length === 1) problem = failed;
+    else if (offsets.length === 1) lastError = failed;
     else {
       // Sending the letters singly keeps one that is refused from holding back the others.
       countMax = 1;
@@ -232,10 +242,13 @@ async function append(
     }
     start += offsets.length;
   }
-  return problem;
+  return lastError;
 }
 
-/** The original may have fit its topic only when compressed. Every client can read gzip. */
+/**
+ * Compresses a batch that is too large for the dead-letter topic, because the original record may
+ * also have fit only when compressed. It uses gzip, which every client can read.
+ */
 async function compressToFit(
   bytes: Uint8Array,
   { batchBytesMax }: Target,

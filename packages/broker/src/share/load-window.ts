@@ -25,8 +25,8 @@ export interface LoadOptions {
 }
 
 /**
- * Makes one attempt to take over a group's state in a partition. A new group's start offset is
- * durable afterwards, so a record that was delivered once always returns.
+ * Makes one attempt to load a group's state in a partition, which fences earlier leaders. Loading
+ * also stores a new group's start offset, so that the next leader cannot choose a later one.
  */
 export async function loadWindow(
   leader: LeaderReplica,

@@ -91,7 +91,7 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
   }
 
   #appendLocally(ref: PartitionRef, batch: Uint8Array, timeoutMs: Millis): Promise<Failure | null> {
-    // The log keeps the bytes and writes offsets into them, and the sender may retry with its own.
+    // The batch is copied because the log keeps and modifies it, and the caller may send it again.
     const partitions = [{ ...ref, leaderEpoch: -1, batches: new Uint8Array(batch) }];
     const request = { caller: brokerItself, timeoutMs, acks: -1, partitions };
     return new Promise((resolve) => {

@@ -85,13 +85,13 @@ export class ShareFetcher extends Deadline {
       const { ready, preparing } = this.#select();
       const now = clock.monotonicMs();
       const isWaitOver = this.#failed.size > 0 || now >= this.#waitUntilMs;
-      if (now < prepareUntilMs && preparing.some(({ share }) => share?.problem === null)) {
+      if (now < prepareUntilMs && preparing.some(({ share }) => share?.coordinatorError === null)) {
         await this.#sleep(prepareUntilMs - now);
       } else if (ready.length > 0) {
         for (const entry of ready) await this.#acquire(entry);
         if (isWaitOver && now >= prepareUntilMs) break;
       } else if (isWaitOver) {
-        for (const entry of preparing) this.#reportProblem(entry);
+        for (const entry of preparing) this.#reportCoordinatorError(entry);
         break;
       } else {
         await this.#sleep(this.#waitUntilMs - now);
@@ -117,7 +117,10 @@ export class ShareFetcher extends Deadline {
     this.wake();
   }
 
-  /** Returns the next partitions that together have enough records, and those that are loading. */
+  /**
+   * Selects the next partitions that together have enough records. The `preparing` ones still wait
+   * for the coordinator to load or confirm their state.
+   */
   #select(): { ready: SessionPartition[]; preparing: SessionPartition[] } {
     const { session, arrivedAt } = this.#options;
     const ready: SessionPartition[] = [];
@@ -129,10 +132,11 @@ export class ShareFetcher extends Deadline {
       const share = this.#failed.has(entry) ? null : this.#open(entry);
       if (share === null) continue;
       const span = share.findReadable();
-      if (span === null && share.isLoaded && share.problem === null) session.changed.delete(entry);
+      if (span === null && share.isLoaded && share.coordinatorError === null)
+        session.changed.delete(entry);
       else if (span !== null && share.confirmSince(arrivedAt)) ready.push(entry);
       else preparing.push(entry);
-      if (span !== null && share.problem === null) wanted -= span.to - span.from;
+      if (span !== null && share.coordinatorError === null) wanted -= span.to - span.from;
     }
     return { ready, preparing };
   }
@@ -152,7 +156,7 @@ export class ShareFetcher extends Deadline {
     return share;
   }
 
-  /** Reads first, and then acquires synchronously, so that a failed read locks nothing. */
+  /** Acquires records of one partition. It reads them first, so a failed read locks nothing. */
   async #acquire(entry: SessionPartition): Promise<void> {
     const { bytes, scheduler } = this.#host;
     const { session, checkAccess, resultOf } = this.#options;
@@ -177,9 +181,9 @@ export class ShareFetcher extends Deadline {
     this.#heldBytes += records.sizeBytes;
   }
 
-  #reportProblem(entry: SessionPartition): void {
-    const problem = entry.share?.problem ?? null;
-    if (problem !== null) this.#fail(entry, unavailable(problem));
+  #reportCoordinatorError(entry: SessionPartition): void {
+    const coordinatorError = entry.share?.coordinatorError ?? null;
+    if (coordinatorError !== null) this.#fail(entry, unavailable(coordinatorError));
   }
 
   #fail(entry: SessionPartition, error: PartitionFailure): void {
@@ -196,7 +200,10 @@ export class ShareFetcher extends Deadline {
   }
 }
 
-/** Kafka's clients treat most errors of a partition as fatal, but they retry after this one. */
+/**
+ * Converts an error to OFFSET_NOT_AVAILABLE, which Kafka's share consumers retry. They treat most
+ * other errors of a partition as fatal.
+ */
 export function unavailable({ message }: Pick<Failure, "message">): Failure {
   return failure("OFFSET_NOT_AVAILABLE", message);
 }

@@ -85,7 +85,7 @@ interface Loaded {
  * window, reads its records, fires its timers and writes its dead letters (docs/adr/0106).
  */
 export class SharePartition implements ReplicaObserver {
-  /** The sessions that fetch from it. Each is called when there may be records, or on closing. */
+  /** One callback for each session, called when there may be records or this partition closes. */
   readonly subscribers = new Set<() => void>();
   isClosed = false;
   readonly #host: SharePartitionHost;
@@ -116,8 +116,8 @@ export class SharePartition implements ReplicaObserver {
   }
 
   /** The error with which the last call of the group coordinator has failed, or null. */
-  get problem(): Failure | null {
-    return this.#loaded === null ? this.#loadError : this.#loaded.writer.problem;
+  get coordinatorError(): Failure | null {
+    return this.#loaded === null ? this.#loadError : this.#loaded.writer.coordinatorError;
   }
 
   /** The first offsets that a fetch could acquire now, or null. */
@@ -128,7 +128,10 @@ export class SharePartition implements ReplicaObserver {
     return this.#loaded.window.firstAcquirable(end, context);
   }
 
-  /** Like `acquirable`, but null until remote records are downloaded, which this starts. */
+  /**
+   * Returns the offsets of `acquirable` if they can be read now. If they must first be downloaded
+   * from the object store, it starts the download and returns null.
+   */
   findReadable(): OffsetSpan | null {
     const { leader } = this.#options;
     const span = this.acquirable;
@@ -286,7 +289,7 @@ export class SharePartition implements ReplicaObserver {
     void writer.flush();
   }
 
-  /** Starts whatever a change of the window has made necessary. */
+  /** Updates the memory charge and the timer, starts to write dead letters, and wakes fetches. */
   #onChanged(): void {
     if (this.#loaded === null) return;
     const { window } = this.#loaded;
@@ -327,7 +330,10 @@ export class SharePartition implements ReplicaObserver {
     this.#onChanged();
   }
 
-  /** A record fails durably before its dead letter is written, and is finished only afterwards. */
+  /**
+   * Writes dead letters until none is pending. It stores a record's failure first, then appends the
+   * dead letter, and only then finishes the record, so that a crash cannot lose the dead letter.
+   */
   async #writeDeadLetters({ window, writer }: Loaded): Promise<void> {
     const { groupId, leader } = this.#options;
     const onFinished = (offsets: readonly Offset[]): void => {

@@ -266,7 +266,10 @@ const noMemory = unavailable({
   message: "This broker cannot load another share partition until more records are finished",
 });
 
-/** The ranges of one partition must ascend, so a request then scans each window at most once. */
+/**
+ * Merges the entries that name the same partition. Its acknowledged ranges must ascend, so a
+ * request cannot make the leader scan one window many times.
+ */
 function mergeRepeated(
   partitions: readonly AcknowledgedPartition[],
 ): readonly AcknowledgedPartition[] {

@@ -63,7 +63,7 @@ export class ShareSession {
     this.#closeTimer = this.#options.timers.after(memberGraceMs, () => this.close());
   }
 
-  /** Returns false if the connection or the broker has too many partitions in sessions. */
+  /** Adds a partition. Returns false if the connection or the broker has too many in sessions. */
   add({ topicId, partition }: PartitionRef, onAdded: (ref: PartitionRef) => void): boolean {
     const ref = { topicId, partition };
     const key = partitionKey(ref);

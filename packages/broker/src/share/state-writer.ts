@@ -9,7 +9,10 @@ import {
 } from "../limits.ts";
 import type { LoadedShareState, SharePartitionRef, ShareStateStore } from "../queue-ports.ts";
 
-/** Orders the arrivals of requests and the starts of calls. Their timestamps could be equal. */
+/**
+ * A logical clock that tells whether a call to the coordinator started after a fetch arrived.
+ * Timestamps cannot tell, because they may be equal.
+ */
 export class EventCounter {
   #last = 0;
 
@@ -39,7 +42,7 @@ export interface StateWriterOptions extends SharePartitionRef {
  */
 export class StateWriter {
   /** The error of the call that is being retried, or null. */
-  problem: Failure | null = null;
+  coordinatorError: Failure | null = null;
   readonly #options: StateWriterOptions;
   readonly #stateEpoch: number;
   #progress: ShareProgress;
@@ -47,9 +50,9 @@ export class StateWriter {
   /** The callers that wait for the write in flight, and for the next one. */
   #current: PromiseWithResolvers<Failure | null> | null = null;
   #next: PromiseWithResolvers<Failure | null> | null = null;
-  /** The event at which the last successful call started. */
+  /** The `EventCounter` value at the start of the last successful call to the coordinator. */
   #confirmedAt = 0;
-  /** A call must start after this event. */
+  /** A fetch is waiting for a successful call that starts after this `EventCounter` value. */
   #wantedAfter = -1;
   #isRunning = false;
   #stopReason: Failure | null = null;
@@ -73,8 +76,8 @@ export class StateWriter {
   }
 
   /**
-   * Returns whether the coordinator has confirmed since `event` that this leader owns the state.
-   * Otherwise it starts to find out.
+   * Returns whether the coordinator has confirmed that this leader owns the state, in a call that
+   * started after the `EventCounter` value `event`. If not, it requests such a confirmation.
    */
   confirmSince(event: number): boolean {
     if (this.#confirmedAt > event) return true;
@@ -106,7 +109,10 @@ export class StateWriter {
     this.#isRunning = false;
   }
 
-  /** The new progress goes with the last pages, because a record that is in no page is finished. */
+  /**
+   * Stores the changes in one or more requests. Only the last request has the new progress, because
+   * a record below `next` counts as finished unless a stored page lists it.
+   */
   async #write({ progress, pages }: Changes): Promise<void> {
     for (let start = 0; start === 0 || start < pages.length; start += sharePagesPerWriteMax) {
       const end = start + sharePagesPerWriteMax;
@@ -130,9 +136,10 @@ export class StateWriter {
       pages,
     } as const;
     while (this.#stopReason === null) {
-      this.problem = await store.writeShareState(request, internalTimeoutMs);
-      if (this.problem === null) return;
-      if (this.problem.error === "FENCED_STATE_EPOCH") return onFenced(this.problem);
+      this.coordinatorError = await store.writeShareState(request, internalTimeoutMs);
+      if (this.coordinatorError === null) return;
+      if (this.coordinatorError.error === "FENCED_STATE_EPOCH")
+        return onFenced(this.coordinatorError);
       await sleep(timers, backoff.next());
     }
   }

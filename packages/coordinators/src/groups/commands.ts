@@ -215,7 +215,7 @@ export interface CommitOffsets extends Identity {
   readonly offsets: readonly NewOffset[];
   /** If set, the offsets take effect only when this transaction commits (KIP-447). */
   readonly transaction?: TransactionRef | undefined;
-  /** True if the topics are being restored, so that no member can have a position in them. */
+  /** True for a restore's commit, which is not checked against the group's members. */
   readonly isRestore?: boolean;
 }
 

@@ -51,7 +51,10 @@ export function groupIsFull(groupId: string, size: number): Failure {
   return failure("GROUP_MAX_SIZE_REACHED", message);
 }
 
-/** It is not retriable, because a retry would replace the position as soon as the topic opens. */
+/**
+ * Returns the error for a commit or a reset in a topic that is being restored. It is not retriable,
+ * because a retry would overwrite the restored position as soon as the restore has finished.
+ */
 export function beingRestored(topic: string): Failure {
   return failure(
     "POLICY_VIOLATION",

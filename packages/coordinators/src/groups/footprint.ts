@@ -31,7 +31,7 @@ export function footprintOfOffset(offset: { readonly metadata: string } | undefi
   return offset === undefined ? 0 : 4 * fieldBytes + 2 * offset.metadata.length;
 }
 
-/** Estimates the bytes of a share group's page in both images, or 0 for none. */
+/** Estimates the bytes of a share group's page in the planned and the committed image together. */
 export function footprintOfPage(page: { readonly content: Uint8Array } | undefined): number {
   return page === undefined ? 0 : 8 * fieldBytes + 2 * page.content.length;
 }

@@ -28,6 +28,7 @@ import { planLoadShareState, planWriteShareState } from "./share/store.ts";
 import { type CoordinatorState, isMember } from "./state.ts";
 import { planWakeGroup } from "./wake-group.ts";
 
+/** The commands that store a group's progress rather than its membership. */
 const progressKinds: ReadonlySet<GroupCommand["kind"]> = new Set([
   "commitOffsets",
   "loadShareState",

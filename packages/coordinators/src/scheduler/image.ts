@@ -13,6 +13,7 @@ export interface Job extends Identified, DuePosition {
   readonly sizeBytes: number;
 }
 
+/** A client that has changed the schedule. Its latest request is kept to recognize retries. */
 interface Writer extends Identified, LastRequest {
   readonly offset: Offset;
 }
@@ -24,7 +25,10 @@ export type DueJobs = SortedSet<DuePosition, Job>;
 export interface Schedule {
   readonly byId: SortedSet<Identified, Job>;
   readonly byDue: DueJobs;
-  /** The jobs up to this position may have been delivered. The later ones certainly have not. */
+  /**
+   * The position of the last job that a coordinator has claimed for delivery. The jobs up to it may
+   * have been delivered, and so cannot be cancelled. The later ones certainly have not.
+   */
   readonly claim: DuePosition | null;
   readonly writers: SortedSet<Identified, Writer>;
   /** An estimate of the memory that the jobs and the writers use. */

@@ -28,7 +28,7 @@ export interface SchedulerPlan {
 type Entry = { readonly offset: Offset; readonly record: SchedulerRecord };
 type Batch = { readonly kind: "data"; readonly records: readonly Entry[] } | { kind: "marker" };
 
-/** The jobs that one claim takes, and the size of their contents after which it takes no more. */
+/** One delivery round stops taking jobs at this count, or at this size of their contents. */
 export const jobsPerRoundMax = 500;
 export const bytesPerRoundMax = 1024 * 1024;
 const tombstonesPerPlanMax = 1_000;
@@ -114,6 +114,7 @@ function removeAll(draft: Draft, kind: "job" | "writer", belowOffset = Infinity)
   return true;
 }
 
+/** Deletes the claim once it covers no job, so that an empty schedule leaves no record. */
 function removeUnusedClaim(draft: Draft): void {
   const { schedule } = draft;
   const { first } = schedule.byDue;

@@ -21,7 +21,7 @@ export interface DuePosition {
 /** The latest request of one client for one topic. */
 export interface LastRequest {
   readonly sequence: number;
-  /** One `Outcome` for each change. */
+  /** One character for the result of each change. See `outcome` in alter.ts. */
   readonly outcomes: string;
 }
 
@@ -81,7 +81,7 @@ export function encodeRecord({ kind, topicId, id, value }: SchedulerRecord): Enc
   };
 }
 
-/** Throws MalformedError if the record cannot be decoded. Its bytes are views of `value`. */
+/** Decodes a record, or throws MalformedError. The bytes of a job are views of `value`. */
 export function decodeRecord({ key, value }: EncodedRecord): SchedulerRecord {
   const { kind: index, topicId, id } = keyData.decode(key);
   const kind = kinds[index];

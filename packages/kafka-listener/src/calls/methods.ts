@@ -84,7 +84,8 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
   restoreGroup: (request, { broker, context, encode }) =>
     broker.restoreGroup(request, context, () => encode({})),
   async restoreUser({ user, credentials }, { broker, context, encode }) {
-    // Setting the current credential again marks the other one as superseded.
+    // A superseded credential is restored in two steps: setting both credentials, and then only the
+    // current one, marks the other as superseded.
     const current = credentials.filter(({ isSuperseded }) => isSuperseded !== true);
     for (const step of current.length < credentials.length ? [credentials, current] : [current]) {
       const set = step.map(({ mechanism, salt, iterations, storedKey, serverKey }) => {

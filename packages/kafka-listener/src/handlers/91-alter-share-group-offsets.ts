@@ -6,7 +6,7 @@ import { outcomeOf } from "../translate/outcome.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
-/** AlterShareGroupOffsets v0 restarts a share group without members, or creates one. */
+/** AlterShareGroupOffsets v0 sets the start offsets of a new or empty share group. */
 export const alterShareGroupOffsets = handler({
   api: apis.alterShareGroupOffsets,
   versions: [0, 0],

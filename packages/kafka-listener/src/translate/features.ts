@@ -30,7 +30,7 @@ const fixedLevels: ReadonlyMap<string, number> = new Map([
   ["metadata.version", 25],
 ]);
 
-/** Level 2 means share groups with dead letters. It follows `sordini.metadata.version`. */
+/** Derives `share.version` from `sordini.metadata.version`. Level 2 includes dead letters. */
 function shareFeature({ metadataVersion }: ClusterDescription): Feature {
   const finalized = metadataVersion >= queuesMetadataVersion ? 2 : 0;
   return { name: "share.version", minVersion: 0, maxVersion: 2, finalized };

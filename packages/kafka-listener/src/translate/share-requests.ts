@@ -8,7 +8,7 @@ import type { Substitutes } from "./partition-errors.ts";
 type Request = RequestOf<typeof apis.shareAcknowledge>;
 type Batch = Request["topics"][number]["partitions"][number]["acknowledgementBatches"][number];
 
-/** The Java consumer treats any error that it does not expect from a partition as fatal. */
+/** Replaces the partition errors that the Java consumer does not expect, and treats as fatal. */
 export const shareSubstitutes: Substitutes = {
   LEADER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",
   BROKER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",
@@ -53,7 +53,10 @@ export function messageOf(failure: PartitionFailure | null): string | null {
 
 const textLengthMax = 1_000;
 
-/** The leader keeps the error in memory, where a slice alone would retain the whole text. */
+/**
+ * Truncates the consumer's error, which the leader keeps in memory. Encoding and decoding copies
+ * the text, because a slice of a string would retain all of it.
+ */
 function withShortError(batch: Batch): Batch {
   if (!batch.errorName) return batch;
   const shorten = (text = "") => utf8Decode(utf8Encode(text.slice(0, textLengthMax)));

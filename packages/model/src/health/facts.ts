@@ -11,7 +11,7 @@ export interface ClusterFacts {
   readonly partitions: readonly PartitionGroup[];
   /** The partitions whose replicas share a host although another host could take one of them. */
   readonly sharingHosts?: Sample | undefined;
-  /** The topics that a restore has created, but not opened yet. */
+  /** The topics that clients cannot use yet, because their restore has not finished. */
   readonly restoring?: Sample | undefined;
   /** The share groups that the caller may describe. */
   readonly queues?: readonly QueueFacts[];
@@ -89,9 +89,9 @@ export interface BrokerReport extends ConfigReport {
   /** The partitions that it leads and that a hanging transaction blocks. */
   readonly hangingTransactions: Sample;
   readonly objectStore?: ObjectStoreStatus | null;
-  /** The number of share groups that it coordinates. */
+  /** The number of share groups that the broker coordinates. */
   readonly queueCount?: number;
-  /** The topics for which it holds a record that is late by more than `scheduleOverdueMs`. */
+  /** The topics for which the broker has a scheduled record over `scheduleOverdueMs` late. */
   readonly overdueSchedules?: Sample;
 }
 
@@ -143,7 +143,7 @@ export interface QueueFacts {
   }[];
   /** True if a partition had dead letters to write in two readings, and wrote none in between. */
   readonly isDeadLetteringStuck: boolean;
-  /** Null if it is unknown. Its `config` is null if the topic does not exist. */
+  /** The group's dead-letter topic, or null if unknown. `config` is null if it does not exist. */
   readonly deadLetterTopic: {
     readonly name: string;
     readonly config: {

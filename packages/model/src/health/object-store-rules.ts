@@ -6,7 +6,7 @@ import { nodes, sampleOf } from "./wording.ts";
 
 type Report = BrokerReport & { readonly nodeId: NodeId };
 
-/** A quiet partition is uploaded after a third of this time. */
+/** Uploads are overdue after this time. Even a quiet partition is uploaded in a third of it. */
 const uploadOverdueMs: Millis = 15 * 60_000;
 
 /** A backup is overdue after two intervals and this time, which it may need for its uploads. */
@@ -60,7 +60,10 @@ export function checkBackups(reports: readonly Report[]): Finding[] {
   return finding("backup-overdue", sample, { message, advice });
 }
 
-/** Finds the pending topics. A restore runs in a client, so brokers cannot tell if it has died. */
+/**
+ * Finds the topics that are being restored. A restore runs in a client, so the brokers cannot tell
+ * whether it is still running.
+ */
 export function checkRestores({ restoring }: ClusterFacts): Finding[] {
   if (restoring === undefined) return [];
   const names =

@@ -10,7 +10,7 @@ export interface Acknowledgement {
   readonly acknowledgeTypes: readonly number[];
   /** If it is positive, it replaces the group's backoff for released records. */
   readonly delayMs?: Millis | undefined;
-  /** Whether the delivery of released records does not count. */
+  /** True if the member never started the released records, so that no attempt is counted. */
   readonly isUnstarted?: boolean | undefined;
   /** The error of the member, in case the records become dead letters. */
   readonly errorName?: string | undefined;

@@ -32,7 +32,7 @@ export function encodePage(ranges: readonly RecordRange[], { now, wallMs }: Inst
   return new Uint8Array(writer.written);
 }
 
-/** Throws MalformedError if the page is invalid. */
+/** Decodes the ranges of one page. Throws MalformedError if the page is invalid. */
 export function decodePage({ index, content }: SharePage, { now, wallMs }: Instant): RecordRange[] {
   const reader = new ByteReader(content);
   const base = index * offsetsPerSharePage;
@@ -52,7 +52,10 @@ export function decodePage({ index, content }: SharePage, { now, wallMs }: Insta
   return ranges;
 }
 
-/** The time since the write counts only if both clocks were confirmed, and is never negative. */
+/**
+ * Reads the remaining delay of a retrying range. It subtracts the time since the page was written
+ * only if the nodes agreed on the time both then and now.
+ */
 function readDelayMs(reader: ByteReader, wallMs: Millis | null): Millis {
   const remainingMs = reader.uvarint();
   const writtenAtMs = reader.varlong();

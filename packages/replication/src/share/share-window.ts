@@ -22,7 +22,7 @@ export interface WindowContext {
   /** The monotonic time. */
   readonly now: Millis;
   readonly settings: ShareGroupSettings;
-  /** Longer backoffs are shortened to this, so that retention does not overtake them. */
+  /** The longest backoff, which keeps retention from deleting a record that waits for its retry. */
   readonly delayMsMax: Millis;
   /** At this number of unfinished records, new ones wait while retries continue. */
   readonly unfinishedMax: number;
@@ -67,7 +67,7 @@ const rejected = { name: "Rejected", message: "The consumer has rejected the rec
 export class ShareWindow {
   readonly #ranges = new UnfinishedRanges();
   #next: Offset;
-  /** The value of `#next` in the last changes that were taken. */
+  /** The value of `#next` at the last call of `takeChanges`. */
   #takenNext: Offset;
   #deadCount: number;
   #expiredCount: number;
@@ -99,7 +99,7 @@ export class ShareWindow {
     return this.#ranges.firstOffset ?? this.#next;
   }
 
-  /** `ready` counts only the records below `next`. */
+  /** The number of records in each state. `ready` counts only those below `next`. */
   get counts(): ShareCounts {
     const { ready, active, retrying, deadLettering } = this.#ranges.counts;
     return {
@@ -153,11 +153,11 @@ export class ShareWindow {
     for (const { from, to, delivery } of this.#ranges.within(batch, "ready")) {
       const count = delivery.deliveryCount + 1;
       // A last attempt is delivered alone, so that a record that crashes its consumer fails alone.
-      const isLast = count > 1 && count >= settings.deliveryCountLimit;
-      const span = { from, to: Math.min(to, from + (isLast ? 1 : allowed)) };
-      if (!isLast || demand.acquiredCount === 0) this.#ranges.set(span, lock(span, count));
-      if (isLast) demand.remaining = 0;
-      if (isLast || allowed === 0) return acquired;
+      const isLastAttempt = count > 1 && count >= settings.deliveryCountLimit;
+      const span = { from, to: Math.min(to, from + (isLastAttempt ? 1 : allowed)) };
+      if (!isLastAttempt || demand.acquiredCount === 0) this.#ranges.set(span, lock(span, count));
+      if (isLastAttempt) demand.remaining = 0;
+      if (isLastAttempt || allowed === 0) return acquired;
     }
     const from = this.#next;
     const to = Math.min(batch.to, from + Math.min(allowed, unfinishedMax - this.unfinishedCount));

@@ -48,7 +48,7 @@ export class UnfinishedRanges {
   readonly #readyPages = new Set<number>();
   /** For each page, a time before which none of its locks or backoffs ends. */
   readonly #wakeTimes = new Map<number, Millis>();
-  /** An entry is obsolete if it differs from that of `#wakeTimes`. */
+  /** The wake times, earliest first. An entry that differs from `#wakeTimes` is obsolete. */
   #wakes = new Heap<Wake>([], byTime);
 
   get firstOffset(): Offset | undefined {
@@ -169,6 +169,7 @@ export class UnfinishedRanges {
     this.#changed.add(page.index);
   }
 
+  /** Makes sure that `takeDue` checks the page no later than `atMs`. */
   #wakeBy(index: number, atMs: Millis): void {
     if (atMs >= (this.#wakeTimes.get(index) ?? Infinity)) return;
     this.#wakeTimes.set(index, atMs);

@@ -25,7 +25,7 @@ export const restoreRecords = api({
     throttleTimeMs: int32({ default: 0 }),
     errorCode: int16(),
     errorMessage: string({ nullable: true, default: null }),
-    /** Everything below it has committed. */
+    /** The log end offset after the append. All records below it have committed. */
     logEnd: int64({ default: -1 }),
   },
 });

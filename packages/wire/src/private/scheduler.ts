@@ -33,9 +33,12 @@ export const alterSchedule = api({
     /** Increases with each request that is not a retry. It may have gaps. */
     sequence: int64(),
     timeoutMs: int32(),
-    /** Set by a restore, which needs Alter on the cluster. Only it may change a pending topic. */
+    /**
+     * True if a restore sends the request, which then needs Alter on the cluster. It must be true
+     * while the topic is being restored, and false at any other time.
+     */
     isRestore: bool({ default: false }),
-    /** At most 1,000. */
+    /** A request has 1 to 1,000 changes. */
     changes: array({
       /** 1 to 255 characters. A record replaces the scheduled record with the same id. */
       id: string(),

@@ -14,7 +14,7 @@ export interface ScheduledRecord {
   readonly partition: number | null;
 }
 
-/** Checks delayed delivery against the responses to clients, of which each id has only one. */
+/** Checks delayed delivery against the responses to clients. Each id belongs to a single client. */
 export class ScheduleHistory {
   readonly #mayBeDue: (record: ScheduledRecord) => boolean;
   readonly #sent = new Map<string, ScheduledRecord>();
@@ -51,7 +51,7 @@ export class ScheduleHistory {
     if (record !== null) this.#current.set(id, record);
   }
 
-  /** Records a record that has committed in the topic. It may do so several times. */
+  /** Checks a record that has committed in the topic. Duplicates are allowed. */
   onDelivered(name: string, partition: number): void {
     const record = this.#sent.get(name);
     if (record === undefined || (record.partition ?? partition) !== partition) {

@@ -98,7 +98,10 @@ function isNonMember({ memberId, instanceId, generation }: CommitOffsets): boole
   return generation < 0 && memberId === "" && instanceId === null;
 }
 
-/** Only a restore moves the offsets of a pending topic, and it moves no others (docs/adr/0112). */
+/**
+ * Refuses a client's commit that would move an offset of a topic that is being restored, and a
+ * restore's commit for any other topic (docs/adr/0112).
+ */
 function checkRestore(
   draft: Draft,
   { topic, partition, offset }: NewOffset,

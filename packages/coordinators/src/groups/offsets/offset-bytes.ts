@@ -41,7 +41,10 @@ export function checkOffsetMemory(
   );
 }
 
-/** `writeShareState` is never refused, because a group frees its memory by finishing records. */
+/**
+ * The commands whose added memory is measured by comparing images. `writeShareState` is left out
+ * and never refused, because a group frees its memory by finishing records.
+ */
 const measuredKinds: ReadonlySet<GroupCommand["kind"]> = new Set([
   "commitOffsets",
   "shareHeartbeat",

@@ -54,7 +54,11 @@ function isDeleted({ topics, deletedTopics }: ClusterImage, topicId: TopicId): b
   return !topics.has(topicId) && deletedTopics.includes(topicId);
 }
 
-/** The progress goes before its pages, because a missing page stands for finished records. */
+/**
+ * Yields tombstones for the topics that are not kept, and for the pages from before a reset. A
+ * partition's progress is deleted before its pages, because the records of a missing page would
+ * count as finished.
+ */
 function* tombstonesOf(
   groupId: string,
   group: ShareGroup,

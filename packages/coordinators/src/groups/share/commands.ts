@@ -36,7 +36,7 @@ export interface ShareHeartbeatReply {
   readonly assignment: readonly TopicPartitions[] | null;
 }
 
-/** Restarts partitions at the given offsets. The offset -1 deletes a partition's progress. */
+/** Resets the group's start offsets. The offset -1 deletes a partition's progress. */
 export interface AlterShareOffsets {
   readonly kind: "alterShareOffsets";
   readonly groupId: string;
@@ -62,7 +62,7 @@ export interface SharePartitionRef {
   readonly partition: PartitionRef;
 }
 
-/** Takes over the stored state, and creates it if there is none. */
+/** Gives a partition's leader the stored state, which it creates if there is none. */
 export interface LoadShareState extends SharePartitionRef {
   readonly kind: "loadShareState";
   readonly leaderEpoch: Epoch;

@@ -35,8 +35,11 @@ export function planShareHeartbeat(
 /** Gives the member a full session timeout from now. */
 export function renewSession(draft: Draft, memberId: string): void {
   const { groupId, context, sessions, now } = draft;
-  const own = groupConfigValue(context.cluster, { groupId, key: "share.session.timeout.ms" });
-  const timeoutMs = own ?? context.settings.shareSessionTimeoutMs;
+  const groupOverride = groupConfigValue(context.cluster, {
+    groupId,
+    key: "share.session.timeout.ms",
+  });
+  const timeoutMs = groupOverride ?? context.settings.shareSessionTimeoutMs;
   draft.setLive({ ...sessions, deadlines: sessions.deadlines.set(memberId, now + timeoutMs) });
   draft.wakeWithin(timeoutMs);
 }
@@ -108,8 +111,11 @@ function updateMember(draft: Draft, command: ShareHeartbeat): ShareMember {
 }
 
 function heartbeatIntervalMsOf({ groupId, context }: Draft, member: ShareMember): Millis {
-  const own = groupConfigValue(context.cluster, { groupId, key: "share.heartbeat.interval.ms" });
-  const intervalMs = own ?? context.settings.shareHeartbeatIntervalMs;
+  const groupOverride = groupConfigValue(context.cluster, {
+    groupId,
+    key: "share.heartbeat.interval.ms",
+  });
+  const intervalMs = groupOverride ?? context.settings.shareHeartbeatIntervalMs;
   const isTopicMissing = member.topics.length < member.subscribedTopicNames.length;
   return isTopicMissing ? Math.min(intervalMs, missingTopicHeartbeatMs) : intervalMs;
 }

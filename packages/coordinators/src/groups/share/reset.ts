@@ -15,7 +15,7 @@ import {
 
 // Both commands only invalidate the old pages, and wake the group so that it deletes them.
 
-/** Restarts partitions of a group without members, and creates the group if necessary. */
+/** Resets the start offsets of a group without members, and creates the group if necessary. */
 export function planAlterShareOffsets(
   draft: Draft,
   { items }: AlterShareOffsets,

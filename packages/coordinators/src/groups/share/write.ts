@@ -24,7 +24,10 @@ export function checkCreatable(draft: Draft): Failure | null {
   return checkQueuesEnabled(context.cluster) ?? checkNames(groupId, []);
 }
 
-/** Every record repeats the group id, so a small request could otherwise expand to gigabytes. */
+/**
+ * Refuses a request that would write too many records. Every record repeats the group id, so a
+ * small request could otherwise expand to gigabytes.
+ */
 export function checkRecordCount({ groupId }: Draft, count: number): Failure | null {
   const countMax = offsetsPerRequestMax(groupId);
   if (count <= countMax) return null;
@@ -52,8 +55,8 @@ export function addTopic(draft: Draft, topicId: TopicId): void {
 }
 
 /**
- * Returns 52 random bits. A counter would repeat after the group's deletion, and a log offset after
- * an unclean election of the coordinator.
+ * Returns a new state epoch of 52 random bits. A counter would repeat after the group's deletion,
+ * and a log offset would repeat after an unclean election of the coordinator.
  */
 export function newStateEpoch({ context: { rng } }: Draft): number {
   return (rng.uint32() >>> 12) * 2 ** 32 + rng.uint32();

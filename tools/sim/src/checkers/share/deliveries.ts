@@ -2,7 +2,10 @@ import type { Millis } from "@sordini/base";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { Delivery, SentAcknowledgement, ShareHistory, ShareTruth } from "./history.ts";
 
-/** The error of the time that replaces a wrong clock. Faults delay the heartbeats that carry it. */
+/**
+ * How far off the cluster's time may be on a broker that uses it instead of its own wrong clock.
+ * The time arrives in heartbeats, which faults can delay.
+ */
 const correctedClockErrorMs = 30_000;
 
 /** Checks each delivery against the log (I89) and the confirmations before it (I87, I88). */
@@ -36,7 +39,10 @@ export function checkDeliveries(history: ShareHistory, { jobs }: ShareTruth): vo
   }
 }
 
-/** A leader waits on its monotonic clock. Only a stored due time depends on wall clocks. */
+/**
+ * Returns the least time that must pass between a release and the next delivery. One leader waits
+ * on its monotonic clock, but a new leader computes the remaining delay from wall clocks.
+ */
 function waitMsMin({ delayMs, stateEpoch }: SentAcknowledgement, delivery: Delivery): Millis {
   const { clockFault, clockRateMax } = delivery;
   if (stateEpoch === delivery.stateEpoch) {

@@ -23,7 +23,7 @@ export interface Delivery {
   /** When the fetch was sent. */
   readonly sentAtMs: Millis;
   readonly receivedAtMs: Millis;
-  /** The committed state epoch when the response arrived. It changes whenever a leader loads. */
+  /** The committed state epoch when the response arrived. Each load of the state changes it. */
   readonly stateEpoch: number;
   /** The worst clock fault so far. Brokers can detect one wrong clock, but not drift or several. */
   readonly clockFault: "none" | "detectable" | "undetectable";

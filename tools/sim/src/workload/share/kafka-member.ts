@@ -141,7 +141,7 @@ export class KafkaMember extends LoadLoop {
     return { sent, acknowledgementBatches: batches };
   }
 
-  /** Resolves to the error code of the acknowledgements, or to undefined if the session failed. */
+  /** Sends ShareAcknowledge. Resolves to its error code, or to undefined if the session failed. */
   async #acknowledge({ leader }: Location, body: SessionRequest): Promise<number | undefined> {
     const [response] = await this.#kafka.send(leader, [
       { api: apis.shareAcknowledge.withPrivateFields(), version: 2, body },
@@ -149,7 +149,7 @@ export class KafkaMember extends LoadLoop {
     return response?.errorCode === 0 ? response.responses[0]?.partitions[0]?.errorCode : undefined;
   }
 
-  /** Resolves like `#acknowledge`. */
+  /** Sends ShareFetch and records its deliveries. The result is the same as for `#acknowledge`. */
   async #fetch(
     { leader, partition }: Location,
     request: SessionRequest,

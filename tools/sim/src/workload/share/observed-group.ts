@@ -89,7 +89,7 @@ export class ObservedGroup {
     this.#lowerInitialOffset(partition, seen.offset);
   }
 
-  /** Call it before sending the acknowledgement, and set the outcome of the result afterwards. */
+  /** Records an acknowledgement before it is sent. The caller sets its `outcome` afterwards. */
   onAcknowledging(
     partition: number,
     { offset, type, delayMs }: Pick<SentAcknowledgement, "offset" | "type" | "delayMs">,

@@ -47,7 +47,7 @@ export class QueueWorker extends LoadLoop {
     }
   }
 
-  /** No fault may stop a worker, but it fails to start if it cannot reach any broker. */
+  /** Runs one worker. No fault may stop it, but it fails to start if it cannot reach any broker. */
   async #run(): Promise<void> {
     const { chance, cluster } = this.#supervisor;
     const { settings, deadLetterTopic } = this.#group;

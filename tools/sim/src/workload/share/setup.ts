@@ -12,7 +12,7 @@ import type { ObservedGroup } from "./observed-group.ts";
 const submitMs = 1_000;
 const retryMs = 50;
 
-/** Call it before `createJobsTopic`, so that every leader of that topic has the settings. */
+/** Sets the group's configs. Call it before `createJobsTopic`, so that every leader has them. */
 export async function configureGroup(client: ClusterClient, group: ObservedGroup): Promise<void> {
   const { settings, deadLetterTopic } = group;
   const resource = { type: "group", name: settings.groupId } as const;
@@ -32,7 +32,7 @@ export async function configureGroup(client: ClusterClient, group: ObservedGroup
   }
 }
 
-/** The topic has the run's retention, and is compacted in the runs that compact. */
+/** Creates the jobs topic with the run's retention. It is compacted if the run uses compaction. */
 export function createJobsTopic(client: ClusterClient): Promise<void> {
   const isCompacted = client.cluster.shape.cleanerBackoffMs > 0;
   const compaction = {

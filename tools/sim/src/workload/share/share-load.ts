@@ -43,11 +43,11 @@ export class ShareLoad {
     this.#logs = jobPartitions.map((partition) => new JobLog(cluster, partition, sources));
     const settings = {
       ...drawSettings(this.#client.chance),
-      ...(usesQueueWorkers ? ofQueues : {}),
+      ...(usesQueueWorkers ? queueWorkerSettings : {}),
     };
     const group = new ObservedGroup(cluster, settings, sources);
     this.#group = group;
-    // A member of the other kind would hide a worker that is stuck.
+    // A group never mixes the two kinds, because a `KafkaMember` would hide a stuck SDK worker.
     const Member = usesQueueWorkers ? QueueWorker : KafkaMember;
     this.#members = Array.from({ length: shareMembers }, () => new Member(cluster, group));
   }
@@ -113,7 +113,11 @@ export class ShareLoad {
 }
 
 /** The settings that the SDK's workers enforce. */
-const ofQueues = { offsetReset: "earliest", readsCommitted: true, hasDeadLetters: true } as const;
+const queueWorkerSettings = {
+  offsetReset: "earliest",
+  readsCommitted: true,
+  hasDeadLetters: true,
+} as const;
 
 function drawSettings(chance: Chance): GroupSettings {
   return {
