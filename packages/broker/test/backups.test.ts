@@ -45,9 +45,9 @@ async function start(replicas = [1]) {
     tryCreate,
     create: async () => getBackup(ports, succeeded(await tryCreate())),
     ids: async () => (await listBackups(ports, cluster.clusterId)).map(({ id }) => id),
-    commit: async (offset: number, transaction?: TransactionRef) => {
+    commit: async (offset: number, transaction?: TransactionRef, topic = "a") => {
       await groups.coordinatorOf("app", call);
-      const offsets = [{ topic: "a", partition: 0, offset, leaderEpoch: -1, metadata: "" }];
+      const offsets = [{ topic, partition: 0, offset, leaderEpoch: -1, metadata: "" }];
       const sender = { groupId: "app", memberId: "", instanceId: null, generation: -1 };
       const command = { kind: "commitOffsets", ...sender, retentionMs: -1, offsets } as const;
       const reply = await groups.submit({ ...command, transaction }, call).reply;
@@ -264,19 +264,25 @@ function scheduling({ topic, sequence, atMs }: { topic: string; sequence: number
   return { topic, writerId: "writer", sequence, changes };
 }
 
-test("I90: the scheduled records of a topic survive a quorum recovery that loses it", async () => {
-  const { cluster, api, time, finish } = await start();
+test("I90: jobs and offsets survive a quorum recovery that loses their topic", async () => {
+  const { cluster, api, time, commit, finish } = await start();
+  await finish(commit(0));
   const job = { sequence: 0, atMs: time.wallMs() + 60_000 };
   succeeded(await finish(api.alterSchedule(scheduling({ ...job, topic: "a" }), call)));
   const withoutTopic = cluster.controller.image;
   await cluster.topic("b");
   succeeded(await finish(api.alterSchedule(scheduling({ ...job, topic: "b" }), call)));
+  await finish(commit(7, undefined, "b"));
   for (const salvaged of [withoutTopic, cluster.controller.image]) {
     await recoverQuorum(cluster, salvaged);
     await time.advance(5000);
   }
   const counts = await finish(cluster.broker(1).api.describeSchedule({ topic: "b" }, call));
   expect(counts).toMatchObject({ scheduled: 1 });
+  const partitions = [{ topic: "b", partition: 0 }];
+  const request = { groupId: "app", partitions, member: null, requireStable: false };
+  const [fetched] = await finish(cluster.broker(1).groups.fetchOffsets([request], call));
+  expect(fetched).toMatchObject([{ committed: { offset: 7 } }]);
 });
 
 test("restored overdue jobs are delivered in the order of their due times", async () => {

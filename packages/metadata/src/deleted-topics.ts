@@ -1,19 +1,25 @@
 // A topic that is missing from the metadata may have been lost rather than deleted, for example in
-// a quorum recovery. Its scheduled records, the progress of its share groups and its objects in the
+// a quorum recovery. Its committed offsets, queue progress, scheduled records and objects in the
 // store are therefore removed only if the metadata lists its deletion.
 
 import type { TopicId } from "@sordini/base";
 import type { Image } from "./image.ts";
 import { checkRecordLevel } from "./metadata-version.ts";
-import { scheduledRecordsTopic } from "./topic-names.ts";
 
 const deletedTopicsMax = 10_000;
-const queueStateTopics = ["__consumer_offsets", scheduledRecordsTopic];
 
-/** Adds a deletion to the image's list, if the cluster may have any such state. */
+/** Returns whether the topic is among the latest 10,000 that were deleted. */
+export function isTopicDeleted({ topics, deletedTopics }: Image, topicId: TopicId): boolean {
+  return !topics.has(topicId) && deletedTopics.lastIndexOf(topicId) >= 0;
+}
+
+/** Returns false below `metadata.version` 2, whose snapshots cannot hold the list of deletions. */
+export function listsDeletedTopics(image: Image): boolean {
+  return checkRecordLevel("deletedTopicsSet", image) === null;
+}
+
+/** Returns the image's list of deletions after one more. */
 export function withDeletedTopic(image: Image, topicId: TopicId): readonly TopicId[] {
-  const { deletedTopics, remote, topicIds } = image;
-  const isNeeded = remote.storeId !== null || queueStateTopics.some((name) => topicIds.has(name));
-  if (!isNeeded || checkRecordLevel("deletedTopicsSet", image) !== null) return deletedTopics;
-  return [...deletedTopics.slice(1 - deletedTopicsMax), topicId];
+  if (!listsDeletedTopics(image)) return image.deletedTopics;
+  return [...image.deletedTopics.slice(1 - deletedTopicsMax), topicId];
 }

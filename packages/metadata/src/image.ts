@@ -33,7 +33,7 @@ export interface Image {
   readonly quotas: Quotas;
   readonly scram: ScramImage;
   readonly remote: RemoteImage;
-  /** The ids of the latest deleted topics, oldest first. See `withDeletedTopic`. */
+  /** The ids of the latest deleted topics, oldest first. See `isTopicDeleted`. */
   readonly deletedTopics: readonly TopicId[];
   /** True while a balancing run is in progress. */
   readonly balancing: boolean;

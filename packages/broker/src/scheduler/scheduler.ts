@@ -97,11 +97,6 @@ export class Scheduler implements CoordinatorLifecycle {
     const { topicId } = topic;
     const refused = checkQueuesEnabled(view.image) ?? (await this.#checkCoordinator(topicId, call));
     if (refused !== null) return refused;
-    // The topic may have been deleted while `__scheduled_records` was being created. The metadata
-    // may not list such a deletion, so the new jobs would never be removed.
-    if (!view.image.topics.has(topicId)) {
-      return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic "${topic.name}" not found`);
-    }
     const { writerId, sequence, isRestore = false } = request;
     // A second restore must not bring back a job that has since been delivered or cancelled, and a
     // restore must not overwrite a client's change.

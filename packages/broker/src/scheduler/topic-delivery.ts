@@ -16,7 +16,7 @@ import {
   type SchedulerCommand,
   type SchedulerReply,
 } from "@sordini/coordinators/scheduler";
-import { isRestoring, type TopicImage } from "@sordini/metadata";
+import { isRestoring, isTopicDeleted, type TopicImage } from "@sordini/metadata";
 import type { Shard } from "../coordinator/shard.ts";
 import { slowRetryMs } from "../limits.ts";
 import { JobSender } from "./job-sender.ts";
@@ -145,8 +145,9 @@ export class TopicDelivery {
     const { view, clock, log, warnings } = this.#options;
     const topicId = this.#topicId;
     const count = this.#schedule.byId.size;
-    if (!view.image.deletedTopics.includes(topicId)) {
+    if (!isTopicDeleted(view.image, topicId)) {
       this.#notBeforeMs = clock.monotonicMs() + slowRetryMs;
+      if (count === 0) return;
       warnings.report("UNKNOWN_TOPIC_ID", {
         logMessage: "Keeping the scheduled records of a topic that the metadata lacks",
         fields: { topicId, count },

@@ -34,8 +34,7 @@ const client = { rackId: null, clientId: "worker", clientHost: "/10.0.0.1" };
 let coordinator: Coordinator;
 beforeEach(() => {
   coordinator = new Coordinator();
-  const cluster = withTopic(smallCluster, "__consumer_offsets", { partitions: 1 });
-  coordinator.cluster = replay(cluster, metadataVersionRecord(2));
+  coordinator.cluster = replay(smallCluster, metadataVersionRecord(2));
 });
 
 const run = (request: Request) => coordinator.submit(request).plan.reply;

@@ -1,5 +1,11 @@
 import { type Failure, failure, quoted, type TopicId } from "@sordini/base";
-import { compareText, type Image as ClusterImage, type TopicPartition } from "@sordini/metadata";
+import {
+  compareText,
+  type Image as ClusterImage,
+  isTopicDeleted,
+  listsDeletedTopics,
+  type TopicPartition,
+} from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
 import type { CommittedOffset } from "../committed-offset.ts";
 import type { Image } from "../image.ts";
@@ -116,10 +122,15 @@ export interface DeletedTopic {
 
 /**
  * Finds the offsets of deleted topics, even if the name has been reused, sorted by group and topic.
+ * The offsets of a topic that the metadata has only lost stay until they expire.
  */
 export function offsetsOfDeletedTopics({ image, cluster }: Images): readonly DeletedTopic[] {
-  const isDeleted = (topic: string, topicId: TopicId) =>
-    topicId === zeroUuid ? !cluster.topicIds.has(topic) : !cluster.topics.has(topicId);
+  const isDeleted = (topic: string, topicId: TopicId) => {
+    if (topicId === zeroUuid) return !cluster.topicIds.has(topic);
+    if (cluster.topics.has(topicId)) return false;
+    const isNameReused = cluster.topicIds.has(topic);
+    return isNameReused || !listsDeletedTopics(cluster) || isTopicDeleted(cluster, topicId);
+  };
   const groupIds = new Set([...image.offsets.keys(), ...image.pending.byGroup.keys()]);
   const deleted = [...groupIds].flatMap((groupId) =>
     [...topicIdsOf(image, groupId)].flatMap(([topic, ids]) =>

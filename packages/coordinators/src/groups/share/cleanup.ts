@@ -1,5 +1,5 @@
 import type { Failure, TopicId } from "@sordini/base";
-import { changesPerPlanMax, type Image as ClusterImage } from "@sordini/metadata";
+import { changesPerPlanMax, type Image as ClusterImage, isTopicDeleted } from "@sordini/metadata";
 import { type Done, done, type Remaining } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import { notEmpty } from "../errors.ts";
@@ -20,7 +20,7 @@ export function planWakeShareGroup(draft: Draft, group: ShareGroup): Done {
   const expired = [...sessions.deadlines].filter(([, deadline]) => deadline <= now);
   for (const [memberId] of expired.slice(0, recordsMaxOf(draft))) removeMember(draft, memberId);
   if (expired.length > 0) bumpEpoch(draft);
-  const isKept = (topicId: TopicId) => !isDeleted(context.cluster, topicId);
+  const isKept = (topicId: TopicId) => !isTopicDeleted(context.cluster, topicId);
   const isComplete = addSome(draft, tombstonesOf(groupId, group, isKept));
   draft.setLive({ ...draft.live, wakeAt: isComplete ? nextDeadline(draft.live) : now });
   return done;
@@ -40,18 +40,10 @@ export function planDeleteShareGroup(draft: Draft, group: ShareGroup): Remaining
 /** Returns the share groups that must be woken because they have state for a deleted topic. */
 export function shareGroupsOfDeletedTopics(image: Image, cluster: ClusterImage): readonly string[] {
   const hasDeletedTopic = ({ topics }: ShareGroup) =>
-    topics.keys().some((topicId) => isDeleted(cluster, topicId));
+    topics.keys().some((topicId) => isTopicDeleted(cluster, topicId));
   return [...image.groups]
     .filter(([, group]) => group.type === "share" && hasDeletedTopic(group))
     .map(([groupId]) => groupId);
-}
-
-/**
- * Returns whether the metadata lists the topic's deletion. A topic that a quorum recovery has only
- * lost may return, and a group without its progress would then skip or repeat records (I86, I87).
- */
-function isDeleted({ topics, deletedTopics }: ClusterImage, topicId: TopicId): boolean {
-  return !topics.has(topicId) && deletedTopics.includes(topicId);
 }
 
 /**
