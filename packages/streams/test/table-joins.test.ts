@@ -220,4 +220,29 @@ describe("a stream that feeds the table that it is joined with", () => {
       expect(await run(define, sends, mode)).toEqual({ values: ["v 1", "v 2", "v 3"], late: 0 });
     }
   });
+
+  test("still sees another table that the table's branch joins", async () => {
+    const define = ({ stream }: Sources) => {
+      const first = stream(a).map(same);
+      const enriched = stream(a).leftJoin(stream(c).count("counts"), pair).toTable("enriched");
+      first.leftJoin(enriched, pair).to(out);
+    };
+    const sends: Send[] = [
+      [c, 1],
+      [a, 2],
+    ];
+    expect(await run(define, sends, "live")).toEqual({ values: ["v v 1"], late: 0 });
+  });
+
+  test("sees its own update after a jump, if a later join delays the table", async () => {
+    const define = ({ stream }: Sources) => {
+      const [first, second] = [stream(a).map(same), stream(a).map(same)];
+      const counts = second.count("counts");
+      second.leftJoin(counts, pair).to(out);
+      first.leftJoin(counts, pair).to(c);
+      second.leftJoin(first.count("others"), pair).to(c);
+    };
+    const sends = [1, 5_000_000, 5_000_001].map((timeMs): Send => [a, timeMs]);
+    expect(await run(define, sends, "live")).toEqual({ values: ["v 1", "v 2", "v 3"], late: 0 });
+  });
 });

@@ -25,14 +25,15 @@ export function orderTableJoins(graph: Graph): void {
   updateTablesFirst(graph);
   const ordered = new Set<PlanNode>();
   const joinCounts = new Map<string, number>();
-  for (const { node, keys, stores } of graph.tableJoins) {
-    const tables = stores.map((store) => ({ store, owner: ownerOf(graph, store) }));
-    // If two branches each join the other's table, no order of the nodes suits both.
-    const unordered = tables.filter(
-      ({ owner }) => isFedOutOfOrder(graph, owner) || reachesJoinFirst(graph, node, owner),
+  for (;;) {
+    // Ordering one join delays the updates of its table, so the earlier joins are checked again.
+    const join = graph.tableJoins.find(
+      (each) => !timeUseOf(each.node).hasOrderedInput && unorderedTablesOf(graph, each).length > 0,
     );
-    if (unordered.length === 0) continue;
-    for (const { store, owner } of unordered) {
+    if (join === undefined) return;
+    const { node, keys, stores } = join;
+    for (const store of unorderedTablesOf(graph, join)) {
+      const owner = ownerOf(graph, store);
       if (ordered.has(owner)) continue;
       ordered.add(owner);
       const name = `${store.definition.name}-updates`;
@@ -44,15 +45,25 @@ export function orderTableJoins(graph: Graph): void {
     const number = (joinCounts.get(table) ?? 0) + 1;
     joinCounts.set(table, number);
     // A record must also see the updates of its own millisecond, so it waits for the next one.
-    const awaited = tables.map(({ owner }) => owner);
+    const awaited = stores.map((store) => ownerOf(graph, store));
     orderBefore(graph, node, { name: `${table}-join-${number}`, keys, delayMs: 1, awaited });
     Object.assign(node, { time: { joinsTable: true, hasOrderedInput: true } });
   }
 }
 
+/** Returns the tables of a join whose updates may arrive after the records that must see them. */
+function unorderedTablesOf(graph: Graph, join: Graph["tableJoins"][number]): KeyedStore[] {
+  return join.stores.filter((store) => {
+    const table = ownerOf(graph, store);
+    return isFedOutOfOrder(graph, table) || reachesJoinFirst(graph, join.node, table);
+  });
+}
+
 /**
  * Lets a record that feeds both a table and a join with that table update the table first. A task
  * passes a record to the branches in the order of their nodes, so the table's branch moves up.
+ * Where that does not help, as when two branches each join the other's table, the join's inputs
+ * must wait in stores instead.
  */
 function updateTablesFirst(graph: Graph): void {
   const { nodes } = graph;
@@ -60,6 +71,8 @@ function updateTablesFirst(graph: Graph): void {
     for (const table of stores.map((store) => ownerOf(graph, store))) {
       if (isFedOutOfOrder(graph, table) || !reachesJoinFirst(graph, join, table)) continue;
       const [source, ...branch] = upstreamNodesOf(graph, [table]).reverse();
+      // The planner requires a join to come after the table that it reads.
+      if (branch.some((node) => timeUseOf(node).joinsTable)) continue;
       for (const node of branch) nodes.splice(nodes.indexOf(node), 1);
       nodes.splice(nodes.indexOf(source as PlanNode) + 1, 0, ...branch);
     }
