@@ -33,7 +33,11 @@ export function restore(context: Context): Command {
     ],
   }).requiredOption("--from <url>", fromHelp);
   return withChoiceOptions(context, base)
-    .option("--topic <name>", "Restore only this topic, with its offsets and scheduled jobs", once)
+    .option(
+      "--topic <name>",
+      "Restore only this topic, with its offsets and scheduled jobs",
+      parseSingleTopic,
+    )
     .option("--as <name>", "Give the topic another name")
     .option("--repeat-access", "Restore users, quotas and ACLs again after a finished restore")
     .option("--dry-run", "Show what would be restored without changing anything")
@@ -60,7 +64,7 @@ export function restore(context: Context): Command {
     });
 }
 
-function once(name: string, previous: string | undefined): string {
+function parseSingleTopic(name: string, previous: string | undefined): string {
   if (previous === undefined) return name;
   throw new InvalidArgumentError(
     "Name only one topic, and run the command again for each other one.",

@@ -29,7 +29,7 @@ export async function checkHealth(
   return { ...health, skipped: [...health.skipped, { checks: ["logs", "transactions"], reason }] };
 }
 
-/** A cluster without queues gets no further request. */
+/** Assesses the cluster's health. The queues are inspected only if a broker has reported any. */
 async function assessWithQueues(
   context: InspectionContext,
   facts: ClusterFacts,

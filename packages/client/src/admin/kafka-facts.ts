@@ -64,7 +64,7 @@ export async function inspectKafka(
   return result({ kind: "current", quorum: { ...quorum.value, observers: [] } });
 }
 
-/** A health check must not wait for a whole request timeout during an outage. */
+/** Awaits a call only briefly, so that a health check also finishes soon during an outage. */
 export async function withShortTimeout<Value>(
   { runtime }: LeadersContext,
   name: string,

@@ -479,7 +479,10 @@ type KnownTopicEntry = TopicEntry & { readonly writer: TopicWriter };
 type SerializedRecord = Pick<WaitingSend, "content" | "timestampMs" | "partition" | "framing">;
 type TracedRecord = SerializedRecord & { readonly trace: SendTrace | null };
 
-/** Throws for a delay. Other fields are allowed, so that a handler can pass on its context. */
+/**
+ * Returns the abort signal of a send, and throws if the options are null or request a delay. Other
+ * fields are allowed, so that a handler can pass on its context.
+ */
 function signalOf(
   options: (SendOptions & { readonly delayMs?: unknown; readonly at?: unknown }) | undefined,
 ): AbortSignal | undefined {

@@ -18,7 +18,7 @@ export class Attempt {
     this.sinceMs = lock.sinceMs;
   }
 
-  /** It is created on first use, because it costs more than the rest of a job. */
+  /** Returns the job's controller, which is created lazily because it costs more than the job. */
   get controller(): AbortController {
     return (this.#controller ??= new AbortController());
   }

@@ -12,6 +12,6 @@ export interface QueueContext extends LeadersContext {
   readonly preparations: Preparations;
   readonly admin: Admin;
   readonly onWaiting: OnWaiting | undefined;
-  /** It also works while the client is closing, because running jobs may still fail. */
+  /** Creates a producer, even while the client closes, because running jobs may still fail. */
   readonly newProducer: (options: ProducerOptions) => Producer;
 }

@@ -13,12 +13,12 @@ import { ScheduledRecords } from "./scheduled.ts";
 /** `addMany` waits for its jobs whenever it has serialized this many, or this many bytes. */
 const pendingMax = { jobs: 2_000, bytes: 16 << 20 };
 
-/** Serializes and traces delayed jobs as a producer would, and passes them on in call order. */
+/** Serializes and traces delayed jobs as a producer would, and schedules them in call order. */
 export class DelayedJobs {
   readonly #context: QueueContext;
   readonly #scheduled: ScheduledRecords;
   readonly #closed = new AbortController();
-  /** Set while the serdes are being prepared. Every call waits for it, so that none overtakes. */
+  /** The pending preparation of the serdes. Every call awaits it, which keeps calls in order. */
   #preparing: Promise<void> | null = null;
   #framing: Framing | null = null;
   #pendingBytes = 0;

@@ -13,7 +13,7 @@ import type { WorkerSettings } from "./settings.ts";
 import type { FailurePolicy } from "./setup.ts";
 
 export interface FailedJobsOptions {
-  /** Its signal is aborted when the worker abandons its jobs. */
+  /** The context's signal is aborted when the worker abandons its jobs. */
   readonly context: QueueContext & { readonly signal: AbortSignal };
   readonly settings: WorkerSettings;
   readonly policy: FailurePolicy;
@@ -57,7 +57,7 @@ export class FailedJobs {
     };
   }
 
-  /** Does not flush, because the job of a pending dead letter is delivered again. */
+  /** Closes the dead-letter producer without a flush. Unacknowledged jobs are delivered again. */
   async close(): Promise<void> {
     await this.#producer?.close({ timeoutMs: 0 });
   }
@@ -72,7 +72,10 @@ export class FailedJobs {
     return Math.ceil(withJitter(context.runtime.rng, Math.min(doubledMs, settings.backoffMsMax)));
   }
 
-  /** Keeps the lock until the letter is stored, since Kafka drops a job after a few releases. */
+  /**
+   * Writes a dead letter on Apache Kafka. The worker holds the job's lock until the write succeeds,
+   * because Kafka drops a job that has been released a few times.
+   */
   async #produceLetter({ record, lock }: Attempt, error: unknown): Promise<Outcome> {
     const { runtime, group, signal, newProducer } = this.#options.context;
     const { deadLetter: topic, attempts: attemptsMax } = this.#options.policy;

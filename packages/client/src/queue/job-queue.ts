@@ -123,7 +123,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     };
   }
 
-  /** The first half of `close`. Each worker reports its failure through its own `run`. */
+  /** Stops the workers and waits for them. Each reports its failure through its own `run`. */
   async stopWorkers(timeoutMs: number): Promise<void> {
     if (this.#state === "open") this.#state = "stopping";
     for (const shutdown of this.#workers.keys()) shutdown.request(timeoutMs);

@@ -19,7 +19,10 @@ export interface JobRunnerOptions extends FailedJobsOptions {
 /** How long an acquired job may wait for a slot before it is left to other workers. */
 const surplusWaitMs = 50;
 
-/** Runs the jobs that a worker has acquired, and gives each of their locks an outcome. */
+/**
+ * Runs the jobs that a worker has acquired, and decides how each is acknowledged. A worker has
+ * `concurrency` slots, and each running job occupies one.
+ */
 export class JobRunner {
   readonly #options: JobRunnerOptions;
   readonly #failedJobs: FailedJobs;
@@ -42,7 +45,7 @@ export class JobRunner {
     return size;
   }
 
-  /** Takes over the locks of one partition's response. Never rejects. */
+  /** Decodes the records acquired from one partition, and queues their jobs. Never rejects. */
   async add(locks: readonly Lock[], bytes: Uint8Array): Promise<void> {
     const { context, onFailed, onChange } = this.#options;
     this.#reading.add(locks);
@@ -73,7 +76,7 @@ export class JobRunner {
     }
   }
 
-  /** Fails the jobs that have timed out, and returns those that found no slot. */
+  /** Fails the jobs that have timed out, and releases those that waited too long for a slot. */
   maintain(nowMs: Millis): void {
     const { settings, policy } = this.#options;
     const { maxProcessingMs } = settings;
@@ -85,14 +88,14 @@ export class JobRunner {
       void this.#fail(attempt, error);
     }
     this.startWaiting();
-    // Kafka would count the return of a job as a failed attempt.
+    // Kafka would count the release of a job as a failed attempt.
     if (!policy.isSordini) return;
     for (const attempt of this.#waiting) {
       if (nowMs - attempt.sinceMs >= surplusWaitMs) this.#end(attempt, outcomes.unstarted);
     }
   }
 
-  /** Aborts the signals of these locks. A handler keeps its slot until it ends or times out. */
+  /** Aborts the jobs whose locks were lost. Each keeps its slot until it ends or times out. */
   onLost(locks: readonly Lock[], reason: string): void {
     const { runtime, group } = this.#options.context;
     const { topicPartition } = (locks[0] as Lock).owner;
@@ -108,7 +111,7 @@ export class JobRunner {
     if (this.#options.policy.isSordini) this.#startsJobs = false;
   }
 
-  /** Returns the unfinished jobs. On Sordini that costs no attempt, as they are not at fault. */
+  /** Releases the unfinished jobs to other workers. Sordini does not count that as an attempt. */
   async abandon(reason: SordiniError): Promise<void> {
     this.#startsJobs = false;
     for (const attempt of [...this.#waiting, ...this.#active]) {

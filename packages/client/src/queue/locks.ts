@@ -34,8 +34,8 @@ export interface Lock {
   outcome: Outcome | null;
   /** The acknowledgement that awaits its response, if any. */
   sent: Outcome | null;
-  /** Whether it was refused together with others, and must therefore be sent alone. */
-  isSuspect: boolean;
+  /** Set if the broker refused several acknowledgements without saying which lock was stale. */
+  mustBeSentAlone: boolean;
   isLost: boolean;
 }
 
@@ -90,7 +90,7 @@ export class PartitionLocks {
       sinceMs: delivery.sinceMs,
       outcome: null,
       sent: null,
-      isSuspect: false,
+      mustBeSentAlone: false,
       isLost: false,
     };
     this.#held.set(offset, lock);
@@ -107,10 +107,10 @@ export class PartitionLocks {
   /** Returns the locks for the next request in offset order, and marks them as sent. */
   takeDue(): Lock[] {
     const due = [...this.#due];
-    const suspect = due.find(({ isSuspect }) => isSuspect);
-    const taken = suspect === undefined ? due.sort((a, b) => a.offset - b.offset) : [suspect];
-    if (suspect === undefined) this.#due.clear();
-    else this.#due.delete(suspect);
+    const single = due.find(({ mustBeSentAlone }) => mustBeSentAlone);
+    const taken = single === undefined ? due.sort((a, b) => a.offset - b.offset) : [single];
+    if (single === undefined) this.#due.clear();
+    else this.#due.delete(single);
     for (const lock of taken) lock.sent = lock.outcome ?? outcomes.renew;
     return taken;
   }
@@ -123,18 +123,21 @@ export class PartitionLocks {
       else if (lock.outcome !== null) this.#due.add(lock);
       lock.sinceMs = sentMs;
       lock.sent = null;
-      lock.isSuspect = false;
+      lock.mustBeSentAlone = false;
     }
   }
 
-  /** A broker refuses all acknowledgements of a partition if it refuses one of them. */
+  /**
+   * Handles refused acknowledgements. One stale lock makes the broker refuse all those of its
+   * partition, so they are then sent again one at a time.
+   */
   refuse(locks: readonly Lock[], error: SordiniError): void {
     const isStale = error.code === "INVALID_RECORD_STATE" || error.code === "INVALID_REQUEST";
     const held = locks.filter(({ isLost }) => !isLost);
     if (isStale && locks.length === 1) return this.#lose(held, error.message);
     for (const lock of held) {
       lock.sent = null;
-      lock.isSuspect ||= isStale;
+      lock.mustBeSentAlone ||= isStale;
       this.#due.add(lock);
     }
     if (!isStale) this.fail(error);

@@ -63,7 +63,7 @@ export class ScheduledRecords {
     this.#writerId = randomUuid(context.runtime.rng);
   }
 
-  /** Resolves once the record is durable, to true if it has cancelled an earlier one. */
+  /** Schedules a record durably. Resolves to true if it has replaced one with the same id. */
   async schedule(record: RecordToSchedule, options: CallOptions = {}): Promise<boolean> {
     const { id, atMs, delayMs = 0, partition = -1, key = null, value, headers = [] } = record;
     const time = Math.max(0, Math.ceil(atMs ?? delayMs));
@@ -84,17 +84,13 @@ export class ScheduledRecords {
     return this.#enqueue(change, options);
   }
 
-  /** Resolves to true if the record was scheduled, and will now certainly not be delivered. */
+  /** Cancels a record. Resolves to true if it was scheduled, and will now never be delivered. */
   async cancel(id: string, options: CallOptions = {}): Promise<boolean> {
     return this.#enqueue({ id, isCancel: true }, options);
   }
 
   #enqueue(change: Change, { signal }: CallOptions): Promise<boolean> {
     signal?.throwIfAborted();
-    const { id } = change;
-    if (typeof id !== "string" || id.length === 0 || id.length > 255 || !id.isWellFormed()) {
-      throw new RangeError("The id of a delayed job must be valid text of 1 to 255 characters");
-    }
     if (this.#waitingBytes >= waitingBytesMax) {
       throw new SordiniError(
         "THROTTLING_QUOTA_EXCEEDED",
@@ -148,7 +144,10 @@ export class ScheduledRecords {
     });
   }
 
-  /** Also fails the calls that have waited too long, so that their timeouts do not add up. */
+  /**
+   * Rejects the calls of a failed request. After a retriable error, it also rejects the queued
+   * calls that have waited too long, so that their timeouts do not add up.
+   */
   #fail(calls: readonly Waiting[], cause: unknown): void {
     for (const { reject } of calls) reject(cause);
     if (!(cause instanceof SordiniError && cause.retriable)) return;

@@ -35,8 +35,9 @@ const readConfigs = {
 const addedHeadersBytes = 16 << 10;
 
 /**
- * Changes only the configs that differ. An error names the missing ACL and the command to run. Once
- * the topic has been found, it waits for unavailable brokers, as a running worker does.
+ * Creates the dead-letter topic, and sets the group's configs where they differ. An error names the
+ * missing ACL and the command to run. Once the queue's topic has been found, the setup waits for
+ * unavailable brokers, as a running worker does.
  */
 export async function setUpQueue(
   context: QueueContext,
@@ -78,9 +79,9 @@ async function configure(
   const attempts =
     limitKey in current ? settings.attempts : await fitAttempts(context, settings, topic);
   // Kafka may drop a job at the limit, so one more delivery lets a worker write the dead letter.
-  const limit = Math.max(
-    ...(isSordini ? [attempts, 2] : [attempts + 1, Number(current[limitKey])]),
-  );
+  const limit = isSordini
+    ? Math.max(attempts, 2)
+    : Math.max(attempts + 1, Number(current[limitKey]));
   await setUpDeadLetters(context, topic, {
     name: deadLetter,
     wanted: deadLetterKey in current ? optIn : {},
@@ -125,7 +126,10 @@ export async function checkConfigsAt(connection: BrokerConnection, group: string
   }
 }
 
-/** Kafka 4.2 has one delivery limit for all groups. */
+/**
+ * Returns a number of attempts below the delivery limit that Kafka 4.2 has for all groups. Lowers
+ * the default to fit, but throws INVALID_CONFIG if the application chose too many.
+ */
 async function fitAttempts(
   context: QueueContext,
   { attempts, retry }: WorkerSettings,
@@ -166,7 +170,7 @@ async function setUpDeadLetters(
   const flags = Object.entries(config).map(([key, value]) => `--config ${key}=${value}`);
   const topic = { name, partitions: 1, replicationFactor, config };
   context.signal?.throwIfAborted();
-  await explained(context.admin.createTopics([topic], { ifNotExists: true }), {
+  await withAclAdvice(context.admin.createTopics([topic], { ifNotExists: true }), {
     action: `create its dead-letter topic "${name}"`,
     grant: `Create on that topic, or run: sordini topic create ${name} ${flags.join(" ")}`,
   });
@@ -174,7 +178,7 @@ async function setUpDeadLetters(
 
 async function configsOf({ admin }: QueueContext, resource: ConfigResource): Promise<Configs> {
   const { type, name } = resource;
-  const described = await explained(admin.describeConfigs([resource]), {
+  const described = await withAclAdvice(admin.describeConfigs([resource]), {
     action: `read the configs of ${type} "${name}"`,
     grant: `DescribeConfigs on ${type === "broker" ? "the cluster" : `that ${type}`}`,
   });
@@ -195,14 +199,14 @@ async function alter(
   const configs = changes.map(({ key, value }) => `${key}=${value}`).join(" ");
   const target = type === "group" ? "that group and its dead-letter topic" : `that ${type}`;
   signal?.throwIfAborted();
-  await explained(admin.alterConfigs(changes), {
+  await withAclAdvice(admin.alterConfigs(changes), {
     action: `set the configs of ${type} "${name}"`,
     grant: `AlterConfigs on ${target}, or run: sordini config set --${type} ${name} ${configs}`,
   });
   runtime.log?.info({ [type]: name, configs }, "Changed the configs of a queue");
 }
 
-async function explained<Result>(
+async function withAclAdvice<Result>(
   call: Promise<Result>,
   { action, grant }: { readonly action: string; readonly grant: string },
 ): Promise<Result> {

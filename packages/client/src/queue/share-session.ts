@@ -29,16 +29,16 @@ export interface SessionHost {
   readonly onFailed: (error: unknown) => void;
 }
 
-/** What a request asks for, in addition to sending the acknowledgements that are due. */
+/** The records that a request should acquire. Due acknowledgements are sent in any case. */
 export interface Demand {
   readonly records: number;
   /** Whether the fetch waits at the broker until there is a record. */
   readonly waits: boolean;
-  /** Whether slots are set aside for the records. */
+  /** Whether the worker reserves a slot for each requested record until the response arrives. */
   readonly reserves: boolean;
 }
 
-interface Round extends Demand {
+interface InFlightRequest extends Demand {
   readonly sentMs: Millis;
   readonly partitions: readonly PartitionLocks[];
   readonly acknowledged: Map<PartitionLocks, readonly Lock[]>;
@@ -64,7 +64,7 @@ export class ShareSession {
   readonly #topicId: string;
   readonly #leader: Leader;
   /** The requests that await their responses, in order. */
-  #rounds: Round[] = [];
+  #inFlight: InFlightRequest[] = [];
   /** The partitions that the broker has in the session. */
   #added = new Set<number>();
   #connection: BrokerConnection | null = null;
@@ -84,25 +84,25 @@ export class ShareSession {
   }
 
   get hasDue(): boolean {
-    return this.#usable().some(({ hasDue }) => hasDue);
+    return this.#readyPartitions().some(({ hasDue }) => hasDue);
   }
 
   get isWaiting(): boolean {
-    return this.#rounds.length > 0;
+    return this.#inFlight.length > 0;
   }
 
-  /** On Sordini, a second request ends the wait of the first. */
+  /** Whether a request may be sent now. On Sordini, it may interrupt a fetch that is waiting. */
   get canSend(): boolean {
     if (this.#state !== "open") return false;
-    const [first, second] = this.#rounds;
-    if (first === undefined) return this.#usable().length > 0;
+    const [first, second] = this.#inFlight;
+    if (first === undefined) return this.#readyPartitions().length > 0;
     return this.#host.isSordini && first.waits && second === undefined;
   }
 
-  /** Returns the slots that are set aside. A broker that does not respond loses them. */
+  /** Counts the slots reserved for in-flight fetches, except those whose response is overdue. */
   reserved(nowMs: Millis): number {
     let slots = 0;
-    for (const { reserves, records, sentMs } of this.#rounds) {
+    for (const { reserves, records, sentMs } of this.#inFlight) {
       if (reserves && nowMs - sentMs < silentBrokerMs) slots += records;
     }
     return slots;
@@ -131,7 +131,7 @@ export class ShareSession {
       if (outageMs > silentBrokerMs) locks.loseAll("the connection to the leader was lost");
       locks.maintain({ nowMs, durationMs: this.#lockDurationMs });
     }
-    if (this.#state !== "disconnected" || this.#usable().length === 0) return;
+    if (this.#state !== "disconnected" || this.#readyPartitions().length === 0) return;
     // A new session keeps all locks, including those of a response that never arrived.
     if (this.hasLocks || outageMs >= releaseDelayMs) void this.#open();
   }
@@ -139,17 +139,18 @@ export class ShareSession {
   /** Sends one request. Requires `canSend`. */
   send(demand: Demand): void {
     const connection = this.#connection as BrokerConnection;
-    const acknowledged: Round["acknowledged"] = new Map();
-    for (const each of this.#usable()) if (each.hasDue) acknowledged.set(each, each.takeDue());
+    const acknowledged: InFlightRequest["acknowledged"] = new Map();
+    for (const each of this.#readyPartitions())
+      if (each.hasDue) acknowledged.set(each, each.takeDue());
     const isRenewAck = [...acknowledged.values()].some((locks) =>
       locks.some(({ sent }) => sent === outcomes.renew),
     );
     // A request that renews a lock cannot acquire records (KIP-1222).
-    const round = this.#begin(isRenewAck ? noDemand : demand, acknowledged);
+    const pending = this.#begin(isRenewAck ? noDemand : demand, acknowledged);
     const sent =
-      round.records > 0
-        ? this.#fetch(connection, round)
-        : this.#acknowledge(connection, round, isRenewAck);
+      pending.records > 0
+        ? this.#fetch(connection, pending)
+        : this.#acknowledge(connection, pending, isRenewAck);
     sent.then(this.#host.onChange, (error: unknown) => this.#onError(connection, error));
   }
 
@@ -191,17 +192,28 @@ export class ShareSession {
     }
   }
 
-  #usable(): PartitionLocks[] {
+  /** Returns the partitions that are not backing off after an error. */
+  #readyPartitions(): PartitionLocks[] {
     const nowMs = this.#host.context.runtime.clock.monotonicMs();
     return [...this.partitions.values()].filter(({ retryAtMs }) => retryAtMs <= nowMs);
   }
 
-  #begin({ records, waits, reserves }: Demand, acknowledged: Round["acknowledged"]): Round {
+  #begin(
+    { records, waits, reserves }: Demand,
+    acknowledged: InFlightRequest["acknowledged"],
+  ): InFlightRequest {
     const sentMs = this.#host.context.runtime.clock.monotonicMs();
-    const round = { records, waits, reserves, sentMs, acknowledged, partitions: this.#usable() };
-    this.#rounds.push(round);
+    const pending = {
+      records,
+      waits,
+      reserves,
+      sentMs,
+      acknowledged,
+      partitions: this.#readyPartitions(),
+    };
+    this.#inFlight.push(pending);
     if (records > 0) this.fetchedMs = sentMs;
-    return round;
+    return pending;
   }
 
   #nextEpoch(): number {
@@ -210,7 +222,7 @@ export class ShareSession {
     return epoch;
   }
 
-  #topicsOf(named: readonly PartitionLocks[], { acknowledged }: Round) {
+  #topicsOf(named: readonly PartitionLocks[], { acknowledged }: InFlightRequest) {
     const partitions = named.map((each) => ({
       partitionIndex: each.topicPartition.partition,
       acknowledgementBatches: toBatches(acknowledged.get(each) ?? []),
@@ -218,9 +230,9 @@ export class ShareSession {
     return partitions.length === 0 ? [] : [{ topicId: this.#topicId, partitions }];
   }
 
-  #fetchBody(round: Round) {
+  #fetchBody(pending: InFlightRequest) {
     const { context, memberId, isSordini } = this.#host;
-    const { partitions, acknowledged, records, waits } = round;
+    const { partitions, acknowledged, records, waits } = pending;
     const before = this.#added;
     this.#added = new Set(partitions.map(({ topicPartition }) => topicPartition.partition));
     const forgotten = [...before].filter((partition) => !this.#added.has(partition));
@@ -241,15 +253,15 @@ export class ShareSession {
       maxRecords: records,
       batchSize: records,
       shareAcquireMode: exactAcquireMode,
-      topics: this.#topicsOf(named, round),
+      topics: this.#topicsOf(named, pending),
       forgottenTopicsData:
         forgotten.length === 0 ? [] : [{ topicId: this.#topicId, partitions: forgotten }],
       isInterruptible: true,
     };
   }
 
-  async #fetch(connection: BrokerConnection, round: Round): Promise<void> {
-    const body = this.#fetchBody(round);
+  async #fetch(connection: BrokerConnection, pending: InFlightRequest): Promise<void> {
+    const body = this.#fetchBody(pending);
     const request = { api: apis.shareFetch, body, timeoutMs: responseTimeoutMs, minVersion: 2 };
     const response = await connection.request(request);
     if (connection !== this.#connection) return;
@@ -261,35 +273,35 @@ export class ShareSession {
       errorCode: result.acknowledgeErrorCode,
       errorMessage: result.acknowledgeErrorMessage,
     }));
-    this.#end(round, acknowledgements);
+    this.#end(pending, acknowledgements);
     for (const result of results) this.#receive(result);
-    if (round.records === 0) return;
+    if (pending.records === 0) return;
     this.isBusy = results.some(({ acquiredRecords }) => acquiredRecords.length > 0);
-    for (const each of round.partitions) if (each.retryAtMs <= round.sentMs) each.wait = null;
+    for (const each of pending.partitions) if (each.retryAtMs <= pending.sentMs) each.wait = null;
   }
 
-  async #acknowledge(connection: BrokerConnection, round: Round, isRenewAck: boolean) {
+  async #acknowledge(connection: BrokerConnection, pending: InFlightRequest, isRenewAck: boolean) {
     const body = {
       groupId: this.#host.context.group,
       memberId: this.#host.memberId,
       shareSessionEpoch: this.#nextEpoch(),
       isRenewAck,
-      topics: this.#topicsOf([...round.acknowledged.keys()], round),
+      topics: this.#topicsOf([...pending.acknowledged.keys()], pending),
     };
     const request = { api: apis.shareAcknowledge, body, timeoutMs: responseTimeoutMs };
     const response = await connection.request(request);
     if (connection !== this.#connection) return;
     const { responses, acquisitionLockTimeoutMs } = throwIfError(response);
     if (acquisitionLockTimeoutMs > 0) this.#lockDurationMs = acquisitionLockTimeoutMs;
-    this.#end(round, responses[0]?.partitions ?? []);
+    this.#end(pending, responses[0]?.partitions ?? []);
   }
 
-  /** Applies the results of the round's acknowledgements. */
+  /** Completes the oldest in-flight request, and applies the results of its acknowledgements. */
   #end(
-    { acknowledged, sentMs }: Round,
+    { acknowledged, sentMs }: InFlightRequest,
     results: readonly Pick<Fetched, "partitionIndex" | "errorCode" | "errorMessage">[],
   ): void {
-    this.#rounds.shift();
+    this.#inFlight.shift();
     const failures = results.filter(({ errorCode }) => errorCode !== 0);
     for (const [owner, locks] of acknowledged) {
       const { topicPartition } = owner;
@@ -324,7 +336,7 @@ export class ShareSession {
     if (this.#state === "open") this.#disconnectedMs = runtime.clock.monotonicMs();
     this.#state = "disconnected";
     this.#connection = null;
-    this.#rounds = [];
+    this.#inFlight = [];
     connection?.close();
     for (const locks of this.partitions.values()) locks.resendAll();
     if (!isRetriableError(error)) return this.#host.onFailed(error);

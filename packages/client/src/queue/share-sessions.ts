@@ -32,7 +32,7 @@ export class ShareSessions {
     }
   }
 
-  /** Follows the cached metadata to new leaders, added partitions and a recreated topic. */
+  /** Opens and closes sessions to match the leaders, partitions and topic id in the metadata. */
   route(): void {
     const { metadata, runtime, topic: definition } = this.#host.context;
     const topic = metadata.topic(definition.name);

@@ -18,7 +18,7 @@ export class Shutdown {
     return this.#clock.monotonicMs() >= this.#deadlineMs;
   }
 
-  /** A later call can only shorten the deadline. */
+  /** Tells the worker to stop within `timeoutMs`. A later call can only shorten the deadline. */
   request(timeoutMs: Millis = closeTimeoutMsDefault): void {
     this.#deadlineMs = Math.min(this.#deadlineMs, this.#clock.monotonicMs() + timeoutMs);
     this.#controller.abort();

@@ -134,7 +134,7 @@ class Worker {
     this.#reporter.report([...this.#sessions.stuck(), ...(this.#member.wait?.stuck ?? [])]);
   });
 
-  /** The jobs that end in one event-loop tick share a request. */
+  /** Schedules `#step` once, so that the jobs that end in one event-loop tick share a request. */
   readonly #wake = (): void => {
     if (this.#isStepDue) return;
     this.#isStepDue = true;

@@ -112,7 +112,7 @@ function consumerOptions({ decompressedBytesMax }: RedriveSource): ConsumerOptio
 }
 
 function destinationOf(letter: ConsumedRecord, { to }: RedriveSource): Origin | null {
-  // Such a letter only refers to a record that was not copied.
+  // A dead letter that only refers to its record, without a copy of it, cannot be sent back.
   if (letter.headers.has(`${deadLetterPrefix}omitted`)) return null;
   const isEmpty = letter.rawKey === null && letter.rawValue === null;
   const isFromBroker = letter.headers.has("__dlq.errors.topic");

@@ -159,8 +159,8 @@ export interface HealthAdmin {
    */
   checkStop(nodeId: number, options?: StopOptions): Promise<StopCheck>;
   /**
-   * Describes each broker's uploads and, with `topic`, which of its records are local and remote.
-   * Only Sordini has it. It needs Describe on the cluster and on that topic.
+   * Describes each broker's uploads and, with `topic`, which records of that topic are local and
+   * remote. Only Sordini supports this call. It needs Describe on the cluster and on that topic.
    */
   describeObjectStore(filter?: { readonly topic?: string }): Promise<BrokerObjectStore[]>;
   /** Lists the topics with their state, size and lag. The size needs Describe on the cluster. */

@@ -51,7 +51,7 @@ export interface QueueWorker {
   readonly host: string;
   /** The member epoch. */
   readonly epoch: number;
-  /** The partitions that it fetches from. Other workers may have them too. */
+  /** The partitions assigned to the worker. Other workers may have them too. */
   readonly assignment: readonly TopicPartition[];
 }
 
@@ -60,7 +60,7 @@ export interface QueueDescription extends QueueBacklog {
   readonly group: string;
   /** Sorted by name. */
   readonly topics: readonly string[];
-  /** The jobs that wait for their time. They belong to the topics, so queues can share them. */
+  /** The delayed jobs not yet appended to the topics. Every queue on those topics counts them. */
   readonly scheduled: number | null;
   readonly workers: readonly QueueWorker[];
   readonly partitions: readonly QueuePartition[];

@@ -112,7 +112,8 @@ function needsOwnScope(
 ): boolean {
   const groupsOf = (names: readonly string[]) =>
     shared.filter((group) => group.topics.some((topic) => names.includes(topic)));
-  // A shared group never passes the last record of one of its own topics, which would then wait.
+  // An idle watermark is never raised beyond the last record of its own group. If a stream and its
+  // table shared a group, the stream's last record would wait for the table forever.
   if (groupsOf(allowed.streams).some((group) => groupsOf(topics).includes(group))) return true;
   return reachable(groupsOf(topics), ({ streams }) => groupsOf(streams)).some(
     (group) =>
@@ -133,7 +134,7 @@ function recordSourcesOf(graph: Graph, nodes: readonly PlanNode[]): SourceNode[]
   return feedersOf(graph, nodes).filter((node) => node.kind === "source");
 }
 
-/** Returns the nodes and all whose records reach them, without the tables that they wait for. */
+/** Returns the nodes and their upstream nodes, without the tables that a stream only waits for. */
 function feedersOf(graph: Graph, nodes: readonly PlanNode[]): PlanNode[] {
   const recordInputsOf = (node: PlanNode) =>
     timeUseOf(node).awaitsTables ? node.inputs.slice(0, 1) : inputsOf(graph, node);

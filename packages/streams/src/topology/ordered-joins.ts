@@ -94,7 +94,7 @@ function ownerOf(graph: Graph, { definition }: KeyedStore): PlanNode {
   return graph.nodes.find(isOwner) as PlanNode;
 }
 
-/** Only a table that reads one of the user's topics directly receives its updates in order. */
+/** Whether a table is downstream of a merge, a time-based operator or a repartition topic. */
 function isFedOutOfOrder(graph: Graph, table: PlanNode): boolean {
   return upstreamNodesOf(graph, [table]).some(
     (node) =>

@@ -2,7 +2,7 @@ import type { PlanNode, SourceNode } from "../contracts/plan.ts";
 import type { TimeUse } from "../contracts/time.ts";
 import type { Graph } from "./graph.ts";
 
-/** Returns the nodes and all that feed them, also through repartition topics. */
+/** Returns the nodes and every node upstream of them, also across repartition topics. */
 export function upstreamNodesOf(graph: Graph, nodes: readonly PlanNode[]): PlanNode[] {
   return reachable(nodes, (node) => inputsOf(graph, node));
 }

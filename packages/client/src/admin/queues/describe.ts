@@ -84,7 +84,7 @@ interface Position extends TopicPartition {
   readonly stored: StoredPartition | undefined;
 }
 
-/** Adds what the partitions' leaders know, with one request to each for all groups. */
+/** Describes share groups with their backlogs. All groups share the requests to each leader. */
 async function measure(
   context: LeadersContext,
   groups: readonly ShareGroup[],
@@ -123,7 +123,7 @@ async function measure(
 
 const kafkaWarning = "Apache Kafka reports only the number of unfinished jobs, not their states.";
 
-/** Includes the partitions that no worker has fetched from, because their jobs wait too. */
+/** Returns a group's start offset in each partition, using 0 where no worker has fetched yet. */
 async function positionsOf(
   context: LeadersContext,
   group: ShareGroup,
@@ -147,8 +147,8 @@ function toPartition({ topic, partition, stored }: Position, backlog: Backlog): 
   return {
     topic,
     partition,
-    startOffset: known(stored?.startOffset),
-    leaderEpoch: known(stored?.leaderEpoch),
+    startOffset: nullIfUnknown(stored?.startOffset),
+    leaderEpoch: nullIfUnknown(stored?.leaderEpoch),
     endOffset: backlog.endOffset,
     ...(error === null ? toBacklog(stored, backlog) : filledWith(null)),
     error: error ?? backlog.error,
@@ -159,10 +159,10 @@ function toBacklog(stored: StoredPartition | undefined, { lag, lagMs }: Backlog)
   if (stored === undefined || stored.startOffset < 0) {
     return { ...filledWith(0), unfinished: lag, ready: lag, oldestAgeMs: lagMs };
   }
-  const unfinished = known(stored.lag);
+  const unfinished = nullIfUnknown(stored.lag);
   const oldestAgeMs = unfinished === 0 ? 0 : lagMs;
   if (!stored.counts) return { ...filledWith(null), unfinished, oldestAgeMs };
-  const ready = unfinished === null ? null : known(stored.counts.ready);
+  const ready = unfinished === null ? null : nullIfUnknown(stored.counts.ready);
   return { unfinished, ...stored.counts, ready, oldestAgeMs };
 }
 
@@ -190,7 +190,7 @@ function buildBacklog(get: (field: keyof QueueBacklog) => number | null): QueueB
   };
 }
 
-/** The protocol uses -1 for an unknown value. */
-function known(value = -1): number | null {
+/** Converts the protocol's -1 for an unknown value to null. */
+function nullIfUnknown(value = -1): number | null {
   return value < 0 ? null : value;
 }

@@ -11,7 +11,7 @@ import { listQueues } from "./describe.ts";
 /** Dead letters count as stuck if their partition has written none for this long. */
 const deadLetterWaitMs = 1_500;
 
-/** The values of a resource's configs, or the error that hides them. */
+/** By resource name: the values of its configs, or the error with which reading them failed. */
 type Configs = ReadonlyMap<string, Map<string, string | null> | SordiniError>;
 
 /**
@@ -52,7 +52,10 @@ export async function inspectQueues(
   };
 }
 
-/** Reads the counts a second time, because a healthy queue also has dead letters in flight. */
+/**
+ * Returns the groups whose dead letters are not being written. It reads the counts a second time,
+ * because a healthy queue also has dead letters in flight.
+ */
 async function findStuck(
   context: InspectionContext,
   queues: readonly QueueDescription[],

@@ -3,7 +3,7 @@ import { change, query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
 
 export const backupEndpoints = {
-  /** Unlike the list of backups, this works while the store is down. */
+  /** Describes each broker's uploads. Unlike `backups.list`, it works while the store is down. */
   "backups.uploads": query(
     v.object({ topic: v.exactOptional(v.string()) }),
     async (filter, { admin }) => {

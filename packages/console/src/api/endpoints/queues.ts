@@ -18,7 +18,7 @@ export const queueEndpoints = {
     return { ...queue, partitions };
   }),
 
-  /** This is a query of its own, because it needs DescribeConfigs on the group. */
+  /** Reads the dead-letter settings, separately because that needs DescribeConfigs on the group. */
   "queues.settings": query(ofQueue, async ({ group }, { admin }) => {
     const [config] = await admin.describeConfigs([{ type: "group", name: group }]);
     const get = (name: string) => config?.entries.find(({ key }) => key === name)?.value || null;

@@ -42,7 +42,7 @@ interface Observed extends AdvisedPartition {
 }
 
 /** The partitions of an idle group that follow each other: all, or those with one number. */
-interface Meeting {
+interface IdleSubgroup {
   readonly id: string;
   readonly group: IdleGroup;
   readonly members: readonly Observed[];
@@ -110,8 +110,10 @@ export class TimeAdvisor {
     const all = snapshot.map((state) => this.#observe(state, options));
     const of = (topics: readonly string[]) => all.filter(({ topic }) => topics.includes(topic));
     for (const group of this.#plan.idleGroups) {
-      const meetings = Map.groupBy(of(group.topics), (each) => meetingOf(group, each.partition));
-      for (const [id, members] of meetings) {
+      const subgroups = Map.groupBy(of(group.topics), (each) =>
+        subgroupIdOf(group, each.partition),
+      );
+      for (const [id, members] of subgroups) {
         const spans = (topic: string) =>
           (group.scope === sharedScope ? this.#plan.groups.get(topic) : group)?.spansPartitions;
         const streams = of(group.streams).filter(
@@ -168,7 +170,7 @@ export class TimeAdvisor {
     return { ...state, quietMs, isFinished: isAtEnd && !time.isPending, advice };
   }
 
-  #adviseIdle({ id, group, members, streams }: Meeting, options: AdviceOptions): void {
+  #adviseIdle({ id, group, members, streams }: IdleSubgroup, options: AdviceOptions): void {
     const { scope, hasTimers } = group;
     const history = this.#histories.get(id) ?? { times: [], runsFromMs: null };
     this.#histories.set(id, history);
@@ -269,7 +271,7 @@ function isPlausible(jumpMs: number, acceptedMs: number, options: AdviceOptions)
   return Math.min(jumpMs - acceptedMs, options.wallMs - jumpMs) <= plausibleGapMsMax;
 }
 
-function meetingOf({ scope, topics, spansPartitions }: IdleGroup, partition: number): string {
+function subgroupIdOf({ scope, topics, spansPartitions }: IdleGroup, partition: number): string {
   return `${scope}/${topics[0]}/${spansPartitions ? "all" : partition}`;
 }
 
