@@ -87,16 +87,17 @@ export class DelayedJobs {
     this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The queue is closed"));
   }
 
-  async #prepare(framing: Framing): Promise<void> {
+  #prepare(framing: Framing): Promise<void> {
     const { runtime, brokers, onWaiting } = this.#context;
     const { signal } = this.#closed;
     const wait = new Wait(runtime.clock);
     const times = { timeoutMs: brokers.requestTimeoutMs, sinceMs: wait.sinceMs };
-    try {
-      const prepared = framing.prepare({ runtime, wait, signal, ...times });
-      await new WaitReporter(runtime, onWaiting).during(wait, prepared);
-    } finally {
-      this.#preparing = null;
-    }
+    const prepared = framing.prepare({ runtime, wait, signal, ...times });
+    const preparing = new WaitReporter(runtime, onWaiting).during(wait, prepared);
+    // The waiting calls resume directly after this callback, so no new call can overtake them. They
+    // also receive any error.
+    const clear = () => (this.#preparing = null);
+    preparing.then(clear, clear);
+    return preparing;
   }
 }
