@@ -69,9 +69,18 @@ async function findNewestManifest(
       ({ file }) => parseFileName(file)?.sequence === candidate.sequence,
     );
     if (!added.every(({ file }) => files.has(file))) continue;
-    if (best === null || manifest.end > best.manifest.end) best = { ...candidate, manifest };
+    if (best === null || supersedes(manifest, best.manifest)) best = { ...candidate, manifest };
   }
   return best;
+}
+
+/**
+ * Compares two attempts to store one manifest. A put that has timed out may still have succeeded,
+ * and the partition may have become tiered or raised its log start before the retry.
+ */
+function supersedes(a: Manifest, b: Manifest): boolean {
+  if (a.isTiered !== b.isTiered) return a.isTiered;
+  return a.end === b.end ? a.logStart > b.logStart : a.end > b.end;
 }
 
 function newestFirst(a: FileOrigin, b: FileOrigin): number {
