@@ -161,11 +161,13 @@ describe("pointers (I93)", () => {
 });
 
 describe("a quorum recovery (I95)", () => {
-  test("a stale leader waits for the store, and reuses no offset", async () => {
-    const { cluster, time, ref, store, upload, copy, status } = await startTiered({
+  /** Broker 1 lacks the tiered record b=1, and leads the partition in the salvaged metadata. */
+  async function startWithStaleReplica() {
+    const started = await startTiered({
       replicas: [1, 2],
       configs: { "min.insync.replicas": "1" },
     });
+    const { cluster, time, ref, upload } = started;
     cluster.killAndFence(2);
     const salvaged = cluster.controller.image;
     await cluster.startBroker(2);
@@ -175,17 +177,49 @@ describe("a quorum recovery (I95)", () => {
     await upload("b=1");
     cluster.killAndFence(2);
     await cluster.startBroker(1);
-    store.onCall = () => "unavailable";
+    return { ...started, salvaged, role: () => [...cluster.broker(1).replicas][0]?.replica.role };
+  }
+
+  test.each(["knows", "predates"])(
+    "a stale leader waits and reuses no offset, if the metadata %s the store",
+    async (kind) => {
+      const { cluster, time, ref, store, upload, copy, status, salvaged, role } =
+        await startWithStaleReplica();
+      store.onCall = () => "unavailable";
+      const { remote } = kind === "knows" ? salvaged : emptyImage;
+      await recoverQuorum(cluster, { ...salvaged, remote });
+      await time.advance(1000);
+      expect(cluster.state(ref).leader).toBe(1);
+      expect(role()).toBe("offline");
+      expect(status().error).toContain("a-0 needs the store");
+      store.onCall = null;
+      await time.advance(1000);
+      await upload("c=1");
+      expect((await copy()).records).toEqual(["a=1", "b=1", "c=1"]);
+      expect(status().error).toBeNull();
+    },
+  );
+
+  test("a broker without a store does not lead a tiered partition", async () => {
+    const { cluster, time, store, upload, copy, restart, salvaged, role } =
+      await startWithStaleReplica();
+    cluster.brokerOptions = { ...cluster.brokerOptions, objectStore: undefined };
     await recoverQuorum(cluster, salvaged);
     await time.advance(1000);
-    expect(cluster.state(ref).leader).toBe(1);
-    expect([...cluster.broker(1).replicas][0]?.replica.role).toBe("offline");
-    expect(status().error).toContain("a-0 needs the store");
-    store.onCall = null;
-    await time.advance(1000);
+    expect(role()).toBe("offline");
+    await restart(1, store);
     await upload("c=1");
     expect((await copy()).records).toEqual(["a=1", "b=1", "c=1"]);
-    expect(status().error).toBeNull();
+  });
+
+  test("an operator can give up a store that is lost", async () => {
+    const { cluster, time, write } = await startTiered({
+      configs: { "remote.log.delete.on.disable": "true" },
+    });
+    cluster.brokerOptions = { ...cluster.brokerOptions, objectStore: undefined };
+    await recoverQuorum(cluster, cluster.controller.image);
+    await time.advance(1000);
+    await write("b=1");
   });
 
   test("a leader waits even if the metadata has lost the store", async () => {
@@ -333,6 +367,9 @@ describe("an unclean election (I95)", () => {
     await time.advance(1000);
     expect(await send(19)).toMatchObject({ error: "NOT_LEADER_OR_FOLLOWER" });
     expect(status().error).toContain("a-0 needs the store");
+    await started.restart(2, undefined);
+    expect(await send(19)).toMatchObject({ error: "NOT_LEADER_OR_FOLLOWER" });
+    await started.restart(2, store);
     store.onCall = null;
     await time.advance(1000);
     await started.restart(2, store);

@@ -1,6 +1,9 @@
 import { failure, type LogSink, type NodeId, type Offset, type Timers } from "@sordini/base";
+import { partitionOf } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import type { LogSnapshot, PartitionLog } from "@sordini/storage";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import { mayBeOutdated } from "../downloads/outdated-pointers.ts";
 import { IdleRole, type Partition } from "../replicas/partition.ts";
 import { prepareDiscard } from "../replicas/quarantine.ts";
 
@@ -21,6 +24,7 @@ export function hasDiverged(log: PartitionLog, pointer: RemotePointer): boolean 
 /** What `prepareTieredLeader` needs from the broker. */
 export interface TieredLeaderHost {
   readonly nodeId: NodeId;
+  readonly view: ClusterView;
   readonly log: LogSink;
   readonly timers: Timers;
   readonly remote?: { readonly rebuilder: Rebuilder } | undefined;
@@ -39,7 +43,12 @@ interface Rebuilder {
  */
 export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost): boolean {
   const { log, producers, remotePointer: pointer, name } = partition;
-  if (host.remote?.rebuilder.prepare(partition) === false) {
+  const lacksStore = host.remote === undefined && needsStoreToLead(partition, host.view);
+  if (lacksStore) {
+    const reason = "sordini.object.store.url is not set on this broker";
+    host.log.error("A leader is waiting for the object store", { partition: name, reason });
+  }
+  if (lacksStore || host.remote?.rebuilder.prepare(partition) === false) {
     partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `${name} is waiting for the store`));
     return false;
   }
@@ -62,4 +71,18 @@ export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost
     });
   });
   return false;
+}
+
+/**
+ * Returns true if a leader that has not read the store could reuse the offsets of tiered records,
+ * or store a retry of them. An operator accepts that risk with `remote.log.delete.on.disable`.
+ */
+function needsStoreToLead(partition: Partition, view: ClusterView): boolean {
+  const { ref, log, topicName, remotePointer, tieredPointer } = partition;
+  if (tieredPointer === null && !view.topicSetting(topicName, "remote.storage.enable"))
+    return false;
+  if (view.topicSetting(topicName, "remote.log.delete.on.disable")) return false;
+  const leaderEpoch = partitionOf(view.image, ref)?.leaderEpoch ?? 0;
+  if (mayBeOutdated(view.image, remotePointer, leaderEpoch)) return true;
+  return tieredPointer !== null && log !== null && hasDiverged(log, tieredPointer);
 }
