@@ -124,7 +124,7 @@ export class Broker {
     return this.#session?.fenced ?? true;
   }
 
-  /** Undefined without an object store. */
+  /** The component that uploads this broker's partitions, or undefined without an object store. */
   get remote(): RemoteStorage | undefined {
     return this.#components.remote;
   }

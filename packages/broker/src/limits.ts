@@ -194,7 +194,7 @@ export const coordinatorLoadWaitMsMax = 500;
 export const stableOffsetsWaitMsMax = 100;
 /** How many log ends the description of one share group requests at a time. */
 export const shareOffsetReadsMax = 500;
-/** How long it waits for them, so that a silent leader fails only its own partitions. */
+/** The timeout of those requests, so that a silent leader fails only its own partitions. */
 export const shareOffsetsWaitMsMax = 5_000;
 /** How long a member whose session ended has to open a new one before it is removed. */
 export const memberGraceMs = 200;

@@ -94,7 +94,7 @@ export interface PointerChange {
   readonly topicId: TopicId;
   readonly partition: number;
   readonly leaderEpoch: Epoch;
-  /** It must follow the current revision: the change is a compare-and-set (I93). */
+  /** The current revision plus 1, which makes the change a compare-and-set (I93). */
   readonly revision: number;
   readonly pointer: RemotePointer;
 }
@@ -106,7 +106,7 @@ export interface AdoptObjectStore extends BrokerProcess {
   readonly previousStoreId: Uuid | null;
 }
 
-/** The broker reads the outcome from the metadata, as it must if the reply is lost. */
+/** An empty reply. The broker reads the outcome from the metadata, since a reply can be lost. */
 export interface RemoteReply<Kind> {
   readonly kind: Kind;
 }

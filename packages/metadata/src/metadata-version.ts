@@ -66,7 +66,10 @@ export function checkRecordLevel(kind: RecordKind, image: Image): string | null 
   );
 }
 
-/** Returns UNSUPPORTED_VERSION while a node may lack queues, or a `subject` of their level. */
+/**
+ * Returns UNSUPPORTED_VERSION until `queuesMetadataVersion` is finalized. `subject` names the
+ * feature in the error message.
+ */
 export function checkQueuesEnabled(image: Image, subject = "Queues"): Failure | null {
   const finalized = metadataVersionOf(image);
   if (finalized >= queuesMetadataVersion) return null;

@@ -37,7 +37,7 @@ export const emptyRemoteImage: RemoteImage = {
 type WithRemote = { readonly remote: RemoteImage };
 type Ref = Pick<RemotePointerSet, "topicId" | "partition">;
 
-/** Returns undefined until the partition's first upload has been committed. */
+/** Returns a partition's remote pointer, or undefined until its first upload is committed. */
 export function remotePointerOf({ remote }: WithRemote, ref: Ref): RemotePointer | undefined {
   return remote.pointers.get(ref.topicId)?.get(ref.partition)?.pointer;
 }

@@ -68,7 +68,10 @@ export async function listBackups(
   return summaries.filter((each) => each !== null);
 }
 
-/** Returns null if the backup has expired. If the marker is corrupt, it reads the document. */
+/**
+ * Reads a backup's summary from its marker, or from its document if the marker is corrupt. Returns
+ * null if the backup has been deleted.
+ */
 export function getBackupSummary(
   ports: ReadPorts,
   ref: BackupEntry,

@@ -33,7 +33,7 @@ export function encodeDocument(value: object, options: DocumentOptions): Uint8Ar
   return joinBytes([utf8Encode(headerOf(body, options)), body]);
 }
 
-/** Throws an ObjectStoreError of the kind `corrupt`. */
+/** Verifies and parses a document. Throws an ObjectStoreError of the kind `corrupt`. */
 export function decodeDocument<T>(
   bytes: Uint8Array,
   schema: v.GenericSchema<unknown, T>,
@@ -58,7 +58,10 @@ export function putDocument(
   return store.put(name, [bytes], callOptionsFor(bytes.length));
 }
 
-/** The size of a large document extends the timeout. Rejects with an ObjectStoreError. */
+/**
+ * Downloads and verifies a document. The size of a large document extends the timeout. Rejects with
+ * an ObjectStoreError.
+ */
 export async function getDocument<T>(
   { store, crc32c }: ReadPorts,
   object: string | { readonly name: string; readonly sizeBytes: number },

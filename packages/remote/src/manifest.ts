@@ -36,11 +36,14 @@ const manifestSchema = v.object({
   isTiered: v.boolean(),
   /** The leader epochs of the offsets from `logStart` to `end`. */
   epochs: v.array(v.object({ epoch: quantity, start: quantity })),
-  /** They are in offset order, and each begins where the previous one ends. */
+  /** The extents are in offset order, and each begins where the previous one ends. */
   extents: v.array(extentSchema),
 });
 
-/** The offsets from `from` up to, but excluding, `to`. Compaction may have left gaps in them. */
+/**
+ * Refers to a data object, or to a page, which is a stored list of further extents. It covers the
+ * offsets from `from` up to, but excluding, `to`. Compaction may have left gaps in them.
+ */
 export type Extent = Readonly<v.InferOutput<typeof extentSchema>>;
 
 /** Lists the objects of a partition. Its size is logarithmic in their number. */

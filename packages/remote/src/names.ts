@@ -17,7 +17,7 @@ export interface RemotePartition {
   readonly partition: number;
 }
 
-/** The commit for which a file was written. Once that cannot happen, no manifest can add it. */
+/** Identifies the pointer commit for which a file was written. No other commit can add the file. */
 export interface FileOrigin {
   readonly sequence: number;
   readonly leaderEpoch: Epoch;
@@ -49,7 +49,7 @@ export function newFileName(
   return `${String(sequence).padStart(12, "0")}-${leaderEpoch}-${random}.${kind}`;
 }
 
-/** Returns null for a name that `newFileName` cannot have returned. */
+/** Parses a name from `newFileName`. Returns null for any other name. */
 export function parseFileName(file: string): (FileOrigin & { readonly kind: FileKind }) | null {
   const [, sequence, leaderEpoch, kind] = filePattern.exec(file) ?? [];
   if (kind === undefined) return null;

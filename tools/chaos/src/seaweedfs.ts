@@ -54,7 +54,7 @@ export class Seaweed implements AsyncDisposable {
     process.on("exit", this.#onExit);
   }
 
-  /** Needs `weed` on PATH, and `seaweedCredentials` in the environment. */
+  /** Starts a server. It needs `weed` on PATH, and `seaweedCredentials` in the environment. */
   static async start(): Promise<Seaweed> {
     const server = new Seaweed(await freePorts(portFlags.length));
     try {

@@ -1,9 +1,11 @@
-// The internal topics of Streams apps are restored only as far as their offsets (docs/adr/0111).
+// A Streams app's state must match its committed offsets. A restore therefore cuts the app's
+// internal topics: it omits the transactions that the backed-up offsets do not include
+// (docs/adr/0111).
 
 import { type Image, topicsOf } from "@sordini/metadata";
 import type { BackupPartition } from "@sordini/remote";
 
-/** What a leader knows that may prevent a cut. See `Partition` and `LeaderReplica`. */
+/** The leader's state from which `cutStartOf` decides. See `Partition` and `LeaderReplica`. */
 export interface LogHistory {
   readonly leaderEpoch: number;
   readonly cleanerReadEnd: number;

@@ -15,7 +15,7 @@ import {
 } from "@sordini/remote";
 import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
 import { asStoreError, repeat } from "../remote/context.ts";
-import { capture, findOvertaken, refreshMetadata, retryForAWhile } from "./capture.ts";
+import { capture, findDeletedPositions, refreshMetadata, retryForAWhile } from "./capture.ts";
 import { type BackupContext, BackupError } from "./context.ts";
 
 const capturesMax = 3;
@@ -53,7 +53,7 @@ export class Backups implements CoordinatorLifecycle {
     this.#job?.cancel();
   }
 
-  /** Returns null unless this broker runs the periodic backups. It does no I/O. */
+  /** Returns the state of the periodic backups from memory, or null if another broker runs them. */
   status(): BackupStatus | null {
     if (!this.#isResponsible || (this.#recent === null && this.#error === null)) return null;
     return {
@@ -161,10 +161,10 @@ export class Backups implements CoordinatorLifecycle {
       const nowMs = Math.floor(clock.confirmedTime()?.earliestMs ?? clock.wallMs());
       const createdAtMs = Math.max(nowMs, (previous?.createdAtMs ?? 0) + 1);
       const { races, ...captured } = await capture(context);
-      const overtaken = [...races, ...(await findOvertaken(context, captured))];
-      if (overtaken.length > 0 && attempt < capturesMax) continue;
+      const retriable = [...races, ...(await findDeletedPositions(context, captured))];
+      if (retriable.length > 0 && attempt < capturesMax) continue;
       const id = newBackupId(createdAtMs, rng);
-      const problems = [...captured.problems, ...overtaken];
+      const problems = [...captured.problems, ...retriable];
       const backup = { ...captured, id, clusterId, createdAtMs, problems };
       const names = backupNamesOf(backup);
       await putDocument(context, names.document, backup);
@@ -186,7 +186,10 @@ function isComplete({ problems }: BackupSummary): boolean {
   return problems.length === 0;
 }
 
-/** The error is not retriable, so that a client reports it instead of waiting for minutes. */
+/**
+ * Converts an error of a backup or the store to a Failure. The error is not retriable, so that a
+ * client reports it instead of waiting for minutes.
+ */
 function toFailure(error: unknown): Failure {
   const { message } = error instanceof BackupError ? error : asStoreError(error);
   return failure("UNKNOWN_SERVER_ERROR", message);

@@ -29,7 +29,11 @@ import {
 
 export type Captured = Omit<Backup, "id" | "clusterId" | "createdAtMs">;
 
-/** A scheduled job or a closed window leaves its topic only after its result has been written. */
+/**
+ * The order in which topics are captured. A scheduled job or a closed window leaves its topic only
+ * after its result has been written, so capturing that topic first cannot miss both. Schemas come
+ * last, so that every captured record has its schema.
+ */
 const stages: readonly ((topic: string) => boolean)[] = [
   (topic) => topic === scheduledRecordsTopic || topic.endsWith("-changelog"),
   (topic) => topic !== schemasTopic,
@@ -102,7 +106,10 @@ function cutAppTopics(earlier: readonly UploadedTopic[], all: readonly UploadedT
  * Describes the positions whose next records were consumed and deleted during the capture. If a
  * position below the log start has not moved since, the live group has lost those records too.
  */
-export async function findOvertaken(context: BackupContext, captured: Captured): Promise<string[]> {
+export async function findDeletedPositions(
+  context: BackupContext,
+  captured: Captured,
+): Promise<string[]> {
   const topics = new Map(captured.topics.map((each) => [each.topicId, each]));
   const below = (groups: readonly BackupGroup[]) =>
     groups.flatMap(({ groupId, offsets, shares }) => {
@@ -211,7 +218,7 @@ async function uploadOnce(context: BackupContext, open: readonly PartitionCaptur
   await Promise.all(calls);
 }
 
-/** Returns false if no attempt has succeeded within the time limit of one step. */
+/** Repeats `attempt` until it returns true. Returns false after the time limit of a backup step. */
 export async function retryForAWhile(
   { clock, timers, limits }: BackupContext,
   attempt: () => Promise<boolean>,

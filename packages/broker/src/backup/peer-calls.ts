@@ -29,7 +29,7 @@ export const uploadsPerCallMax = 1_000;
 const uploadSchema = v.object({
   topicId: v.string(),
   partition: quantity,
-  /** It keeps a deposed leader from reporting its old high watermark. */
+  /** The epoch keeps a deposed leader from reporting its old high watermark. */
   leaderEpoch: quantity,
   /** Null stands for the present high watermark. */
   end: v.nullable(quantity),

@@ -46,7 +46,7 @@ export async function restorePositions(
   return (await Promise.all(writes)).find((each) => each !== null) ?? null;
 }
 
-/** It writes like a partition's leader, so the pages of earlier calls stay. */
+/** Writes a share partition's state as its leader would, which keeps the pages of earlier calls. */
 async function restoreShare(
   store: ShareStateStore,
   share: ShareBackup & { readonly groupId: string },

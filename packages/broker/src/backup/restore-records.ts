@@ -95,7 +95,10 @@ function findRestoringLeader(
   return leader.checkAppendable(-1) ?? leader;
 }
 
-/** A tiered topic may be larger than the disks, which are freed only as fast as it is uploaded. */
+/**
+ * Returns true if the restore must wait for uploads. A tiered topic may be larger than the disks,
+ * which are freed only as fast as it is uploaded.
+ */
 function isUploadBehind({ remote, view }: RestorePorts, { ref }: LeaderReplica): boolean {
   const copy = remote?.logOf(ref);
   if (remote === undefined || copy === undefined || remote.isRefused) return false;
@@ -108,13 +111,16 @@ function isUploadBehind({ remote, view }: RestorePorts, { ref }: LeaderReplica):
 const fullQueries: readonly RecordsQuery[] = [
   { kind: "check", rules: permissiveRecordRules, decompressedBytesMax: Infinity },
 ];
-/** A check would refuse the offset gaps of a compacted batch. These queries also parse it. */
+/** These queries parse a compacted batch, whose offset gaps a `check` query would refuse. */
 const compactedQueries: readonly RecordsQuery[] = [
   { kind: "keys", secret: [0, 0, 0, 0] },
   { kind: "find", timestampMs: Infinity, offsetMin: 0, parsesHeaders: true },
 ];
 
-/** The topic's limits on sizes and timestamps do not apply, because the records were once legal. */
+/**
+ * Parses and validates restored batches. The topic's limits on sizes and timestamps do not apply,
+ * because the records were once legal.
+ */
 async function validate(
   { crc32c, inspector }: RestorePorts,
   bytes: Uint8Array,

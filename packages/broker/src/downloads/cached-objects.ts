@@ -26,7 +26,9 @@ export interface BlockLocation extends BlockSpan {
 export interface CachedObjectsOptions {
   readonly source: PartitionSource;
   readonly cache: DownloadCache;
-  /** Distinguishes this object's blocks from those of an earlier leadership. */
+  /**
+   * Part of each block's cache key, so that a new leader replica shares no block with an old one.
+   */
   readonly id: number;
   readonly knownManifest: (file: string) => Manifest | undefined;
   /** The memory that is charged for a manifest or a page. */
@@ -38,7 +40,7 @@ const abortedTransactionBytes = 64;
 /** Reads one partition's objects through the cache. Its promises reject with ObjectStoreError. */
 export class CachedObjects {
   readonly #options: CachedObjectsOptions;
-  /** A cached block is found without the manifest, which changes with every upload. */
+  /** The cached blocks, so that a fetch finds them without the manifest, which changes often. */
   readonly #blocks = new Map<string, RemoteBlock>();
 
   constructor(options: CachedObjectsOptions) {

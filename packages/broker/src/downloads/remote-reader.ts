@@ -169,7 +169,7 @@ export class RemoteReader {
     leader.wakeReaders();
   }
 
-  /** Only a reader that goes on to a second block gets the full depth. */
+  /** Prefetches the blocks after this one: one at first, and more if the consumer reads on. */
   #readAhead(leader: TieredLeader, { logEnd: from, readAhead }: RemoteBlock): void {
     if (from >= leader.localStart) return;
     void this.run(leader, async (log, pointer) => {

@@ -148,7 +148,7 @@ async function firstTimestamp(
   return offset >= end ? "noRecord" : "unknown";
 }
 
-/** Returns undefined if the store fails or is slow. */
+/** Downloads the block with offset `from`. Returns undefined if the store fails or is slow. */
 async function downloadBlockAt(
   leader: LeaderReplica,
   from: Offset,

@@ -38,7 +38,9 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
     this.#onChanged = onChanged;
   }
 
-  /** Returns false after a new leader epoch or a wait for a leader, which need a new object. */
+  /**
+   * Returns whether the next fetch can reuse this entry: not after a new epoch or a leader wait.
+   */
   canMoveTo({ leaderEpoch }: P): boolean {
     return leaderEpoch === this.requested.leaderEpoch && !this.hasAwaitedLeader;
   }

@@ -290,7 +290,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     }
   }
 
-  /** As in Kafka, even a short wait yields remote records. It must delay no local partition. */
+  /** Returns true if all partitions are downloading, which extends a short wait, as in Kafka. */
   #mustAwaitDownloads({ maxWaitMs, isUrgent }: Round<P>): boolean {
     if (maxWaitMs >= remoteWaitMs || isUrgent || this.#response.sizeBytes > 0) return false;
     for (const { isDownloading } of this.#partitions.values()) if (!isDownloading) return false;

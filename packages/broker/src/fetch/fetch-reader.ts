@@ -128,7 +128,10 @@ export class FetchReader {
     }
   }
 
-  /** After a quorum recovery, only the store may know that a partition was already tiered. */
+  /**
+   * Returns true if an offset below the log start may still be in the store. After a quorum
+   * recovery, only the store may know that a partition was already tiered.
+   */
   #mayBeOnlyRemote({ logStart }: ReadableReplica, requested: FetchPartition): boolean {
     if (requested.offset >= logStart) return false;
     const partition = this.#options.partitions.get(requested);
@@ -138,7 +141,10 @@ export class FetchReader {
     return pointer?.isTiered !== true && mayBeOutdated(image, pointer, replica.leaderEpoch);
   }
 
-  /** Never waits for the store. Only the leader reads it, because it knows the exact log start. */
+  /**
+   * Reads tiered records from the cache, or starts their download and returns `downloading`. Only
+   * the leader serves them, because it knows the exact log start.
+   */
   #readRemote(
     replica: ReadableReplica,
     requested: FetchPartition,
@@ -317,7 +323,10 @@ function checkEpoch(
   return { ...failure("OFFSET_OUT_OF_RANGE", message), diverging, bounds: boundsOf(replica) };
 }
 
-/** The local history gives only an upper bound for the end of an older epoch. */
+/**
+ * Checks the consumer's last fetched epoch against the manifest. The local history gives only an
+ * upper bound for the end of an older epoch.
+ */
 function checkRemoteEpoch(
   leader: LeaderReplica,
   requested: FetchPartition,

@@ -29,7 +29,7 @@ interface Search {
   readonly end: Offset;
 }
 
-/** Like `LeaderReplica.endOf`, which knows only an upper bound for an epoch that is not local. */
+/** Returns the end offset of a leader epoch, from the manifest if the epoch is no longer local. */
 export function findEpochEnd(
   leader: LeaderReplica,
   epoch: Epoch,
@@ -83,7 +83,10 @@ function checkRetained({ logStart, name }: LeaderReplica, found: Found): Found {
   return failure("OFFSET_NOT_AVAILABLE", `Records of ${name} were deleted during the lookup`);
 }
 
-/** With `trustsHeader`, a batch that reaches the timestamp matches even if no record of it does. */
+/**
+ * Finds the first remote record at or after a timestamp. With `trustsHeader`, a batch that reaches
+ * the timestamp matches even if no record of it does.
+ */
 async function findFirst(
   search: Search,
   timestampMs: Millis,
@@ -110,7 +113,10 @@ async function findFirst(
   return null;
 }
 
-/** Returns at least `knownMs`. It downloads only what straddles an end of the searched offsets. */
+/**
+ * Returns the largest timestamp of the searched offsets, or `knownMs` if that is larger. Only the
+ * extents that straddle an end of those offsets are downloaded.
+ */
 async function largestTimestampIn(
   extents: readonly Extent[],
   search: Search,

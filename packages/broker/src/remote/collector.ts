@@ -42,15 +42,15 @@ const namesPerTickMax = 2000;
  */
 export class Collector {
   deletedObjects = 0;
-  /** Why the latest round has kept objects that it could not examine, or null. */
+  /** The last error of the latest scan of the store, or null. The affected objects were kept. */
   error: string | null = null;
   readonly #context: RemoteContext;
   readonly #identity: StoreIdentity;
-  /** What the first pass has found. It has at most about two windows of names. */
+  /** The names that await their second pass. There are at most about twice `collectWindow`. */
   #unreachable: string[] = [];
-  /** The name after which the listing continues. It is empty between two rounds. */
+  /** The name after which the listing continues. It is empty once the whole store is scanned. */
   #cursor = "";
-  #roundError: string | null = null;
+  #scanError: string | null = null;
   #isStopped = false;
 
   constructor(context: RemoteContext, identity: StoreIdentity) {
@@ -77,8 +77,8 @@ export class Collector {
       this.#onError(error);
     }
     if (this.#cursor === "") {
-      this.error = this.#roundError;
-      this.#roundError = null;
+      this.error = this.#scanError;
+      this.#scanError = null;
     }
     return this.#unreachable.length > 0 ? limits.collectGraceMs : limits.collectIntervalMs;
   }
@@ -118,7 +118,10 @@ export class Collector {
     });
   }
 
-  /** Rejects if a backup is unreadable. An unreadable manifest protects its whole partition. */
+  /**
+   * Returns the names that no pointer and no backup needs. Rejects if a backup is unreadable. An
+   * unreadable manifest protects all objects of its partition.
+   */
   async #unreachableAmong(names: readonly string[]): Promise<string[]> {
     const { sync, view } = this.#context;
     if (names.length === 0 || !this.#mayRun) return [];
@@ -177,7 +180,7 @@ export class Collector {
     }
   }
 
-  /** A failure is recorded, and does not affect the other items. */
+  /** Runs `work` on a few items at a time. An error is recorded, and the other items continue. */
   async #forEach<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
     const remaining = items.values();
     const run = async (): Promise<void> => {
@@ -190,10 +193,10 @@ export class Collector {
 
   #onError(error: unknown): void {
     const { message: reason } = asStoreError(error);
-    if (this.#roundError === null && !this.#isStopped) {
+    if (this.#scanError === null && !this.#isStopped) {
       this.#context.log.warn("Cannot delete unused objects from the object store", { reason });
     }
-    this.#roundError = reason;
+    this.#scanError = reason;
     this.error = reason;
   }
 }

@@ -14,7 +14,7 @@ export const defaultRemoteLimits = {
   cacheBytes: 128 * 1024 * 1024,
   /** The number of extents in a page of a manifest. */
   pageLength: 64,
-  /** How long a smaller amount waits for its upload. */
+  /** How long a partition with less than `objectBytes` of new records waits for its upload. */
   uploadDelayMs: 300_000,
   /** How often the partitions that have changed are checked. */
   uploadCheckMs: 1000,

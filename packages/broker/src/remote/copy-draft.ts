@@ -24,7 +24,7 @@ interface DraftOptions {
 }
 
 /** A stored manifest, and the pointer that names it. */
-export interface Sealed {
+export interface StoredManifest {
   readonly manifest: Manifest;
   readonly pointer: RemotePointer;
 }
@@ -35,11 +35,11 @@ export function emptyManifest(topic: string): Manifest {
 }
 
 /** Stores a manifest. Rejects with an ObjectStoreError. */
-export async function sealManifest(
+export async function storeManifest(
   target: PartitionTarget,
   manifest: Manifest,
   { file, sequence }: { readonly file: string; readonly sequence: number },
-): Promise<Sealed> {
+): Promise<StoredManifest> {
   await putManifest(target, file, manifest);
   const { logStart, end, epochs, extents, isTiered } = manifest;
   const lastEpoch = epochs.at(-1)?.epoch ?? -1;
@@ -48,10 +48,14 @@ export async function sealManifest(
   return { manifest, pointer };
 }
 
-/** The next manifest of a partition. Its methods reject with errors of the store or the disk. */
+/**
+ * Builds the next manifest of a partition's copy, which is its log in the object store. A draft
+ * either continues the current copy, or is a fresh copy that will replace it. The methods reject
+ * with errors of the store or the disk.
+ */
 export class CopyDraft {
   readonly isFresh: boolean;
-  /** Whether the records so far may become the partition's copy. */
+  /** Whether the draft has reached `#requiredEnd`, so that it may be committed. */
   isComplete = false;
   /** True if the cleaner may have removed a tombstone whose value the continued copy has. */
   hasMissedTombstone = false;
@@ -74,7 +78,7 @@ export class CopyDraft {
     return this.#manifest.end;
   }
 
-  /** Drops what is below `start`. If that is everything, the copy begins again there. */
+  /** Drops the objects below `start`. If none is left, the next upload begins at `start`. */
   async trim(start: Offset): Promise<void> {
     const before = this.#manifest;
     const logStart = Math.max(start, before.logStart);
@@ -112,14 +116,15 @@ export class CopyDraft {
   }
 
   /** Stores the manifest, and returns it with the pointer that names it. */
-  seal(isTiered: boolean): Promise<Sealed> {
+  store(isTiered: boolean): Promise<StoredManifest> {
     const name = { file: this.#newName("manifest"), sequence: this.#sequence };
-    return sealManifest(this.#remote.target, { ...this.#manifest, isTiered }, name);
+    return storeManifest(this.#remote.target, { ...this.#manifest, isTiered }, name);
   }
 
   /**
-   * A fresh copy must not be shorter than the one that it replaces. A compacted log must be copied
-   * as far as the cleaner may have read, or a key could lack both its old and its new value.
+   * Returns the offset that the draft must reach before its commit. A fresh copy must not be
+   * shorter than the one that it replaces. A compacted log must be copied as far as the cleaner may
+   * have read, or a key could lack both its old and its new value.
    */
   #requiredEnd(): Offset {
     const { leader, pointer, partition } = this.#remote;
@@ -129,7 +134,7 @@ export class CopyDraft {
     return Math.min(wanted, leader.lastStable ?? 0);
   }
 
-  /** Returns the next offset. The log verifies the CRCs of what it reads from disk. */
+  /** Adds stable batches to `builder`, and returns the next offset. The log verifies their CRCs. */
   async #read(builder: DataObjectBuilder, sizeMax: number): Promise<Offset> {
     const { leader, leaderEpoch, partition } = this.#remote;
     const { limits, timers } = this.#context;
@@ -158,8 +163,9 @@ export class CopyDraft {
 }
 
 /**
- * A batch that the cleaner removes passes this flag on to its filler (docs/adr/0029). The current
- * leader keeps its own tombstones for the store, so only the batches of earlier epochs count.
+ * Returns true if a batch of an earlier leader epoch has a delete horizon, so that the cleaner may
+ * have removed a tombstone. The empty batch that replaces a removed one keeps the flag
+ * (docs/adr/0029). The current leader keeps its own tombstones until they are uploaded.
  */
 function hasDeleteHorizon({ recordSets }: ReadResult, currentEpoch: Epoch): boolean {
   for (const bytes of recordSets) {

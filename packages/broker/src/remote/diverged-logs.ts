@@ -42,7 +42,7 @@ interface Rebuilder {
  * restarted at the remote end (I95), with the producer state of that offset (I27).
  */
 export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost): boolean {
-  const { log, producers, remotePointer: pointer, name } = partition;
+  const { log, producers, tieredPointer: pointer, name } = partition;
   const lacksStore = host.remote === undefined && needsStoreToLead(partition, host.view);
   if (lacksStore) {
     const reason = "sordini.object.store.url is not set on this broker";
@@ -52,7 +52,7 @@ export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost
     partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `${name} is waiting for the store`));
     return false;
   }
-  if (pointer?.isTiered !== true || log === null || !hasDiverged(log, pointer)) return true;
+  if (pointer === null || log === null || !hasDiverged(log, pointer)) return true;
   partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", `The log of ${name} is being restarted`));
   if (!log.online) return false;
   const at = uploadStartOf(pointer);

@@ -11,8 +11,8 @@ export interface RemoteRetention {
 }
 
 /**
- * Yields the end offsets of the oldest extents while they have expired. It downloads a page only if
- * that has not expired as a whole, and rejects with an ObjectStoreError.
+ * Yields the end offset of each expired extent, oldest first, and stops at the first retained one.
+ * A page that has expired as a whole is not downloaded. Rejects with an ObjectStoreError.
  */
 export async function* expiredEnds(
   objects: CachedObjects,

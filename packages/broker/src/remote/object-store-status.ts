@@ -11,7 +11,7 @@ export interface ObjectStoreParts {
   readonly backups: { status(): BackupStatus | null } | undefined;
 }
 
-/** Returns null if this broker neither has nor needs an object store. It does no I/O. */
+/** Returns the state of uploads and backups, or null if the broker has and needs no store. */
 export function objectStoreStatusOf(parts: ObjectStoreParts): ObjectStoreStatus | null {
   if (parts.remote === undefined) {
     if (!hasTieredPartitions(parts.view.image)) return null;
@@ -28,7 +28,10 @@ export function objectStoreStatusOf(parts: ObjectStoreParts): ObjectStoreStatus 
   };
 }
 
-/** The problems are only counted, because they name topics that a caller may not be able to see. */
+/**
+ * Summarizes the periodic backups. The problems are only counted, because they name topics that a
+ * caller may not be able to see.
+ */
 function backupProgressOf({ backups, clock }: ObjectStoreParts): BackupProgress | null {
   const status = backups?.status();
   if (!status) return null;

@@ -3,7 +3,7 @@ import type { RemotePointer } from "@sordini/model";
 import { type Manifest, ObjectStoreError } from "@sordini/remote";
 import type { PartitionLog } from "@sordini/storage";
 import { asStoreError, type RemoteContext } from "./context.ts";
-import { CopyDraft, type Sealed } from "./copy-draft.ts";
+import { CopyDraft, type StoredManifest } from "./copy-draft.ts";
 import { hasDiverged, uploadStartOf } from "./diverged-logs.ts";
 import { rebuildManifest } from "./recovered-pointers.ts";
 import type { RemoteLog } from "./remote-log.ts";
@@ -20,7 +20,7 @@ const manifestReadsMax = 3;
 /** Keeps the copy of one partition up to date. `UploadQueue` runs its steps, one at a time. */
 export class PartitionUploader {
   readonly remote: RemoteLog;
-  /** Why the latest step has failed, or null. */
+  /** The error message of the latest step, or null if it succeeded. */
   error: string | null = null;
   /** Since when the copy has been behind, on the monotonic clock, or null if it is not. */
   behindSinceMs: Millis | null = null;
@@ -28,14 +28,18 @@ export class PartitionUploader {
   readonly #log: PartitionLog;
   readonly #requests = new Set<UploadRequest>();
   #draft: CopyDraft | null = null;
-  #sealed: Sealed | null = null;
+  #uncommitted: StoredManifest | null = null;
   /** When the latest step began, and how far it could have read. */
   #stepStart = { atMs: 0, lastStable: 0 };
   /** The pointer as the current manifest describes it. */
   #written: RemotePointer | undefined;
+  /** Whether the pointer must be rebuilt from the store, because of a quorum recovery. */
   #mustRebuild: boolean;
+  /** Whether the current copy cannot be continued, so that a fresh one must replace it. */
   #isUnusable = false;
-  /** Unlike `#isUnusable`, it outlasts the commit of a step that is already running. */
+  /**
+   * Whether an operator has requested a fresh copy. A running step's commit does not clear this.
+   */
   #isDiscarded = false;
   #failedManifestReads = 0;
 
@@ -61,7 +65,7 @@ export class PartitionUploader {
     return this.#written?.isTiered ?? this.remote.leader.hasRemoteRecords;
   }
 
-  /** Tombstones from here on must stay for the fresh copy that is being made (I96). */
+  /** The end of the unfinished draft. The cleaner must keep the tombstones from there on (I96). */
   get draftEnd(): Offset {
     return this.#draft?.end ?? Infinity;
   }
@@ -164,14 +168,15 @@ export class PartitionUploader {
     await draft.trim(pointer?.isTiered === true ? pointer.logStart : leader.localStart);
     const sizeBytes = draft.isComplete ? 0 : await draft.extend(bytesMax);
     if (draft.hasMissedTombstone) this.#requireFreshCopy("it may have missed a tombstone");
-    else if (draft.isComplete) this.#sealed = await draft.seal(remote.pointer?.isTiered ?? false);
+    else if (draft.isComplete)
+      this.#uncommitted = await draft.store(remote.pointer?.isTiered ?? false);
     return sizeBytes;
   }
 
   /** Commits the manifest that `upload` has stored, if any. */
   async commit(): Promise<void> {
-    if (this.#sealed === null) return;
-    const { manifest, pointer } = this.#sealed;
+    if (this.#uncommitted === null) return;
+    const { manifest, pointer } = this.#uncommitted;
     const isFresh = this.#draft?.isFresh === true;
     await this.remote.change((current) => {
       if (current === undefined) return pointer;
@@ -179,7 +184,7 @@ export class PartitionUploader {
       const isTiered = this.#mustRebuild ? pointer.isTiered : current.isTiered;
       return { ...pointer, isTiered, logStart: Math.max(pointer.logStart, current.logStart) };
     });
-    this.#sealed = null;
+    this.#uncommitted = null;
     this.#draft = null;
     if (this.remote.pointer?.manifest !== pointer.manifest) return;
     this.remote.cacheManifest(pointer.manifest, manifest);
@@ -191,7 +196,7 @@ export class PartitionUploader {
     if (pointer.end >= lastStable || !isBacklog) this.behindSinceMs = atMs;
   }
 
-  /** A quorum recovery learns from the manifest whether a partition was tiered. */
+  /** Whether the manifest's `isTiered` is out of date. A quorum recovery relies on that flag. */
   get #hasChangedTier(): boolean {
     return this.remote.pointer?.isTiered !== this.#written?.isTiered;
   }
@@ -203,7 +208,10 @@ export class PartitionUploader {
     return this.#log.config.compaction !== null && pointer.bytes > 2 * this.#log.sizeBytes;
   }
 
-  /** A tiered copy has records that no replica has, so the uploader never replaces it. */
+  /**
+   * Throws if the local log does not continue a tiered copy. Such a copy has records that no
+   * replica has, so the uploader never replaces it.
+   */
   #checkTieredCopy(): void {
     const { pointer, leader } = this.remote;
     if (pointer?.isTiered !== true) return;
@@ -249,8 +257,8 @@ export class PartitionUploader {
   async #rebuild(): Promise<void> {
     const { target, partition, pointer: salvaged, leaderEpoch } = this.remote;
     const options = { topic: partition.topicName, salvaged, leaderEpoch, rng: this.#context.rng };
-    this.#sealed = await rebuildManifest(target, options);
-    if (this.#sealed !== null) return;
+    this.#uncommitted = await rebuildManifest(target, options);
+    if (this.#uncommitted !== null) return;
     this.#mustRebuild = false;
     this.#isUnusable = true;
   }

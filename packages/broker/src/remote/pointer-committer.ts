@@ -20,7 +20,7 @@ interface PendingChange {
  * Each partition has at most one pending change.
  */
 export class PointerCommitter {
-  /** Why the latest request has failed, or null. */
+  /** The error message of the latest request to the controller, or null if it succeeded. */
   error: string | null = null;
   readonly #context: RemoteContext;
   readonly #pending = new Set<PendingChange>();

@@ -13,7 +13,7 @@ import {
   type PartitionSource,
   type PartitionTarget,
 } from "@sordini/remote";
-import { emptyManifest, type Sealed, sealManifest } from "./copy-draft.ts";
+import { emptyManifest, type StoredManifest, storeManifest } from "./copy-draft.ts";
 
 interface RebuildOptions {
   readonly topic: string;
@@ -23,20 +23,21 @@ interface RebuildOptions {
 }
 
 /**
- * Stores the newest manifest, or an empty one, in this leader epoch, which marks its pointer as
- * rebuilt. Returns null if the store has lost the manifests. Rejects with an ObjectStoreError.
+ * Copies the newest manifest, or an empty one, to a name with this leader epoch, so that
+ * `mayBeOutdated` is false for the returned pointer. Returns null if the store has lost the
+ * manifests. Rejects with an ObjectStoreError.
  */
 export async function rebuildManifest(
   target: PartitionTarget,
   { topic, salvaged, leaderEpoch, rng }: RebuildOptions,
-): Promise<Sealed | null> {
+): Promise<StoredManifest | null> {
   const newest = await findNewestManifest(target);
   if (newest === null && salvaged !== undefined) return null;
   const base = newest?.manifest ?? emptyManifest(topic);
   const sequence = Math.max(newest?.sequence ?? 0, salvaged?.sequence ?? 0) + 1;
   const isTiered = base.isTiered || salvaged?.isTiered === true;
   const file = newFileName("manifest", { sequence, leaderEpoch }, rng);
-  const { manifest, pointer } = await sealManifest(
+  const { manifest, pointer } = await storeManifest(
     target,
     { ...base, isTiered },
     { file, sequence },

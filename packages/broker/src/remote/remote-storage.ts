@@ -77,7 +77,7 @@ export class RemoteStorage implements CoordinatorLifecycle {
     return this.#identity.isRefused;
   }
 
-  /** Returns undefined unless this broker leads the partition, and its topic is uploaded. */
+  /** Returns a partition's remote log, or undefined unless this broker leads and uploads it. */
   logOf(ref: PartitionRef): RemoteLog | undefined {
     return this.#uploaderOf(ref)?.remote;
   }
@@ -130,7 +130,7 @@ export class RemoteStorage implements CoordinatorLifecycle {
     return Math.min(remotePointer?.end ?? Infinity, this.#uploaderOf(ref)?.draftEnd ?? Infinity);
   }
 
-  /** It does no I/O, and visits only the partitions that are behind. */
+  /** Returns the upload lag, errors and counters. It visits only the partitions that are behind. */
   status(): RemoteStatus {
     const nowMs = this.context.clock.monotonicMs();
     const lag = { partitionsBehind: 0, bytesBehind: 0, behindMs: 0, error: this.#sharedError };

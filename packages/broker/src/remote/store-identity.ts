@@ -9,7 +9,7 @@ import { asStoreError, type RemoteContext } from "./context.ts";
  * marker object with a random name, which no other store can have.
  */
 export class StoreIdentity {
-  /** Why the latest check has failed, or null. */
+  /** The error message of the latest check, or null if it succeeded. */
   error: string | null = null;
   /** Whether another cluster with the same id has used the store. */
   isRefused = false;
@@ -22,7 +22,7 @@ export class StoreIdentity {
     this.#context = context;
   }
 
-  /** It stays true while the store is merely unavailable. */
+  /** Whether this broker has found the cluster's marker. An outage of the store leaves it true. */
   get isVerified(): boolean {
     const { storeId } = this.#context.view.image.remote;
     return storeId !== null && storeId === this.#verifiedId;
@@ -65,7 +65,10 @@ export class StoreIdentity {
     return null;
   }
 
-  /** A claim follows the commit of the store's id, so a failed proposal leaves none. */
+  /**
+   * Writes one object per log directory to show that this cluster owns the prefix. This follows the
+   * commit of the store's id, so a failed proposal leaves no claim.
+   */
   async #claim(storeId: Uuid): Promise<void> {
     const { image, clusterId } = this.#context.view;
     const own = image.brokers.get(this.#context.view.nodeId);
@@ -103,8 +106,9 @@ export class StoreIdentity {
   }
 
   /**
-   * Each broker that cannot find the marker writes a note to its store. If the notes of all brokers
-   * are in one store, the operator has moved the cluster there.
+   * Adopts this broker's store in place of the cluster's, or returns the reason why it cannot. Each
+   * broker that cannot find the marker writes a note to its store. If the notes of all brokers are
+   * in one store, the operator has moved the cluster there.
    */
   async #replace(storeId: Uuid): Promise<string | null> {
     const { view, store, sender } = this.#context;

@@ -32,7 +32,7 @@ const rebuildsMax = 16;
  * leader lacks tiered records, only the store knows which batches their producers may retry (I27).
  */
 export class TieredStateRebuilder {
-  /** Why partitions are still waiting, or null. */
+  /** The latest error of the store that keeps a leader waiting, or null. */
   error: string | null = null;
   readonly #context: RemoteContext;
   readonly #identity: StoreIdentity;
@@ -40,7 +40,7 @@ export class TieredStateRebuilder {
   readonly #queued = new Set<Partition>();
   readonly #running = new Set<Partition>();
   /** The leader epoch in which the store turned out to have lost all manifests of a partition. */
-  readonly #lostIn = new WeakMap<Partition, Epoch>();
+  readonly #manifestsLostIn = new WeakMap<Partition, Epoch>();
   readonly #producers = new WeakMap<Partition, DownloadedProducers>();
   #isStopped = false;
 
@@ -54,7 +54,10 @@ export class TieredStateRebuilder {
     this.#isStopped = true;
   }
 
-  /** Returns true if the replica may lead. Otherwise its role is assigned again later. */
+  /**
+   * Returns true if the replica may lead. Otherwise starts the downloads, after which the partition
+   * manager assigns the role again.
+   */
   prepare(partition: Partition): boolean {
     if (this.#running.has(partition)) return false;
     if (!this.#isWaiting(partition)) return true;
@@ -91,7 +94,7 @@ export class TieredStateRebuilder {
     // The store cannot be used before `cluster finalize`, so waiting would stop a rolling upgrade.
     if (log?.logStart === 0 && checkRecordLevel("objectStoreSet", image) !== null) return null;
     const canBeTiered = !isInternal && log?.config.compaction === null;
-    if (!canBeTiered || this.#lostIn.get(partition) === state.leaderEpoch) return null;
+    if (!canBeTiered || this.#manifestsLostIn.get(partition) === state.leaderEpoch) return null;
     return mayBeOutdated(image, pointer, state.leaderEpoch) ? state.leaderEpoch : null;
   }
 
@@ -107,7 +110,8 @@ export class TieredStateRebuilder {
   async #run(partition: Partition): Promise<void> {
     const { timers, limits, log } = this.#context;
     try {
-      if (this.#waitingEpochOf(partition) !== null) await this.#rebuildPointer(partition);
+      const leaderEpoch = this.#waitingEpochOf(partition);
+      if (leaderEpoch !== null) await this.#rebuildPointer(partition, leaderEpoch);
       else if (this.#needsProducers(partition)) await this.#downloadProducers(partition);
     } catch (error) {
       const { message: reason } = asStoreError(error);
@@ -139,20 +143,18 @@ export class TieredStateRebuilder {
     return { store, crc32c, prefix: partitionPrefixOf({ clusterId: view.clusterId, ...ref }) };
   }
 
-  async #rebuildPointer(partition: Partition): Promise<void> {
+  async #rebuildPointer(partition: Partition, leaderEpoch: Epoch): Promise<void> {
     const { view, rng, timers, limits } = this.#context;
     const { image } = view;
     const { storeId } = image.remote;
     const { ref, topicName: topic } = partition;
-    const leaderEpoch = this.#waitingEpochOf(partition);
-    if (leaderEpoch === null) return;
     const { isVerified, error } = this.#identity;
     if (!isVerified && error !== null) throw new ObjectStoreError("unavailable", error);
     if (!isVerified || storeId === null) return sleep(timers, limits.uploadCheckMs);
     const target = this.#targetOf(partition);
     const salvaged = remotePointerOf(image, ref);
     const rebuilt = await rebuildManifest(target, { topic, salvaged, leaderEpoch, rng });
-    if (rebuilt === null) this.#lostIn.set(partition, leaderEpoch);
+    if (rebuilt === null) this.#manifestsLostIn.set(partition, leaderEpoch);
     if (rebuilt === null || this.#isStopped) return;
     const { pointer } = rebuilt;
     const revision = pointerRevisionOf(image, ref) + 1;

@@ -36,7 +36,7 @@ export class Tiering implements CoordinatorLifecycle, TieringHost {
   readonly #running = new Set<Partition>();
   readonly #expiryDue = new Set<Partition>();
   readonly #expiring = new Set<Partition>();
-  /** The partitions that could not be switched yet. */
+  /** The partitions whose job could not finish its change yet. A timer checks them again. */
   readonly #postponed = new Set<Partition>();
   #timer: Timer | null = null;
 
@@ -107,12 +107,15 @@ export class Tiering implements CoordinatorLifecycle, TieringHost {
     }
   }
 
-  /** `Partition.config` may lag behind the metadata, so it is not used here. */
+  /** Reads `remote.storage.enable` from the metadata, because `Partition.config` may lag behind. */
   #isEnabled({ topicName }: Partition): boolean {
     return this.#options.remote.context.view.topicSetting(topicName, "remote.storage.enable");
   }
 
-  /** A quorum recovery may have lost the setting, which must not delete the tiered records. */
+  /**
+   * Returns the value that `pointer.isTiered` should have. A quorum recovery may have lost
+   * `remote.storage.enable`, which must not delete the tiered records.
+   */
   #shouldBeTiered(partition: Partition): boolean {
     if (this.#isEnabled(partition)) return true;
     const { tieredPointer, replica, topicName } = partition;
@@ -194,7 +197,7 @@ export class Tiering implements CoordinatorLifecycle, TieringHost {
     }
   }
 
-  /** Returns the pointer with the topic's setting, or unchanged while that is not safe. */
+  /** Returns the next pointer on the way to enabling or disabling tiering, or `current` to wait. */
   #switched({ partition, leader }: RemoteLog, current: RemotePointer): RemotePointer {
     const isTiered = this.#shouldBeTiered(partition);
     // A running deletion may have seen a pointer that is not tiered, and will not raise it.

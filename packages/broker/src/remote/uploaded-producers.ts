@@ -15,8 +15,9 @@ const concurrentFooters = 16;
 
 /**
  * Rebuilds the producer state at the end of a partition's copy from the footers of its objects,
- * except those that are older than `expirationMs`. Uploads stop at the last stable offset, so the
- * state has no open transaction. Rejects with an ObjectStoreError.
+ * except those that are older than `expirationMs`. Uploads stop at the last stable offset, so every
+ * uploaded transaction has ended, even if its marker is not in the copy. Rejects with an
+ * ObjectStoreError.
  */
 export async function downloadProducers(
   source: PartitionSource,

@@ -73,8 +73,9 @@ function recordsToQuarantine(planned: PlannedDiscard): ReturnType<typeof records
 }
 
 /**
- * A tiered leader has not deleted the offsets below its local start, and may have other records
- * there. Returns its log start, or Infinity if this log is known to agree with the store.
+ * Returns the offset from which this log may differ from the tiered records, or Infinity if it is
+ * known to agree. Offsets below a tiered leader's local start are not deleted, and the store may
+ * have other records there.
  */
 function unprovenTieredStart({ log, pointer, recoveryEpoch }: PlannedDiscard): Offset {
   if (pointer?.isTiered !== true || log.epochs.lastEpoch >= recoveryEpoch) return Infinity;

@@ -97,7 +97,7 @@ export class BrokerStatistics {
     return schemas.budget === undefined ? budgets : { ...budgets, schemaBytes: schemas.budget };
   }
 
-  /** Null without an object store. */
+  /** The state of uploads and backups, or null without an object store. */
   get objectStore(): (RemoteStatus & ObjectStoreStatus) | null {
     const { remote } = this.#options;
     const status = remote && objectStoreStatusOf(this.#options);

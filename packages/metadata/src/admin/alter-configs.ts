@@ -81,7 +81,7 @@ function authorizeAlterConfigs(
   const { changes, replaced = [] } = command;
   const denied = new Map<string, ConfigFailure>();
   const deniedTargets = checkDeadLetterTopics(changes, permissions);
-  // The marker keeps a topic out of backups, and its removal would open a half-restored topic.
+  // `restorePendingKey` keeps a topic out of backups, and removing it opens a half-restored topic.
   for (const { resource, key } of changes) {
     const denial = key === restorePendingKey ? permissions.check("alter", clusterResource) : null;
     if (denial !== null) deniedTargets.set(configResourceKey(resource), denial);

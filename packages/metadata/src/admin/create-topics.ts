@@ -85,7 +85,7 @@ export const createTopics: AdminCommandDefinition<CreateTopics, CreateTopicsRepl
   },
   authorize(command, permissions) {
     const mayCreateAny = permissions.allows("create", clusterResource);
-    // One topic with this marker makes every backup of the cluster incomplete.
+    // One topic with `restorePendingKey` makes every backup of the cluster incomplete.
     const isMarked = ({ configs }: NewTopic) =>
       configs.some(({ key }) => key === restorePendingKey);
     const marked = new Set(command.topics.filter(isMarked).map(({ name }) => name));

@@ -78,7 +78,10 @@ export async function chooseBackup(
   );
 }
 
-/** Returns the error of an unreadable document, which matters only if its cluster is chosen. */
+/**
+ * Returns the newest backup with the topic, or null. The error of an unreadable document is
+ * returned instead of thrown, because it matters only if this cluster is chosen.
+ */
 async function findNewest(ports: SourcePorts, entries: readonly BackupEntry[], topic?: string) {
   for (const entry of entries.toReversed()) {
     try {

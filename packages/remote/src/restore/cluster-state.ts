@@ -1,4 +1,4 @@
-// Restores what belongs to no topic.
+// Restores the settings of the cluster and its groups, and the users, quotas and ACLs.
 
 import { type Acl, quotaEntityTypesByName, quotaKeysByName } from "@sordini/model";
 import type { Backup } from "../backup.ts";

@@ -32,7 +32,7 @@ export async function copyRecords(source: StoredPartition, options: CopyOptions)
   }
 }
 
-/** Yields batches for all offsets from `from`. Fillers stand for those that have no record. */
+/** Yields batches for all offsets from `from`. Empty batches cover the offsets without a record. */
 async function* batchesOf(source: StoredPartition, from: Offset, { rewrite }: CopyOptions) {
   const { crc32c, prefix, manifest } = source;
   let next = from;
@@ -57,7 +57,10 @@ function* fillersOf(range: { readonly from: Offset; readonly to: Offset }, crc32
   }
 }
 
-/** A delete horizon says that all replicas have seen a tombstone, which the new ones have not. */
+/**
+ * Returns the batch without its producer and its delete horizon. A delete horizon says that all
+ * replicas have seen a tombstone, which the new ones have not.
+ */
 function plainBatchOf({ header, bytes }: StoredBatch, crc32c: Crc32c): Uint8Array {
   if ((header.attributes & deleteHorizonBit) === 0) {
     return header.producerId === -1 ? bytes : withoutProducer(bytes, crc32c);

@@ -105,7 +105,10 @@ const finishedNote =
   "This restore has already finished. A topic that was deleted since returns only with --topic, " +
   "and users, quotas and ACLs only with --repeat-access.";
 
-/** Opening the topics is the last step, so whatever is missing after it was deleted on purpose. */
+/**
+ * Returns true if an earlier run has restored the whole backup. Opening the topics is the last
+ * step, so whatever is missing after it was deleted on purpose.
+ */
 function hasFinished(backup: Backup, present: readonly ExistingTopic[]): boolean {
   const restored = present.filter((each) => isFromWholeRestore(backup, each));
   return restored.length > 0 && restored.every(({ isPending }) => !isPending);
@@ -115,7 +118,10 @@ function isFromWholeRestore({ id }: Backup, topic: ExistingTopic | undefined): b
   return topic?.isSingle === false && topic.origin.startsWith(`${id}/`);
 }
 
-/** The backup's retention defaults, users and ACLs would also apply to the cluster's own topics. */
+/**
+ * Throws a RestoreError if the target has other topics. The backup's retention defaults, users and
+ * ACLs would also apply to the cluster's own topics.
+ */
 function checkUnused(present: readonly string[], topics: readonly PlannedTopic[]): void {
   const isResumed = topics.length > 0 && topics.every(({ existing }) => existing !== undefined);
   const planned = new Set(topics.map(({ definition }) => definition.name));
@@ -127,7 +133,10 @@ function checkUnused(present: readonly string[], topics: readonly PlannedTopic[]
   );
 }
 
-/** An operator may have removed the marker by hand. */
+/**
+ * Throws a RestoreError if a topic is incomplete although it is no longer pending. An operator may
+ * have removed the setting by hand.
+ */
 async function checkFinished({ target }: RestorePorts, name: string, source: BackupTopic) {
   for (const { partition, offset } of await target.admin.listOffsets([name], "latest")) {
     const end = source.partitions[partition]?.end ?? 0;
@@ -165,7 +174,7 @@ async function listOwnBackupIds({ target }: RestorePorts): Promise<string[]> {
   }
 }
 
-/** A newer backup may have appeared since the first run, so the topics name the right one. */
+/** Returns the id of the backup that an earlier run used, since a newer one may exist by now. */
 function resumedIdOf(topics: readonly ExistingTopic[], { atMs, topic }: RestoreRequest) {
   const restored = topics.filter(
     ({ origin, isSingle }) => origin !== "" && isSingle === (topic !== undefined),

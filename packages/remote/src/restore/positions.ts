@@ -51,7 +51,10 @@ export async function restoreGroup(
   }
 }
 
-/** An incomplete backup lacks records that the queue has seen, and new ones get their offsets. */
+/**
+ * Makes a queue deliver again from its start offset, capped at `end`. An incomplete backup lacks
+ * records that the queue has seen, and new ones get their offsets.
+ */
 function rewound(share: ShareBackup, end: Offset): ShareBackup {
   const start = Math.min(share.progress.start, end);
   const counts = { ...share.progress.counts, ready: 0, active: 0, retrying: 0, deadLettering: 0 };

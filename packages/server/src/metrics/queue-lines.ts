@@ -55,7 +55,10 @@ export function* scheduleLines(schedules: readonly ScheduleStatistics[]): Lines 
   yield* family("sordini_scheduled_jobs_late_seconds", rows, ({ lateMs }) => lateMs / 1000);
 }
 
-/** Returns null if a partition is unknown, because a partial sum would look like progress. */
+/**
+ * Sums a queue's backlog over a topic's partitions. Returns null if a partition is unknown, because
+ * a partial sum would look like progress.
+ */
 function* totalOf(
   groupId: string,
   { topicId, partitions }: QueueTopicProgress,

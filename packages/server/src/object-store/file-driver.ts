@@ -91,7 +91,10 @@ export class FileDriver implements StoreDriver {
     return { kind: isRefused ? "misconfigured" : "unavailable", message: error.message };
   }
 
-  /** A call that times out leaves the queue, unless it has started and so may hold a thread. */
+  /**
+   * Runs `action` after all earlier calls. A call that times out leaves the queue, unless it has
+   * started and so may hold a thread.
+   */
   async #enqueue<T>(signal: AbortSignal, action: () => Promise<T>): Promise<T> {
     signal.throwIfAborted();
     const { promise, resolve, reject } = Promise.withResolvers<void>();
@@ -107,7 +110,10 @@ export class FileDriver implements StoreDriver {
     }
   }
 
-  /** Unmounting leaves an empty directory, which must neither take objects nor look empty. */
+  /**
+   * Throws if the store's directory is gone. Unmounting leaves an empty directory, which must not
+   * be mistaken for an empty store.
+   */
   async #checkRoot(): Promise<void> {
     const directory = this.#hasWritten ? this.#temporary : this.#root;
     if ((await unless(["ENOENT"], fs.stat(directory)))?.isDirectory()) return;

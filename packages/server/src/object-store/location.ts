@@ -4,7 +4,7 @@ import { ObjectStoreError } from "@sordini/remote";
 
 export interface S3Location {
   readonly bucket: string;
-  /** It is empty or ends with `/`. */
+  /** The prefix of all keys, which is empty or ends with `/`. */
   readonly prefix: string;
   readonly endpoint: string | null;
   readonly region: string | null;

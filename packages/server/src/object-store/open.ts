@@ -56,7 +56,7 @@ function explain(error: Error, driver: StoreDriver | undefined): Explanation {
   return driver?.explain(error) ?? { kind: "unavailable", message: error.message };
 }
 
-/** Names also come from stored documents, and must not lead out of the store's root. */
+/** Throws if a name could lead out of the store's root. Names also come from stored documents. */
 function validateName(name: string): void {
   if (name.split("/").every((part) => /^[^.\\][^\\]*$/.test(part))) return;
   throw new ObjectStoreError(

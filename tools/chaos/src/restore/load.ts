@@ -75,7 +75,10 @@ export class Load implements AsyncDisposable {
   }
 }
 
-/** Each key is written by a few consecutive transactions, so an aborted one is often its last. */
+/**
+ * Sends one transaction's records to a topic. A few consecutive transactions write each key, so its
+ * last write is often aborted.
+ */
 function send(tx: Transaction, { name, partitions }: (typeof topics)[number], number: number) {
   return Array.from({ length: recordsPerTopic }, async (_, index): Promise<DrillRecord> => {
     const key = `key-${number + index}`;

@@ -33,7 +33,7 @@ try {
   await sordini(`backup verify --from ${url}`);
   await sordini(`restore --from ${url} --bootstrap ${target.bootstrap}`);
   await checkRecords(java, target.bootstrap, lost);
-  await checkDamage(url, target.bootstrap);
+  await checkCorruption(url, target.bootstrap);
   log("PASSED");
 } catch (error) {
   const { message } = error instanceof SuppressedError ? error.suppressed : error;
@@ -62,7 +62,7 @@ async function checkRecords(java: readonly string[], bootstrap: string, lost: Lo
   }
 }
 
-async function checkDamage(url: string, bootstrap: string): Promise<void> {
+async function checkCorruption(url: string, bootstrap: string): Promise<void> {
   const store = openObjectStore(url);
   const corrupt = await firstObjectOf(store, ordinaryTopic);
   const missing = await firstObjectOf(store, tieredTopic);
@@ -72,16 +72,19 @@ async function checkDamage(url: string, bootstrap: string): Promise<void> {
   await store.delete(missing, callOptionsFor());
   log("Corrupted one object and deleted another");
   const report = await sordini(`backup verify --from ${url}`, 3);
-  const damaged = { [ordinaryTopic]: corrupt, [tieredTopic]: missing };
-  for (const [topic, name] of Object.entries(damaged)) {
+  const unreadable = { [ordinaryTopic]: corrupt, [tieredTopic]: missing };
+  for (const [topic, name] of Object.entries(unreadable)) {
     assert(report.includes(name), `The verification did not name ${name}`);
     const restore = `restore --from ${url} --bootstrap ${bootstrap}`;
-    const refusal = await sordini(`${restore} --topic ${topic} --as damaged-${topic}`, 1);
+    const refusal = await sordini(`${restore} --topic ${topic} --as unreadable-${topic}`, 1);
     assert(refusal.includes(name), `The restore did not name ${name}`);
   }
 }
 
-/** Reads the manifest, because the kills may have left objects that no backup needs. */
+/**
+ * Returns the name of a topic's first object in the backup. It comes from the manifest, because the
+ * kills may have left objects that no backup needs.
+ */
 async function firstObjectOf(store: SourcePorts["store"], name: string): Promise<string> {
   const timers: SourcePorts["timers"] = {
     after(delayMs, callback) {

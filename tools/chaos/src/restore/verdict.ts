@@ -17,8 +17,9 @@ export interface History {
 export const compactedTopic = "prices";
 
 /**
- * Each restored partition must be a prefix of its committed records that includes the required
- * ones. A compacted partition may lack a record only if it has a later one with the same key.
+ * Describes each wrong or missing record. Each restored partition must be a prefix of its committed
+ * records that includes the required ones. A compacted partition may lack a record only if it has a
+ * later one with the same key.
  */
 export function violationsOf(history: History, restored: readonly DrillRecord[]): string[] {
   const nameOf = ({ partition, offset }: DrillRecord) => `Offset ${offset} of ${partition}`;

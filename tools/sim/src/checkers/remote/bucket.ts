@@ -17,7 +17,7 @@ export interface RemoteCopy extends PartitionRef {
 
 const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
-/** A method throws InvariantViolation (I97) if an object that it needs is missing. */
+/** Decodes the stored objects. Its methods throw InvariantViolation (I97) for a missing one. */
 export class Bucket {
   readonly objects: ReadonlyMap<string, Uint8Array>;
   readonly #clusterId: Uuid;

@@ -7,12 +7,12 @@ import { type PlainRecord, plainRecordOf } from "./records.ts";
 export const storeTopics = {
   /** Only DeleteRecords removes its records. */
   tiered: "store-tiered",
-  /** It is tiered, and has a short retention by size or by time. */
+  /** This topic is tiered, and has a short retention by size or by time. */
   expiring: "store-expiring",
   /** Tiering is switched on and off. */
   switched: "store-switched",
   compacted: "store-compacted",
-  /** It is deleted during the run. */
+  /** This topic is deleted during the run. */
   temporary: "store-temporary",
 } as const;
 

@@ -29,7 +29,10 @@ export class PointerChecker {
     this.#options = options;
   }
 
-  /** Call it for each new image, before the replication checker adopts its log starts. */
+  /**
+   * Checks the new pointers. Call it for each new image, before the replication checker adopts its
+   * log starts.
+   */
   check(): void {
     for (const topic of this.#options.cluster.image.remote.pointers.values()) {
       for (const record of topic.values()) this.#checkPointer(record);

@@ -21,7 +21,7 @@ type Copy = ReturnType<typeof copiesOf>[number];
 
 /** Restores one topic of one backup with the production code, and resumes after each error. */
 export class Restorer {
-  /** A copy of the bucket from when the backup was finished, since it expires within seconds. */
+  /** A snapshot of the bucket, because the simulated cluster deletes its backups within seconds. */
   readonly store: SimObjectStore;
   /** Why the restore has not finished, or null if it has. */
   outstanding: string | null = "no restore has finished";
@@ -89,7 +89,7 @@ export class Restorer {
     };
   }
 
-  /** Compares what the two topics have committed (I99). The final read also fetches the new one. */
+  /** Compares the committed records of the restored topic with those of its source (I99). */
   #check(copy: Copy): void {
     const { cluster } = this.#client;
     const { logStart: from, end: to, topic } = copy;

@@ -150,7 +150,7 @@ export class StoreLoad {
     }
   }
 
-  /** Returns null if the backup is complete, and otherwise the reason. */
+  /** Creates and checks a backup. Returns null if it is complete, and otherwise the reason. */
   async #requestBackup(): Promise<string | null> {
     const beganMs = this.#client.process.wallMs();
     try {
@@ -165,7 +165,7 @@ export class StoreLoad {
     }
   }
 
-  /** A periodic backup would hide an uploader that only works on request. */
+  /** Turns off the periodic backups, which would hide an uploader that only works on request. */
   async #endPeriodicBackups(): Promise<string | null> {
     const resource = { type: "cluster", name: "" } as const;
     const changes = [{ resource, key: "sordini.backup.interval.ms", value: "0" }];
@@ -204,7 +204,10 @@ export class StoreLoad {
     });
   }
 
-  /** An object whose commit was still running stops being an orphan without a deletion. */
+  /**
+   * Describes an object of `earlier` that is still an orphan, or returns null. An object whose
+   * commit was still running stops being an orphan without a deletion.
+   */
   #findOrphan(earlier: ReadonlySet<string>): string | null {
     const { image } = this.#client.cluster;
     if (!brokersOf(image).some(isLive)) return null;
