@@ -81,7 +81,7 @@ test("the objects of a topic that a quorum recovery has lost are kept", async ()
   const { image } = cluster.controller;
   const without = replay(image, { kind: "topicRemoved", v: 1, topicId: ref.topicId });
   await upload("a=1");
-  await recoverQuorum(cluster, { ...without, remote: image.remote });
+  await recoverQuorum(cluster, { ...without, deletedTopics: image.deletedTopics });
   await time.advance(3000);
   expect(files()).toHaveLength(2);
 });
