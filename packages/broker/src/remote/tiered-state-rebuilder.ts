@@ -1,10 +1,5 @@
 import { type Epoch, joinBytes, sleep } from "@sordini/base";
-import {
-  checkRecordLevel,
-  partitionOf,
-  pointerRevisionOf,
-  remotePointerOf,
-} from "@sordini/metadata";
+import { partitionOf, pointerRevisionOf, remotePointerOf } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import { ObjectStoreError, partitionPrefixOf, type PartitionTarget } from "@sordini/remote";
 import { encodeProducers } from "@sordini/replication";
@@ -91,8 +86,6 @@ export class TieredStateRebuilder {
     const { ref, log, isInternal, remotePointer: pointer } = partition;
     const state = partitionOf(image, ref);
     if (state?.leader !== nodeId) return null;
-    // The store cannot be used before `cluster finalize`, so waiting would stop a rolling upgrade.
-    if (log?.logStart === 0 && checkRecordLevel("objectStoreSet", image) !== null) return null;
     const canBeTiered = !isInternal && log?.config.compaction === null;
     if (!canBeTiered || this.#manifestsLostIn.get(partition) === state.leaderEpoch) return null;
     return mayBeOutdated(image, pointer, state.leaderEpoch) ? state.leaderEpoch : null;
