@@ -1,4 +1,5 @@
 import { execFileSync } from "node:child_process";
+import { hash } from "node:crypto";
 import { once } from "node:events";
 import fs from "node:fs";
 import { createServer, type RequestListener } from "node:http";
@@ -114,16 +115,18 @@ describe("file:", () => {
 
 // The nightly tier runs the contract against SeaweedFS, in tools/chaos.
 describe("s3:", () => {
-  test("a large body is sent without a hash, and again after an error", async () => {
+  test("without TLS, a large body is sent with its MD5, and again after an error", async () => {
     const seen: unknown[] = [];
     const store = await s3Store((request, response) => {
-      void buffer(request).then(({ length }) => {
-        seen.push([request.url?.split("?")[0], request.headers["x-amz-content-sha256"], length]);
+      void buffer(request).then((body) => {
+        const { "x-amz-content-sha256": signed, "content-md5": md5 } = request.headers;
+        const isIntact = md5 === hash("md5", body, "base64");
+        seen.push([request.url?.split("?")[0], signed, isIntact, body.length]);
         response.writeHead(seen.length === 1 ? 503 : 200).end();
       });
     });
-    await store.put("a", [new Uint8Array(70_000), new Uint8Array(1)], options);
-    const expected = ["/bucket/root/a", "UNSIGNED-PAYLOAD", 70_001];
+    await store.put("a", [new Uint8Array(700_000), Uint8Array.of(1)], options);
+    const expected = ["/bucket/root/a", "UNSIGNED-PAYLOAD", true, 700_001];
     expect(seen).toEqual([expected, expected]);
   });
 

@@ -1,5 +1,6 @@
+import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
-import { setTimeout } from "node:timers/promises";
+import { setImmediate, setTimeout } from "node:timers/promises";
 import {
   DeleteObjectCommand,
   GetObjectCommand,
@@ -15,6 +16,7 @@ import type { S3Location } from "./location.ts";
 
 /** The SDK hashes a buffer on the event loop, but not a stream, so larger bodies are streamed. */
 const signedBytesMax = 64 * 1024;
+const hashSliceBytes = 256 * 1024;
 /** The SDK retries every request but a streamed one. */
 const streamRetryDelaysMs = [100, 500];
 
@@ -43,10 +45,13 @@ const adviceByError: Readonly<Record<string, string>> = {
 export class S3Driver implements StoreDriver {
   readonly #client: S3Client;
   readonly #location: S3Location;
+  readonly #usesTls: boolean;
 
   constructor(location: S3Location) {
     const { endpoint, region, pathStyle } = location;
     this.#location = location;
+    const { AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL } = process.env;
+    this.#usesTls = !/^http:/i.test(endpoint ?? (AWS_ENDPOINT_URL_S3 || AWS_ENDPOINT_URL || ""));
     this.#client = new S3Client({
       // Most other vendors have no regions, but a signature needs one.
       ...(endpoint === null ? {} : { endpoint, region: process.env["AWS_REGION"] || "us-east-1" }),
@@ -62,8 +67,15 @@ export class S3Driver implements StoreDriver {
 
   async put(name: string, parts: readonly Uint8Array[], signal: AbortSignal): Promise<void> {
     const sizeBytes = parts.reduce((sum, part) => sum + part.length, 0);
+    // The signature covers a small body, and TLS protects any. Otherwise the store needs a hash to
+    // refuse a body that was corrupted on its way, and that may become the records' only copy.
+    const isProtected = sizeBytes <= signedBytesMax || this.#usesTls;
+    const checks = {
+      ContentLength: sizeBytes,
+      ContentMD5: isProtected ? undefined : await md5Of(parts),
+    };
     const send = async (body: Uint8Array | Readable): Promise<void> => {
-      const input = { ...this.#keyOf(name), Body: body, ContentLength: sizeBytes };
+      const input = { ...this.#keyOf(name), ...checks, Body: body };
       await this.#client.send(new PutObjectCommand(input), { abortSignal: signal });
     };
     if (sizeBytes <= signedBytesMax) return send(joinBytes(parts));
@@ -156,6 +168,23 @@ function adviceFor(error: NodeJS.ErrnoException): string | undefined {
 
 function statusOf(error: Error): number | undefined {
   return (error as Partial<S3ServiceException>).$metadata?.httpStatusCode;
+}
+
+/** Returns the MD5 in base64. It yields between slices, so that requests are served meanwhile. */
+async function md5Of(parts: readonly Uint8Array[]): Promise<string> {
+  const hash = createHash("md5");
+  let bytesSinceYield = 0;
+  for (const part of parts) {
+    for (let position = 0; position < part.length; position += hashSliceBytes) {
+      const slice = part.subarray(position, position + hashSliceBytes);
+      hash.update(slice);
+      bytesSinceYield += slice.length;
+      if (bytesSinceYield < hashSliceBytes) continue;
+      bytesSinceYield = 0;
+      await setImmediate();
+    }
+  }
+  return hash.digest("base64");
 }
 
 /** Copies each chunk as it arrives, so that a large body never blocks the event loop. */
