@@ -122,9 +122,9 @@ export class TieredStateRebuilder {
   }
 
   async #downloadProducers(partition: Partition): Promise<void> {
-    const { view, clock } = this.#context;
+    const { view, clock, log } = this.#context;
     const pointer = partition.tieredPointer as RemotePointer;
-    const options = { clock, expirationMs: view.setting("producer.id.expiration.ms") };
+    const options = { clock, log, expirationMs: view.setting("producer.id.expiration.ms") };
     const state = await downloadProducers(this.#targetOf(partition), pointer, options);
     const content = joinBytes([...encodeProducers(state, clock.monotonicMs())]);
     const snapshot = { end: state.end, epoch: pointer.lastEpoch, content };

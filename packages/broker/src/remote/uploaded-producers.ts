@@ -1,4 +1,4 @@
-import type { Clock, Millis } from "@sordini/base";
+import type { Clock, LogSink, Millis } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
 import {
   type Extent,
@@ -9,9 +9,18 @@ import {
   walkExtents,
 } from "@sordini/remote";
 import { type ProducerSnapshot, ProducerTable } from "@sordini/replication";
+import { asStoreError } from "./context.ts";
 import { uploadStartOf } from "./diverged-logs.ts";
 
+interface DownloadOptions {
+  readonly clock: Clock;
+  readonly log: LogSink;
+  readonly expirationMs: Millis;
+}
+
 const concurrentFooters = 16;
+/** A download can be corrupted in transit, so a footer counts as lost only after this many. */
+const footerReadsMax = 10;
 
 /**
  * Rebuilds the producer state at the end of a partition's copy from the footers of its objects,
@@ -22,7 +31,7 @@ const concurrentFooters = 16;
 export async function downloadProducers(
   source: PartitionSource,
   pointer: RemotePointer,
-  { clock, expirationMs }: { readonly clock: Clock; readonly expirationMs: Millis },
+  { clock, log, expirationMs }: DownloadOptions,
 ): Promise<ProducerSnapshot> {
   const { extents } = await getManifest(source, pointer.manifest);
   // Either this broker's clock or the last uploader's may be ahead.
@@ -34,8 +43,8 @@ export async function downloadProducers(
   const table = new ProducerTable();
   const waiting: Extent[] = [];
   const replayWaiting = async (): Promise<void> => {
-    const footers = await Promise.all(waiting.splice(0).map((each) => getFooter(source, each)));
-    for (const batch of footers.flatMap((footer) => footer.producerBatches)) {
+    const downloads = waiting.splice(0).map((each) => producerBatchesOf(source, each, log));
+    for (const batch of (await Promise.all(downloads)).flat()) {
       table.replay({ ...batch, ...unknownContent }, clock.monotonicMs());
     }
   };
@@ -47,6 +56,24 @@ export async function downloadProducers(
   }
   await replayWaiting();
   return { ...table.snapshot(), end: uploadStartOf(pointer) };
+}
+
+/**
+ * Returns the batches that an object's footer lists, or none if the store has lost that footer. No
+ * consumer can read such an object, and the operator needs a leader to delete its offsets.
+ */
+async function producerBatchesOf(source: PartitionSource, extent: Extent, log: LogSink) {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return (await getFooter(source, extent)).producerBatches;
+    } catch (error) {
+      const { kind, message: reason } = asStoreError(error);
+      if (kind !== "missing" && kind !== "corrupt") throw error;
+      if (attempt < footerReadsMax) continue;
+      log.warn("Failed to read from the object store", { reason });
+      return [];
+    }
+  }
 }
 
 /** No batch has this codec, so the leader recognizes a retry by its sequence numbers alone. */
