@@ -15,10 +15,9 @@ beforeAll(async () => {
 
 afterAll(() => cluster?.close());
 
-async function run(line: string): Promise<string> {
+async function run(line: string): Promise<void> {
   const result = await runInProcess(line.split(" "), { bootstrap: cluster.bootstrap });
   expect(result.exitCode, `${line}: ${result.stderr}`).toBe(0);
-  return result.stderr;
 }
 
 /** Starts a kafkajs consumer, an SDK consumer and a queue worker, each in its own group. */
@@ -60,9 +59,12 @@ async function startReaders(client: Client, topic: string) {
   };
 }
 
-test.each(["running", "paused"])("%s groups skip no record of a restored topic", async (state) => {
+test.each([
+  { isPaused: false, isInBackup: true },
+  { isPaused: true, isInBackup: true },
+  { isPaused: true, isInBackup: false },
+])("running groups skip no record of a restored topic: %o", async ({ isPaused, isInBackup }) => {
   const topic = randomUUID();
-  const isPaused = state === "paused";
   await using client = new Client({ bootstrap: cluster.bootstrap });
   await using producer = client.producer();
   const produce = async (prefix: string, length: number): Promise<string[]> => {
@@ -72,35 +74,21 @@ test.each(["running", "paused"])("%s groups skip no record of a restored topic",
   };
   await run(`topic create ${topic} --partitions 1`);
   const kept = await produce("kept", 3);
+  if (!isInBackup) await run("backup create");
   await using readers = await startReaders(client, topic);
   await expect.poll(() => readers.missing(kept), patient).toEqual([]);
   for (const group of [`${topic}-kafkajs`, `${topic}-sdk`]) {
     const committed = () => client.admin().listGroupOffsets(group);
     await expect.poll(committed, patient).toMatchObject([{ offset: kept.length }]);
   }
-  await run("backup create");
+  if (isInBackup) await run("backup create");
   const lost = await produce("lost", 3);
   await expect.poll(() => readers.missing(lost), patient).toEqual([]);
 
   if (isPaused) readers.control("pause");
   await run(`topic delete ${topic}`);
-  const warnings = await run(`restore --from ${cluster.objectStoreUrl} --topic ${topic}`);
-  expect(warnings).not.toContain("reading");
+  await run(`restore --from ${cluster.objectStoreUrl} --topic ${topic}`);
   const added = await produce("added", 6);
   if (isPaused) readers.control("resume");
   await expect.poll(() => readers.missing(added), patient).toEqual([]);
-});
-
-test("a restore warns about a running group that has no offset in the backup", async () => {
-  const topic = randomUUID();
-  await using client = new Client({ bootstrap: cluster.bootstrap });
-  await run(`topic create ${topic} --partitions 1`);
-  await run("backup create");
-  await using readers = await startReaders(client, topic);
-  await client.producer().send(topic, { value: "lost" });
-  await expect.poll(() => readers.missing(["lost"]), patient).toEqual([]);
-  readers.control("pause");
-  await run(`topic delete ${topic}`);
-  const warnings = await run(`restore --from ${cluster.objectStoreUrl} --topic ${topic}`);
-  expect(warnings).toContain(`Group "${topic}-kafkajs" is reading "${topic}"`);
 });

@@ -43,6 +43,8 @@ export interface GroupBackup {
   readonly groupId: string;
   readonly offsets: readonly (PartitionId & { offset: number; metadata: string })[];
   readonly shares: readonly ShareBackup[];
+  /** If true, an offset is stored only if a member of the group subscribes to its topic. */
+  readonly onlyIfSubscribed?: boolean;
 }
 
 export interface ShareBackup extends PartitionId {

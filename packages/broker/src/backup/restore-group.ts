@@ -18,7 +18,7 @@ interface Ports {
  */
 export async function restorePositions(
   { view, groups }: Ports,
-  { groupId, offsets, shares }: GroupBackup,
+  { groupId, offsets, shares, onlyIfSubscribed = false }: GroupBackup,
   call: Call,
 ): Promise<Failure | null> {
   for (const { topicId } of [...offsets, ...shares]) {
@@ -33,7 +33,7 @@ export async function restorePositions(
       return { ...each, topic: view.topicName(each.topicId) ?? "", leaderEpoch: -1 };
     });
     const sender = { memberId: "", instanceId: null, generation: -1, isRestore: true };
-    const command = { ...sender, groupId, retentionMs: -1, offsets: named };
+    const command = { ...sender, groupId, retentionMs: -1, offsets: named, onlyIfSubscribed };
     const reply = await groups.submit({ kind: "commitOffsets", ...command }, call).reply;
     const failed = isFailure(reply) ? reply : reply.offsets.find((each) => each.failure)?.failure;
     if (failed) return failed;

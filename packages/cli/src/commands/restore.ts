@@ -1,5 +1,4 @@
 import { type Command, InvalidArgumentError } from "commander";
-import type { Admin } from "@sordini/client";
 import type { ClusterClient } from "@sordini/client/internal";
 import type { RestorePlan, RestorePorts } from "@sordini/remote/restore";
 import { type ChoiceOptions, fromHelp, withChoiceOptions, withStore } from "../backups.ts";
@@ -59,7 +58,6 @@ export function restore(context: Context): Command {
           const plan = await planRestore(ports, request);
           await write(context.stdout, describePlan(plan, dryRun ? "would restore" : "restoring"));
           printWarnings(context, plan.notes);
-          if (topic !== undefined) printWarnings(context, await checkGroups(client.admin(), plan));
           if (dryRun !== true) await run(context, ports, plan);
         }),
       );
@@ -71,39 +69,6 @@ function parseSingleTopic(name: string, previous: string | undefined): string {
   throw new InvalidArgumentError(
     "Name only one topic, and run the command again for each other one.",
   );
-}
-
-/**
- * Returns a warning for each classic group that still has partitions of the deleted topic, but no
- * offset for it in the backup. The restore does not make such a group rejoin, and only the operator
- * knows where it should resume.
- */
-async function checkGroups(admin: Admin, { backup, topics }: RestorePlan): Promise<string[]> {
-  const [planned] = topics;
-  if (planned === undefined || planned.existing?.isPending === false) return [];
-  const { name } = planned.definition;
-  const restored = new Set(
-    backup.groups
-      .filter(({ offsets }) => offsets.some(({ topicId }) => topicId === planned.source.topicId))
-      .map(({ groupId }) => groupId),
-  );
-  try {
-    const others = (await admin.listGroups()).filter(
-      ({ group, type, state }) => type === "classic" && state === "Stable" && !restored.has(group),
-    );
-    const described = await admin.describeGroups(others.map(({ group }) => group));
-    return described.flatMap(({ group, members }) => {
-      const assigned = members.flatMap(({ assignment }) => assignment);
-      if (!assigned.some(({ topic }) => topic === name)) return [];
-      return oneLine(
-        `Group "${group}" is reading "${name}", but the backup has no offset for it, so it may ` +
-          "skip new records. Stop its members, and run `sordini group reset` after the restore.",
-      );
-    });
-  } catch (error) {
-    // An unavailable coordinator of another group must not prevent the restore.
-    return [oneLine(`Cannot check which groups are reading "${name}": ${String(error)}`)];
-  }
 }
 
 async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Promise<void> {

@@ -217,6 +217,8 @@ export interface CommitOffsets extends Identity {
   readonly transaction?: TransactionRef | undefined;
   /** True for a restore's commit, which is not checked against the group's members. */
   readonly isRestore?: boolean;
+  /** If true, the offsets of topics to which no member subscribes are ignored. */
+  readonly onlyIfSubscribed?: boolean;
 }
 
 export interface NewOffset {

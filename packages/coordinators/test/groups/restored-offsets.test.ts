@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { newWorld, play } from "./play.ts";
 import type { World } from "./world.ts";
 
-function restoreOffset({ coordinator }: World, topic: string): void {
+function restoreOffset({ coordinator }: World, topic: string, onlyIfSubscribed = false) {
   const resource = { type: "topic", name: topic } as const;
   coordinator.cluster = replayAll(coordinator.cluster, [
     { kind: "configSet", v: 1, resource, key: restorePendingKey, value: "true" },
@@ -12,9 +12,10 @@ function restoreOffset({ coordinator }: World, topic: string): void {
   const sender = { groupId: "g", memberId: "", instanceId: null, generation: -1, isRestore: true };
   const offsets = [{ topic, partition: 0, offset: 3, leaderEpoch: -1, metadata: "" }];
   const command = { kind: "commitOffsets", ...sender, retentionMs: -1, offsets } as const;
-  expect(coordinator.submit(command).plan.reply).toMatchObject({ offsets: [{ failure: null }] });
+  return coordinator.submit({ ...command, onlyIfSubscribed }).plan;
 }
 
+const stored = { offsets: [{ failure: null }] };
 const classic = ["join g anna old", "sync g anna"];
 
 describe.each([
@@ -26,13 +27,20 @@ describe.each([
   function heartbeatAfterRestoreOf(topic: string): string {
     const world = newWorld();
     play(world, ...setup);
-    restoreOffset(world, topic);
+    expect(restoreOffset(world, topic).reply).toMatchObject(stored);
     world.coordinator.failOver();
     return play(world, heartbeat);
   }
 
   test("must rejoin after the restore of its topic, even at a new coordinator", () => {
     expect(heartbeatAfterRestoreOf("flights")).toContain("UNKNOWN_MEMBER_ID");
+  });
+
+  test("is rewound only in a topic to which it subscribes", () => {
+    const world = newWorld();
+    play(world, ...setup);
+    expect(restoreOffset(world, "trains", true).records).toEqual([]);
+    expect(restoreOffset(world, "flights", true).reply).toMatchObject(stored);
   });
 
   test("is not disturbed by the restore of another topic", () => {

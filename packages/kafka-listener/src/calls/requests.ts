@@ -116,6 +116,7 @@ export const requestSchemas: {
     groupId: text,
     offsets: list(restoredOffset, entriesPerRequestMax),
     shares: list(restoredShare, 100),
+    onlyIfSubscribed: v.optional(v.boolean(), false),
   }),
   restoreUser: v.object({ user: text, credentials: list(restoredCredential, 2) }),
   setBalancing: v.object({ enabled: v.boolean() }),

@@ -55,6 +55,7 @@ export interface TargetAdmin {
     readonly brokers: readonly { readonly fenced: boolean; readonly mode: string }[];
   }>;
   listTopics(): List<{ name: string; topicId: string }>;
+  listGroups(): List<{ group: string; type: string; state: string }>;
   listOffsets(
     topics: readonly string[],
     at: "latest",

@@ -4,8 +4,8 @@ import { chunkBytesMax, type Offset, type TopicId } from "@sordini/base";
 import { contentBytesOf, decodeRecord } from "@sordini/coordinators/scheduler";
 import type { GroupBackup, RestoredJob, ShareBackup } from "@sordini/model";
 import { iterateRecords, recordBytesOf } from "@sordini/records";
-import type { BackupTopic } from "../backup.ts";
-import { chunksOf, type RestorePorts } from "./ports.ts";
+import type { Backup, BackupTopic } from "../backup.ts";
+import { chunksOf, eachConcurrently, type RestorePorts } from "./ports.ts";
 import { committedBatchesOf, type StoredPartition } from "./read-partition.ts";
 import { portableMetadataOf } from "./streams.ts";
 
@@ -49,6 +49,30 @@ export async function restoreGroup(
       await target.restoreGroup({ groupId, offsets: [], shares: [{ ...share, pages }] });
     }
   }
+}
+
+/**
+ * Moves the running subscribers of a deleted topic to the start of each restored partition for
+ * which the backup has no offset of theirs. They would otherwise keep their old positions, and skip
+ * the new records below them. Call it before `restoreGroup`, which removes a group's members.
+ */
+export async function rewindSubscribers(
+  { target }: RestorePorts,
+  { groups }: Backup,
+  { source, topicId }: CreatedTopic,
+): Promise<void> {
+  const savedOffsets = new Map(groups.map(({ groupId, offsets }) => [groupId, offsets]));
+  const starts = source.partitions.map(({ logStart }, partition) => {
+    return { topicId, partition, offset: logStart, metadata: "" };
+  });
+  const listed = await target.admin.listGroups();
+  const running = listed.filter(({ type, state }) => type !== "share" && state !== "Empty");
+  await eachConcurrently(running, async ({ group: groupId }) => {
+    const saved = savedOffsets.get(groupId)?.filter((each) => each.topicId === source.topicId);
+    const savedPartitions = new Set(saved?.map(({ partition }) => partition));
+    const offsets = starts.filter(({ partition }) => !savedPartitions.has(partition));
+    await target.restoreGroup({ groupId, offsets, shares: [], onlyIfSubscribed: true });
+  });
 }
 
 /**

@@ -8,7 +8,13 @@ import { restoreAccess, restoreConfigs } from "./cluster-state.ts";
 import { copyRecords } from "./copy-records.ts";
 import { type PlannedTopic, type RestorePlan, scheduledRecordsTopic } from "./plan.ts";
 import { chunksOf, eachConcurrently, hasCode, type RestorePorts } from "./ports.ts";
-import { type CreatedTopic, type PendingTopics, restoreGroup, restoreJobs } from "./positions.ts";
+import {
+  type CreatedTopic,
+  type PendingTopics,
+  restoreGroup,
+  restoreJobs,
+  rewindSubscribers,
+} from "./positions.ts";
 import { type StoredBatch, type StoredPartition, storedPartitionsOf } from "./read-partition.ts";
 import { withNewTopicIds } from "./streams.ts";
 
@@ -36,6 +42,11 @@ export async function runRestore(
     if (existing?.isPending === false) return;
     pending.set(source.topicId, { source, name: definition.name, topicId });
   });
+  for (const topic of pending.values()) {
+    // Neither a whole restore nor a renamed copy replaces a topic that this cluster has served.
+    const replacesDeleted = !hasConfigs && topic.name === topic.source.name;
+    if (replacesDeleted) await rewindSubscribers(ports, backup, topic);
+  }
   // The members of a live group wait for these offsets, so they precede the slow copy.
   await eachConcurrently(backup.groups, (group) => restoreGroup(ports, group, pending));
   await copyTopics(ports, { backup, pending, newIds }, events);

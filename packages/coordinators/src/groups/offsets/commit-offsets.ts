@@ -6,7 +6,7 @@ import { checkConsumerCommit } from "../consumer/check-epoch.ts";
 import type { Draft } from "../draft.ts";
 import { beingRestored, noSuchGroup, rebalancing } from "../errors.ts";
 import { latestOffsetAt, offsetsPerRequestMax } from "./offsets.ts";
-import { removeSubscribers } from "./restored-members.ts";
+import { removeSubscribers, subscribedOffsetsOf } from "./restored-members.ts";
 
 /**
  * Commits offsets. If the group has members, only a current member may commit, so that a consumer
@@ -23,7 +23,8 @@ export function planCommitOffsets(
   if (refused !== null) return refused;
   if (transaction !== undefined) draft.joinTransaction(transaction);
   renewSession(draft, command.memberId);
-  const offsets = command.offsets.map((offset) => {
+  const wanted = command.onlyIfSubscribed ? subscribedOffsetsOf(draft, command) : command.offsets;
+  const offsets = wanted.map((offset) => {
     const { topic, partition } = offset;
     const failed =
       checkRestore(draft, offset, command) ?? commitOffset(draft, offset, command.retentionMs);

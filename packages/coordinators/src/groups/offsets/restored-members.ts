@@ -1,4 +1,5 @@
 import { beginRebalance, completeIfAllJoined, removeMember } from "../classic/rebalance.ts";
+import type { CommitOffsets, NewOffset } from "../commands.ts";
 import { removeMembers } from "../consumer/leave.ts";
 import type { Draft } from "../draft.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
@@ -18,4 +19,10 @@ export function removeSubscribers(draft: Draft, restoredTopics: readonly string[
   for (const memberId of classicIds) removeMember(draft, memberId, "topicRestored");
   beginRebalance(draft);
   completeIfAllJoined(draft);
+}
+
+/** Returns the offsets of the topics to which the group is known to subscribe. */
+export function subscribedOffsetsOf(draft: Draft, { offsets }: CommitOffsets): NewOffset[] {
+  const subscribed = subscribedTopicsOf(draft);
+  return subscribed === "unknown" ? [] : offsets.filter(({ topic }) => subscribed.has(topic));
 }
