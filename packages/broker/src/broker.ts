@@ -319,7 +319,7 @@ export class Broker {
 
   /** The replicas of this broker, for inspection by tests and the simulator. */
   get replicas(): Iterable<ReplicaView> {
-    return this.#components.partitions;
+    return this.#components.partitions.list;
   }
 
   get metadata(): MetadataView & { readonly image: Image } {

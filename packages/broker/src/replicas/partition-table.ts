@@ -6,6 +6,13 @@ import type { Partition } from "./partition.ts";
 /** This broker's replicas. Nested maps avoid building a string key for each lookup. */
 export class PartitionTable implements Iterable<Partition> {
   readonly #topics = new Map<TopicId, Map<number, Partition>>();
+  #list: readonly Partition[] | null = null;
+
+  /** The current replicas. The array is reused until one is added or deleted. */
+  get list(): readonly Partition[] {
+    this.#list ??= [...this];
+    return this.#list;
+  }
 
   get(ref: PartitionRef): Partition | undefined {
     return this.#topics.get(ref.topicId)?.get(ref.partition);
@@ -19,12 +26,14 @@ export class PartitionTable implements Iterable<Partition> {
       this.#topics.set(topicId, topic);
     }
     topic.set(partition.ref.partition, partition);
+    this.#list = null;
   }
 
   delete({ topicId, partition }: PartitionRef): void {
     const topic = this.#topics.get(topicId);
     topic?.delete(partition);
     if (topic?.size === 0) this.#topics.delete(topicId);
+    this.#list = null;
   }
 
   /** Gives the replicas their new remote pointers. It must precede their changes of role. */

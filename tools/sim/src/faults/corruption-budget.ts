@@ -4,7 +4,6 @@ import {
   completeReplicas,
   isLive,
   originalReplicas,
-  partitionOf,
   type PartitionState,
   replicasOn,
 } from "@sordini/metadata";
@@ -107,11 +106,15 @@ export class CorruptionBudget {
    * copies, and no intact replica is eligible. Only an operator can then elect a leader.
    */
   isUnavailable(state: PartitionState): boolean {
+    // This runs after every event, so the cheap conditions come first.
+    const awaited = awaitedReplicas(state);
+    const wasCorrupted = (id: NodeId) => this.#brokers.has(id) || this.#flips.has(id);
+    if (!awaited.every(wasCorrupted) || this.#hasLeader(state)) return false;
     const isLost = (id: NodeId) =>
       (this.#brokers.has(id) && !this.#hasRecovered(id)) || this.#hasDetectedCorruption(id, state);
     const copies = Math.min(this.#cluster.shape.minInsync, originalReplicas(state).length);
     if (state.replicas.filter(isLost).length < copies) return false;
-    return awaitedReplicas(state).every(isLost) && !this.#hasLeader(state);
+    return awaited.every(isLost);
   }
 
   #hasLeader({ leader, topicId, partition }: PartitionState): boolean {
@@ -159,10 +162,7 @@ export class CorruptionBudget {
     }
     const registered = image.brokers.get(id);
     if (!isLive(registered) || registered?.brokerEpoch !== node.broker.brokerEpoch) return false;
-    return replicasOn(image, id).every(
-      ({ topicId, partition }) =>
-        partitionOf(image, { topicId, partition })?.isr.includes(id) === true,
-    );
+    return replicasOn(image, id).every(({ isr }) => isr.includes(id));
   }
 
   /** Returns true if the node has detected the flipped byte and taken the log offline. */

@@ -1,5 +1,5 @@
 import type { NodeId } from "@sordini/base";
-import { partitionsOf, topicsOf } from "@sordini/metadata";
+import { type Image, type PartitionState, partitionsOf, topicsOf } from "@sordini/metadata";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
 import type { Exemptions } from "./exemptions.ts";
@@ -28,17 +28,15 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
   const isExempt = (id: NodeId) => exemptions.isLockedOut(id) || nemesis.isRetired(id);
   const fenced = brokerIds.find((id) => !live.has(id) && !isExempt(id));
   if (fenced !== undefined) return because(`broker ${fenced} is fenced`);
-  for (const topic of topicsOf(image)) {
-    for (const state of partitionsOf(topic)) {
-      const { partition, replicas, isr, leader } = state;
-      if (exemptions.isLost(state)) continue;
-      const name = `${topic.name}-${partition}`;
-      if (leader < 0) return because(`${name} has no leader, its ISR is ${isr.join(" ")}`);
-      const missing = replicas.filter((id) => !isr.includes(id) && live.has(id));
-      if (missing.length === 0) continue;
-      const waitsForDisk = missing.every((id) => exemptions.waitsForDisk(state, id));
-      return { text: `the ISR of ${name} lacks ${missing.join(" ")}`, waitsForDisk };
-    }
+  for (const state of incompletePartitions(image)) {
+    const { topicId, partition, replicas, isr, leader } = state;
+    if (exemptions.isLost(state)) continue;
+    const name = `${image.topics.get(topicId)?.name}-${partition}`;
+    if (leader < 0) return because(`${name} has no leader, its ISR is ${isr.join(" ")}`);
+    const missing = replicas.filter((id) => !isr.includes(id) && live.has(id));
+    if (missing.length === 0) continue;
+    const waitsForDisk = missing.every((id) => exemptions.waitsForDisk(state, id));
+    return { text: `the ISR of ${name} lacks ${missing.join(" ")}`, waitsForDisk };
   }
   // The uncommitted entries may fence brokers that the image still shows as live (seed 13266).
   // This reason comes last, or constant ISR changes would hide an overloaded disk (seed 87000881).
@@ -47,4 +45,17 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
     return because(`controller ${active?.nodeId} has uncommitted entries`);
   }
   return null;
+}
+
+const incompleteByImage = new WeakMap<Image, readonly PartitionState[]>();
+
+/** Returns the partitions that lack a leader or an ISR member. Most events keep the same image. */
+function incompletePartitions(image: Image): readonly PartitionState[] {
+  const known = incompleteByImage.get(image);
+  if (known !== undefined) return known;
+  const states = topicsOf(image)
+    .flatMap((topic) => partitionsOf(topic))
+    .filter(({ leader, replicas, isr }) => leader < 0 || replicas.some((id) => !isr.includes(id)));
+  incompleteByImage.set(image, states);
+  return states;
 }

@@ -9,7 +9,7 @@ export class MoveChecker implements StateChecker {
   readonly name = "Moves";
   readonly #minInsync: number;
   /** The logs that each open directory had after the previous event. */
-  readonly #logs = new WeakMap<LogDirectory, Set<PartitionLog>>();
+  readonly #logs = new WeakMap<LogDirectory, readonly PartitionLog[]>();
   /** The logs that each broker may still have although their replica was removed. */
   readonly #leftOver = new Map<NodeId, Map<PartitionKey, LogId>>();
   /** The newest committed metadata, and the number of entries that it includes. */
@@ -56,20 +56,26 @@ export class MoveChecker implements StateChecker {
   }
 
   #checkLogs(nodeId: NodeId, directory: LogDirectory): void {
-    const known = this.#logs.get(directory) ?? new Set();
-    this.#logs.set(directory, known);
+    const known = this.#logs.get(directory) ?? [];
     const leftOver = this.#leftOver.get(nodeId);
     for (const [key, id] of leftOver ?? []) {
       if (directory.get(id) === undefined) leftOver?.delete(key);
     }
+    if (hasExactly(directory, known)) return;
+    this.#logs.set(directory, [...directory.logs()]);
     for (const log of known) {
       if (directory.get(log.id) === log) continue;
-      known.delete(log);
       leftOver?.delete(partitionKey(log.id));
       if (!isCorrupt(directory, log)) checkDeletion(this.#image, { nodeId, log });
     }
-    if (known.size < directory.logCount) for (const log of directory.logs()) known.add(log);
   }
+}
+
+/** Compares the logs in order, which is much cheaper than looking each one up by its id. */
+function hasExactly(directory: LogDirectory, logs: readonly PartitionLog[]): boolean {
+  let count = 0;
+  for (const log of directory.logs()) if (log !== logs[count++]) return false;
+  return count === logs.length;
 }
 
 function isCorrupt(directory: LogDirectory, { id: { topicId, partition } }: PartitionLog): boolean {
