@@ -76,11 +76,16 @@ export class DiskQueue {
     this.#drain().then(
       () => this.#end(),
       (error: unknown) => {
-        this.#stopped = true;
         this.#end();
-        this.#events.onFailure(error);
+        this.#fail(error);
       },
     );
+  }
+
+  #fail(error: unknown): void {
+    if (this.#stopped) return;
+    this.#stopped = true;
+    this.#events.onFailure(error);
   }
 
   #end(): void {
@@ -114,6 +119,8 @@ export class DiskQueue {
         const index = this.#compactTo;
         this.#compactTo = 0;
         await this.#store.compactTo(index);
+        // Each removal needs a sync, and many may be due, so votes and appends must not wait (I76).
+        this.#store.removeObsoleteSnapshots().catch((error: unknown) => this.#fail(error));
       } else if (this.#repaired) {
         this.#repaired = false;
         await this.#store.markRepaired();

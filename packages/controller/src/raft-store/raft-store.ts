@@ -37,6 +37,9 @@ export class RaftStore {
   #snapshots: Promise<unknown> = Promise.resolve();
   /** The names of the snapshots being written. Compaction must not remove them. */
   readonly #unverifiedSnapshots = new Set<string>();
+  /** The names of the snapshots that a compaction has made obsolete, until they are removed. */
+  readonly #obsoleteSnapshots = new Set<string>();
+  #removals: Promise<void> = Promise.resolve();
 
   constructor(parts: RaftStoreParts) {
     this.#keyValues = parts.keyValues;
@@ -101,8 +104,24 @@ export class RaftStore {
     await this.#write(this.#state, changes);
     for (const id of ids) {
       const name = snapshotName(id);
-      if (id.index < index && !this.#unverifiedSnapshots.has(name)) await this.#files.remove(name);
+      if (id.index < index && !this.#unverifiedSnapshots.has(name)) {
+        this.#obsoleteSnapshots.add(name);
+      }
     }
+  }
+
+  /**
+   * Removes the snapshots that `compactTo` has made obsolete. It may overlap with writes. After a
+   * crash, the next compaction finds the remaining files. Rejects on an I/O error.
+   */
+  removeObsoleteSnapshots(): Promise<void> {
+    this.#removals = this.#removals.then(async () => {
+      for (const name of this.#obsoleteSnapshots) {
+        await this.#files.remove(name);
+        this.#obsoleteSnapshots.delete(name);
+      }
+    });
+    return this.#removals;
   }
 
   /** Records durably that the leader has resent all lost entries. */
@@ -135,6 +154,7 @@ export class RaftStore {
     decodeSnapshot(bytes, id, this.#crc32c);
     const name = snapshotName(id);
     this.#unverifiedSnapshots.add(name);
+    this.#obsoleteSnapshots.delete(name);
     try {
       await this.#files.write(name, bytes);
       const written = await this.readSnapshotFile(id);
@@ -154,7 +174,7 @@ export class RaftStore {
    * Resolves after all writes have finished, so that another process can then use the directory.
    */
   async close(): Promise<void> {
-    await this.#snapshots;
+    await Promise.allSettled([this.#snapshots, this.#removals]);
     await this.#keyValues.close();
     await this.#files.close();
   }

@@ -95,6 +95,7 @@ export async function runUntilCrash(disk: Disk): Promise<{ term: number; index: 
       const snapshot = { index: done.index, term: round, voters };
       await store.writeSnapshot(snapshot, utf8Encode(`snapshot ${round}`));
       await store.compactTo(done.index);
+      await store.removeObsoleteSnapshots();
     }
     await store.close();
   } catch (error) {
