@@ -4,6 +4,7 @@ import {
   type Command,
   type CommandReply,
   type CommittedEntry,
+  confirmingBrokerOf,
   emptyImage,
   encodeRecords,
   type Image,
@@ -13,6 +14,7 @@ import {
   type MetadataRecord,
   partitionOf,
   plan,
+  reassignmentsOf,
   type Registration,
   type ReplyTo,
   type ReportedLog,
@@ -75,6 +77,13 @@ export class ScriptedController {
     });
     if (isFailure(planned)) return planned;
     if (planned.records.length > 0) this.commit(planned.records);
+    // Unlike the real controller, this one confirms moves without waiting for a heartbeat.
+    if (command.kind !== "confirmMoves") {
+      const partitions = reassignmentsOf(this.image).filter(
+        (state) => confirmingBrokerOf(state) !== undefined,
+      );
+      this.run({ kind: "confirmMoves", partitions });
+    }
     return planned.reply;
   }
 

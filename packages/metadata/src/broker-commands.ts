@@ -210,3 +210,16 @@ export interface ElectByLogs {
 export interface ElectByLogsReply {
   readonly kind: "electByLogs";
 }
+
+/**
+ * Completes moves that reduce a partition to one replica. The controller submits it once a
+ * heartbeat shows that the remaining broker has applied these partition epochs.
+ */
+export interface ConfirmMoves {
+  readonly kind: "confirmMoves";
+  readonly partitions: readonly Pick<PartitionState, "topicId" | "partition" | "partitionEpoch">[];
+}
+
+export interface ConfirmMovesReply {
+  readonly kind: "confirmMoves";
+}

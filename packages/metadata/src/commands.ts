@@ -4,6 +4,8 @@ import type {
   AllocateProducerIdsReply,
   AlterPartitionReply,
   BrokerCommand,
+  ConfirmMoves,
+  ConfirmMovesReply,
   ElectByLogs,
   ElectByLogsReply,
   DegradeBrokerReply,
@@ -25,6 +27,7 @@ export type Command =
   | LeaderCommand
   | BrokerCommand
   | ElectByLogs
+  | ConfirmMoves
   | CreateInitialUsers;
 
 /** Commands that an administrator sends to any broker, which forwards them to the controller. */
@@ -45,6 +48,7 @@ export interface CommandReplies extends AdminReplies {
   readonly degradeBroker: DegradeBrokerReply;
   readonly shutDownBroker: ShutDownBrokerReply;
   readonly electByLogs: ElectByLogsReply;
+  readonly confirmMoves: ConfirmMovesReply;
   readonly createInitialUsers: CreateInitialUsersReply;
 }
 

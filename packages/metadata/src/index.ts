@@ -44,6 +44,7 @@ export type { AssignmentChange } from "./plan/move-batch.ts";
 export type { Plan, PlanContext } from "./plan/draft.ts";
 export { registeredProcess } from "./plan/brokers.ts";
 export { automaticElection, unreportedReplicas } from "./plan/log-elections.ts";
+export { confirmingBrokerOf } from "./plan/moves.ts";
 export { plan, planInSteps } from "./planner.ts";
 export * from "./quotas/index.ts";
 export * from "./reassignments.ts";

@@ -25,6 +25,7 @@ import {
 import { planDegradeBroker } from "./plan/degrade-broker.ts";
 import type { Plan, PlanContext, PlanResult } from "./plan/draft.ts";
 import { planCreateInitialUsers } from "./plan/initial-users.ts";
+import { planConfirmMoves } from "./plan/confirm-moves.ts";
 import { planElectByLogs } from "./plan/log-elections.ts";
 import { planAlterPartition } from "./plan/partitions.ts";
 import { planAllocateProducerIds } from "./plan/producer-ids.ts";
@@ -104,6 +105,8 @@ function planCommand(
       return planDegradeBroker(image, command, context);
     case "shutDownBroker":
       return planShutDownBroker(image, command, context);
+    case "confirmMoves":
+      return planConfirmMoves(image, command, context);
     case "electByLogs":
       return planElectByLogs(image, command, context);
     case "createInitialUsers":

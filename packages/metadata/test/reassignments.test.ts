@@ -63,6 +63,16 @@ describe("a move", () => {
     expect(cluster.partition()).toMatchObject({ replicas: target, isr: target, leader: 2 });
   });
 
+  test("to one replica needs a confirmation of the current partition epoch (I58)", () => {
+    const cluster = new Cluster("create t assign=0:0,1", "move t-0 to=1");
+    const outdated = cluster.partition();
+    cluster.do("move t-0 to=0");
+    cluster.apply({ kind: "confirmMoves", partitions: [outdated] });
+    expect(cluster.partition().replicas).toEqual([0, 1]);
+    cluster.do("confirm");
+    expect(cluster.partition().replicas).toEqual([0]);
+  });
+
   test("O2: is not blocked by a dead replica that stays", () => {
     const cluster = new Cluster("create t assign=0:0,1,2 min.insync.replicas=2", "fence 1");
     cluster.do("move t-0 to=1,2,3", "alter 0 t-0 isr=0,2,3");
@@ -240,7 +250,11 @@ describe("in random histories", () => {
       const awaited = target.length < original.length ? target : adding;
       const isWaiting =
         awaited.some((id) => !inSync.includes(id)) || inSync.length < neededInSync(after, now);
-      expect(isWaiting).toBe(true);
+      const needsConfirmation = target.length === 1 && original.length > 1;
+      expect(isWaiting || needsConfirmation).toBe(true);
+      const confirm = { kind: "confirmMoves", partitions: [now] } as const;
+      const records = isWaiting ? [] : [{ replicas: target, isr: target, leader: target[0] }];
+      expect(plan(after, confirm, contextWith(new Prng(0)))).toMatchObject({ records });
     });
   });
 

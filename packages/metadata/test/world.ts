@@ -15,6 +15,7 @@ import {
   partitionOf,
   partitionsIn,
   plan,
+  reassignmentsOf,
   type ReplicaAssignment,
   topicByName,
 } from "../src/index.ts";
@@ -113,6 +114,8 @@ const verbs: Readonly<Record<string, Verb>> = {
     const partitions = partitionsIn(world.image, world.image.imbalancedPartitions);
     return world.submit({ kind: "electByLogs", partitions });
   },
+  confirm: (world) =>
+    world.submit({ kind: "confirmMoves", partitions: reassignmentsOf(world.image) }),
   finalize: (world, { words }) =>
     world.submit({
       kind: "updateFeatures",

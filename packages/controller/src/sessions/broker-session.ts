@@ -20,6 +20,7 @@ import {
   type SessionHeartbeat,
 } from "@sordini/metadata";
 import type { DegradedBrokers } from "./degraded-brokers.ts";
+import type { MoveConfirmations } from "./move-confirmations.ts";
 import { type CommittedLog, type FeedSink, SessionFeed } from "./session-feed.ts";
 import type { SharedSnapshot } from "./shared-snapshot.ts";
 
@@ -46,6 +47,7 @@ export interface SessionHost {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
   readonly degraded: Pick<DegradedBrokers, "onReport">;
+  readonly moves: Pick<MoveConfirmations, "onHeartbeat">;
   committed(): CommittedLog;
   /** Returns a snapshot that is recent enough for the log to hold every entry after it. */
   snapshot(): SharedSnapshot;
@@ -225,6 +227,8 @@ export class BrokerSession implements SessionHandle {
           ...reply,
         });
       }
+    } else if (!broker.fenced) {
+      this.#host.moves.onHeartbeat(brokerId, heartbeat.metadataOffset);
     }
     // A fenced broker leads no partitions, so it may shut down immediately.
     return this.#reply(heartbeat.wantsShutdown);

@@ -35,6 +35,7 @@ import type { ControllerConfig } from "../config.ts";
 import { reconnectRoundTrips } from "../limits.ts";
 import { DegradedBrokers } from "./degraded-brokers.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
+import { MoveConfirmations } from "./move-confirmations.ts";
 import { submitUntilDone } from "../plan/submit-until-done.ts";
 import type { VoterClocks } from "../quorum/voter-clocks.ts";
 import type { CommittedLog } from "./session-feed.ts";
@@ -62,6 +63,7 @@ export interface BrokerSessionsOptions {
 /** Manages the broker sessions of the active controller during one term. */
 export class BrokerSessions implements SessionHost {
   readonly degraded: DegradedBrokers;
+  readonly moves: MoveConfirmations;
   readonly #options: BrokerSessionsOptions;
   readonly #sessions = new Map<NodeId, BrokerSession>();
   readonly #leases: BrokerLeases;
@@ -90,6 +92,7 @@ export class BrokerSessions implements SessionHost {
       image: () => this.committed().image,
       submit: (command) => this.submit(command),
     });
+    this.moves = new MoveConfirmations(options);
     this.#absent = new AbsentBrokers({
       ...options,
       absent: (brokerId) => this.#whileAbsent(brokerId),

@@ -39,8 +39,31 @@ export function startMove(
  * - the whole target, if it is smaller than the original assignment (KAFKA-15665). Otherwise, a
  *   dead replica that stays does not block the move (KAFKA-19975);
  * - `min.insync.replicas` of the target, or all of it if it has fewer.
+ *
+ * A move that reduces the partition to one replica completes only through `ConfirmMoves`.
  */
 export function completeMove(
+  image: Image,
+  state: PartitionState,
+  context: PlanContext,
+): PartitionState | null {
+  return confirmingBrokerOf(state) === undefined
+    ? completeConfirmedMove(image, state, context)
+    : null;
+}
+
+/**
+ * Returns the remaining broker if the partition's move reduces it to one replica. The ISR lists a
+ * dead broker until its session expires, and its disk may have lost records by then. That broker
+ * must therefore show that it is still running before the other copies are given up (I58).
+ */
+export function confirmingBrokerOf(state: PartitionState): NodeId | undefined {
+  const target = targetReplicas(state);
+  return target.length === 1 && originalReplicas(state).length > 1 ? target[0] : undefined;
+}
+
+/** Like `completeMove`, but assumes that the move has any confirmation that it needs. */
+export function completeConfirmedMove(
   image: Image,
   state: PartitionState,
   context: PlanContext,

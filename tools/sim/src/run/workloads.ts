@@ -3,7 +3,6 @@ import type { ReplicationChecker } from "../checkers/replication/replication-che
 import { hasMoves } from "../cluster/move-shape.ts";
 import { hasManyPartitions, rackOf, type Shape } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
-import type { Nemesis } from "../faults/nemesis.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { ExpiringProducers } from "../workload/expiring-producers.ts";
 import { GroupLoads } from "../workload/groups/group-load.ts";
@@ -37,7 +36,6 @@ interface WorkloadsOptions {
   readonly topics: Topics;
   readonly replication: ReplicationChecker;
   readonly exemptions: Exemptions;
-  readonly nemesis: Nemesis;
   readonly mayFlipBits: boolean;
 }
 
@@ -75,7 +73,6 @@ export class Workloads {
     topics,
     replication,
     exemptions,
-    nemesis,
     mayFlipBits,
   }: WorkloadsOptions) {
     const { shape } = cluster;
@@ -122,7 +119,7 @@ export class Workloads {
       shape.straggles ? new Stragglers(cluster, { mayFlipBits }) : null,
       shape.kafkaRounds > 0 ? new KafkaLoad(cluster, recorder) : null,
     ];
-    this.operator = hasMoves(shape) ? new MoveOperator(cluster, nemesis.budget) : null;
+    this.operator = hasMoves(shape) ? new MoveOperator(cluster) : null;
     this.registry = shape.registryWriters > 0 ? new RegistryLoad(cluster, truth) : null;
     const withLogs = { cluster, replication, isLost: truth.isLost };
     this.streams = shape.streamsHosts > 0 ? new StreamsLoad(withLogs) : null;

@@ -149,12 +149,8 @@ test.each([
   if (isRolledBack) restoreLogs(partition.node(3), backup);
   partition.restart(3);
   await partition.awaitIsr([3]);
-  await partition.submit({
-    kind: "alterReassignments",
-    partitions: [{ topic, partition: 0, replicas: [3] }],
-    allowReplicationFactorChange: true,
-    validateOnly: false,
-  });
+  await partition.reassign([3]);
+  await partition.awaitMove();
   await partition.write(5);
   partition.restart(1, 2);
   for (const id of [1, 2]) {
@@ -169,17 +165,38 @@ test("a removed replica keeps the records that the only remaining one has lost s
   const backup = partition.node(3).disk.files.image();
   await partition.write(5);
   await partition.fail(1);
-  await partition.submit({
-    kind: "alterReassignments",
-    partitions: [{ topic, partition: 0, replicas: [3] }],
-    allowReplicationFactorChange: true,
-    validateOnly: false,
-  });
+  await partition.reassign([3]);
+  await partition.awaitMove();
   await partition.fail(3);
   restoreLogs(partition.node(3), backup);
   partition.restart(3, 1);
   await partition.awaitRemoval(1);
   expect(partition.quarantinedOffsets(1)).toEqual([5, 10]);
+});
+
+test("a move to one replica waits for a broker that has failed unnoticed (I58)", async () => {
+  const partition = await Partition.start();
+  await partition.write(5);
+  const backup = partition.node(3).disk.files.image();
+  await partition.write(5);
+  partition.node(3).losePower("silent");
+  restoreLogs(partition.node(3), backup);
+  await partition.reassign([3]);
+  partition.restart(3);
+  await partition.awaitMove();
+  await partition.expectRecords(10, [3]);
+  expect(partition.state.replicas).toEqual([3]);
+});
+
+test("a heartbeat confirms a move only if its broker has seen that move (I58)", async () => {
+  const partition = await Partition.start();
+  const { network, controllerIds, shape } = partition.cluster;
+  for (const id of controllerIds) network.block(id, 3);
+  await partition.reassign([3]);
+  await partition.pass(2 * shape.controller.heartbeatIntervalMs);
+  expect(partition.state).toMatchObject({ isr: [1, 2, 3], reassignment: { removing: [1, 2] } });
+  network.unblockAll();
+  await partition.awaitMove();
 });
 
 test("page-cache replicas are not eligible after a crash, so all of them must return", async () => {
@@ -216,6 +233,10 @@ class Partition {
     return new Partition(await SmallCluster.started({ controllers: 1, minInsync: 2, ...shape }));
   }
 
+  get cluster() {
+    return this.#small.cluster;
+  }
+
   get state(): PartitionState {
     return topicByName(this.#small.cluster.image, topic)?.partitions.get(0) as PartitionState;
   }
@@ -250,6 +271,19 @@ class Partition {
   async submit(command: AdminCommand): Promise<void> {
     const reply = Promise.resolve(this.#small.cluster.active?.controller?.submit(command));
     assert.propertyVal(await this.#complete(reply), "kind", command.kind);
+  }
+
+  reassign(replicas: readonly NodeId[]): Promise<void> {
+    return this.submit({
+      kind: "alterReassignments",
+      partitions: [{ topic, partition: 0, replicas }],
+      allowReplicationFactorChange: true,
+      validateOnly: false,
+    });
+  }
+
+  awaitMove(): Promise<void> {
+    return this.#small.until(() => this.state.reassignment === undefined);
   }
 
   configure(key: string, value: string): Promise<void> {

@@ -20,11 +20,6 @@ import { setBrokerMode, setClusterConfig, submitMs, throttleKey } from "./comman
 const watchMsMax = 1_000;
 const pollMs = 5;
 
-interface FaultBudget {
-  /** The broker that has lost records undetectably and has not caught up yet, or null. */
-  readonly staleNodeId: NodeId | null;
-}
-
 /**
  * An operator who keeps moving partitions, adding and draining brokers, and balancing the cluster.
  * It does not wait for one command to end before it sends the next, so they interfere.
@@ -32,15 +27,13 @@ interface FaultBudget {
 export class MoveOperator extends LoadLoop {
   readonly #cluster: SimCluster;
   readonly #client: ClusterClient;
-  readonly #budget: FaultBudget;
   /** Every broker that the operator has tried to drain. Any such request may still take effect. */
   readonly #drained = new Set<NodeId>();
   #pending = 0;
 
-  constructor(cluster: SimCluster, budget: FaultBudget) {
+  constructor(cluster: SimCluster) {
     super();
     this.#cluster = cluster;
-    this.#budget = budget;
     this.#client = new ClusterClient(cluster);
   }
 
@@ -120,8 +113,6 @@ export class MoveOperator extends LoadLoop {
   async #reassign(state: PartitionState, replicas: readonly NodeId[] | null): Promise<void> {
     const topic = this.#cluster.image.topics.get(state.topicId)?.name;
     if (topic === undefined) return;
-    // As in `allowsStaleLogs`, no guarantee covers a partition whose only replica is rolled back.
-    if (replicas?.length === 1 && replicas[0] === this.#budget.staleNodeId) return;
     const partitions = [{ topic, partition: state.partition, replicas }];
     const options = { allowReplicationFactorChange: true, validateOnly: false };
     await this.#submit({ kind: "alterReassignments", partitions, ...options });
@@ -131,7 +122,6 @@ export class MoveOperator extends LoadLoop {
     const { chance } = this.#client;
     const { name: topic } = chance.pick(topicsOf(this.#cluster.image));
     const replicationFactor = chance.pick([1, 2, 3, 3, 4]);
-    if (replicationFactor === 1 && this.#budget.staleNodeId !== null) return;
     await this.#submit({
       kind: "alterReplicationFactor",
       topic,
