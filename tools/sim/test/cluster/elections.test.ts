@@ -199,6 +199,26 @@ test("a heartbeat confirms a move only if its broker has seen that move (I58)", 
   await partition.awaitMove();
 });
 
+test("a rollback between a move's confirmation and its commit destroys nothing (I80)", async () => {
+  const partition = await Partition.start();
+  const { active, shape } = partition.cluster;
+  await partition.write(5);
+  const backup = partition.node(3).disk.files.image();
+  await partition.write(5);
+  await partition.reassign([3]);
+  active?.disk.hang();
+  await partition.pass(3 * shape.controller.heartbeatIntervalMs);
+  expect(partition.state.reassignment).toBeDefined();
+  partition.node(3).losePower("silent");
+  restoreLogs(partition.node(3), backup);
+  active?.disk.recover();
+  partition.restart(3);
+  for (const id of [1, 2]) {
+    await partition.awaitRemoval(id);
+    expect(partition.quarantinedOffsets(id)).toEqual([5, 10]);
+  }
+});
+
 test("page-cache replicas are not eligible after a crash, so all of them must return", async () => {
   const partition = await Partition.start({ durability: "page-cache" });
   await partition.write(10);
