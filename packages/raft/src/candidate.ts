@@ -1,4 +1,4 @@
-import { requestVotes, countVote, hasWon } from "./elections.ts";
+import { requestVotes, countVote, hasWon, limitDiskWait } from "./elections.ts";
 import { voteWaitFactorMax } from "./limits.ts";
 import type { Candidate, Transition } from "./roles.ts";
 import { currentTerm, randomElectionTimeout, randomRetryDelay } from "./state.ts";
@@ -27,11 +27,11 @@ export function becomeCandidate(
  * Gives the other voters twice as long to sync their votes as this node has needed for its own.
  * Otherwise it could start the next term just before the winning vote arrives, again and again.
  */
-export function awaitSlowVotes({ state, now }: StepContext, role: Candidate): void {
-  const { campaignStaggerMs, electionTimeoutMs } = state.options;
+export function awaitSlowVotes(context: StepContext, role: Candidate): void {
+  const { state, now } = context;
   const syncMs = now - role.startedAt;
-  if (syncMs < campaignStaggerMs) return;
-  role.votesDueAt = now + Math.min(2 * syncMs, voteWaitFactorMax * electionTimeoutMs.min);
+  if (syncMs < state.options.campaignStaggerMs) return;
+  role.votesDueAt = now + limitDiskWait(context, 2 * syncMs, voteWaitFactorMax);
   role.electionAt = Math.max(role.electionAt, role.votesDueAt);
 }
 

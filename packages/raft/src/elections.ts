@@ -103,6 +103,16 @@ function backoffMs({ state }: StepContext, { term, last }: PreVoteMessage | Vote
 }
 
 /**
+ * Limits how long a node waits for the other voters' disks, so that one stall of its own disk does
+ * not delay a retry for long. The limit starts at `timeouts` election timeouts, and doubles with
+ * each preceding term that had no leader, so that it eventually suffices for any disk (I76).
+ */
+export function limitDiskWait({ state }: StepContext, waitMs: Millis, timeouts: number): Millis {
+  const failedTerms = Math.max(0, currentTerm(state) - state.log.last.term - 1);
+  return Math.min(waitMs, 2 ** failedTerms * timeouts * state.options.electionTimeoutMs.min);
+}
+
+/**
  * Returns true if a leader other than `from` is known to be alive. A former leader that campaigns
  * has evidently stepped down, so its own recent heartbeats do not block its campaign (B17).
  */

@@ -10,7 +10,7 @@ export const directoriesPerNodeMax = 3;
 export const proposalEntriesMax = 1_000;
 /** The largest factor by which failed elections lengthen a voter's election timeout. */
 export const electionBackoffMax = 8;
-/** A candidate waits at most this many election timeouts for votes that are being synced. */
+/** In its first election, a candidate waits at most this many election timeouts for slow votes. */
 export const voteWaitFactorMax = 32;
 
 /** Defaults for a local network. The controller overrides the timings from its settings. */

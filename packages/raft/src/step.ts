@@ -1,5 +1,6 @@
 import { type Millis, type NodeId, unreachable } from "@sordini/base";
 import { awaitSlowVotes, becomeCandidate, candidateOutcome, candidateTick } from "./candidate.ts";
+import { limitDiskWait } from "./elections.ts";
 import { becomeFollower, followerLostPeer, followerPersisted, followerTick } from "./follower.ts";
 import { checkInvariants, milestonesOf } from "./invariants.ts";
 import {
@@ -146,7 +147,7 @@ function persisted(context: StepContext, sequence: number): Transition | null {
   if (state.role.kind === "follower" && isSyncingElection(state)) {
     // The other voters may need as long for their votes as this node did.
     const writeMs = now - (state.disk.oldestPending?.issuedAt ?? now);
-    const waitMs = Math.min(writeMs, electionBackoffMax * state.options.electionTimeoutMs.min);
+    const waitMs = limitDiskWait(context, writeMs, electionBackoffMax);
     state.role.electionAt = Math.max(state.role.electionAt, now + waitMs);
   }
   if (state.role.kind === "candidate" && isSyncingElection(state))

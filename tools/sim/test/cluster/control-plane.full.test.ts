@@ -41,6 +41,24 @@ test.each([0, 37, 74, 111])("five slow voters need only one term (after %i ms)",
   expect(cluster.term).toBe(term + 1);
 });
 
+// Seed 3991680302: every candidate gave up just before the winning vote arrived.
+test.each([0, 37, 74, 111])(
+  "five voters elect a leader although a sync outlasts the first wait for votes (after %i ms)",
+  async (ms) => {
+    const electionTimeoutMs = { min: 80, max: 160 };
+    const raft = { ...defaultRaftOptions, heartbeatMs: 20, electionTimeoutMs };
+    const small = await SmallCluster.started({ combined: false, controllers: 5, raft });
+    const { cluster } = small;
+    await small.pass(1_000 + ms);
+    const { term } = cluster;
+    for (const { disk } of cluster.nodes()) disk.slowDown(2_000);
+    cluster.kill(cluster.active as SimNode);
+    await cluster.world.run(cluster.nowMs + 40_000, () => cluster.active !== undefined);
+    expect(cluster.active).toBeDefined();
+    expect(cluster.term).toBeLessThanOrEqual(term + 3);
+  },
+);
+
 describe.each([true, false])("the control plane (I76), combined roles: %s", (combined) => {
   test.each([700, 2_000])("fails over when all syncs take %i ms", async (syncMs) => {
     const { checks } = await start({ combined });

@@ -14,7 +14,7 @@ export default {
     },
     {
       file: "packages/raft/src/candidate.ts",
-      fragment: "if (syncMs < campaignStaggerMs) return;",
+      fragment: "if (syncMs < state.options.campaignStaggerMs) return;",
       replacement: "if (syncMs >= 0) return;",
     },
   ],
