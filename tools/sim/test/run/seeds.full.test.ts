@@ -2,8 +2,8 @@ import { expect, inject, test } from "vitest";
 import type { SeedResult } from "../../src/run/run-seed.ts";
 import { runSeeds } from "../../src/threads/seed-pool.ts";
 
-/** The quick tier runs the three seeds before these. */
-const seeds = Array.from({ length: 9 }, (_, index) => inject("seed") + 3 + index);
+/** The quick tier runs the two seeds before these. */
+const seeds = Array.from({ length: 10 }, (_, index) => inject("seed") + 2 + index);
 
 test("more seeds keep every invariant", { timeout: 30 * 60_000, retry: 0 }, async () => {
   const results: SeedResult[] = [];

@@ -3,7 +3,7 @@ import { runSeed, type SeedResult } from "../../src/run/run-seed.ts";
 import { runSeeds } from "../../src/threads/seed-pool.ts";
 
 const from = inject("seed");
-const seeds = Array.from({ length: 3 }, (_, index) => from + index);
+const seeds = Array.from({ length: 2 }, (_, index) => from + index);
 
 // Each seed has its own check for hangs, so this timeout need not be tight.
 const timeout = 30 * 60_000;
