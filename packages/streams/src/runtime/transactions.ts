@@ -65,11 +65,18 @@ export class Transactions {
 
   /**
    * Aborts any transaction that an earlier run of this instance has left open, because it would
-   * delay the restore.
+   * delay the restore. A predecessor that is still running may fence this instance in turn.
    */
   async fencePredecessor(): Promise<void> {
-    const tx = await this.#producer.transaction();
-    await tx.abort();
+    try {
+      const tx = await this.#producer.transaction();
+      await tx.abort();
+    } catch (error) {
+      const cause = causeOf(error);
+      if (!(cause instanceof ProducerFencedError) || this.#context.signal.aborted) throw error;
+      await this.#replaceProducer(cause);
+      await this.fencePredecessor();
+    }
   }
 
   /**

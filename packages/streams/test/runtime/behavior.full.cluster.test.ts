@@ -57,6 +57,7 @@ async function startWordCount(name: string, partitions = 1) {
   await createTopics(client, partitions, [words, counts]);
   const stateDir = stateDirectory();
   const instance = await app.start(client, { stateDir });
+  onTestFinished(() => instance.close());
   await send(words.name, ["a"]);
   await until(() => instance.counts.processed === 2);
   return { app, instance, stateDir };
@@ -134,10 +135,12 @@ describe("an instance stops", () => {
     const { app, instance, stateDir } = await startWordCount("copied", 2);
     const copy = stateDirectory();
     cpSync(`${stateDir}/copied/.instance-id`, `${copy}/copied/.instance-id`);
-    await using second = await app.start(client, { stateDir: copy });
-    await using producer = client.producer();
     let stoppedWith: unknown;
-    for (const { stopped } of [instance, second]) stopped.catch((error) => (stoppedWith = error));
+    // The first instance may stop while the second one is still starting.
+    instance.stopped.catch((error) => (stoppedWith = error));
+    await using second = await app.start(client, { stateDir: copy });
+    second.stopped.catch((error) => (stoppedWith = error));
+    await using producer = client.producer();
     // An instance learns that it is fenced when it commits, and stops when that happens again.
     await until(async () => {
       await producer.sendMany("copied-in", tenWords(10));
@@ -156,6 +159,36 @@ test("an instance continues if its producer is fenced once (I70)", async () => {
   await send("fenced-in", ["a"]);
   await until(() => running.counts.processed === 4);
   expect(await running.tables.counts.get("a")).toBe(2);
+});
+
+describe("an instance that is fenced while it starts", () => {
+  /** Starts an app whose first transactions each find that another producer has taken the id. */
+  async function startFenced(name: string, fenceCount: number) {
+    const { app, words, counts } = wordCount(name);
+    await createTopics(client, 1, [words, counts]);
+    let remaining = fenceCount;
+    const contested = withBegin(async (begin, options) => {
+      if (remaining-- <= 0) return begin();
+      const tx = await begin();
+      await tx.send(words, { value: "aborted" });
+      await using other = client.producer(options);
+      await (await other.transaction()).abort();
+      await tx.commit();
+      return expect.unreachable("A fenced producer has committed.");
+    });
+    return app.start(contested, { stateDir: stateDirectory() });
+  }
+
+  test("continues after the first time", async () => {
+    await using instance = await startFenced("fenced-once", 1);
+    await send("fenced-once-in", ["a"]);
+    await until(async () => (await instance.tables.counts.get("a")) === 1);
+  });
+
+  test("names the copied directory after the second time", async () => {
+    const expected = failure("PRODUCER_FENCED", "probably copied");
+    await expect(startFenced("fenced-twice", 2)).rejects.toMatchObject(expected);
+  });
 });
 
 test("a start that fails leaves the directory unlocked", async () => {
@@ -397,15 +430,24 @@ function adapt(methods: Partial<ClientApi>): ClientApi {
 
 /** Returns a client whose transactions call `intercept` instead of committing. */
 function withCommit(intercept: (tx: Transaction, commit: () => Promise<void>) => Promise<void>) {
+  return withBegin(async (begin) => {
+    const tx = await begin();
+    const commit = tx.commit.bind(tx);
+    tx.commit = () => intercept(tx, commit);
+    return tx;
+  });
+}
+
+type Begin = () => Promise<Transaction>;
+
+/** Returns a client whose producers call `intercept` instead of beginning a transaction. */
+function withBegin(
+  intercept: (begin: Begin, options: TransactionalProducerOptions) => Promise<Transaction>,
+) {
   const newProducer = (options: TransactionalProducerOptions) => {
     const producer = client.producer(options);
-    const begin = producer.transaction.bind(producer);
-    producer.transaction = async () => {
-      const tx = await begin();
-      const commit = tx.commit.bind(tx);
-      tx.commit = () => intercept(tx, commit);
-      return tx;
-    };
+    const begin: Begin = producer.transaction.bind(producer);
+    producer.transaction = () => intercept(begin, options);
     return producer;
   };
   return adapt({ producer: newProducer as unknown as ClientApi["producer"] });
