@@ -10,14 +10,17 @@ const backupTimeoutMs = 300_000;
 /** Implements the methods of `BackupAdmin`. */
 export function backupAdmin(calls: AdminCalls): BackupAdmin {
   return {
-    createBackup: (options = {}) =>
-      calls.run(async (context) => {
-        checkOptions(options, { subject: "createBackup", fields: { reupload: is.string } });
-        // An unreachable cluster is reported after the usual timeout.
+    async createBackup(options = {}) {
+      checkOptions(options, { subject: "createBackup", fields: { reupload: is.string } });
+      // An unreachable cluster is reported to `onWaiting`, and fails after the usual timeout. The
+      // backup itself is not reported, because it is expected to take long.
+      const brokers = await calls.run(async (context) => {
         await context.brokers.capabilities();
-        const call = { name: "createBackup", request: options } as const;
-        return callAny(context, call, { timeoutMs: backupTimeoutMs });
-      }),
+        return context.brokers;
+      });
+      const call = { name: "createBackup", request: options } as const;
+      return callAny({ brokers }, call, { timeoutMs: backupTimeoutMs });
+    },
     async listBackups(options = {}) {
       checkOptions(options, { subject: "listBackups", fields: { limit: is.anything } });
       const { limit = 100 } = options;

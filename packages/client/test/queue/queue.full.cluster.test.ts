@@ -147,6 +147,21 @@ describe.skipIf(lacksQueues)("workers", () => {
     void jobs.run((job) => seen.add(job.value?.to));
     await expect.poll(() => seen).toEqual(new Set(["ada", "bob", "eve"]));
   });
+
+  test.skipIf(isKafka)("see changes to delayed jobs whose schema was pending", async () => {
+    const { name } = await createQueue(client);
+    await using jobs = client.queue({ name, value: avro("string") }, { group: name });
+    const [, isCancelled] = await Promise.all([
+      jobs.add({ value: "cancelled" }, { id: "a", delayMs: 3_600_000 }),
+      jobs.cancel("a"),
+      jobs.add({ value: "replaced" }, { id: "b", delayMs: 3_600_000 }),
+      jobs.add({ value: "latest" }, { id: "b", delayMs: 1 }),
+    ]);
+    expect(isCancelled).toBe(true);
+    const seen: unknown[] = [];
+    void jobs.run((job) => seen.push(job.value));
+    await expect.poll(() => seen).toEqual(["latest"]);
+  });
 });
 
 describe.skipIf(lacksQueues)("after a kill", () => {
