@@ -26,7 +26,8 @@ async function start(replicas = [1]) {
   const limits = { backupWaitMs: 500, collectGraceMs: 6000, collectIntervalMs: 3000 };
   const base = await startUploading({ replicas }, limits);
   const { cluster, store, time, finish } = base;
-  const { api, groups } = cluster.broker(1);
+  const { api, groups, remote } = cluster.broker(1);
+  await time.until(() => remote!.deletionLease.isHeld, 10_000);
   const ports = { store, crc32c, timers: time };
   const configure = (values: Record<string, string | null>, topic = "") => {
     const resource = { type: topic === "" ? "cluster" : "topic", name: topic } as const;

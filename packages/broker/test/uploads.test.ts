@@ -48,7 +48,11 @@ describe("uploads", () => {
   test("a store that hangs delays no client, and has a bounded number of calls", async () => {
     const { cluster, time, ref, store, status } = await startUploading({ partitions: 20 });
     let puts = 0;
-    store.onCall = ({ operation }) => (operation === "put" && ++puts > 0 ? "hang" : undefined);
+    store.onCall = ({ operation, name }) => {
+      if (operation !== "put") return undefined;
+      if (name.includes("/topics/")) puts += 1;
+      return "hang";
+    };
     const refs = Array.from({ length: 20 }, (_, partition) => ({ ...ref, partition }));
     for (const each of refs) await cluster.at(1).produce(each, many.concat(many));
     await time.advance(1000);

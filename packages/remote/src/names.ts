@@ -3,6 +3,7 @@
 //   clusters/<cluster id>                                  lets a restore find the cluster
 //   <cluster id>/stores/<store id>                         the marker that all its brokers must see
 //   <cluster id>/claims/<store id>.<directory id>          keeps out a new cluster with this id
+//   <cluster id>/heartbeats/<incarnation id>               reveals a cluster on copied disks
 //   <cluster id>/backups/...                               the backups
 //   <cluster id>/topics/<topic id>/<partition>/<file>      data objects, pages and manifests
 

@@ -106,7 +106,7 @@ export class Backups implements CoordinatorLifecycle {
 
   /** Reads the newest markers, which any broker may have written, and deletes expired backups. */
   async #review(): Promise<null> {
-    const { view, clock, store } = this.context;
+    const { view, clock, store, remote } = this.context;
     const entries = await listBackupEntries(this.context, view.clusterId);
     const readable = this.#recent?.filter((each) => !isUnreadable(each));
     const known = new Map(readable?.map((each) => [each.id, each]));
@@ -129,7 +129,7 @@ export class Backups implements CoordinatorLifecycle {
     // An isolated or starting broker may not know that the retention has been raised.
     if (expired.length > 0) await refreshMetadata(this.context);
     for (const entry of expired) {
-      if (!this.#hasExpired(entry)) continue;
+      if (!this.#hasExpired(entry) || !remote.deletionLease.isHeld) continue;
       const { marker, document } = backupNamesOf(entry);
       await store.delete(marker, callOptionsFor());
       await store.delete(document, callOptionsFor());

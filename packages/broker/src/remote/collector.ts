@@ -1,12 +1,5 @@
 import type { Millis, TopicId } from "@sordini/base";
-import {
-  brokersOf,
-  type Image,
-  isLive,
-  partitionOf,
-  type PartitionRef,
-  remotePointerOf,
-} from "@sordini/metadata";
+import { type Image, partitionOf, type PartitionRef, remotePointerOf } from "@sordini/metadata";
 import {
   callOptionsFor,
   type Extent,
@@ -24,7 +17,7 @@ import { yieldToEventLoop } from "@sordini/storage";
 import { internalTimeoutMs } from "../limits.ts";
 import { asStoreError, type RemoteContext } from "./context.ts";
 import { mayBeOutdated } from "../downloads/outdated-pointers.ts";
-import type { StoreIdentity } from "./store-identity.ts";
+import type { DeletionLease } from "./deletion-lease.ts";
 
 /** The files of one partition that may be garbage, and the manifests that may reach them. */
 interface Candidates {
@@ -37,15 +30,15 @@ const namesPerTickMax = 2000;
 
 /**
  * Deletes the objects that no pointer and no backup reaches, and that can no longer be committed
- * (I97). One pass finds them, and a second one confirms that after the grace period. The live
- * broker with the lowest id runs it, but two collectors at once would do no harm.
+ * (I97). One pass finds them, and a second one confirms that after the grace period. It runs only
+ * on the broker that holds the lease.
  */
 export class Collector {
   deletedObjects = 0;
   /** The last error of the latest scan of the store, or null. The affected objects were kept. */
   error: string | null = null;
   readonly #context: RemoteContext;
-  readonly #identity: StoreIdentity;
+  readonly #lease: DeletionLease;
   /** The names that await their second pass. There are at most about twice `collectWindow`. */
   #unreachable: string[] = [];
   /** The name after which the listing continues. It is empty once the whole store is scanned. */
@@ -53,9 +46,9 @@ export class Collector {
   #scanError: string | null = null;
   #isStopped = false;
 
-  constructor(context: RemoteContext, identity: StoreIdentity) {
+  constructor(context: RemoteContext, lease: DeletionLease) {
     this.#context = context;
-    this.#identity = identity;
+    this.#lease = lease;
   }
 
   stop(): void {
@@ -64,8 +57,8 @@ export class Collector {
 
   /** Runs one pass, and returns the pause before the next one. */
   async runPass(): Promise<Millis> {
-    const { view, limits } = this.#context;
-    if (brokersOf(view.image).find(isLive)?.brokerId !== view.nodeId || !this.#mayRun) {
+    const { limits } = this.#context;
+    if (!this.#mayRun) {
       this.#unreachable = [];
       this.error = null;
       return limits.collectIntervalMs;
@@ -84,7 +77,7 @@ export class Collector {
   }
 
   get #mayRun(): boolean {
-    return !this.#isStopped && this.#identity.isVerified;
+    return !this.#isStopped && this.#lease.isHeld;
   }
 
   async #scan(): Promise<void> {

@@ -20,7 +20,7 @@ export function objectStoreStatusOf(parts: ObjectStoreParts): ObjectStoreStatus 
   }
   const { error, collectorError, partitionsBehind, bytesBehind, behindMs } = parts.remote.status();
   return {
-    error: error ?? (collectorError && `The latest garbage collection failed: ${collectorError}`),
+    error: error ?? (collectorError && `Unused objects cannot be deleted: ${collectorError}`),
     partitionsBehind,
     bytesBehind: Math.round(bytesBehind),
     behindMs: Math.round(behindMs),

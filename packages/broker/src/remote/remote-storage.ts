@@ -10,6 +10,7 @@ import type { ReplicaObserver } from "../replicas/readable-replica.ts";
 import { transactionStateTopic } from "../transactions/state-topic.ts";
 import { Collector } from "./collector.ts";
 import { type RemoteContext, repeat } from "./context.ts";
+import { DeletionLease } from "./deletion-lease.ts";
 import { PartitionUploader } from "./partition-uploader.ts";
 import { PointerCommitter } from "./pointer-committer.ts";
 import { TieredStateRebuilder } from "./tiered-state-rebuilder.ts";
@@ -48,6 +49,7 @@ export function isUploadedTopic(name: string): boolean {
 export class RemoteStorage implements CoordinatorLifecycle {
   readonly context: RemoteContext;
   readonly rebuilder: TieredStateRebuilder;
+  readonly deletionLease: DeletionLease;
   readonly #partitions: PartitionTable;
   readonly #identity: StoreIdentity;
   readonly #committer: PointerCommitter;
@@ -64,7 +66,8 @@ export class RemoteStorage implements CoordinatorLifecycle {
     this.#committer = new PointerCommitter(context);
     this.rebuilder = new TieredStateRebuilder(context, this.#identity, this.#committer);
     this.#queue = new UploadQueue(context, this.#identity);
-    this.#collector = new Collector(context, this.#identity);
+    this.deletionLease = new DeletionLease(context, this.#identity);
+    this.#collector = new Collector(context, this.deletionLease);
   }
 
   /** Whether this broker sees the cluster's store. It must not write or delete otherwise. */
@@ -140,7 +143,8 @@ export class RemoteStorage implements CoordinatorLifecycle {
       lag.behindMs = Math.max(lag.behindMs, nowMs - (behindSinceMs ?? nowMs));
       lag.error ??= error;
     }
-    const { deletedObjects, error: collectorError } = this.#collector;
+    const { deletedObjects } = this.#collector;
+    const collectorError = this.deletionLease.error ?? this.#collector.error;
     const { isVerified } = this;
     return { isVerified, ...lag, ...this.#queue.counts, deletedObjects, collectorError };
   }
@@ -149,6 +153,7 @@ export class RemoteStorage implements CoordinatorLifecycle {
     const { timers, limits } = this.context;
     this.#jobs = [
       repeat(timers, 0, () => this.#identity.check()),
+      repeat(timers, 0, () => this.deletionLease.renew()),
       repeat(timers, limits.collectIntervalMs, () => this.#collector.runPass()),
     ];
   }

@@ -87,7 +87,7 @@ export class SimObjectStore {
     if (!this.objects.has(name)) return;
     this.listener?.beforeDelete(name);
     this.objects.delete(name);
-    this.#counts.add("remote objects deleted");
+    if (name.includes("/topics/")) this.#counts.add("remote objects deleted");
   }
 
   #list(matches: (name: string) => boolean) {
