@@ -8,6 +8,7 @@ import { offsetsDelayMsMax, pushedSnapshotBytesMax } from "../src/limits.ts";
 import { type Replay, replayProducers } from "../src/replicas/producer-replay.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
+import { TieredTopic } from "./tiered-topic.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 const refused = { error: "NOT_ENOUGH_REPLICAS" };
@@ -174,6 +175,40 @@ describe("a retry with another CRC", () => {
     await restart(cluster, 1);
     expect(await send(cluster, a, { id: 1, timestamps: [9, 9] })).toMatchObject({ baseOffset: 0 });
     expect(await cluster.at(1).read(a)).toEqual(["x", "x"]);
+  });
+
+  // The simulator found this with seed 771200407.
+  test("is compared with a copy that only the object store has", async () => {
+    const topic = await TieredTopic.create([1]);
+    const { cluster, ref, store } = topic;
+    const rebuilt = { id: 1, timestamps: [9, 9] };
+    await send(cluster, ref, { id: 1, timestamps: [1000, 1005] });
+    await topic.offload();
+    store.onCall = () => "unavailable";
+    expect(await send(cluster, ref, rebuilt)).toMatchObject({ error: "REQUEST_TIMED_OUT" });
+    store.onCall = null;
+    await cluster.time.advance(1000);
+    expect(await send(cluster, ref, rebuilt)).toMatchObject({ baseOffset: 0 });
+    expect(await send(cluster, ref, { ...rebuilt, value: "y" })).toMatchObject({
+      message: expect.stringContaining("records that differ"),
+    });
+    expect(await topic.readAll()).toEqual(["k=x", "k=x"]);
+  });
+
+  test("that waits for the object store does not delay the retry of a local batch", async () => {
+    const topic = await TieredTopic.create([1]);
+    const { cluster, ref, store } = topic;
+    await send(cluster, ref, { id: 1, timestamps: [1000, 1005] });
+    await topic.offload();
+    await send(cluster, ref, { id: 2, timestamps: [1000, 1005] });
+    store.onCall = () => "hang";
+    const { responses } = cluster.at(1).sendBatches(ref, bytesOf({ id: 1, timestamps: [9, 9] }));
+    expect(await send(cluster, ref, { id: 2, timestamps: [9, 9] })).toMatchObject({
+      baseOffset: 2,
+    });
+    expect(responses).toEqual([]);
+    await cluster.time.until(() => responses.length > 0);
+    expect(responses).toMatchObject([{ error: "REQUEST_TIMED_OUT" }]);
   });
 
   test("is refused if its records differ, or if the stored ones are gone", async () => {

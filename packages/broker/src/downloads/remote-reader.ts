@@ -10,6 +10,7 @@ import {
   RateLimitedLogger,
   type Timers,
   type Uuid,
+  within,
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
@@ -106,6 +107,15 @@ export class RemoteReader {
   /** Resolves when the download that `blockAt` has started has ended. */
   async downloaded(leader: TieredLeader, offset: Offset): Promise<void> {
     await this.#readsOf(leader).loads.get(offset);
+  }
+
+  /** Resolves once `blockAt` has a block or an error for this offset, or after the timeout. */
+  async prefetch(
+    leader: TieredLeader,
+    { offset, timeoutMs }: { readonly offset: Offset; readonly timeoutMs: Millis },
+  ): Promise<void> {
+    if (this.blockAt(leader, offset) !== downloading) return;
+    await within(this.#options, this.downloaded(leader, offset), timeoutMs);
   }
 
   /** Called after a fetch has read a block up to `nextOffset`. */

@@ -6,9 +6,11 @@ import {
   type ContentCrc,
   iterateBatches,
 } from "@sordini/records";
-import { type RecordInspector, runWithin } from "@sordini/storage";
+import { type ReadResult, type RecordInspector, runWithin } from "@sordini/storage";
 import type { CallerId } from "../admission/caller.ts";
-import type { ReadableReplica } from "../replicas/readable-replica.ts";
+import { RemoteBlock } from "../downloads/remote-block.ts";
+import { remoteWaitMs } from "../limits.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 /** A batch whose sequence numbers the log already has. */
 export interface Retry {
@@ -19,7 +21,7 @@ export interface Retry {
 }
 
 export interface ComparisonSource {
-  readonly log: Pick<ReadableReplica, "read" | "localStart" | "logEnd" | "toReadError">;
+  readonly log: LeaderReplica;
   /** False once the leadership has ended. The log is then not read, and the result is ignored. */
   isWanted(): boolean;
 }
@@ -44,6 +46,11 @@ export class RetryComparer {
    * errors are retriable, except for malformed records.
    */
   async compare(retry: Retry, source: ComparisonSource): Promise<Failure | null> {
+    const { log } = source;
+    // A slow store must not occupy the limiter, which the retries of local batches need too.
+    if (isOnlyRemote(log, retry.baseOffset)) {
+      await log.remoteReader?.prefetch(log, { offset: retry.baseOffset, timeoutMs: remoteWaitMs });
+    }
     return runWithin(this.#limiter, () => this.#compareBatch(retry, source));
   }
 
@@ -66,19 +73,40 @@ export class RetryComparer {
 
 /** Resolves to null if the batch has been deleted or compacted away. */
 async function readBatch(
-  log: ComparisonSource["log"],
+  log: LeaderReplica,
   offset: Offset,
 ): Promise<OpaqueBatch | Failure | null> {
-  if (offset < log.localStart || offset >= log.logEnd) return null;
-  try {
-    const [bytes] = (await log.read({ offset, bytesMax: 1, end: offset + 1 })).recordSets;
-    if (bytes === undefined) return null;
-    const [batch] = iterateBatches(bytes);
-    return batch?.header.baseOffset === offset ? opaqueBatch(bytes, batch) : null;
-  } catch (error) {
-    return log.toReadError(error);
+  const request = { offset, bytesMax: 1, end: offset + 1 };
+  if (offset >= log.localStart && offset < log.logEnd) {
+    try {
+      const batch = batchAt(await log.read(request), offset);
+      if (batch !== null) return batch;
+    } catch (error) {
+      return log.toReadError(error);
+    }
   }
+  // Local retention may also have removed the batch during the read.
+  if (!isOnlyRemote(log, offset)) return null;
+  const block = log.remoteReader?.blockAt(log, offset);
+  if (block instanceof RemoteBlock) return batchAt(block.read(request), offset);
+  const isGap = typeof block === "number";
+  return isGap ? null : notDownloaded;
 }
+
+function isOnlyRemote({ logStart, localStart }: LeaderReplica, offset: Offset): boolean {
+  return offset >= logStart && offset < localStart;
+}
+
+function batchAt({ recordSets: [bytes] }: ReadResult, offset: Offset): OpaqueBatch | null {
+  if (bytes === undefined) return null;
+  const [batch] = iterateBatches(bytes);
+  return batch?.header.baseOffset === offset ? opaqueBatch(bytes, batch) : null;
+}
+
+const notDownloaded = failure(
+  "REQUEST_TIMED_OUT",
+  "The first copy of this batch could not be read from the object store in time. Try again.",
+);
 
 /** THROTTLING_QUOTA_EXCEEDED would wrongly promise that the batch is not stored (I23). */
 function asProduceError(error: Failure): Failure {
