@@ -125,7 +125,7 @@ export class Workloads {
     this.streams = shape.streamsHosts > 0 ? new StreamsLoad(withLogs) : null;
     this.scheduler = shape.scheduleWriters > 0 ? new SchedulerLoad(cluster, truth) : null;
     this.share = shape.shareMembers > 0 ? new ShareLoad(withLogs) : null;
-    this.store = cluster.objectStore && new StoreLoad(withLogs, cluster.objectStore);
+    this.store = cluster.objectStore && new StoreLoad({ ...withLogs, topics }, cluster.objectStore);
     const optional = [this.registry, this.streams, this.scheduler, this.share, this.store];
     this.#stoppable = [...stoppable, ...optional].filter((each) => each !== null);
   }

@@ -39,10 +39,16 @@ export class TopicHistory {
     for (const part of linearizableByKey(topicModel, known, ({ name }) => name)) {
       if (part.verdict === "yes") continue;
       const reason =
-        part.verdict === "no" ? JSON.stringify(part.stuckAt) : "the search hit its cap";
+        part.verdict === "no"
+          ? JSON.stringify(part.stuckAt, withMapEntries)
+          : "the search hit its cap";
       throw new InvariantViolation("I12", `topic ${part.key} is not linearizable: ${reason}`);
     }
   }
+}
+
+function withMapEntries(_key: string, value: unknown): unknown {
+  return value instanceof Map ? [...value] : value;
 }
 
 // These errors guarantee that the command had no effect.

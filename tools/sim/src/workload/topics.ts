@@ -75,7 +75,7 @@ export class Topics {
         void this.#describe(chance.pick([...churningTopics, permanentTopic]));
         break;
       case "configure":
-        void this.#configure(name, chance.between(1, 9) * 100_000);
+        void this.configure(name, { "max.message.bytes": `${chance.between(1, 9) * 100_000}` });
         break;
       case "configure-group":
         void this.#submit(groupConfigCommand(chance));
@@ -102,6 +102,16 @@ export class Topics {
     const name = `once-${this.#temporaryCount++}`;
     await this.#create(name);
     await this.#delete(name);
+  }
+
+  /** Makes one attempt to change the configs of one of these topics, and records it. */
+  async configure(name: string, configs: Readonly<Record<string, string>>): Promise<void> {
+    const resource: ConfigResource = { type: "topic", name };
+    const changes = Object.entries(configs).map(([key, value]) => ({ resource, key, value }));
+    await this.#record(
+      { kind: "configure", name, configs },
+      { kind: "alterConfigs", changes, validateOnly: false },
+    );
   }
 
   async #create(name: string): Promise<void> {
@@ -134,15 +144,6 @@ export class Topics {
       { kind: "createPartitions", topics: [{ name, count, assignments: [] }], validateOnly: false },
     );
     if (isResponse(response, "done") && this.#sizes.has(name)) this.#sizes.set(name, count);
-  }
-
-  async #configure(name: string, bytes: number): Promise<void> {
-    const [key, value] = ["max.message.bytes", `${bytes}`];
-    const resource: ConfigResource = { type: "topic", name };
-    await this.#record(
-      { kind: "configure", name, key, value },
-      { kind: "alterConfigs", changes: [{ resource, key, value }], validateOnly: false },
-    );
   }
 
   /** Describes the topic with a quorum read on a random controller. */

@@ -9,12 +9,11 @@ export type TopicCall =
   | { readonly kind: "delete"; readonly name: string }
   /** `count` is the new total. */
   | { readonly kind: "grow"; readonly name: string; readonly count: number }
-  /** A null `value` restores the default. */
+  /** Changes several configs at once. A null value restores the default. */
   | {
       readonly kind: "configure";
       readonly name: string;
-      readonly key: string;
-      readonly value: string | null;
+      readonly configs: Readonly<Record<string, string | null>>;
     }
   /** A quorum read from the active controller. */
   | { readonly kind: "describe"; readonly name: string };
@@ -58,7 +57,7 @@ export const topicModel: Model<TopicState, TopicCall, TopicResponse> = {
         return grow(state, call.count, response);
       case "configure":
         return isDone(state, response)
-          ? withLearnedId(configure(state, call), response)
+          ? withLearnedId(configure(state, call.configs), response)
           : undefined;
       case "describe":
         return describe(state, response);
@@ -95,13 +94,12 @@ function grow(topic: Topic, count: number, response: MaybeResponse): Topic | und
     : undefined;
 }
 
-function configure(
-  topic: Topic,
-  { key, value }: { readonly key: string; readonly value: string | null },
-): Topic {
+function configure(topic: Topic, changes: Readonly<Record<string, string | null>>): Topic {
   const configs = new Map(topic.configs);
-  if (value === null) configs.delete(key);
-  else configs.set(key, value);
+  for (const [key, value] of Object.entries(changes)) {
+    if (value === null) configs.delete(key);
+    else configs.set(key, value);
+  }
   return { ...topic, configs };
 }
 

@@ -8,7 +8,7 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { tieredConfigs } from "../../cluster/store-shape.ts";
 import { callerNamed, ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
-import { permanentTopic } from "../topics.ts";
+import { permanentTopic, type Topics } from "../topics.ts";
 import { inputTopic, stateOf } from "../transactions/transaction-topics.ts";
 
 type Configs = Readonly<Record<string, string>>;
@@ -20,12 +20,14 @@ const submitMs = 1_000;
 export class StoreAdmin extends LoadLoop {
   readonly #client: ClusterClient;
   readonly #replication: ReplicationChecker;
+  readonly #topics: Topics;
   #isSwitchedOn = false;
 
-  constructor(cluster: SimCluster, replication: ReplicationChecker) {
+  constructor(cluster: SimCluster, replication: ReplicationChecker, topics: Topics) {
     super();
     this.#client = new ClusterClient(cluster);
     this.#replication = replication;
+    this.#topics = topics;
   }
 
   async createTopics(): Promise<void> {
@@ -42,8 +44,9 @@ export class StoreAdmin extends LoadLoop {
       "segment.ms": "50",
     });
     if (!cluster.shape.tiersOtherTopics) return;
+    await this.#topics.configure(permanentTopic, tieredConfigs);
     // The controller refuses this for the topics that are compacted or missing in this run.
-    for (const name of [permanentTopic, inputTopic, jobsTopic]) {
+    for (const name of [inputTopic, jobsTopic]) {
       await alterTopic(this.#client, name, tieredConfigs);
     }
   }

@@ -23,6 +23,7 @@ import type { SimObjectStore } from "../../cluster/sim-object-store.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import type { PartitionTruth } from "../groups/sdk-group.ts";
 import { createSdk } from "../sdk-client.ts";
+import type { Topics } from "../topics.ts";
 import { stateOf } from "../transactions/transaction-topics.ts";
 import { OldReader } from "./old-reader.ts";
 import { RecordFeeder } from "./record-feeder.ts";
@@ -32,6 +33,7 @@ import { StoreAdmin } from "./store-admin.ts";
 export interface StoreLoadOptions {
   readonly cluster: SimCluster;
   readonly replication: ReplicationChecker;
+  readonly topics: Topics;
   readonly isLost: PartitionTruth["isLost"];
 }
 
@@ -55,7 +57,7 @@ export class StoreLoad {
   readonly #backups = new Map<string, Backup>();
   #phase: "preparing" | "running" | "stopped" = "preparing";
 
-  constructor({ cluster, replication, isLost }: StoreLoadOptions, store: SimObjectStore) {
+  constructor({ cluster, replication, topics, isLost }: StoreLoadOptions, store: SimObjectStore) {
     this.#isLost = isLost;
     this.#client = new ClusterClient(cluster);
     const { process } = this.#client;
@@ -79,7 +81,7 @@ export class StoreLoad {
     cluster.onImage(() => pointers.check());
     this.#feeder = new RecordFeeder(cluster, history);
     this.#reader = new OldReader(cluster, history);
-    this.#admin = new StoreAdmin(cluster, replication);
+    this.#admin = new StoreAdmin(cluster, replication, topics);
     this.#restorer = new Restorer(cluster, history);
     this.#sdk = createSdk(cluster, process, { requestTimeoutMs: 2_000 }).admin();
   }
