@@ -57,9 +57,10 @@ export async function runScenario(
 }
 
 function uncheckedCluster({ seed, shape }: Scenario, options: RunOptions): SimCluster {
-  const { steps = Infinity, trace } = options;
+  const { steps = Infinity, trace, onEvent } = options;
   const afterEvent = (): void => {
     cluster.afterEvent();
+    onEvent?.(world.nowMs);
     if (world.events >= steps) world.fail(new StepLimitReached());
   };
   const world = new World({ seed, trace, afterEvent });

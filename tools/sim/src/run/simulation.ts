@@ -28,6 +28,8 @@ export interface RunOptions {
   readonly steps?: number;
   /** Receives each line of the timeline. */
   readonly trace?: (line: string) => void;
+  /** Receives the virtual time after each event. */
+  readonly onEvent?: (nowMs: Millis) => void;
 }
 
 /** The virtual time within which a liveness property must hold in the absence of faults. */
@@ -80,11 +82,12 @@ export class Simulation {
   /** True if the scenario corrupts log files, which the brokers must then repair. */
   readonly mayFlipBits: boolean;
 
-  constructor(scenario: Scenario, { steps = Infinity, trace }: RunOptions) {
+  constructor(scenario: Scenario, { steps = Infinity, trace, onEvent }: RunOptions) {
     this.scenario = scenario;
     const { shape, seed, actions } = scenario;
     const afterEvent = (): void => {
       this.cluster.afterEvent();
+      onEvent?.(this.world.nowMs);
       if (this.world.events >= steps) this.world.fail(new StepLimitReached());
     };
     this.world = new World({ seed, trace, afterEvent });

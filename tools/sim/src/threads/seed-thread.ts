@@ -9,10 +9,16 @@ import type { RunRequest, ThreadMessage, ThreadOptions } from "./protocol.ts";
 export interface SeedThreadOptions {
   /** A module that exports `runScenario`. Tests use it to replace the simulator. */
   readonly runnerUrl?: URL;
-  /** The real time after which a run counts as hung. A normal run takes a second or two. */
-  readonly runMsMax?: number;
+  /** A run counts as hung if it stays in one second of virtual time for this much real time. */
+  readonly stallMsMax?: number;
   /** A bug to plant before the code is loaded, or null to run the unmodified code. */
   readonly mutant?: SourcePatch | null;
+}
+
+/** A thread is hung if its progress does not change within `msMax` of real time. */
+interface HangLimit {
+  readonly msMax: number;
+  progress(): number;
 }
 
 /** The real time in which a thread must load its modules, even on a busy machine. */
@@ -30,20 +36,21 @@ const simulatorUrl = new URL("../run/run-seed.ts", import.meta.url);
  */
 export class SeedThread {
   readonly #options: ThreadOptions;
-  readonly #runMsMax: number;
+  readonly #stallMsMax: number;
   #worker: Worker | null = null;
 
   constructor(options: SeedThreadOptions = {}) {
-    const { runnerUrl = simulatorUrl, runMsMax = 120_000, mutant = null } = options;
-    this.#options = { runnerUrl: runnerUrl.href, mutant };
-    this.#runMsMax = runMsMax;
+    const { runnerUrl = simulatorUrl, stallMsMax = 120_000, mutant = null } = options;
+    const progress = new Int32Array(new SharedArrayBuffer(4));
+    this.#options = { runnerUrl: runnerUrl.href, mutant, progress };
+    this.#stallMsMax = stallMsMax;
   }
 
   /** Runs one scenario. Rejects only if the runner or the mutant cannot be loaded. */
   async run(scenario: Scenario): Promise<SeedResult> {
     this.#worker ??= await this.#start();
     try {
-      const message = await next(this.#worker, this.#runMsMax, { scenario });
+      const message = await next(this.#worker, this.#limitOf(this.#stallMsMax), { scenario });
       if (message.kind === "ran") return message.result;
       throw new Error(`the thread sent "${message.kind}" instead of a result`);
     } catch (error) {
@@ -58,11 +65,15 @@ export class SeedThread {
     await worker?.terminate();
   }
 
+  #limitOf(msMax: number): HangLimit {
+    return { msMax, progress: () => Atomics.load(this.#options.progress, 0) };
+  }
+
   async #start(): Promise<Worker> {
     const url = new URL("./seed-worker.ts", import.meta.url);
     const worker = new Worker(url, { workerData: this.#options, execArgv: [] });
     try {
-      await next(worker, startMsMax);
+      await next(worker, this.#limitOf(startMsMax));
       return worker;
     } catch (error) {
       await worker.terminate();
@@ -72,14 +83,18 @@ export class SeedThread {
 }
 
 /** Sends the request, if there is one, and waits for the thread's next message. */
-async function next(worker: Worker, msMax: number, request?: RunRequest): Promise<ThreadMessage> {
+async function next(
+  worker: Worker,
+  limit: HangLimit,
+  request?: RunRequest,
+): Promise<ThreadMessage> {
   const settled = new AbortController();
   try {
     return await new Promise((resolve, reject) => {
       worker.once("message", resolve);
       worker.once("error", reject);
       worker.once("exit", (code) => reject(new Error(`the thread ended with exit code ${code}`)));
-      untilHanging(worker, msMax, settled.signal).then(() => reject(new HangError(msMax)), reject);
+      watchForHang(worker, limit, settled.signal).catch(reject);
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- not a window
       if (request !== undefined) worker.postMessage(request);
     });
@@ -90,11 +105,20 @@ async function next(worker: Worker, msMax: number, request?: RunRequest): Promis
   }
 }
 
+/** Rejects with a HangError once the thread is hung, or with an AbortError. */
+async function watchForHang(worker: Worker, limit: HangLimit, signal: AbortSignal): Promise<never> {
+  for (;;) {
+    const before = limit.progress();
+    await letRun(worker, limit.msMax, signal);
+    if (limit.progress() === before) throw new HangError(limit.msMax);
+  }
+}
+
 /**
  * Resolves after `msMax`, or later if the thread is starved of CPU. Otherwise an overloaded machine
  * would make correct seeds fail, and every planted bug would count as caught.
  */
-async function untilHanging(worker: Worker, msMax: number, signal: AbortSignal): Promise<void> {
+async function letRun(worker: Worker, msMax: number, signal: AbortSignal): Promise<void> {
   await setTimeout(msMax / 2, null, { signal });
   const before = await worker.cpuUsage();
   for (let checks = 0; checks < hangChecksMax; checks++) {
@@ -108,7 +132,7 @@ class HangError extends Error {
   override readonly name = "HangError";
 
   constructor(msMax: number) {
-    super(`the thread did not respond within ${msMax / 1000} s`);
+    super(`the thread made no progress for ${msMax / 1000} s`);
   }
 }
 

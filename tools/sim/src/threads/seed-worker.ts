@@ -9,7 +9,7 @@ import type { RunRequest, RunScenario, ThreadMessage, ThreadOptions } from "./pr
 
 // Every planted bug needs a new thread, whose start is mostly type stripping and compilation.
 enableCompileCache();
-const { runnerUrl, mutant } = workerData as ThreadOptions;
+const { runnerUrl, mutant, progress } = workerData as ThreadOptions;
 const planted = mutant === null ? null : plant(mutant);
 const { runScenario } = (await import(runnerUrl)) as { readonly runScenario: RunScenario };
 if (planted !== null && planted.unloaded.size > 0) {
@@ -21,7 +21,9 @@ parentPort?.on("message", (request: RunRequest) => void run(request));
 post({ kind: "ready" });
 
 async function run({ scenario }: RunRequest): Promise<void> {
-  const result = await runScenario(scenario);
+  const result = await runScenario(scenario, {
+    onEvent: (nowMs) => void Atomics.store(progress, 0, Math.floor(nowMs / 1_000)),
+  });
   // Lets leftover callbacks run, so that their failures are attributed to this seed.
   await setImmediate();
   post({ kind: "ran", result });

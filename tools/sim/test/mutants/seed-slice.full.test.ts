@@ -5,8 +5,12 @@ import { mutantWith, offByOne } from "./mutants.ts";
 
 const runnerUrl = new URL("./fixtures/runner.ts", import.meta.url);
 
-function run(mutant: Mutant, seeds: readonly number[], runMsMax = 60_000): Promise<Finding | null> {
-  return runWithMutant(mutant, seeds, { runnerUrl, runMsMax });
+function run(
+  mutant: Mutant,
+  seeds: readonly number[],
+  stallMsMax = 60_000,
+): Promise<Finding | null> {
+  return runWithMutant(mutant, seeds, { runnerUrl, stallMsMax });
 }
 
 test("the baseline runs concurrent requests without the bug", async () => {
@@ -35,7 +39,7 @@ describe("runWithMutant", () => {
     expect(found).toEqual({
       seed: 2,
       caughtBy: "hang",
-      text: "the thread did not respond within 2 s",
+      text: "the thread made no progress for 2 s",
     });
   });
 

@@ -3,15 +3,20 @@ import type { SeedResult } from "../../src/run/run-seed.ts";
 import { drawScenario } from "../../src/run/scenario.ts";
 import { runSeeds } from "../../src/threads/seed-pool.ts";
 import { SeedThread } from "../../src/threads/seed-thread.ts";
+import { slowSeed } from "./fixtures/runner.ts";
 
 const runnerUrl = new URL("./fixtures/runner.ts", import.meta.url);
-const thread = new SeedThread({ runnerUrl, runMsMax: 2_000 });
+const thread = new SeedThread({ runnerUrl, stallMsMax: 2_000 });
 
 afterEach(() => thread.close());
 
 describe("SeedThread", () => {
+  test("a slow run is not a hang while its virtual time advances", async () => {
+    expect(await thread.run(drawScenario(slowSeed))).toMatchObject({ violation: null });
+  });
+
   test.each([
-    [2, "hang", "the thread did not respond within 2 s"],
+    [2, "hang", "the thread made no progress for 2 s"],
     [3, "crash", "thrown"],
     [4, "crash", "rejected and not awaited"],
     [5, "crash", "the thread ended with exit code 9"],
