@@ -89,8 +89,9 @@ function nextSeedFor(target: string, from: number): number {
 }
 
 function canReach({ shape, actions }: Scenario, target: string): boolean {
-  const isScheduled = actions.some(({ fault }) => `fault ${fault}` === target);
-  if (target.startsWith("fault ") && !isScheduled) return false;
+  const cause = target === "restarts after a full disk" ? "fault disk full" : target;
+  const isScheduled = actions.some(({ fault }) => `fault ${fault}` === cause);
+  if (cause.startsWith("fault ") && !isScheduled) return false;
   return preconditions.every(([name, isMet]) => !name.test(target) || isMet(shape));
 }
 
