@@ -15,7 +15,11 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
   ],
   simulator: [
     { command: "npm run sim -- --minutes 60" },
-    { command: "npm run sim -- --minutes 10 --streams" },
+    { command: "npm run sim -- --minutes 20 --profile log" },
+    { command: "npm run sim -- --minutes 10 --profile groups" },
+    { command: "npm run sim -- --minutes 10 --profile queues" },
+    { command: "npm run sim -- --minutes 10 --profile store" },
+    { command: "npm run sim -- --minutes 10 --profile streams" },
   ],
   "planted-bugs": [{ command: "npm run task sim:mutants" }],
   chaos: [

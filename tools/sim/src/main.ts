@@ -9,8 +9,8 @@ import { runOne } from "./cli/run-one.ts";
 import { parseScenario } from "./cli/scenario-file.ts";
 import { describeReport } from "./cli/summary.ts";
 import { Tally } from "./cli/tally.ts";
-import { drawStreamsScenario } from "./run/focus.ts";
-import { drawScenario, type Scenario } from "./run/scenario.ts";
+import { drawProfileScenario } from "./run/profiles.ts";
+import type { Scenario } from "./run/scenario.ts";
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -56,9 +56,7 @@ async function one(options: OneOptions): Promise<RunOutcome> {
 }
 
 function scenarioOf({ source }: OneOptions): Scenario {
-  if (source.kind !== "file") {
-    return source.kind === "seed" ? drawScenario(source.seed) : drawStreamsScenario(source.seed);
-  }
+  if (source.kind === "seed") return drawProfileScenario(source.seed, source.profile);
   try {
     return parseScenario(readFileSync(source.path, "utf8"));
   } catch (error) {

@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { type ProfileName, profileNames } from "../run/profiles.ts";
 import { parseMinutes, refuse, UsageError, wholeNumber } from "./flags.ts";
 
 /** The random streams use 32 bits of the seed. */
@@ -6,7 +7,7 @@ const seedMax = 2 ** 32 - 1;
 
 /** Where the scenario of a single run comes from. */
 export type Source =
-  | { readonly kind: "seed" | "streams seed"; readonly seed: number }
+  | { readonly kind: "seed"; readonly seed: number; readonly profile?: ProfileName | undefined }
   | { readonly kind: "file"; readonly path: string };
 
 export interface OneOptions {
@@ -27,8 +28,7 @@ export interface ManyOptions {
   readonly jobs: number;
   /** True to run each seed twice and compare the results. */
   readonly twice: boolean;
-  /** True to give every seed a Streams app, and no other optional client. */
-  readonly streams?: boolean;
+  readonly profile?: ProfileName | undefined;
 }
 
 export type SimCommand = (
@@ -57,7 +57,7 @@ Many runs (prints a summary of violations and coverage):
   --jobs N          number of threads (default: 2)
   --twice           run each seed in two threads and check that the runs are identical
 
-  --streams         give each seed a Streams app, and no other optional client
+  --profile NAME    run small scenarios about one part: ${profileNames.join(", ")}
   --json            print all results as one JSON object on the last line of stdout
   -h, --help        print this help
 
@@ -66,6 +66,7 @@ Exits with 0 if no invariant was violated, 1 if one was, and 2 for an invalid op
 Examples:
   npm run sim -- --seed 13
   npm run sim -- --seeds 1..20000 --jobs 2
+  npm run sim -- --seeds 1..3000 --profile log
   npm run sim -- --seeds 1..500 --twice
   npm run sim -- --minutes 60 --json
 `;
@@ -96,7 +97,7 @@ function parse(args: readonly string[]) {
         jobs: { type: "string" },
         trace: { type: "boolean" },
         "no-shrink": { type: "boolean" },
-        streams: { type: "boolean" },
+        profile: { type: "string" },
         twice: { type: "boolean" },
         json: { type: "boolean" },
         help: { type: "boolean", short: "h" },
@@ -121,11 +122,13 @@ function oneOptions(values: Values): OneOptions {
 
 function sourceOf(values: Values): Source {
   if (values.scenario !== undefined) {
-    refuse(values, { names: ["seed", "streams"], reason: "cannot be combined with --scenario" });
+    refuse(values, { names: ["seed", "profile"], reason: "cannot be combined with --scenario" });
     return { kind: "file", path: values.scenario };
   }
-  const kind = values.streams === true ? "streams seed" : "seed";
-  if (values.seed !== undefined) return { kind, seed: parseSeed("--seed", values.seed) };
+  const profile = parseProfile(values.profile);
+  if (values.seed !== undefined) {
+    return { kind: "seed", seed: parseSeed("--seed", values.seed), profile };
+  }
   throw new UsageError("expected one of --seed N, --seeds FROM..TO, --minutes M, --scenario FILE");
 }
 
@@ -136,7 +139,7 @@ function manyOptions(values: Values, randomSeed: number): ManyOptions {
   const common = {
     jobs: wholeNumber(jobs, { option: "--jobs", min: 1, max: 256 }),
     twice: values.twice ?? false,
-    streams: values.streams ?? false,
+    profile: parseProfile(values.profile),
   };
   if (values.seeds !== undefined) {
     const names = ["seed", "minutes"] as const;
@@ -146,6 +149,13 @@ function manyOptions(values: Values, randomSeed: number): ManyOptions {
   refuse(values, { names: ["twice"], reason: "requires --seeds" });
   const from = values.seed === undefined ? randomSeed : parseSeed("--seed", values.seed);
   return { from, to: null, minutes: parseMinutes(values.minutes ?? ""), ...common };
+}
+
+/** Parses the value of `--profile`, which is optional. Throws UsageError. */
+export function parseProfile(text: string | undefined): ProfileName | undefined {
+  const profile = profileNames.find((name) => name === text);
+  if (profile !== undefined || text === undefined) return profile;
+  throw new UsageError(`--profile ${text}: expected one of ${profileNames.join(", ")}`);
 }
 
 function parseSeeds(text: string): { readonly from: number; readonly to: number } {

@@ -1,6 +1,5 @@
-import { drawStreamsScenario } from "../run/focus.ts";
+import { drawProfileScenario } from "../run/profiles.ts";
 import type { SeedResult } from "../run/run-seed.ts";
-import { drawScenario } from "../run/scenario.ts";
 import { type PoolOptions, runSeeds } from "../threads/seed-pool.ts";
 import type { SeedThreadOptions } from "../threads/seed-thread.ts";
 import type { ManyOptions } from "./options.ts";
@@ -19,7 +18,7 @@ export async function runMany(options: ManyOptions, context: ManyContext): Promi
   const tally = new Tally(options.from);
   const hashes = new Map<number, string>();
   const progress = new Progress(options, context);
-  const draw = options.streams === true ? drawStreamsScenario : drawScenario;
+  const draw = (seed: number) => drawProfileScenario(seed, options.profile);
   const pool = { ...context, jobs: options.jobs, draw };
   await runSeeds(seedsOf(options), {
     ...pool,

@@ -50,7 +50,7 @@ export function drawSparseFailovers(chance: Chance, horizonMs: Millis): Action[]
 /** Draws a schedule of the named faults. */
 export function drawActionsOf(chance: Chance, names: readonly string[], timing: Timing): Action[] {
   const kinds = faults.filter(({ name }) => names.includes(name));
-  assert(kinds.length === names.length, `unknown fault among ${names.join(", ")}`);
+  assert(kinds.length === new Set(names).size, `unknown fault among ${names.join(", ")}`);
   return scatter(chance, kinds, timing);
 }
 

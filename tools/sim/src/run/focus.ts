@@ -1,15 +1,9 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
-import { drawShape, type ShapeOverrides, withValidReplication } from "../cluster/shape.ts";
-import { diskFaults } from "../faults/disk-faults.ts";
+import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
 import { drawActionsOf } from "../faults/index.ts";
 import { World } from "../world/world.ts";
-import {
-  drawDisasterScenario,
-  drawFaultScenario,
-  drawManyPartitionsScenario,
-  type Scenario,
-} from "./scenario.ts";
+import { drawDisasterScenario, drawManyPartitionsScenario, type Scenario } from "./scenario.ts";
 
 /**
  * The ingredients that a rare bug needs. Ordinary seeds combine them only by chance, so a search
@@ -30,8 +24,8 @@ const manyPartitionsFocus = "many partitions";
 
 const faultsMs = 3_000;
 
-/** Turns off the optional clients, which would only make runs slower. */
-const noClients: ShapeOverrides = {
+/** A replicated cluster without any optional workload, which would only make runs slower. */
+export const noOptionalWorkloads: ShapeOverrides = {
   sdks: 0,
   recurs: false,
   groups: 0,
@@ -48,11 +42,6 @@ const noClients: ShapeOverrides = {
   usesSerdes: false,
   hasCopartitionedGroup: false,
   streamsHosts: 0,
-};
-
-/** A replicated cluster without any optional workload. */
-const defaults: ShapeOverrides = {
-  ...noClients,
   brokers: 3,
   replicationFactor: 3,
   durability: "fsync",
@@ -63,32 +52,13 @@ const defaults: ShapeOverrides = {
   hosts: 0,
 };
 
-/**
- * Returns the scenario of a seed with a Streams app as its only optional workload. The cluster, its
- * compaction, its moves and its faults are those of the ordinary scenario. With faulty disks,
- * `min.insync.replicas` is at least 2, because a run that loses a partition checks no results.
- */
-export function drawStreamsScenario(seed: number): Scenario {
-  const streams = new World({ seed });
-  const load = { producers: 1, readers: 1, thinkMs: 300, streamsHosts: 2 + (seed % 2) };
-  const shape = drawShape(new Chance(streams.stream("shape")), { ...noClients, ...load });
-  const { faultsMs: durationMs, actions } = drawFaultScenario(seed);
-  const hasDiskFault = actions.some(({ fault }) => diskFaults.some(({ name }) => name === fault));
-  const minInsync = Math.max(shape.minInsync, hasDiskFault ? 2 : 1);
-  return {
-    seed,
-    shape: withValidReplication({ ...shape, minInsync }),
-    faultsMs: durationMs,
-    actions,
-  };
-}
-
 /** Returns a scenario with the ingredients of `focus`. The seed decides everything else. */
 export function drawFocusedScenario(seed: number, focus: Focus): Scenario {
   if (focus === "disasters") return drawDisasterScenario(seed);
   if (focus === manyPartitionsFocus) return drawManyPartitionsScenario(seed);
   const streams = new World({ seed });
-  const shape = drawShape(new Chance(streams.stream("shape")), { ...defaults, ...focus.shape });
+  const overrides = { ...noOptionalWorkloads, ...focus.shape };
+  const shape = drawShape(new Chance(streams.stream("shape")), overrides);
   const timing = { meanMs: focus.intervalMs, horizonMs: faultsMs };
   const actions = drawActionsOf(new Chance(streams.stream("scenario")), focus.faults, timing);
   return { seed, shape, faultsMs, actions };

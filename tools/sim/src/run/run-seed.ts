@@ -92,6 +92,8 @@ async function runPhases(simulation: Simulation): Promise<void> {
   const recovery = new Recovery(simulation);
   await recovery.run();
   await new FinalChecks(simulation, recovery).run();
+  // These phases take longer than all the rest of a small run, and do not depend on its workload.
+  if (simulation.scenario.profile !== undefined) return;
   await checkDegradedMachine(simulation.cluster);
   await checkControlPlane(simulation.cluster);
 }

@@ -8,6 +8,8 @@ import { World } from "../world/world.ts";
 /** All decisions that are made before a run. Shrinking simplifies them. */
 export interface Scenario {
   readonly seed: number;
+  /** The name of the profile that drew the scenario, if one did. */
+  readonly profile?: string;
   readonly shape: Shape;
   /** The duration of the fault phase. */
   readonly faultsMs: Millis;

@@ -40,11 +40,12 @@ describe("parseSimCommand", () => {
     expect(parse("--minutes 0.5 --seed 5")).toMatchObject({ options: { from: 5, ...timed } });
   });
 
-  test("parses --streams", () => {
-    expect(parse("--seed 3 --streams")).toMatchObject({
-      options: { source: { kind: "streams seed", seed: 3 } },
+  test("parses --profile", () => {
+    expect(parse("--seed 3 --profile log")).toMatchObject({
+      options: { source: { kind: "seed", seed: 3, profile: "log" } },
     });
-    expect(parse("--seeds 1..9 --streams")).toMatchObject({ options: { streams: true } });
+    expect(parse("--seeds 1..9 --profile store")).toMatchObject({ options: { profile: "store" } });
+    expect(() => parse("--seed 3 --profile logs")).toThrow("--profile logs: expected one of log, ");
   });
 
   test("parses --help", () => {

@@ -1,0 +1,127 @@
+import type { Millis } from "@sordini/base";
+import { Chance } from "../chance.ts";
+import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
+import { diskFaults } from "../faults/disk-faults.ts";
+import type { Fault } from "../faults/fault.ts";
+import { drawActionsOf } from "../faults/index.ts";
+import { networkFaults } from "../faults/network-faults.ts";
+import { processFaults } from "../faults/process-faults.ts";
+import { staleDiskFaults } from "../faults/stale-disk-faults.ts";
+import { World } from "../world/world.ts";
+import { noOptionalWorkloads } from "./focus.ts";
+import { drawScenario, type Scenario } from "./scenario.ts";
+
+/** What a profile selects for one seed. */
+interface Ingredients {
+  /** Replaces parts of `drawSmallCluster`. The seed draws whatever neither of them fixes. */
+  readonly shape: ShapeOverrides;
+  /** The names of the faults to inject. */
+  readonly faults: readonly string[];
+  /** The mean time between two faults. */
+  readonly intervalMs: Millis;
+  /** The duration of the fault phase. */
+  readonly faultsMs: Millis;
+}
+
+/** Each profile spends its seeds on one part of the product, in a cluster that is cheap to run. */
+const profiles = {
+  log: drawLog,
+  groups: (chance) =>
+    withFailovers(chance, {
+      ...chance.pick([
+        { groups: 1 },
+        { groups: 2, hasCopartitionedGroup: chance.isHit(0.2) },
+        { transactionalWriters: 1 },
+        { transactionalWriters: 2 },
+      ]),
+      partitions: 2,
+    }),
+  queues: (chance) =>
+    withFailovers(chance, chance.isHit(0.7) ? { shareMembers: 2 } : { scheduleWriters: 2 }),
+  store: (chance) => withFailovers(chance, { hasStore: true }),
+  streams: (chance) => withFailovers(chance, { streamsHosts: chance.pick([2, 3]) }),
+} satisfies Record<string, (chance: Chance) => Ingredients>;
+
+export type ProfileName = keyof typeof profiles;
+
+export const profileNames = Object.keys(profiles) as readonly ProfileName[];
+
+/** Returns the scenario that a seed has in a profile, or its usual scenario without one. */
+export function drawProfileScenario(seed: number, profile?: ProfileName): Scenario {
+  if (profile === undefined) return drawScenario(seed);
+  const streams = new World({ seed });
+  const chance = new Chance(streams.stream(`profile ${profile}`));
+  const small = drawSmallCluster(chance);
+  const { shape: fixed, faults, intervalMs, faultsMs } = profiles[profile](chance);
+  const shape = drawShape(new Chance(streams.stream("shape")), { ...small, ...fixed });
+  const actions = drawActionsOf(chance, faults, { meanMs: intervalMs, horizonMs: faultsMs });
+  return { seed, profile, shape, faultsMs, actions };
+}
+
+/**
+ * Draws a cluster in the promise's configuration (docs/concepts.md) with little load. Most events
+ * of an idle cluster are heartbeats, so they are rare here, and most quorums have one controller.
+ */
+function drawSmallCluster(chance: Chance): ShapeOverrides {
+  const hasQuorum = chance.isHit(0.15);
+  return {
+    ...noOptionalWorkloads,
+    minInsync: 2,
+    controllers: hasQuorum ? 3 : 1,
+    combined: hasQuorum,
+    spareControllers: 0,
+    raftLoss: 0,
+    raft: { heartbeatMs: 100, restartWaitMs: 0, electionTimeoutMs: { min: 300, max: 600 } },
+    controller: { heartbeatIntervalMs: 200, sessionTimeoutMs: 800 },
+    partitions: 1,
+    producers: 1,
+    readers: 1,
+    thinkMs: 300,
+    spareBrokers: 1,
+  };
+}
+
+/** Power failures and bad disks, while replicas move and records and topics are deleted. */
+function drawLog(chance: Chance): Ingredients {
+  return {
+    shape: {
+      partitions: chance.pick([1, 1, 2]),
+      idempotent: 1,
+      thinkMs: chance.pick([80, 150]),
+      deleters: chance.pick([0, 0, 0, 1]),
+      cleanerBackoffMs: chance.pick([0, 0, 0, 100]),
+      moveIntervalMs: chance.pick([0, 0, 300]),
+    },
+    faults: [
+      "power loss",
+      ...someOf(chance, 0.3, [...diskFaults, ...staleDiskFaults]),
+      ...someOf(chance, 0.2, [...processFaults, ...networkFaults]),
+      ...(chance.isHit(0.5) ? ["administration"] : []),
+    ],
+    intervalMs: chance.pick([100, 200, 400]),
+    faultsMs: 2_500,
+  };
+}
+
+/** Adds faults that are far enough apart for a coordinator to make progress between them. */
+function withFailovers(chance: Chance, workload: ShapeOverrides): Ingredients {
+  return {
+    shape: {
+      cleanerBackoffMs: chance.pick([0, 100]),
+      moveIntervalMs: chance.pick([0, 0, 0, 400]),
+      ...workload,
+    },
+    faults: [
+      "coordinator deposed",
+      ...someOf(chance, 0.4, [...processFaults, ...networkFaults]),
+      ...someOf(chance, 0.1, [...diskFaults, ...staleDiskFaults]),
+    ],
+    intervalMs: chance.pick([300, 700]),
+    faultsMs: 3_000,
+  };
+}
+
+/** Returns the names of about this share of the faults. A few kinds interact more than many do. */
+function someOf(chance: Chance, share: number, faults: readonly Fault[]): string[] {
+  return faults.filter(() => chance.isHit(share)).map(({ name }) => name);
+}
