@@ -5,6 +5,7 @@ export * from "./follower.ts";
 export { effectiveMinIsr } from "./high-watermark.ts";
 export * from "./isr.ts";
 export * from "./leader.ts";
+export * from "./lifecycle.ts";
 export * from "./limits.ts";
 export * from "./producer-codec.ts";
 export type { ProducerEntry } from "./producer-entry.ts";

@@ -38,6 +38,23 @@ export function applyAssignment(
   return applyNewEpoch(replica, assignment, context);
 }
 
+/** Returns true if `applyAssignment` would not give the replica the role that it is assigned. */
+export function isEpochStale(
+  replica: Replica,
+  assignment: Pick<PartitionAssignment, "leader" | "leaderEpoch" | "partitionEpoch">,
+  { log, nodeId }: Pick<RoleContext, "log" | "nodeId">,
+): boolean {
+  const { leader, leaderEpoch, partitionEpoch } = assignment;
+  // A replica keeps its role until the next leader epoch, also if it has been taken offline.
+  if (partitionEpoch <= replica.partitionEpoch || leaderEpoch === replica.leaderEpoch) {
+    return replica.role !== (leader === nodeId ? "leader" : "follower");
+  }
+  // After a restart, the log can be ahead of the metadata, which is then stale. Following that
+  // leader would truncate records of a newer epoch, and leading would reuse offsets of an epoch.
+  const { lastEpoch } = log.epochs;
+  return leader === nodeId ? lastEpoch >= leaderEpoch : lastEpoch > leaderEpoch;
+}
+
 /**
  * Takes the replica offline until the next leader epoch, because its log directory failed or the
  * replica is being removed (I26).
@@ -79,14 +96,10 @@ function applyNewEpoch(
   assignment: PartitionAssignment,
   context: RoleContext,
 ): RoleChange {
-  const { leader, leaderEpoch } = assignment;
+  const { leader } = assignment;
   const { log, nodeId } = context;
-  const { lastEpoch } = log.epochs;
   if (leader === null) return becomeOffline(replica, assignment);
-  // After a restart, the log can be ahead of the metadata, which is then stale. Following that
-  // leader would truncate records of a newer epoch, and leading would reuse offsets of an epoch.
-  const isStale = leader === nodeId ? lastEpoch >= leaderEpoch : lastEpoch > leaderEpoch;
-  if (isStale) return becomeOffline(replica, assignment);
+  if (isEpochStale(replica, assignment, context)) return becomeOffline(replica, assignment);
   const highWatermark = Math.max(log.logStart, Math.min(replica.highWatermark, log.logEnd));
   if (leader === nodeId) return becomeLeader(assignment, { ...context, highWatermark });
   return {
