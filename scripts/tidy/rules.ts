@@ -211,7 +211,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
     ["requests", "maintenance", "statistics"],
-    ["share", "scheduler", "backup"],
+    ["share", "scheduler", "backup", "health"],
     ["remote"],
     ["produce", "fetch", "replicate", "groups", "transactions", "schemas"],
     ["coordinator"],

@@ -39,7 +39,7 @@ import type { ReplicaHosts } from "./replicas/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
-import { assessOwnHealth, type ProbeBroker } from "./requests/own-health.ts";
+import type { ProbeBroker } from "./health/collector.ts";
 import { BrokerStatistics } from "./statistics/broker-statistics.ts";
 import type { CalleeEvents, CalleeStream, TransactionHello } from "./transaction-stream.ts";
 import type { TransactionsApi } from "./transactions/api.ts";
@@ -304,7 +304,7 @@ export class Broker {
 
   /** Returns the health findings that this broker exports as metrics. It may take seconds. */
   checkHealth(probe: ProbeBroker): Promise<readonly Finding[]> {
-    return assessOwnHealth(this.#components, { nodeId: this.#options.config.nodeId, probe });
+    return this.#components.health.check(probe);
   }
 
   /** The transaction coordinator, bypassing the request pipeline. For tests and the simulator. */

@@ -20,6 +20,9 @@ import { Groups } from "./groups/groups.ts";
 import type { MayDescribe } from "./groups/member-permissions.ts";
 import { AclAuthorizer } from "./requests/acl-authorizer.ts";
 import { offsetsTopic } from "./groups/offsets-topic.ts";
+import { HealthCollector } from "./health/collector.ts";
+import { queueFacts } from "./queue-facts.ts";
+import { objectStoreStatusOf } from "./remote/object-store-status.ts";
 import { costPerTickMax, offsetsDelayForReadersMsMax, offsetsDelayMsMax } from "./limits.ts";
 import { OtherReplicas } from "./maintenance/other-replicas.ts";
 import type { ReplicaLogs } from "./maintenance/replica-logs.ts";
@@ -76,7 +79,12 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
   if (paths.backups !== undefined) coordinators.push(paths.backups);
   const restore = { ...options, ...shared, deleter: paths.deleter };
   const replication = createReplication(options, shared, state);
-  return { ...shared, ...paths, coordinators, tiering, restore, ...replication };
+  const parts = { ...shared, ...paths, nodeId: options.config.nodeId };
+  const health = new HealthCollector(parts);
+  if (options.configReport !== undefined) health.add(options.configReport);
+  health.add(() => ({ objectStore: objectStoreStatusOf(parts) }));
+  health.add((scope) => queueFacts(parts, scope));
+  return { ...parts, coordinators, tiering, restore, health, ...replication };
 }
 
 function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: StartedState) {
@@ -225,7 +233,6 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     deleter: new RecordDeleter(shared),
     matchTopics: options.matchTopics,
     aclSettings: options.aclSettings,
-    configReport: options.configReport,
     topicCreator: new TopicCreator({ view, sync, groups, transactions, audit: options.audit }),
     connections: options.connections ?? { count: 0, describe: () => [] },
     traffic: options.traffic,

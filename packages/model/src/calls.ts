@@ -4,13 +4,8 @@ import type { Endpoint, Failure, Millis, NodeId, Offset, TopicId } from "@sordin
 import type { Acl } from "./acls/acl.ts";
 import type { BackupSummary, GroupBackup, UserBackup } from "./backups.ts";
 import type { EventCursor, EventPage, EventSubject, RecordedEvent } from "./events/index.ts";
-import type {
-  BrokerFacts,
-  BrokerReport,
-  PartitionGroup,
-  QuorumFacts,
-  Sample,
-} from "./health/facts.ts";
+import type { BrokerReport } from "./health/facts.ts";
+import type { InspectedCluster } from "./health/inspection.ts";
 import type { ObjectStoreStatus, StoredPartition } from "./object-store.ts";
 import type { Exchange, NoFields, RegistryOperations } from "./schemas/operations.ts";
 import type { HistoryQuery, HistorySeries, TrafficSample } from "./traffic.ts";
@@ -73,23 +68,6 @@ export type CallResponse<Name extends CallName> = Calls[Name]["response"];
 export interface BrokerSelection {
   readonly brokerId: NodeId | null;
   readonly wholeHost: boolean;
-}
-
-export interface InspectedCluster {
-  /** True if the metadata includes everything that was committed before the request. */
-  readonly isCurrent: boolean;
-  /** Null if no active controller responded. */
-  readonly quorum: QuorumFacts | null;
-  /** The registered brokers, with their endpoints on the caller's listener. */
-  readonly brokers: readonly (Omit<BrokerFacts, "probe"> & { endpoint: Endpoint | undefined })[];
-  /** The partitions that are offline, under-replicated or below `min.insync.replicas`. */
-  readonly partitions: readonly PartitionGroup[];
-  /** The registered brokers whose partitions the request has selected. */
-  readonly selectedBrokerIds: readonly NodeId[];
-  /** See `ClusterFacts.sharingHosts`. */
-  readonly sharingHosts: Sample;
-  /** See `ClusterFacts.restoring`. Older brokers omit it. */
-  readonly restoring?: Sample;
 }
 
 export interface ReadPosition {

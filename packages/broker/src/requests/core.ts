@@ -1,5 +1,4 @@
 import type { Budget, Clock, Failure, Timers } from "@sordini/base";
-import type { ConfigReport } from "@sordini/model/health";
 import type { AdminCommand, CommandReply } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { Backups } from "../backup/backups.ts";
@@ -14,8 +13,8 @@ import type { BacklogReader } from "../fetch/backlogs.ts";
 import type { FetchPath } from "../fetch/fetch.ts";
 import type { OffsetLister } from "../fetch/list-offsets.ts";
 import type { GroupsApi } from "../groups/api.ts";
-import type { Groups } from "../groups/groups.ts";
 import type { MatchTopics } from "../groups/resolved-patterns.ts";
+import type { HealthCollector } from "../health/collector.ts";
 import type { TrafficSource } from "../meter.ts";
 import type { ConnectionTable } from "../ports.ts";
 import type { ProduceTarget } from "../produce/produce-slices.ts";
@@ -69,7 +68,7 @@ export interface BrokerCore extends NodeCore {
   /** Undefined without an object store. */
   readonly remote: RemoteStorage | undefined;
   readonly moves: MoveReporter;
-  readonly groups: GroupsApi & ShareStateStore & Pick<Groups, "committedStates">;
+  readonly groups: GroupsApi & ShareStateStore;
   readonly queueCalls: PartitionLeaders;
   readonly transactions: TransactionsApi;
   readonly scheduler: Scheduler;
@@ -86,6 +85,6 @@ export interface BrokerCore extends NodeCore {
   readonly connections: ConnectionTable;
   /** Undefined unless the broker counts its traffic. */
   readonly traffic: TrafficSource | undefined;
-  readonly configReport: (() => ConfigReport) | undefined;
+  readonly health: HealthCollector;
   readonly describeDirectories: () => Promise<readonly DirectoryDescription[]>;
 }

@@ -1,5 +1,10 @@
 import type { BrokerSelection, CallResponse } from "@sordini/model/calls";
-import type { BrokerProbe, ClusterFacts, PartitionGroup } from "@sordini/model/health";
+import {
+  type BrokerProbe,
+  type ClusterFacts,
+  clusterFactsOf,
+  type PartitionGroup,
+} from "@sordini/model/health";
 import { callAt, needsSordini } from "../cluster/calls.ts";
 import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax, inspectionCallMs, surveyCallMs } from "../limits.ts";
@@ -120,20 +125,11 @@ export class Inspector {
   }
 
   async #fromInspection(inspection: Inspection): Promise<ClusterFacts> {
-    const { isCurrent, quorum, partitions } = inspection;
     this.selectedBrokerIds = inspection.selectedBrokerIds;
-    const brokers = inspection.brokers.map(async ({ endpoint, ...broker }) => ({
-      ...broker,
-      probe: await this.#probe({ nodeId: broker.nodeId, host: "", port: 0, ...endpoint }),
-    }));
-    return {
-      source:
-        isCurrent && quorum !== null ? { kind: "current", quorum } : { kind: "stale", quorum },
-      brokers: await Promise.all(brokers),
-      partitions,
-      sharingHosts: inspection.sharingHosts,
-      restoring: inspection.restoring,
-    };
+    const probes = inspection.brokers.map(({ nodeId, endpoint }) =>
+      this.#probe({ nodeId, host: "", port: 0, ...endpoint }),
+    );
+    return clusterFactsOf(inspection, await Promise.all(probes));
   }
 
   async #fromMetadata(metadata: ClusterMetadata, { message }: SordiniError): Promise<ClusterFacts> {

@@ -1,13 +1,7 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import type { Method as Operation } from "@sordini/broker";
-import {
-  clusterResource,
-  formatRule,
-  type QuorumDescription,
-  type QuorumReplica,
-} from "@sordini/metadata";
+import { clusterResource, formatRule } from "@sordini/metadata";
 import type { CallName, CallRequest, CallResponse } from "@sordini/model/calls";
-import type { QuorumFacts } from "@sordini/model/health";
 import type { RegistryLeaderOperation } from "@sordini/model/schemas";
 import { brokerModes } from "@sordini/model";
 import { describeGroupProgress } from "./group-progress.ts";
@@ -21,9 +15,7 @@ type Method<Name extends CallName> = (
 /** Serves each method from the operation table, which authorizes and admits it. */
 export const methods: { readonly [Name in CallName]: Method<Name> } = {
   inspectCluster: (request, { broker, context, encode }) =>
-    broker.describeClusterHealth(request, context, ({ quorum, ...inspection }, pause) =>
-      encode({ ...inspection, quorum: quorum && toQuorumFacts(quorum) }, pause),
-    ),
+    broker.describeClusterHealth(request, context, encode),
   inspectBroker: (_, { broker, context, encode }) =>
     broker.describeBrokerHealth({}, context, encode),
   describeObjectStore: (request, { broker, context, encode }) =>
@@ -157,18 +149,3 @@ function ofRegistry<Name extends RegistryLeaderOperation>(name: Name): Method<Na
 }
 
 /** Omits the directory ids, which would let the caller impersonate a controller (docs/adr/0021). */
-function toQuorumFacts(quorum: QuorumDescription): QuorumFacts {
-  const toFacts = (replica: QuorumReplica) => ({
-    nodeId: replica.nodeId,
-    logEndOffset: replica.logEnd,
-    lastContactMs: replica.lastContactMs < 0 ? null : replica.lastContactMs,
-    lastCaughtUpMs: replica.lastCaughtUpMs < 0 ? null : replica.lastCaughtUpMs,
-    hasDiverged: replica.hasDiverged === true,
-  });
-  return {
-    highWatermark: quorum.highWatermark,
-    voters: quorum.voters.map(toFacts),
-    observers: quorum.observers.map(toFacts),
-    configuredVoterCount: quorum.configuredVoterCount || null,
-  };
-}

@@ -1,0 +1,39 @@
+import { type BrokerReport, examplesMax, type Sample } from "@sordini/model/health";
+import type { Pause } from "./admission/large-requests.ts";
+
+/**
+ * Contributes facts to a broker's health report. To report something new, add a field to
+ * `BrokerReport`, return it from a source, and add a rule to "@sordini/model/health". The CLI, the
+ * console, the metrics and the simulator then all show the finding. A source never rejects.
+ */
+export type HealthSource = (
+  scope: HealthScope,
+) => Partial<BrokerReport> | Promise<Partial<BrokerReport>>;
+
+/** What a source knows about the caller that collects the facts. */
+export interface HealthScope {
+  readonly pause: Pause;
+  /** Whether the caller may see the name of a topic. */
+  readonly mayName: (topic: string) => boolean;
+}
+
+/**
+ * Counts the items that `describe` selects, in time slices. It keeps the `text` of the first few
+ * whose topic the caller may see.
+ */
+export async function sampleItems<Item>(
+  { pause, mayName }: HealthScope,
+  items: Iterable<Item>,
+  describe: (item: Item) => { readonly topic: string; readonly text: string } | false,
+): Promise<Sample> {
+  const examples: string[] = [];
+  let count = 0;
+  for (const item of items) {
+    const found = describe(item);
+    if (found) count += 1;
+    if (found && examples.length < examplesMax && mayName(found.topic)) examples.push(found.text);
+    const paused = pause();
+    if (paused !== undefined) await paused;
+  }
+  return { count, examples };
+}

@@ -1,0 +1,175 @@
+import { type Clock, isFailure, type NodeId, sleep, type Timers } from "@sordini/base";
+import {
+  controllerSilentMsMax,
+  examplesMax,
+  type InspectedCluster,
+  type PartitionGroup,
+  type QuorumFacts,
+  type Sample,
+} from "@sordini/model/health";
+import {
+  brokerModeOf,
+  brokersOf,
+  countHosts,
+  hostOf,
+  type Image,
+  isLive,
+  isRestoring,
+  awaitedReplicas,
+  isUnderReplicated,
+  originalReplicas,
+  type QuorumDescription,
+  type QuorumReplica,
+  targetReplicas,
+} from "@sordini/metadata";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import type { ControllerClient } from "../controller/controller-client.ts";
+import type { MetadataSync } from "../controller/metadata-sync.ts";
+import { type HealthScope, sampleItems } from "../health-source.ts";
+import { controllerShortTimeoutMs, reconnectDelayMsMin } from "../limits.ts";
+
+export interface InspectionOptions {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly view: ClusterView;
+  readonly client: ControllerClient;
+  readonly sync: MetadataSync;
+}
+
+export interface ClusterInspectionRequest {
+  /** Also selects the partitions that have a replica on this broker and are fully in sync. */
+  readonly brokerId: NodeId | null;
+  /** Extends that selection to all brokers on the same host. */
+  readonly wholeHost?: boolean;
+}
+
+/**
+ * Describes what is wrong in the metadata, and lists the brokers with their endpoints on `listener`.
+ * Without an active controller it resolves after 2 s.
+ */
+export async function inspectCluster(
+  core: InspectionOptions,
+  request: ClusterInspectionRequest & { readonly listener: string },
+  scope: HealthScope,
+): Promise<InspectedCluster> {
+  const [isCurrent, quorum] = await Promise.all([
+    core.sync.barrier(controllerShortTimeoutMs),
+    describeSettledQuorum(core),
+  ]);
+  const { image } = core.view;
+  const brokers = brokersOf(image).map((broker) => ({
+    nodeId: broker.brokerId,
+    isFenced: !isLive(broker),
+    degraded: broker.degraded ?? "",
+    mode: brokerModeOf(image, broker.brokerId),
+    endpoint: core.view.endpointOf(broker.brokerId, request.listener),
+  }));
+  const selectedBrokerIds = selectBrokers(image, request);
+  const partitions = await groupPartitions(core.view, selectedBrokerIds, scope);
+  const sharingHosts = await findSharingHosts(core.view, scope);
+  const restoring = await sampleItems(scope, core.view.topics(), ({ name }) => {
+    return isRestoring(image, name) && { topic: name, text: name };
+  });
+  return { isCurrent, quorum, brokers, partitions, selectedBrokerIds, sharingHosts, restoring };
+}
+
+/**
+ * Describes the quorum once every voter has either been in contact since this call or counts as
+ * down. A single description would show a controller that has just died as up.
+ */
+async function describeSettledQuorum(core: InspectionOptions): Promise<QuorumFacts | null> {
+  const { client, clock, timers } = core;
+  const startMs = clock.monotonicMs();
+  for (let pauseMs = reconnectDelayMsMin; ; pauseMs *= 2) {
+    const elapsedMs = clock.monotonicMs() - startMs;
+    const quorum = await client.describeQuorum(controllerShortTimeoutMs);
+    if (isFailure<QuorumDescription>(quorum)) return null;
+    // No voter can be in doubt once `elapsedMs` has reached `controllerSilentMsMax`.
+    const isInDoubt = quorum.voters.some(
+      ({ lastContactMs }) => lastContactMs > elapsedMs && lastContactMs <= controllerSilentMsMax,
+    );
+    if (!isInDoubt) return toQuorumFacts(quorum);
+    await sleep(timers, pauseMs);
+  }
+}
+
+function toQuorumFacts(quorum: QuorumDescription): QuorumFacts {
+  const toFacts = (replica: QuorumReplica) => ({
+    nodeId: replica.nodeId,
+    logEndOffset: replica.logEnd,
+    lastContactMs: replica.lastContactMs < 0 ? null : replica.lastContactMs,
+    lastCaughtUpMs: replica.lastCaughtUpMs < 0 ? null : replica.lastCaughtUpMs,
+    hasDiverged: replica.hasDiverged === true,
+  });
+  return {
+    highWatermark: quorum.highWatermark,
+    voters: quorum.voters.map(toFacts),
+    observers: quorum.observers.map(toFacts),
+    configuredVoterCount: quorum.configuredVoterCount || null,
+  };
+}
+
+function selectBrokers(image: Image, { brokerId, wholeHost }: ClusterInspectionRequest): NodeId[] {
+  const named = brokerId === null ? undefined : image.brokers.get(brokerId);
+  if (named === undefined) return [];
+  if (wholeHost !== true) return [named.brokerId];
+  const onHost = brokersOf(image).filter((broker) => hostOf(broker) === hostOf(named));
+  return onHost.map((broker) => broker.brokerId);
+}
+
+/**
+ * Finds the partitions that span fewer hosts than they could. For a partition that is being
+ * reassigned, it checks the target replicas. Only the hosts of active, live brokers count as
+ * available, because the balancer cannot move replicas to any other broker.
+ */
+async function findSharingHosts(view: ClusterView, scope: HealthScope): Promise<Sample> {
+  const { image } = view;
+  const brokers = brokersOf(image);
+  if (countHosts(brokers) === brokers.length) return { count: 0, examples: [] };
+  const active = brokers.filter(({ brokerId }) => brokerModeOf(image, brokerId) === "active");
+  const availableHosts = [...new Set(active.filter(isLive).map(hostOf))];
+  return sampleItems(scope, allPartitions(view), ({ topic, state }) => {
+    const replicas = targetReplicas(state);
+    const used = new Set(
+      replicas.map((brokerId) => hostOf(image.brokers.get(brokerId) ?? { brokerId })),
+    );
+    const couldSpread =
+      used.size < replicas.length && availableHosts.some((host) => !used.has(host));
+    return couldSpread && { topic, text: `${topic}-${state.partition}` };
+  });
+}
+
+function* allPartitions(view: ClusterView) {
+  for (const topic of view.topics()) {
+    for (const state of view.partitionsOf(topic)) yield { topic: topic.name, state };
+  }
+}
+
+/** Groups the selected partitions by their state, which keeps the response small in an outage. */
+async function groupPartitions(
+  view: ClusterView,
+  selectedBrokerIds: readonly NodeId[],
+  { pause, mayName }: HealthScope,
+): Promise<PartitionGroup[]> {
+  const groups = new Map<string, PartitionGroup & { count: number; examples: string[] }>();
+  for (const topic of view.topics()) {
+    const configuredMinIsr = view.topicSetting(topic.name, "min.insync.replicas");
+    for (const state of view.partitionsOf(topic)) {
+      await pause();
+      const hasLeader = state.leader >= 0;
+      const isr = hasLeader ? state.isr : awaitedReplicas(state);
+      const minIsr = Math.min(configuredMinIsr, originalReplicas(state).length);
+      const isHealthy = hasLeader && !isUnderReplicated(state) && isr.length >= minIsr;
+      if (isHealthy && !selectedBrokerIds.some((id) => state.replicas.includes(id))) continue;
+      const replicas = originalReplicas(state).toSorted((a, b) => a - b);
+      const key = `${hasLeader} ${replicas.join()} ${isr.join()} ${minIsr}`;
+      const group = groups.get(key) ?? { hasLeader, replicas, isr, minIsr, count: 0, examples: [] };
+      groups.set(key, group);
+      group.count += 1;
+      if (group.examples.length < examplesMax && mayName(topic.name)) {
+        group.examples.push(`${topic.name}-${state.partition}`);
+      }
+    }
+  }
+  return [...groups.values()];
+}

@@ -1,0 +1,82 @@
+import type { NodeId } from "@sordini/base";
+import { brokersOf, isLive } from "@sordini/metadata";
+import {
+  assessHealth,
+  type BrokerProbe,
+  type BrokerReport,
+  clusterFactsOf,
+  type Finding,
+} from "@sordini/model/health";
+import { yieldToEventLoop } from "@sordini/storage";
+import type { HealthScope, HealthSource } from "../health-source.ts";
+import { entriesPerStepMax, healthReportersMax } from "../limits.ts";
+import { inspectCluster, type InspectionOptions } from "./cluster-inspection.ts";
+import { coreFacts, type CoreFactsOptions } from "./core-facts.ts";
+
+export type HealthCollectorOptions = CoreFactsOptions &
+  InspectionOptions & { readonly nodeId: NodeId };
+
+/** Resolves to true if the broker responds to a request. It never rejects. */
+export type ProbeBroker = (brokerId: NodeId) => Promise<boolean>;
+
+/** Collects a broker's health facts for all of their readers (docs/design/broker-features.md). */
+export class HealthCollector {
+  readonly #options: HealthCollectorOptions;
+  readonly #sources: HealthSource[] = [];
+
+  constructor(options: HealthCollectorOptions) {
+    this.#options = options;
+  }
+
+  /** Adds the facts of a component to every later report. No two sources may set the same field. */
+  add(source: HealthSource): void {
+    this.#sources.push(source);
+  }
+
+  /** Returns this broker's facts, and calls no other node. By default it names every topic. */
+  async report(scope: HealthScope = this.#ownScope()): Promise<BrokerReport> {
+    const report = await coreFacts(this.#options, scope);
+    for (const source of this.#sources) Object.assign(report, await source(scope));
+    return report;
+  }
+
+  /**
+   * Applies the rules of `cluster health`, without checking ACLs. The first few brokers check the
+   * whole cluster, and the others only themselves. It may take seconds.
+   */
+  async check(probe: ProbeBroker): Promise<readonly Finding[]> {
+    const { nodeId } = this.#options;
+    const own: BrokerProbe = { kind: "report", ...(await this.report()) };
+    if (!this.#checksCluster()) {
+      return assessHealth({
+        source: { kind: "public", reason: "Other brokers check the cluster", hasController: true },
+        brokers: [{ nodeId, isFenced: false, mode: "active", probe: own }],
+        partitions: [],
+      }).findings;
+    }
+    const request = { brokerId: null, listener: "" };
+    const cluster = await inspectCluster(this.#options, request, this.#ownScope());
+    const probes = cluster.brokers.map(async ({ nodeId: brokerId }): Promise<BrokerProbe> => {
+      if (brokerId === nodeId) return own;
+      if (await probe(brokerId)) return { kind: "refused", reason: "It checks its own disks" };
+      return { kind: "silent", reason: "It does not respond" };
+    });
+    return assessHealth(clusterFactsOf(cluster, await Promise.all(probes))).findings;
+  }
+
+  /** A broker without a session cannot know whether the usual reporters are still running. */
+  #checksCluster(): boolean {
+    const { nodeId, view, sync } = this.#options;
+    const before = brokersOf(view.image).filter((each) => isLive(each) && each.brokerId < nodeId);
+    return before.length < healthReportersMax || !sync.canCatchUp;
+  }
+
+  #ownScope(): HealthScope {
+    const { timers } = this.#options;
+    let steps = 0;
+    return {
+      pause: () => (++steps % entriesPerStepMax === 0 ? yieldToEventLoop(timers) : undefined),
+      mayName: () => true,
+    };
+  }
+}
