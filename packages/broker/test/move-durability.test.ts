@@ -1,14 +1,8 @@
 import type { NodeId } from "@sordini/base";
-import {
-  type Image,
-  imageToRecords,
-  type MetadataRecord,
-  type PartitionRef,
-  type PartitionState,
-  recoveryEpochGap,
-} from "@sordini/metadata";
+import type { MetadataRecord, PartitionRef, PartitionState } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { TestCluster } from "./cluster.ts";
+import { afterQuorumRecovery } from "./epoch-jumps.ts";
 import { Mover } from "./moving-cluster.ts";
 import { ScriptedController } from "./scripted-controller.ts";
 
@@ -24,18 +18,8 @@ describe("a quorum recovery that forgets a move", () => {
     await mover.finish(ref);
     expect(mover.filesOn(1, ref)).toEqual([]);
     for (const id of [1, 2, 3]) cluster.kill(id);
-    return { cluster, mover, ref, controller: recoverFrom(cluster, salvaged) };
-  }
-
-  function recoverFrom(cluster: TestCluster, image: Image): ScriptedController {
-    const records = imageToRecords(image).map((record) => {
-      if (record.kind !== "partition") return record;
-      const leaderEpoch = record.leaderEpoch + recoveryEpochGap;
-      return { ...record, leaderEpoch, partitionEpoch: record.partitionEpoch + recoveryEpochGap };
-    });
-    const lastBrokerEpoch = image.lastBrokerEpoch + recoveryEpochGap;
-    const jump = { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch } as const;
-    return restartController(cluster, [...records, jump]);
+    const controller = restartController(cluster, afterQuorumRecovery(salvaged));
+    return { cluster, mover, ref, controller };
   }
 
   test("does not let the replica that has deleted its log erase the others", async () => {
@@ -137,26 +121,6 @@ test("a new target does not empty a replica that is about to rejoin the ISR", as
   controller.fence(1);
   await time.advance(50);
   expect(await cluster.at(2).read(ref)).toHaveLength(16);
-});
-
-test("a partition's high epochs are not mistaken for a quorum recovery", async () => {
-  const cluster = await TestCluster.start([1, 2]);
-  const { controller } = cluster;
-  const ref = await cluster.topic("flights", { replicas: [1, 2] });
-  for (const id of [2, 1]) cluster.killAndFence(id);
-  const epochs = { leaderEpoch: recoveryEpochGap, partitionEpoch: recoveryEpochGap };
-  const records = imageToRecords(controller.image).map((record) =>
-    record.kind === "partition" ? { ...record, ...epochs } : record,
-  );
-  const brokerEpoch = controller.image.brokers.get(1)?.brokerEpoch ?? -1;
-  // Broker 1 is in sync without a log, as if it had stopped before it could create one.
-  restartController(cluster, records).commit([
-    { kind: "brokerUnregistered", v: 1, brokerId: 1, brokerEpoch },
-  ]);
-  cluster.disks.delete(1);
-  await cluster.startBroker(1);
-  await cluster.time.advance(50);
-  expect(await cluster.at(1).produce(ref, ["a"])).not.toHaveProperty("error");
 });
 
 function commitChange(cluster: TestCluster, ref: PartitionRef, change: Partial<PartitionState>) {

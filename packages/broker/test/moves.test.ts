@@ -1,10 +1,5 @@
 import { isFailure } from "@sordini/base";
-import {
-  imageToRecords,
-  type MetadataRecord,
-  type PartitionState,
-  recoveryEpochGap,
-} from "@sordini/metadata";
+import { imageToRecords, type MetadataRecord, type PartitionState } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { offsetsTopic } from "../src/index.ts";
 import { callFrom } from "./client.ts";
@@ -164,7 +159,10 @@ describe("a replica that leaves and returns", () => {
         removals: Array.from({ length: 16 }, (_, i) => ({ brokerId: 10 + i, leaderEpoch })),
       }),
     ],
-    ["a quorum recovery", ({ leaderEpoch }) => ({ leaderEpoch: leaderEpoch + recoveryEpochGap })],
+    [
+      "a quorum recovery",
+      ({ leaderEpoch }) => ({ leaderEpoch: leaderEpoch + 1, quorumRecoveryEpoch: leaderEpoch + 1 }),
+    ],
   ])("O15: it quarantines its old log after %s", async (_, change) => {
     const { topic, mover } = await deleteKeyWithoutBroker2();
     const { cluster, ref } = topic;

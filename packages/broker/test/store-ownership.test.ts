@@ -1,9 +1,4 @@
-import {
-  emptyImage,
-  imageToRecords,
-  metadataVersionRecord,
-  recoveryEpochGap,
-} from "@sordini/metadata";
+import { emptyImage, metadataVersionRecord } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
@@ -58,22 +53,4 @@ test("a cluster whose metadata has lost the store recognizes it by its disks", a
   await time.advance(1000);
   await upload("b=1");
   expect((await copy()).records).toEqual(["a=1", "b=1"]);
-});
-
-test("many elections do not make a leader wait for the store", async () => {
-  const { cluster, store, upload, write } = await startUploading();
-  await upload("a=1");
-  store.onCall = () => "unavailable";
-  const { controller } = cluster;
-  await cluster.shutdown(1);
-  await cluster.time.advance(10);
-  const records = imageToRecords(controller.image).map((each) =>
-    each.kind === "partition" ? { ...each, leaderEpoch: recoveryEpochGap - 1 } : each,
-  );
-  controller.image = emptyImage;
-  controller.entries.length = 0;
-  controller.commit(records);
-  await cluster.startBroker(1);
-  await cluster.time.advance(500);
-  await write("b=1");
 });

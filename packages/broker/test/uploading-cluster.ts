@@ -1,12 +1,5 @@
 import { crc32c, type NodeId } from "@sordini/base";
-import {
-  emptyImage,
-  type Image,
-  imageToRecords,
-  metadataVersionRecord,
-  recoveryEpochGap,
-  remotePointerOf,
-} from "@sordini/metadata";
+import { emptyImage, type Image, metadataVersionRecord, remotePointerOf } from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import {
   type Extent,
@@ -22,6 +15,7 @@ import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect } from "vitest";
 import type { RemoteLimits } from "../src/index.ts";
 import { TestCluster, type TopicOptions } from "./cluster.ts";
+import { afterQuorumRecovery } from "./epoch-jumps.ts";
 
 const smallLimits: Partial<RemoteLimits> = {
   objectBytes: 400,
@@ -109,16 +103,11 @@ export async function recoverQuorum(cluster: TestCluster, salvaged: Image): Prom
   const { controller } = cluster;
   await cluster.shutdown(1);
   await cluster.time.advance(10);
-  const lastBrokerEpoch = controller.image.lastBrokerEpoch + recoveryEpochGap;
-  const leaderEpoch = lastBrokerEpoch - (lastBrokerEpoch % recoveryEpochGap);
+  // The broker epochs include the gap of an earlier recovery, which `salvaged` may predate.
+  const gap = controller.image.lastBrokerEpoch + 100;
   controller.image = emptyImage;
   controller.entries.length = 0;
-  controller.commit(
-    imageToRecords(salvaged).map((each) =>
-      each.kind === "partition" ? { ...each, leaderEpoch } : each,
-    ),
-  );
-  controller.commit([{ kind: "brokerEpochGiven", v: 1, lastBrokerEpoch }]);
+  controller.commit(afterQuorumRecovery(salvaged, gap));
   await cluster.startBroker(1);
 }
 

@@ -47,6 +47,11 @@ export const voterSilentMs = 1_000;
 export const topicsPerPartMax = 250;
 /** The maximum number of partitions in one part of a split request. One topic may exceed it. */
 export const partitionsPerPartMax = 500;
+/**
+ * How far a quorum recovery advances all epochs. It must exceed the number of epochs that the old
+ * quorum can have assigned after the last state that was salvaged.
+ */
+export const recoveryEpochGap = 10_000;
 /** How far a quorum recovery advances the next producer id. See `recoveryEpochGap`. */
 export const recoveryProducerIdGap = 100_000_000;
 /** The advertised endpoints that a controller remembers, and likewise its Raft connections. */

@@ -249,6 +249,7 @@ const layouts: {
     ...replicaFields,
     ...leaderFields,
     removals: v.optional(list(removal)),
+    quorumRecoveryEpoch: v.optional(count),
   },
   partitionChanged: { ...partitionFields, ...leaderFields },
   partitionReassigned: { ...partitionFields, ...replicaFields, ...leaderFields },

@@ -48,6 +48,7 @@ export { confirmingBrokerOf } from "./plan/moves.ts";
 export { plan, planInSteps } from "./planner.ts";
 export * from "./quotas/index.ts";
 export * from "./reassignments.ts";
+export * from "./quorum-recovery.ts";
 export * from "./records.ts";
 export * from "./remote.ts";
 export * from "./replay.ts";

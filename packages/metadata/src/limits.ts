@@ -45,11 +45,6 @@ export const aclsExaminedPerPlanMax = 10 * aclsMax;
 export const topicNameLengthMax = 249;
 /** The number of producer ids allocated at a time. Ids unused at shutdown are skipped (I29). */
 export const producerIdsPerBlock = 1_000;
-/**
- * How far a quorum recovery advances all epochs. It must exceed the number of epochs that the old
- * quorum can have assigned after the last state that was salvaged.
- */
-export const recoveryEpochGap = 10_000;
 
 /** The remote pointers that a broker commits with one command. */
 export const pointersPerCommitMax = 500;

@@ -146,6 +146,11 @@ export interface PartitionState {
   /** The latest removal of each broker that a move has taken a replica from. Replay derives it. */
   readonly removals?: readonly ReplicaRemoval[] | undefined;
   /**
+   * The partition's first leader epoch after the latest quorum recovery, or absent if it has been
+   * through none. Only the recovery sets it, and replay keeps it (docs/design/quorum-recovery.md).
+   */
+  readonly quorumRecoveryEpoch?: Epoch | undefined;
+  /**
    * The in-sync replicas, sorted. The last member stays while it is fenced, because its process may
    * return. The list is empty once that process is known to have ended.
    */
@@ -198,13 +203,14 @@ export interface PartitionRecord extends PartitionState {
 
 /** Changes the leader or the ISR. The replicas and a running reassignment stay as they are. */
 export interface PartitionChanged
-  extends Omit<PartitionState, "replicas" | "reassignment" | "removals"> {
+  extends Omit<PartitionState, "replicas" | "reassignment" | "removals" | "quorumRecoveryEpoch"> {
   readonly kind: "partitionChanged";
   readonly v: 1;
 }
 
 /** Replaces the whole state, to start, redirect, complete or cancel a reassignment. */
-export interface PartitionReassigned extends Omit<PartitionState, "removals"> {
+export interface PartitionReassigned
+  extends Omit<PartitionState, "removals" | "quorumRecoveryEpoch"> {
   readonly kind: "partitionReassigned";
   readonly v: 1;
 }

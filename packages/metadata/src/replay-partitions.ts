@@ -71,7 +71,10 @@ export function topicWithId(image: Image, topicId: TopicId): TopicImage {
 
 function stateAfter(before: PartitionState, record: PartitionUpdate): PartitionState {
   const isReassigned = record.kind === "partitionReassigned";
-  const assignment = isReassigned ? { ...record, removals: removalsAfter(before, record) } : before;
+  const { quorumRecoveryEpoch } = before;
+  const assignment = isReassigned
+    ? { ...record, removals: removalsAfter(before, record), quorumRecoveryEpoch }
+    : before;
   const state = stateOf(before.topicId, record, assignment);
   const { isr, leaderEpoch, partitionEpoch } = state;
   if (partitionEpoch !== before.partitionEpoch + 1) {
@@ -97,7 +100,8 @@ function stateOf(
     replicas,
     reassignment,
     removals,
-  }: Pick<PartitionState, "replicas" | "reassignment" | "removals">,
+    quorumRecoveryEpoch,
+  }: Pick<PartitionState, "replicas" | "reassignment" | "removals" | "quorumRecoveryEpoch">,
 ): PartitionState {
   const { partition, isr, leader, leaderEpoch, partitionEpoch } = record;
   const { elr, lastKnownElr, recoveryEpoch, recoveryLogStart } = record;
@@ -105,6 +109,7 @@ function stateOf(
   let state: PartitionState = fields;
   if (reassignment !== undefined) state = { ...state, reassignment };
   if (removals !== undefined) state = { ...state, removals };
+  if (quorumRecoveryEpoch !== undefined) state = { ...state, quorumRecoveryEpoch };
   if (elr !== undefined) state = { ...state, elr };
   if (lastKnownElr !== undefined) state = { ...state, lastKnownElr };
   if (recoveryEpoch !== undefined) state = { ...state, recoveryEpoch };

@@ -1,5 +1,5 @@
 import type { Epoch, NodeId } from "@sordini/base";
-import { recoveryEpochGap } from "./limits.ts";
+import { predatesQuorumRecovery } from "./quorum-recovery.ts";
 import type { PartitionState, ReplicaRemoval } from "./records.ts";
 
 // A partition remembers which brokers it has left. This is the proof that a broker needs in order
@@ -19,7 +19,7 @@ export function removalEpochOf({ removals }: PartitionState, brokerId: NodeId): 
  */
 export function provenRemovalEpochOf(state: PartitionState, brokerId: NodeId): Epoch {
   const epoch = removalEpochOf(state, brokerId);
-  return state.leaderEpoch - epoch < recoveryEpochGap ? epoch : -1;
+  return predatesQuorumRecovery(state, epoch) ? -1 : epoch;
 }
 
 /**

@@ -1,16 +1,22 @@
-import type { Epoch } from "@sordini/base";
-import { type Image, recoveryEpochGap } from "@sordini/metadata";
+import {
+  type Image,
+  type PartitionRef,
+  partitionOf,
+  predatesQuorumRecovery,
+} from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import { parseFileName } from "@sordini/remote";
 
-/** Returns true if the quorum has been recovered since the pointer's manifest was written. */
+/**
+ * Returns true if the quorum has been recovered since the pointer's manifest was written. After a
+ * recovery, a partition without a pointer may have lost it.
+ */
 export function mayBeOutdated(
   image: Image,
+  ref: PartitionRef,
   pointer: RemotePointer | undefined,
-  leaderEpoch: Epoch,
 ): boolean {
-  // Elections also raise leader epochs, but a recovery makes the broker epochs jump too.
-  if (image.lastBrokerEpoch < recoveryEpochGap) return false;
-  const writtenIn = parseFileName(pointer?.manifest ?? "")?.leaderEpoch ?? 0;
-  return writtenIn < leaderEpoch - (leaderEpoch % recoveryEpochGap);
+  const state = partitionOf(image, ref);
+  if (state?.quorumRecoveryEpoch === undefined) return false;
+  return predatesQuorumRecovery(state, parseFileName(pointer?.manifest ?? "")?.leaderEpoch ?? -1);
 }

@@ -136,9 +136,9 @@ export class FetchReader {
     if (requested.offset >= logStart) return false;
     const partition = this.#options.partitions.get(requested);
     if (partition?.config.localRetention === undefined) return false;
-    const { remotePointer: pointer, replica } = partition;
+    const { remotePointer: pointer, ref } = partition;
     const { image } = this.#options.view;
-    return pointer?.isTiered !== true && mayBeOutdated(image, pointer, replica.leaderEpoch);
+    return pointer?.isTiered !== true && mayBeOutdated(image, ref, pointer);
   }
 
   /**

@@ -13,8 +13,8 @@ import {
   partitionOf,
   type PartitionState,
   possibleRemovalEpochOf,
+  predatesQuorumRecovery,
   provenRemovalEpochOf,
-  recoveryEpochGap,
   remotePointerOf,
 } from "@sordini/metadata";
 import { asStorageError, type LogId, yieldToEventLoop } from "@sordini/storage";
@@ -151,11 +151,9 @@ export class LogRemover {
    * log, the other replicas would truncate theirs, which may be the only copies.
    */
   mayHaveDeleted(state: PartitionState): boolean {
-    const { replicas, leaderEpoch } = state;
-    const { nodeId, view } = this.#options;
-    // A recovery advances both epochs. Without one, that takes thousands of elections and restarts.
-    const predatesRecovery = Math.min(leaderEpoch, view.image.lastBrokerEpoch) >= recoveryEpochGap;
-    return predatesRecovery && replicas.length > 1 && completeReplicas(state).includes(nodeId);
+    if (state.quorumRecoveryEpoch === undefined) return false;
+    const { nodeId } = this.#options;
+    return state.replicas.length > 1 && completeReplicas(state).includes(nodeId);
   }
 
   async #deleteOnceVerified(id: LogId): Promise<void> {
@@ -243,7 +241,6 @@ export class LogRemover {
  * Returns true if the log predates a quorum recovery and the partition has one in-sync replica.
  * That replica may have deleted its own log for a move that the recovery has forgotten.
  */
-function mayBeOnlyCopy({ isr, leaderEpoch }: PartitionState, lastEpoch: Epoch): boolean {
-  const recoveriesBefore = (epoch: Epoch) => Math.trunc(epoch / recoveryEpochGap);
-  return isr.length <= 1 && recoveriesBefore(lastEpoch) < recoveriesBefore(leaderEpoch);
+function mayBeOnlyCopy(state: PartitionState, lastEpoch: Epoch): boolean {
+  return state.isr.length <= 1 && predatesQuorumRecovery(state, lastEpoch);
 }

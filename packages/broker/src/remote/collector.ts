@@ -200,7 +200,7 @@ const namePattern = /^([^/]+\/topics\/([^/]+)\/(\d+)\/)([^/]+)$/;
 function isDecided(image: Image, ref: PartitionRef, origin: FileOrigin): boolean {
   const state = partitionOf(image, ref);
   const pointer = remotePointerOf(image, ref);
-  if (state === undefined || mayBeOutdated(image, pointer, state.leaderEpoch)) return false;
+  if (state === undefined || mayBeOutdated(image, ref, pointer)) return false;
   if (origin.leaderEpoch !== state.leaderEpoch) return origin.leaderEpoch < state.leaderEpoch;
   return origin.sequence <= (pointer?.sequence ?? 0);
 }

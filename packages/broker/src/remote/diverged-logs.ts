@@ -1,5 +1,4 @@
 import { failure, type LogSink, type NodeId, type Offset, type Timers } from "@sordini/base";
-import { partitionOf } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
 import type { LogSnapshot, PartitionLog } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -82,7 +81,6 @@ function needsStoreToLead(partition: Partition, view: ClusterView): boolean {
   if (tieredPointer === null && !view.topicSetting(topicName, "remote.storage.enable"))
     return false;
   if (view.topicSetting(topicName, "remote.log.delete.on.disable")) return false;
-  const leaderEpoch = partitionOf(view.image, ref)?.leaderEpoch ?? 0;
-  if (mayBeOutdated(view.image, remotePointer, leaderEpoch)) return true;
+  if (mayBeOutdated(view.image, ref, remotePointer)) return true;
   return tieredPointer !== null && log !== null && hasDiverged(log, tieredPointer);
 }

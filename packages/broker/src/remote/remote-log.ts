@@ -59,7 +59,7 @@ export class RemoteLog {
 
   /** True after a quorum recovery, until the pointer has been rebuilt from the store. */
   get mayBeOutdated(): boolean {
-    return mayBeOutdated(this.#context.view.image, this.pointer, this.leaderEpoch);
+    return mayBeOutdated(this.#context.view.image, this.leader.ref, this.pointer);
   }
 
   /**

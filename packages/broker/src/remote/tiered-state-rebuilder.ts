@@ -88,7 +88,7 @@ export class TieredStateRebuilder {
     if (state?.leader !== nodeId) return null;
     const canBeTiered = !isInternal && log?.config.compaction === null;
     if (!canBeTiered || this.#manifestsLostIn.get(partition) === state.leaderEpoch) return null;
-    return mayBeOutdated(image, pointer, state.leaderEpoch) ? state.leaderEpoch : null;
+    return mayBeOutdated(image, ref, pointer) ? state.leaderEpoch : null;
   }
 
   #startQueued(): void {

@@ -1,5 +1,5 @@
 import type { Failure, Offset, Timer } from "@sordini/base";
-import { recoveryEpochGap } from "@sordini/metadata";
+import { partitionOf } from "@sordini/metadata";
 import type { EventSink, RemotePointer } from "@sordini/model";
 import type { PartitionLog, RecordInspector } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
@@ -118,9 +118,10 @@ export class Tiering implements CoordinatorLifecycle, TieringHost {
    */
   #shouldBeTiered(partition: Partition): boolean {
     if (this.#isEnabled(partition)) return true;
-    const { tieredPointer, replica, topicName } = partition;
-    if (tieredPointer === null || replica.leaderEpoch < recoveryEpochGap) return false;
+    const { tieredPointer, ref, topicName } = partition;
+    if (tieredPointer === null) return false;
     const { view } = this.#options.remote.context;
+    if (partitionOf(view.image, ref)?.quorumRecoveryEpoch === undefined) return false;
     return !view.topicSetting(topicName, "remote.log.delete.on.disable");
   }
 

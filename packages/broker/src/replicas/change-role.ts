@@ -1,5 +1,5 @@
 import { unreachable } from "@sordini/base";
-import { originalReplicas, type PartitionState, recoveryEpochGap } from "@sordini/metadata";
+import { originalReplicas, type PartitionState } from "@sordini/metadata";
 import type { PartitionAssignment, RoleChange } from "@sordini/replication";
 import type { PartitionFailure } from "../api.ts";
 import { FollowerReplica, type FollowerHost, followerReplicaOf } from "./follower-replica.ts";
@@ -50,9 +50,6 @@ export function switchRole(
 /** Translates a partition's metadata for `@sordini/replication`. */
 export function assignmentOf(state: PartitionState): PartitionAssignment {
   const { leader, leaderEpoch, partitionEpoch, replicas, isr } = state;
-  // A quorum recovery may restore an outdated ISR. It raises the leader epoch past a multiple of
-  // `recoveryEpochGap`, so all lower epochs predate the latest recovery.
-  const quorumRecoveryEpoch = leaderEpoch - (leaderEpoch % recoveryEpochGap);
   return {
     leader: leader < 0 ? null : leader,
     leaderEpoch,
@@ -62,6 +59,7 @@ export function assignmentOf(state: PartitionState): PartitionAssignment {
     elr: state.elr,
     adding: state.reassignment?.adding ?? [],
     replicationFactor: originalReplicas(state).length,
-    recoveryEpoch: Math.max(state.recoveryEpoch ?? 0, quorumRecoveryEpoch),
+    // A quorum recovery may restore an outdated ISR, whose leader lacks committed records.
+    recoveryEpoch: Math.max(state.recoveryEpoch ?? 0, state.quorumRecoveryEpoch ?? 0),
   };
 }

@@ -9,11 +9,10 @@ import {
   isInternalTopic,
   type MetadataRecord,
   NewerRecordError,
-  recoveryEpochGap,
   replayAll,
   serverConfigValue,
 } from "@sordini/metadata";
-import { recoveryProducerIdGap } from "../limits.ts";
+import { recoveryEpochGap, recoveryProducerIdGap } from "../limits.ts";
 import type { SalvagedState } from "./salvaged-state.ts";
 
 /** The metadata salvaged from a controller's directory. */
@@ -65,7 +64,8 @@ export interface FoundPartition {
 /**
  * Returns the initial records of a recovered quorum. The old quorum may have committed more than
  * was salvaged, so broker epochs, producer ids and partition epochs all jump ahead to stay unique.
- * This also fences any broker that still leads on the basis of the lost metadata.
+ * This also fences any broker that still leads on the basis of the lost metadata. Each partition
+ * records the recovery in its `quorumRecoveryEpoch`.
  */
 export function recoveredRecords(
   image: Image,
@@ -99,6 +99,7 @@ function withEpochGap(record: MetadataRecord, gap: number): MetadataRecord {
   return {
     ...record,
     leaderEpoch: leaderEpoch + gap,
+    quorumRecoveryEpoch: leaderEpoch + gap,
     partitionEpoch: partitionEpoch + gap,
   };
 }
@@ -156,6 +157,7 @@ function partitionRecords({ topicId, partitions }: FoundTopic, gap: number): Met
     isr: [best],
     leader: -1,
     leaderEpoch: leaderEpoch + gap,
+    quorumRecoveryEpoch: leaderEpoch + gap,
     partitionEpoch: gap,
   }));
 }

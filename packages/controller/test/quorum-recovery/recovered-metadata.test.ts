@@ -4,10 +4,13 @@ import {
   decodeRecords,
   emptyImage,
   encodeRecords,
+  type Image,
+  imageToRecords,
   NewerRecordError,
   partitionOf,
   possibleRemovalEpochOf,
   provenRemovalEpochOf,
+  replayAll,
   serverConfigValue,
   topicConfig,
 } from "@sordini/metadata";
@@ -149,6 +152,7 @@ test("a recovered directory can vote, and all epochs skip a gap", async () => {
     isr: [2],
     replicas: [1, 2],
     leaderEpoch: 10_047,
+    quorumRecoveryEpoch: 10_047,
   });
   expect(after.lastBrokerEpoch).toBe(10_040);
 });
@@ -218,4 +222,28 @@ test("a second recovery from the same metadata does not reuse leader epochs", ()
     return partitionOf(after.image, { topicId, partition: 0 })?.leaderEpoch;
   };
   expect([epochAfter(3), epochAfter(10_004)]).toEqual([10_003, 20_003]);
+});
+
+test("a partition keeps its latest recovery through elections, moves and snapshots", () => {
+  const ref = { topicId, partition: 0 };
+  const recordedIn = (image: Image) => partitionOf(image, ref)?.quorumRecoveryEpoch;
+  const recover = (image: Image) =>
+    replayAll(emptyImage, recoveredRecords(image, { brokerEpoch: 0, topics: [] }));
+  const original = replayAll(emptyImage, [...decodeRecords(topic), ...decodeRecords(partition)]);
+  const first = recover(original);
+  const { isr, replicas, partitionEpoch } = partitionOf(first, ref)!;
+  const offline = { v: 1, ...ref, isr, leader: -1, leaderEpoch: 10_004 } as const;
+  const changed = replayAll(first, [
+    { kind: "partitionChanged", ...offline, partitionEpoch: partitionEpoch + 1 },
+    {
+      kind: "partitionReassigned",
+      ...offline,
+      replicas: [...replicas, 9],
+      partitionEpoch: partitionEpoch + 2,
+    },
+  ]);
+  const reloaded = replayAll(emptyImage, decodeRecords(encodeRecords(imageToRecords(changed))));
+  expect(recordedIn(original)).toBeUndefined();
+  expect([first, changed, reloaded].map(recordedIn)).toEqual([10_003, 10_003, 10_003]);
+  expect(recordedIn(recover(reloaded))).toBe(20_004);
 });

@@ -6,9 +6,10 @@ import {
   readMetadata,
   type ReadMetadata,
   recoveredRecords,
+  recoveryEpochGap,
   writeRecovered,
 } from "@sordini/controller";
-import { checkTopicName, NewerRecordError, recoveryEpochGap, topicByName } from "@sordini/metadata";
+import { checkTopicName, NewerRecordError, topicByName } from "@sordini/metadata";
 import { FileError, KeyValueStoreError } from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
 import { StoreDirectory } from "../store/store-directory.ts";

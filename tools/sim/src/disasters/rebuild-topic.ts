@@ -7,9 +7,10 @@ import {
   type FoundReplica,
   rebuildPartition,
   recoveredRecords,
+  recoveryEpochGap,
   writeRecovered,
 } from "@sordini/controller";
-import { emptyImage, recoveryEpochGap, topicConfig } from "@sordini/metadata";
+import { emptyImage, topicConfig } from "@sordini/metadata";
 import { type LogDirectory, openLogDirectory } from "@sordini/storage";
 import { SimInspector } from "../cluster/sim-inspector.ts";
 import { logDirectory, metadataDirectory, type SimNode } from "../cluster/sim-node.ts";

@@ -1,0 +1,22 @@
+import { type Image, imageToRecords, type MetadataRecord } from "@sordini/metadata";
+
+/** Returns the metadata as it would be after `count` more elections and broker registrations. */
+export function afterElections(image: Image, count: number): MetadataRecord[] {
+  const records = imageToRecords(image).map((record) => {
+    if (record.kind !== "partition") return record;
+    const leaderEpoch = record.leaderEpoch + count;
+    return { ...record, leaderEpoch, partitionEpoch: record.partitionEpoch + count };
+  });
+  const lastBrokerEpoch = image.lastBrokerEpoch + count;
+  return [...records, { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch }];
+}
+
+/**
+ * Returns the metadata as a quorum recovery leaves it. The real gap is much larger, but brokers
+ * must not depend on its size.
+ */
+export function afterQuorumRecovery(salvaged: Image, gap = 100): MetadataRecord[] {
+  return afterElections(salvaged, gap).map((record) =>
+    record.kind === "partition" ? { ...record, quorumRecoveryEpoch: record.leaderEpoch } : record,
+  );
+}
