@@ -205,6 +205,8 @@ test.each([
   await cluster.time.advance(100);
   expect((await cluster.at(1).read(ref)).join("")).toBe(expected);
   expect(mover.logOn(1, ref)?.integrity.isSalvaged).toBe(false);
+  const { salvageEpoch, leaderEpoch } = cluster.state(ref);
+  expect(salvageEpoch).toBe(expected === "abde" ? leaderEpoch : undefined);
 });
 
 /** Returns a cluster whose leader, broker 1, has its records only in sealed segments on disk. */
@@ -372,6 +374,26 @@ test("a removed follower of a salvaged leader keeps the dropped records (I80)", 
   await mover.move(ref, [1]);
   await cluster.time.advance(10_000);
   expect(pathsOn(3)).not.toMatch(/\.log/);
+});
+
+test("a salvaged leader serves and vouches for nothing until that is recorded (I80)", async () => {
+  const { cluster, ref, mover, startSalvaged } = await startCorrupt();
+  await startSalvaged();
+  await cluster.time.until(() => cluster.state(ref).leader === 1, 25_000);
+  const isIntact = async ({ leaderEpoch }: { leaderEpoch: number }) => {
+    const request = { ...ref, brokerId: 2, leaderEpoch, ageMsMax: 60_000 };
+    await cluster.time.advance(500);
+    await cluster.broker(1).repairPeer.verifyReplica(request);
+    await cluster.time.advance(500);
+    return cluster.broker(1).repairPeer.verifyReplica(request);
+  };
+  const before = cluster.state(ref);
+  expect(await isIntact(before)).toEqual({ isIntact: false });
+  await cluster.startBroker(2);
+  await cluster.time.until(() => mover.logOn(1, ref)?.integrity.isSalvaged === false, 25_000);
+  expect(cluster.state(ref).salvageEpoch).toBeGreaterThan(before.leaderEpoch);
+  expect(await isIntact(before)).toEqual({ isIntact: false });
+  expect(await isIntact(cluster.state(ref))).toEqual({ isIntact: true });
 });
 
 test("a move keeps a removed log that is corrupt (I80)", async () => {

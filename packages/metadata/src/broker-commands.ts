@@ -41,6 +41,8 @@ export interface IsrChange {
   /** The partition epoch that the leader last saw: the change is a compare-and-set (I19). */
   readonly partitionEpoch: number;
   readonly isr: readonly IsrMember[];
+  /** True if the leader's log is a salvaged one. The change then only records that. */
+  readonly isSalvaged?: boolean;
 }
 
 /**

@@ -205,6 +205,8 @@ const leaderFields = {
   elr: v.optional(list(count)),
   lastKnownElr: v.optional(list(count)),
   recoveryEpoch: v.optional(count),
+  intactEpochs: v.optional(v.object({ from: count, to: count }, "a range of epochs")),
+  salvageEpoch: v.optional(count),
   recoveryLogStart: v.optional(count),
   leader: leaderId,
   leaderEpoch: count,

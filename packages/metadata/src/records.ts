@@ -160,10 +160,15 @@ export interface PartitionState {
   /** The replicas that were eligible until they may have lost unsynced or corrupt records. */
   readonly lastKnownElr?: readonly NodeId[] | undefined;
   /**
-   * The leader epoch of the latest election that compared logs (docs/adr/0074), or of the latest
-   * restart of the only replica that a move has left (docs/adr/0080).
+   * The leader epoch at which the partition last continued from a log on disk, because no in-sync
+   * process had survived. That disk may have lost committed records of earlier epochs. A single
+   * replica records it only if a removed replica may still have a copy (docs/design/quarantine.md).
    */
   readonly recoveryEpoch?: Epoch | undefined;
+  /** The epochs before `recoveryEpoch` of which that log lost nothing. `to` is exclusive. */
+  readonly intactEpochs?: { readonly from: Epoch; readonly to: Epoch } | undefined;
+  /** The latest leader epoch that began with a log from which `log repair` had dropped records. */
+  readonly salvageEpoch?: Epoch | undefined;
   /**
    * The log start offset that a leader must reach, if an elected replica had missed a deletion
    * (I43).

@@ -104,7 +104,7 @@ function stateOf(
   }: Pick<PartitionState, "replicas" | "reassignment" | "removals" | "quorumRecoveryEpoch">,
 ): PartitionState {
   const { partition, isr, leader, leaderEpoch, partitionEpoch } = record;
-  const { elr, lastKnownElr, recoveryEpoch, recoveryLogStart } = record;
+  const { elr, lastKnownElr, recoveryEpoch, intactEpochs, salvageEpoch, recoveryLogStart } = record;
   const fields = { topicId, partition, replicas, isr, leader, leaderEpoch, partitionEpoch };
   let state: PartitionState = fields;
   if (reassignment !== undefined) state = { ...state, reassignment };
@@ -113,6 +113,8 @@ function stateOf(
   if (elr !== undefined) state = { ...state, elr };
   if (lastKnownElr !== undefined) state = { ...state, lastKnownElr };
   if (recoveryEpoch !== undefined) state = { ...state, recoveryEpoch };
+  if (intactEpochs !== undefined) state = { ...state, intactEpochs };
+  if (salvageEpoch !== undefined) state = { ...state, salvageEpoch };
   if (recoveryLogStart !== undefined) state = { ...state, recoveryLogStart };
   const problem = findInconsistency(state) ?? findInconsistentReassignment(state);
   assert(problem === null, problem ?? "");

@@ -172,6 +172,7 @@ testRoundTrip({
         leaderEpoch: 4,
         partitionEpoch: 8,
         isr: [{ brokerId: 1, brokerEpoch: 5 }],
+        isSalvaged: true,
       },
     ],
   },

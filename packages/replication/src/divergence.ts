@@ -1,5 +1,5 @@
 import type { Epoch, EpochEnd, Offset } from "@sordini/base";
-import type { AttachResult, LogView, Position } from "./types.ts";
+import type { AttachResult, LogView, Position, PossibleLosses } from "./types.ts";
 
 // The point where a follower's log diverges from the leader's is found by comparing leader epochs.
 // The high watermark is never used for this, because truncating to it can lose committed records
@@ -52,17 +52,20 @@ export function truncationPoint(followerLog: LogView, leaderEnd: EpochEnd): Offs
  *
  * `committedEnd` is only a lower bound, so it cannot prove that a record was not committed. The
  * proof is that the leader lacks it, although every election since the record's epoch has handed
- * over to a process in the ISR.
+ * over to a process in the ISR, or has chosen a log in which that epoch is intact.
  */
 export function recordsAtRisk(
   log: LogView & { readonly committedEnd: Offset },
-  { at, recoveryEpoch }: { readonly at: Offset; readonly recoveryEpoch: Epoch },
+  at: Offset,
+  { recoveryEpoch, intactEpochs: intact }: PossibleLosses,
 ): { readonly from: Offset; readonly status: "committed" | "unconfirmed" } | null {
   const from = Math.max(at, log.logStart);
   if (from >= log.logEnd) return null;
   if (from < log.committedEnd) return { from, status: "committed" };
   // An offset that compaction has removed may precede the first epoch.
   const epoch = Math.max(log.epochs.epochOf(from), log.epochs.entries[0]?.epoch ?? -1);
+  // The last epoch counts even without records, because its leader may have committed older ones.
+  if (intact !== undefined && epoch >= intact.from && log.epochs.lastEpoch < intact.to) return null;
   return epoch < recoveryEpoch ? { from, status: "unconfirmed" } : null;
 }
 

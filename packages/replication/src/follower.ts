@@ -31,7 +31,7 @@ export function newFollower(
     nodeId,
     leader: assignment.leader,
     leaderEpoch: assignment.leaderEpoch,
-    recoveryEpoch: assignment.recoveryEpoch ?? 0,
+    losses: assignment.losses ?? { recoveryEpoch: 0, salvageEpoch: 0 },
     partitionEpoch: assignment.partitionEpoch,
     phase: "detached",
     attachId: 0,

@@ -42,8 +42,18 @@ export interface PartitionAssignment {
   readonly adding?: readonly NodeId[];
   /** The number of replicas before a running reassignment. It defaults to that of `replicas`. */
   readonly replicationFactor?: number;
-  /** The latest epoch whose leader may have lacked committed records. Absent if there is none. */
-  readonly recoveryEpoch?: Epoch | undefined;
+  /** Absent if every leader has taken over from an in-sync process. */
+  readonly losses?: PossibleLosses;
+}
+
+/** What the metadata records about committed records that a partition's leader may lack. */
+export interface PossibleLosses {
+  /** The leader may lack the last committed records from before this epoch. */
+  readonly recoveryEpoch: Epoch;
+  /** The epochs that are exempt from `recoveryEpoch`. `to` is exclusive. */
+  readonly intactEpochs?: { readonly from: Epoch; readonly to: Epoch } | undefined;
+  /** The leader may have empty batches in place of records from before this epoch. */
+  readonly salvageEpoch: Epoch;
 }
 
 /** A broker's registration, which decides whether it may join an ISR (I18; KIP-841, KIP-903). */
@@ -178,11 +188,11 @@ export interface FollowerProgress {
 
 export interface Follower {
   readonly role: "follower";
+  /** They change only with the leader epoch. */
+  readonly losses: PossibleLosses;
   readonly nodeId: NodeId;
   readonly leader: NodeId;
   readonly leaderEpoch: Epoch;
-  /** See `PartitionAssignment.recoveryEpoch`. */
-  readonly recoveryEpoch: Epoch;
   partitionEpoch: number;
   phase: FollowerPhase;
   /** Increases with each attach in this leader epoch, to identify stale responses (B30). */
@@ -264,6 +274,8 @@ export interface IsrProposal {
   readonly partitionEpoch: number;
   /** Sorted by node id. It includes the proposer, unless that is leaving because of corruption. */
   readonly isr: readonly IsrMember[];
+  /** True if the leader is about to serve a salvaged log, which the controller must record. */
+  readonly isSalvaged?: boolean;
 }
 
 /** `brokerEpoch` is -1 for a current member that has not attached in this epoch (KIP-903). */

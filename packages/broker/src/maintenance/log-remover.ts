@@ -19,9 +19,8 @@ import {
 } from "@sordini/metadata";
 import { asStorageError, type LogId, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { assignmentOf } from "../replicas/change-role.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import { prepareDiscard } from "../replicas/quarantine.ts";
+import { latestLossEpochOf, possibleLossesOf, prepareDiscard } from "../replicas/quarantine.ts";
 import { type OtherReplicas, pollDelayMs } from "./other-replicas.ts";
 import type { ReplicaLogs } from "./replica-logs.ts";
 
@@ -171,7 +170,7 @@ export class LogRemover {
       const isNeeded = state?.isr.includes(nodeId) === true;
       const unverified = state?.isr.filter((member) => !intact.has(member)) ?? [];
       const isVerified = state !== undefined && state.leader >= 0 && unverified.length === 0;
-      if (isVerified && !isNeeded && preparedEpoch < (assignmentOf(state).recoveryEpoch ?? 0)) {
+      if (isVerified && !isNeeded && preparedEpoch < latestLossEpochOf(state)) {
         if (await this.#prepareDeletion(id, state)) preparedEpoch = state.leaderEpoch;
         else await sleep(timers, pollDelayMs(clock.monotonicMs() - sinceMs));
         continue;
@@ -196,15 +195,15 @@ export class LogRemover {
   async #prepareDeletion(id: LogId, state: PartitionState): Promise<boolean> {
     const { logs, otherReplicas, log } = this.#options;
     const { leader } = state;
-    const { recoveryEpoch = 0 } = assignmentOf(state);
+    const losses = possibleLossesOf(state);
     const found = logs.find(id);
     if (found === undefined || logs.corruptionOf(id) !== undefined) return true;
     const fields = { partition: this.#nameOf(id), leader };
     try {
-      const evidence = await otherReplicas.compare(leader, found, recoveryEpoch);
+      const evidence = await otherReplicas.compare(leader, found, losses);
       if (evidence === null || this.#isStopped) return false;
       const pointer = remotePointerOf(this.#options.view.image, id);
-      const planned = { ...fields, ...evidence, log: found, recoveryEpoch, pointer };
+      const planned = { ...fields, ...evidence, log: found, losses, pointer };
       return await prepareDiscard(planned, this.#options);
     } catch (error) {
       const reason = asStorageError(error).message;

@@ -101,6 +101,10 @@ export class LogScrubber implements RepairPeer {
     if (state.leaderEpoch < request.leaderEpoch || !completeReplicas(state).includes(nodeId)) {
       return { isIntact: false };
     }
+    // The caller is about to discard its copy, so it must first learn of a salvage (I80).
+    if (partition.log.integrity.isSalvaged || request.leaderEpoch < (state.salvageEpoch ?? 0)) {
+      return { isIntact: false };
+    }
     const ageMs = clock.monotonicMs() - (this.#verifiedAtMs.get(partition.log) ?? -Infinity);
     if (ageMs <= request.ageMsMax) return { isIntact: !needsRepair(partition.log) };
     const isIdle = this.#requested.size === 0;

@@ -9,6 +9,7 @@ import {
 } from "@sordini/base";
 import { partitionOf, type PartitionState } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
+import type { PossibleLosses } from "@sordini/replication";
 import type { PartitionLog, RangeCopy } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { slowRetryMs } from "../limits.ts";
@@ -92,20 +93,20 @@ export class OtherReplicas {
   /**
    * Compares `log` with the leader's, or resolves to null if the leader does not respond. Equal
    * epochs do not reveal the empty batches that a salvage leaves, so the shared offsets from before
-   * `recoveryEpoch` are read. Rejects if `log` cannot be read.
+   * `salvageEpoch` are read. Rejects if `log` cannot be read.
    */
   async compare(
     leader: NodeId,
     log: PartitionLog,
-    recoveryEpoch: Epoch,
+    { recoveryEpoch, salvageEpoch }: PossibleLosses,
   ): Promise<LeaderEvidence | null> {
     // A log that has followed a leader since that election was truncated when it attached.
-    const followedFrom = log.epochs.entries.find(({ epoch }) => epoch >= recoveryEpoch)?.start;
-    const at =
-      followedFrom === undefined ? await this.#firstMissingOffset(leader, log) : log.logEnd;
+    const hasFollowed = log.epochs.lastEpoch >= recoveryEpoch;
+    const at = hasFollowed ? log.logEnd : await this.#firstMissingOffset(leader, log);
     if (at === null) return null;
     let provenEnd = log.logStart;
-    const to = followedFrom ?? at;
+    const afterSalvage = log.epochs.entries.find(({ epoch }) => epoch >= salvageEpoch)?.start;
+    const to = Math.min(at, afterSalvage ?? at);
     while (provenEnd < to) {
       const range = { from: provenEnd, to, epoch: log.epochs.epochOf(to - 1) };
       const copy = await this.readRange(leader, { ...log.id, ...range, cleanedEndMin: 0 });
@@ -117,7 +118,9 @@ export class OtherReplicas {
       }
       if (provenEnd <= range.from) break;
     }
-    return { at, provenEnd };
+    // A leader that another move has removed meanwhile may have responded without a log.
+    const isLeader = partitionOf(this.#options.view.image, log.id)?.leader === leader;
+    return isLeader ? { at, provenEnd } : null;
   }
 
   /**

@@ -5,9 +5,11 @@ import { slowRetryMs } from "../limits.ts";
 import { awaitedCopyError } from "../replicas/log-outage.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { RangeRepairerOptions } from "./range-repairer.ts";
+import { recordSalvage, type RecordSalvageOptions } from "./record-salvage.ts";
 
 interface SalvageOptions
-  extends Pick<RangeRepairerOptions, "nodeId" | "view" | "otherReplicas" | "timers"> {
+  extends Pick<RangeRepairerOptions, "nodeId" | "view" | "otherReplicas" | "timers">,
+    RecordSalvageOptions {
   readonly log: LogSink;
 }
 
@@ -52,6 +54,7 @@ export function resolveSalvagedLog(
       const [awaitedId] = await fillHoles(log, options);
       if (!log.online || partitionOf(view.image, log.id)?.leader !== nodeId) return;
       if (awaitedId === undefined) {
+        if (!(await recordSalvage(log, state, options))) return;
         await log.integrity.acceptLosses();
         partition.logError = null;
         return;

@@ -59,7 +59,8 @@ export function prepareTieredLeader(partition: Partition, host: TieredLeaderHost
   const fields = { partition: name, leader: host.nodeId, logEnd: log.logEnd };
   partition.exclusively(async () => {
     await producers?.whileTruncating(async () => {
-      const everything = { at: log.logStart, provenEnd: log.logStart, recoveryEpoch: Infinity };
+      const losses = { recoveryEpoch: Infinity, salvageEpoch: 0 };
+      const everything = { at: log.logStart, provenEnd: log.logStart, losses };
       if (!(await prepareDiscard({ ...fields, ...everything, log }, host))) return;
       host.log.warn("Restarting a leader's log at the end of its tiered records", {
         ...fields,

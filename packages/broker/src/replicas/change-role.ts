@@ -5,6 +5,7 @@ import type { PartitionFailure } from "../api.ts";
 import { FollowerReplica, type FollowerHost, followerReplicaOf } from "./follower-replica.ts";
 import { LeaderReplica, type LeaderHost, leaderReplicaOf } from "./leader-replica.ts";
 import { IdleRole, type Partition, type PartitionHost } from "./partition.ts";
+import { possibleLossesOf } from "./quarantine.ts";
 
 /** The services that partitions and their roles need from the broker. */
 export interface ReplicaHosts {
@@ -59,7 +60,6 @@ export function assignmentOf(state: PartitionState): PartitionAssignment {
     elr: state.elr,
     adding: state.reassignment?.adding ?? [],
     replicationFactor: originalReplicas(state).length,
-    // A quorum recovery may restore an outdated ISR, whose leader lacks committed records.
-    recoveryEpoch: Math.max(state.recoveryEpoch ?? 0, state.quorumRecoveryEpoch ?? 0),
+    losses: possibleLossesOf(state),
   };
 }

@@ -362,10 +362,10 @@ export class FollowerReplica implements Role, ReadableReplica {
     const at = action.kind === "truncate" ? action.to : action.at;
     this.#partition.exclusively(async () => {
       const fields = { partition: this.name, leader: follower.leader, at, logEnd: log.logEnd };
-      const { recoveryEpoch } = follower;
+      const { losses } = follower;
       const evidence = { at: isOutdated ? log.logEnd : at, provenEnd: at };
       const pointer = action.kind === "restart" ? this.#partition.remotePointer : undefined;
-      const planned = { ...fields, ...evidence, log, recoveryEpoch, pointer };
+      const planned = { ...fields, ...evidence, log, losses, pointer };
       let isPrepared = false;
       // This also cancels a pending deletion, which must not remove what is being quarantined.
       await this.#producers.whileTruncating(async () => {

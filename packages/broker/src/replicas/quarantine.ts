@@ -6,8 +6,9 @@ import {
   sleep,
   type Timers,
 } from "@sordini/base";
+import type { PartitionState } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
-import { recordsAtRisk } from "@sordini/replication";
+import { type PossibleLosses, recordsAtRisk } from "@sordini/replication";
 import { FileError, type PartitionLog } from "@sordini/storage";
 import { slowRetryMs } from "../limits.ts";
 
@@ -24,10 +25,31 @@ interface PlannedDiscard extends LeaderEvidence {
   readonly partition: string;
   readonly log: PartitionLog;
   readonly leader: NodeId;
-  /** See `PartitionAssignment.recoveryEpoch`. */
-  readonly recoveryEpoch: Epoch;
+  readonly losses: PossibleLosses;
   /** The partition's remote pointer. It is needed only if the whole log is discarded. */
   readonly pointer?: RemotePointer | undefined;
+}
+
+/**
+ * Combines the facts that a partition has recorded. A quorum recovery may have forgotten any
+ * earlier election or salvage, so it counts as both.
+ */
+export function possibleLossesOf(state: PartitionState): PossibleLosses {
+  const { recoveryEpoch = 0, salvageEpoch = 0, quorumRecoveryEpoch = 0, intactEpochs } = state;
+  return {
+    recoveryEpoch: Math.max(recoveryEpoch, quorumRecoveryEpoch),
+    salvageEpoch: Math.max(salvageEpoch, quorumRecoveryEpoch),
+    intactEpochs: intactEpochs && {
+      from: Math.max(intactEpochs.from, quorumRecoveryEpoch),
+      to: intactEpochs.to,
+    },
+  };
+}
+
+/** Returns the leader epoch that outdates all earlier comparisons with the leader's log. */
+export function latestLossEpochOf(state: PartitionState): Epoch {
+  const { recoveryEpoch, salvageEpoch } = possibleLossesOf(state);
+  return Math.max(recoveryEpoch, salvageEpoch);
 }
 
 /**
@@ -61,14 +83,17 @@ export async function prepareDiscard(
 
 /**
  * Between `provenEnd` and `at`, the leader has the offsets, but a salvage may have dropped their
- * records. The only other proof is that every election since then has handed over within the ISR.
+ * records, or the object store may have other ones.
  */
 function recordsToQuarantine(planned: PlannedDiscard): ReturnType<typeof recordsAtRisk> {
-  const { log, at, provenEnd, recoveryEpoch } = planned;
-  const missing = recordsAtRisk(log, { at, recoveryEpoch });
-  const from = Math.max(Math.min(provenEnd, unprovenTieredStart(planned)), log.logStart);
+  const { log, at, provenEnd, losses } = planned;
+  const missing = recordsAtRisk(log, at, losses);
+  const unproven = Math.max(provenEnd, log.logStart);
+  const mayBeDropped =
+    unproven < log.logEnd && Math.max(log.epochs.epochOf(unproven), 0) < losses.salvageEpoch;
+  const tieredStart = Math.max(unprovenTieredStart(planned), log.logStart);
+  const from = Math.min(mayBeDropped ? unproven : Infinity, tieredStart);
   if (from >= Math.min(at, log.logEnd)) return missing;
-  if (Math.max(log.epochs.epochOf(from), 0) >= recoveryEpoch) return missing;
   return { from, status: missing?.status ?? "unconfirmed" };
 }
 
@@ -77,8 +102,8 @@ function recordsToQuarantine(planned: PlannedDiscard): ReturnType<typeof records
  * known to agree. Offsets below a tiered leader's local start are not deleted, and the store may
  * have other records there.
  */
-function unprovenTieredStart({ log, pointer, recoveryEpoch }: PlannedDiscard): Offset {
-  if (pointer?.isTiered !== true || log.epochs.lastEpoch >= recoveryEpoch) return Infinity;
+function unprovenTieredStart({ log, pointer, losses }: PlannedDiscard): Offset {
+  if (pointer?.isTiered !== true || log.epochs.lastEpoch >= losses.recoveryEpoch) return Infinity;
   const last = Math.min(pointer.end, log.logEnd) - 1;
   const agrees = last < log.logStart || log.epochs.epochOf(last) === pointer.lastEpoch;
   return agrees ? Infinity : pointer.logStart;

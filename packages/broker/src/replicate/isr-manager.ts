@@ -127,6 +127,7 @@ function changeOf({ ref }: Proposer, proposal: IsrProposal): AlterPartition["cha
     leaderEpoch: proposal.leaderEpoch,
     partitionEpoch: proposal.partitionEpoch,
     isr: proposal.isr.map(({ nodeId, brokerEpoch }) => ({ brokerId: nodeId, brokerEpoch })),
+    ...(proposal.isSalvaged === true && { isSalvaged: true }),
   };
 }
 

@@ -61,7 +61,8 @@ export function* endProcess(
     // replica that still has its log must compare it before deleting it (I80).
     const isMarked = state.recoveryEpoch === state.leaderEpoch;
     if (replicas.length === 1 && state.removals !== undefined && !isMarked) {
-      return { state, next: { ...state, recoveryEpoch: state.leaderEpoch } };
+      const next = { ...state, recoveryEpoch: state.leaderEpoch, intactEpochs: undefined };
+      return { state, next };
     }
     if (!isComplete || replicas.length === 1) return null;
     const durability = replicaSetting(image, { topicId, brokerId }, "sordini.durability");

@@ -122,8 +122,9 @@ function elect(
   if (winner === undefined) return null;
   const complete = completeReplicas(state);
   const eligibleLogs = logs.filter(({ brokerId }) => complete.includes(brokerId));
+  const contained = eligibleLogs.filter((log) => containsLog(winner, log));
   // The winner may have missed a deletion that was acknowledged (I43).
-  const starts = eligibleLogs.filter((log) => containsLog(winner, log)).map((log) => log.logStart);
+  const starts = contained.map((log) => log.logStart);
   const earlierStart = eligibleLogs.length > 0 ? (state.recoveryLogStart ?? 0) : 0;
   const logStart = Math.min(winner.logEnd, Math.max(earlierStart, ...starts));
   const next = {
@@ -131,9 +132,24 @@ function elect(
     leader: winner.brokerId,
     isr: [winner.brokerId],
     recoveryEpoch: state.leaderEpoch + 1,
+    intactEpochs: contained.length > 0 ? intactEpochsOf(state, [winner, ...contained]) : undefined,
     recoveryLogStart: earlierStart > 0 || logStart > winner.logStart ? logStart : undefined,
   };
   if (eligibleLogs.length > 0) return { state, next };
   // The election starts a new history, which the other replicas may not share.
   return { state, next: { ...next, lastKnownElr: undefined }, incomplete: complete };
+}
+
+/**
+ * A log that has reached an epoch holds all that the leader of that epoch began with, even if its
+ * disk has lost later writes. Since the previous recovery, each leader began with every committed
+ * record. For example, after a recovery at epoch 3, a log that ends in epoch 6 has all committed
+ * records of epochs 3, 4 and 5.
+ */
+function intactEpochsOf(
+  { recoveryEpoch: from = 0 }: PartitionState,
+  logs: readonly LogSummary[],
+): PartitionState["intactEpochs"] {
+  const to = Math.max(...logs.map(({ epochs }) => epochs.at(-1)?.epoch ?? -1));
+  return from < to ? { from, to } : undefined;
 }

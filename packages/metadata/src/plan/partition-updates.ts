@@ -29,7 +29,8 @@ export function updatePartition(
   context: PlanContext,
 ): PartitionUpdate {
   const after = completeMove(image, next, context) ?? next;
-  const { replicas, reassignment, recoveryEpoch, recoveryLogStart } = after;
+  const { replicas, reassignment, recoveryEpoch, intactEpochs, salvageEpoch, recoveryLogStart } =
+    after;
   const leader = leaderAfterHandover(image, after);
   const minIsr = minIsrOf(image, { ...after, leader });
   const changed = {
@@ -43,6 +44,8 @@ export function updatePartition(
     partitionEpoch: state.partitionEpoch + 1,
     ...eligibilityAfter(state, after, { minIsr, incomplete }),
     ...(recoveryEpoch !== undefined && { recoveryEpoch }),
+    ...(intactEpochs !== undefined && { intactEpochs }),
+    ...(salvageEpoch !== undefined && { salvageEpoch }),
     ...(recoveryLogStart !== undefined && { recoveryLogStart }),
   } as const;
   if (replicas === state.replicas && reassignment === state.reassignment) return changed;

@@ -70,9 +70,24 @@ function alterOne(
     checkJoining(draft.image, current, change.isr);
   if (refused !== null) return { ...refused, topicId, partition, current };
   const isr = change.isr.map((member) => member.brokerId);
+  if (change.isSalvaged === true) return recordSalvage(draft, current, context);
   // The epoch is incremented even if the ISR is unchanged. The leader sends such a proposal after a
   // lost response, and only a new epoch guarantees that the earlier one can no longer commit (I19).
   return addChange(draft, { state: current, next: { ...current, isr } }, context);
+}
+
+/**
+ * Begins a new leader epoch under the same leader, and marks it as the `salvageEpoch`. A follower
+ * can attach only in the current epoch, so it knows of the salvage before it discards anything.
+ */
+function recordSalvage(
+  draft: Draft,
+  current: PartitionState,
+  context: PlanContext,
+): PartitionState {
+  const state = addChange(draft, { state: current, next: { ...current, leader: -1 } }, context);
+  const next = { ...state, leader: current.leader, salvageEpoch: state.leaderEpoch + 1 };
+  return addChange(draft, { state, next }, context);
 }
 
 /** Adds the record for a new leader and ISR, and returns the resulting state. */

@@ -159,6 +159,24 @@ test.each([
   }
 });
 
+test.each([1, 2])("a restart keeps no tail that a failover replaced (minimum %d)", async (min) => {
+  const partition = await Partition.start({ minInsync: min });
+  const [first, ...others] = partition.state.replicas as [NodeId, NodeId, NodeId];
+  await partition.write(5);
+  for (const id of others) partition.cluster.network.block(first, id);
+  await partition.write(3, 1);
+  await partition.pass(50);
+  await partition.fail(first);
+  expect(await partition.write(1)).toBe(5);
+  partition.cluster.network.unblockAll();
+  await partition.fail(...others.toSorted((a) => (a === partition.state.leader ? 1 : -1)));
+  partition.restart(...others);
+  await partition.awaitIsr(others);
+  partition.restart(first);
+  await partition.expectRecords(6, [1, 2, 3]);
+  expect(partition.quarantinedOffsets(first)).toEqual([]);
+});
+
 test("a removed replica keeps the records that the only remaining one has lost since", async () => {
   const partition = await Partition.start();
   await partition.write(5);
@@ -266,11 +284,11 @@ class Partition {
   }
 
   /** Returns the offset of the first record. */
-  async write(count: number): Promise<number | undefined> {
+  async write(count: number, acks?: 1): Promise<number | undefined> {
     const { cluster } = this.#small;
     const sdk = createSdk(cluster, cluster.newClient());
     const records = Array.from({ length: count }, () => ({ value: "x" }));
-    const [first] = await this.#complete(sdk.producer().sendMany(topic, records));
+    const [first] = await this.#complete(sdk.producer(acks && { acks }).sendMany(topic, records));
     await this.#complete(sdk.close());
     return first?.offset;
   }

@@ -3026,6 +3026,9 @@ export namespace sordini {
                 /** IsrChange isr. */
                 isr: sordini.peer.v1.IsrMember.$Properties[];
 
+                /** IsrChange isSalvaged. */
+                isSalvaged: boolean;
+
                 /**
                  * Creates a new IsrChange instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3072,6 +3075,9 @@ export namespace sordini {
 
                     /** IsrChange isr */
                     isr?: (sordini.peer.v1.IsrMember.$Properties[]|null);
+
+                    /** IsrChange isSalvaged */
+                    isSalvaged?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

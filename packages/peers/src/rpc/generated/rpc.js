@@ -4436,6 +4436,7 @@ export const sordini = $root.sordini = (() => {
                 IsrChange.prototype.leaderEpoch = 0;
                 IsrChange.prototype.partitionEpoch = 0;
                 IsrChange.prototype.isr = $util.emptyArray;
+                IsrChange.prototype.isSalvaged = false;
 
                 IsrChange.create = function(properties) {
                     return new IsrChange(properties);
@@ -4459,6 +4460,8 @@ export const sordini = $root.sordini = (() => {
                     if (message.isr != null && message.isr.length)
                         for (let i = 0; i < message.isr.length; ++i)
                             $root.sordini.peer.v1.IsrMember.encode(message.isr[i], writer.uint32(42).fork(), _depth + 1).ldelim();
+                    if (message.isSalvaged != null && $Object.hasOwnProperty.call(message, "isSalvaged") && message.isSalvaged !== false)
+                        writer.uint32(48).bool(message.isSalvaged);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -4534,6 +4537,15 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.isr && message.isr.length))
                                     message.isr = [];
                                 message.isr.push($root.sordini.peer.v1.IsrMember.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.isSalvaged = value;
+                                else
+                                    delete message.isSalvaged;
                                 continue;
                             }
                         }

@@ -8,7 +8,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/log-remover.ts",
-      fragment: "await otherReplicas.compare(leader, found, recoveryEpoch)",
+      fragment: "await otherReplicas.compare(leader, found, losses)",
       replacement: "{ at: found.logEnd, provenEnd: found.logEnd }",
     },
   ],
