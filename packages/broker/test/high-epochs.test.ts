@@ -56,7 +56,7 @@ describe.each([10, 10_000])("after %i elections and broker registrations", (coun
     const cluster = await TestCluster.start([1]);
     const ref = await cluster.topic("flights", { replicas: [1] });
     await restartWithRaisedEpochs(cluster);
-    expect(assignmentOf(cluster.state(ref)).recoveryEpoch).toBe(0);
+    expect(assignmentOf(cluster.state(ref)).losses?.recoveryEpoch).toBe(0);
   });
 
   test("the leader of a tiered partition does not wait for the store", async () => {
