@@ -1,7 +1,8 @@
 import { livenessCheckMs } from "./limits.ts";
 import type { Millis } from "./types.ts";
 
-// Nodes measure how long their disks and links take, and compare the results (docs/adr/0076).
+// Nodes measure how long their disks and links take, and compare the results
+// (docs/design/slow-and-dead-nodes.md).
 
 /** A shorter latency is never a reason to avoid a node, however fast its peers are. */
 export const slowMsMin: Millis = 250;
@@ -11,8 +12,11 @@ export const slowFactor = 4;
 /** How often an idle disk and each link are probed. */
 const probeIntervalMs: Millis = 750;
 
-/** The window has 2.5 s of samples, and a latency is sustained if 2 s of them reach it. */
-const windowSamples = 2_500 / livenessCheckMs;
+/** Measurements that are older than this count neither for nor against a node. */
+export const progressWindowMs: Millis = 2_500;
+
+const windowSamples = progressWindowMs / livenessCheckMs;
+/** A latency is sustained if this many samples of the window reach it. */
 const sustainedSamples = 2_000 / livenessCheckMs;
 
 /** The recent latency of a disk or a link. An operation that is pending counts with its age. */
@@ -30,6 +34,15 @@ export interface Latency {
 export function isMuchSlower(ownMs: Millis, peersMs: readonly Millis[]): boolean {
   if (ownMs < slowMsMin) return false;
   return 2 * peersMs.filter((peerMs) => ownMs >= slowFactor * peerMs).length > peersMs.length;
+}
+
+/**
+ * Returns the size below which an ISR needs even a degraded broker (I74). With fewer members than
+ * `minIsr`, slow writes would become failed writes. With one member, the next failure would take
+ * the partition offline.
+ */
+export function neededIsrSize(minIsr: number): number {
+  return Math.max(2, minIsr);
 }
 
 /** Times operations that run one after another. */

@@ -78,6 +78,7 @@ export class Broker {
       ...config,
       view,
       sampleDisk: () => this.#logs?.sampleLatency() ?? 0,
+      takeWaitedFor: () => this.#components.isr.takeWaitedFor(),
       onSlow: () => this.#session?.heartbeatNow(),
     });
     this.#freeSpace = new FreeSpaceMonitor({

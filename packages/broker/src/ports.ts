@@ -72,10 +72,8 @@ export interface Peers {
   ): Promise<QuorumDescription | Redirect>;
   /** Returns the repair calls of another broker. Each fails after `timeoutMs`. */
   repairPeer(node: NodeAddress, timeoutMs: Millis): RepairPeer;
-  /** Resolves to whether a broker responds on the replication connection. Never rejects. */
+  /** Resolves to whether a broker responds on a connection that carries no data. Never rejects. */
   ping(broker: NodeAddress, timeoutMs: Millis): Promise<boolean>;
-  /** Resolves to whether a listener accepts a TCP connection. Never rejects. */
-  canConnect(listener: Endpoint, timeoutMs: Millis): Promise<boolean>;
   /** Reads one page of another node's recent events. Never rejects. */
   readEvents(node: NodeAddress, query: EventQuery, timeoutMs: Millis): Promise<EventPage | Failure>;
 }

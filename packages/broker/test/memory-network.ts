@@ -119,7 +119,6 @@ export class MemoryNetwork {
         return "error" in reply ? (reply as Redirect) : null;
       },
       ping: () => Promise.resolve(true),
-      canConnect: () => Promise.resolve(true),
       reportDiskUsage: () => Promise.resolve(null),
       describeQuorum: (controller, timeoutMs) => {
         const highWatermark = () => this.#active().entries.length + 1;

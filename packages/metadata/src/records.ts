@@ -88,7 +88,7 @@ export interface BrokerModeSet {
 
 /**
  * Marks a broker whose disk or network is much slower than its peers', or removes the mark. A
- * degraded broker leads, and stays in an ISR, only where the partition needs it (docs/adr/0076).
+ * degraded broker leads, and stays in an ISR, only where the partition needs it (I74).
  */
 export interface BrokerDegraded {
   readonly kind: "brokerDegraded";

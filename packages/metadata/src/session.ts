@@ -72,17 +72,18 @@ export interface SessionHeartbeat {
   readonly progress?: ProgressReport | undefined;
 }
 
-/** How long a broker's disk and its links to other brokers take (docs/adr/0076). */
+/** How long a broker's disk and its links to other brokers take, and what delays its commits. */
 export interface ProgressReport {
   readonly disk: Latency;
   /** The links that are not listed are fast. */
   readonly slowLinks: readonly LinkLatency[];
+  /** The brokers, possibly including this one, for which its commits have recently waited. */
+  readonly waitedFor: readonly NodeId[];
 }
 
-/** The round trip to a listener of another broker. It keeps growing while there is no response. */
+/** The round trip to another broker. It keeps growing while there is no response. */
 export interface LinkLatency extends Latency {
   readonly brokerId: NodeId;
-  readonly listener: string;
 }
 
 export interface SessionAccepted {

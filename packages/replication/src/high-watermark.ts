@@ -1,3 +1,4 @@
+import type { NodeId, Offset } from "@sordini/base";
 import type { Leader } from "./types.ts";
 
 // The high watermark is the smallest durable end offset in the maximal ISR.
@@ -42,4 +43,15 @@ export function advanceHighWatermark(leader: Leader): boolean {
   if (end <= leader.highWatermark) return false;
   leader.highWatermark = end;
   return true;
+}
+
+/**
+ * Returns the ISR members, possibly including the leader, that keep the records below `end` from
+ * being committed. While no member has stored them, all are equally slow and none is returned.
+ */
+export function membersDelaying(leader: Leader, end: Offset): NodeId[] {
+  if (end <= leader.highWatermark) return [];
+  const members = [leader, ...leader.followers.filter(({ inIsr }) => inIsr)];
+  const behind = members.filter(({ durableEnd }) => durableEnd < end);
+  return behind.length === members.length ? [] : behind.map(({ nodeId }) => nodeId);
 }

@@ -1,5 +1,12 @@
-import { assert, type ErrorName, type Millis, type NodeId, retryBackoffMs } from "@sordini/base";
-import { advanceHighWatermark, isUnderMinIsr } from "./high-watermark.ts";
+import {
+  assert,
+  type ErrorName,
+  type Millis,
+  neededIsrSize,
+  type NodeId,
+  retryBackoffMs,
+} from "@sordini/base";
+import { advanceHighWatermark, effectiveMinIsr, isUnderMinIsr } from "./high-watermark.ts";
 import { checkLeader } from "./invariants.ts";
 import { awaitedLagMsMax } from "./limits.ts";
 import { resetPosition, newProgress } from "./follower-progress.ts";
@@ -107,7 +114,8 @@ function isEligible(leader: Leader, follower: FollowerProgress): boolean {
   const { attached, registered } = follower;
   if (!attached || registered === null) return false;
   if (registered.fenced || registered.shuttingDown) return false;
-  if (registered.degraded === true && !isUnderMinIsr(leader)) return false;
+  const isNeeded = leader.isr.length < neededIsrSize(effectiveMinIsr(leader));
+  if (registered.degraded === true && !isNeeded) return false;
   if (registered.brokerEpoch !== follower.brokerEpoch) return false;
   return follower.logStart >= leader.logStart;
 }

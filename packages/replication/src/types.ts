@@ -61,7 +61,7 @@ export interface BrokerStatus {
   readonly brokerEpoch: BrokerEpoch;
   readonly fenced: boolean;
   readonly shuttingDown: boolean;
-  /** A degraded broker joins only an ISR that is below `min.insync.replicas`. */
+  /** A degraded broker joins only an ISR that is smaller than `neededIsrSize`. */
   readonly degraded?: boolean;
 }
 

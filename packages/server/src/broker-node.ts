@@ -54,7 +54,6 @@ import { openObjectStore } from "./object-store/open.ts";
 import type { OpenNodeSecurity } from "./peers/node-security.ts";
 import type { PeerAcceptance } from "./peers/peer-acceptance.ts";
 import { liveBrokersOf, watchPeers } from "./peers/watch-peers.ts";
-import { canConnect } from "./ports/connection-probe.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { descriptorShares } from "./ports/descriptors.ts";
 import type { ServerLog } from "./ports/log.ts";
@@ -285,7 +284,7 @@ function createBroker(
     },
     directories: [(events, clock) => openDirectory(options, events, clock)],
     objectStore: objectStoreUrl === null ? undefined : openObjectStore(objectStoreUrl),
-    peers: { ...peers, canConnect },
+    peers,
     connections: listenerContext.connections,
     clock: systemClock,
     timers: systemTimers,

@@ -1,4 +1,5 @@
 import {
+  type BrokerEpoch,
   type Clock,
   type Latency,
   LatencyWindow,
@@ -6,6 +7,7 @@ import {
   type Millis,
   type NodeId,
   OperationTimer,
+  progressWindowMs,
   slowFactor,
   slowMsMin,
   type Timer,
@@ -24,30 +26,34 @@ import type { Peers } from "../ports.ts";
 
 /** Limits the probes of healthy links, so a large cluster probes each link less often. */
 const probesPerTickMax = 4;
-/** How often this broker probes a client listener that it has never reached. */
-const unreachedRetryMs = 60_000;
 const noLatency: Latency = { sustainedMs: 0, peakMs: 0 };
 
 export interface ProgressMonitorOptions {
   readonly nodeId: NodeId;
   readonly replicationListener: string;
   readonly view: { readonly image: Image };
-  readonly peers: Pick<Peers, "ping" | "canConnect">;
+  readonly peers: Pick<Peers, "ping">;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly sampleDisk: () => Millis;
-  /** Called after each sample while something is slow, so that the controller hears of it soon. */
+  /** Returns the brokers for which this broker's commits have waited since the last call. */
+  readonly takeWaitedFor: () => readonly NodeId[];
+  /** Called after each sample while something is slow, and once more, to tell the controller. */
   readonly onSlow: () => void;
 }
 
-/** Measures this broker's disk and its links to the other brokers' listeners (docs/adr/0076). */
+/**
+ * Measures this broker's disk, its links to the other brokers, and which replicas delay its commits
+ * (docs/design/slow-and-dead-nodes.md).
+ */
 export class ProgressMonitor {
   /** The latest measurements, which every heartbeat carries. */
-  report: ProgressReport = { disk: noLatency, slowLinks: [] };
+  report: ProgressReport = { disk: noLatency, slowLinks: [], waitedFor: [] };
   readonly #options: ProgressMonitorOptions;
   readonly #disk = new LatencyWindow();
-  /** The links by broker epoch and listener. */
-  #links = new Map<string, Link>();
+  /** When a commit last waited for each broker. */
+  readonly #waitedAtMs = new Map<NodeId, Millis>();
+  #links = new Map<BrokerEpoch, Link>();
   #brokers: Image["brokers"] | null = null;
   #timer: Timer | undefined;
 
@@ -87,16 +93,25 @@ export class ProgressMonitor {
     // A broker without peers cannot be compared or avoided, so its disk is not probed.
     const disk = this.#disk.add(links.length === 0 ? 0 : sampleDisk());
     const slowLinks = links.flatMap((link) => link.sample(now) ?? []);
-    this.report = { disk, slowLinks };
+    const wasSlow = hasSlowPeak(this.report);
+    this.report = { disk, slowLinks, waitedFor: this.#sampleWaits(now) };
     const due = links.filter((link) => link.isDue(now)).sort((a, b) => a.probedAtMs - b.probedAtMs);
     for (const [index, link] of due.entries()) {
       if (index < probesPerTickMax || link.isSlow(now)) void link.probe();
     }
-    if ([disk, ...slowLinks].some(({ peakMs }) => peakMs >= slowMsMin)) onSlow();
+    if (wasSlow || hasSlowPeak(this.report)) onSlow();
+  }
+
+  #sampleWaits(now: Millis): NodeId[] {
+    for (const id of this.#options.takeWaitedFor()) this.#waitedAtMs.set(id, now);
+    for (const [id, atMs] of this.#waitedAtMs) {
+      if (now - atMs >= progressWindowMs) this.#waitedAtMs.delete(id);
+    }
+    return [...this.#waitedAtMs.keys()];
   }
 
   #updateLinks(): void {
-    const { view, nodeId } = this.#options;
+    const { view, nodeId, replicationListener } = this.#options;
     if (view.image.brokers === this.#brokers) return;
     this.#brokers = view.image.brokers;
     const live = brokersOf(view.image).filter(isLive);
@@ -105,18 +120,22 @@ export class ProgressMonitor {
       ...live.filter(({ brokerId }) => brokerId > nodeId),
       ...live.filter(({ brokerId }) => brokerId < nodeId),
     ];
-    const links = new Map<string, Link>();
+    const links = new Map<BrokerEpoch, Link>();
     for (const { brokerId, brokerEpoch, endpoints } of peers) {
-      for (const endpoint of endpoints) {
-        const key = `${brokerEpoch} ${endpoint.listener}`;
-        links.set(key, this.#links.get(key) ?? new Link(brokerId, endpoint, this.#options));
-      }
+      const endpoint = endpoints.find(({ listener }) => listener === replicationListener);
+      if (endpoint === undefined) continue;
+      const link = this.#links.get(brokerEpoch) ?? new Link(brokerId, endpoint, this.#options);
+      links.set(brokerEpoch, link);
     }
     this.#links = links;
   }
 }
 
-/** The probes of one listener of another broker. A failed probe counts as still pending. */
+function hasSlowPeak({ disk, slowLinks }: ProgressReport): boolean {
+  return [disk, ...slowLinks].some(({ peakMs }) => peakMs >= slowMsMin);
+}
+
+/** The probes of another broker's inter-broker listener. A failed probe counts as still pending. */
 class Link {
   probedAtMs: Millis = Number.MIN_SAFE_INTEGER;
   readonly #brokerId: NodeId;
@@ -126,14 +145,11 @@ class Link {
   /** Null while the link is fast. */
   #window: LatencyWindow | null = null;
   #isProbing = false;
-  /** Brokers often have no route to a client listener, so it counts only once it was reached. */
-  #isExpected: boolean;
 
   constructor(brokerId: NodeId, endpoint: BrokerEndpoint, options: ProgressMonitorOptions) {
     this.#brokerId = brokerId;
     this.#endpoint = endpoint;
     this.#options = options;
-    this.#isExpected = endpoint.listener === options.replicationListener;
   }
 
   isSlow(now: Millis): boolean {
@@ -142,7 +158,6 @@ class Link {
 
   isDue(now: Millis): boolean {
     if (this.#isProbing) return false;
-    if (!this.#isExpected) return now - this.probedAtMs >= unreachedRetryMs;
     return this.#timer.isStale(now) || this.isSlow(now);
   }
 
@@ -154,21 +169,18 @@ class Link {
     this.#window ??= new LatencyWindow();
     const latency = this.#window.add(sampleMs);
     if (latency.peakMs < reportedMsMin) this.#window = null;
-    return { brokerId: this.#brokerId, listener: this.#endpoint.listener, ...latency };
+    return { brokerId: this.#brokerId, ...latency };
   }
 
   async probe(): Promise<void> {
-    const { peers, clock, replicationListener } = this.#options;
-    const { host, port, listener } = this.#endpoint;
+    const { peers, clock } = this.#options;
+    const { host, port } = this.#endpoint;
     this.#isProbing = true;
     this.probedAtMs = clock.monotonicMs();
-    if (this.#isExpected) this.#timer.start(this.probedAtMs);
-    const isReached = await (listener === replicationListener
-      ? peers.ping({ nodeId: this.#brokerId, role: "broker", host, port }, internalTimeoutMs)
-      : peers.canConnect({ host, port }, internalTimeoutMs));
+    this.#timer.start(this.probedAtMs);
+    const broker = { nodeId: this.#brokerId, role: "broker", host, port } as const;
+    const isReached = await peers.ping(broker, internalTimeoutMs);
     this.#isProbing = false;
-    if (!isReached) return;
-    this.#isExpected = true;
-    this.#timer.end(clock.monotonicMs());
+    if (isReached) this.#timer.end(clock.monotonicMs());
   }
 }

@@ -462,6 +462,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.applyOutput(checkIsr(leader, this.#host.clock.monotonicMs()));
     return (
       leader.uncertainMembers.length > 0 ||
+      leader.durableEnd < leader.logEnd ||
       leader.followers.some(({ inIsr, durableEnd }) => !inIsr || durableEnd < leader.logEnd)
     );
   }

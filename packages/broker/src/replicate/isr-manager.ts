@@ -3,6 +3,7 @@ import {
   type Failure,
   livenessCheckMs,
   type NodeId,
+  type Offset,
   type Timers,
   type Uuid,
 } from "@sordini/base";
@@ -12,7 +13,7 @@ import {
   changesPerPlanMax,
   type PartitionRef,
 } from "@sordini/metadata";
-import type { IsrProposal, ProposalOutcome } from "@sordini/replication";
+import { type IsrProposal, membersDelaying, type ProposalOutcome } from "@sordini/replication";
 import type { ControllerClient } from "../controller/controller-client.ts";
 import { controllerShortTimeoutMs, entriesPerStepMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
@@ -45,7 +46,9 @@ interface Proposed {
  */
 export class IsrManager {
   readonly #options: IsrManagerOptions;
-  readonly #watched = new Set<LeaderReplica>();
+  /** The leaders to check, each with its log end offset at the previous check. */
+  readonly #watched = new Map<LeaderReplica, Offset>();
+  readonly #waitedFor = new Set<NodeId>();
   #queued: Proposed[] = [];
   #isTicking = false;
   #stopped = false;
@@ -62,8 +65,15 @@ export class IsrManager {
 
   /** Checks the partition periodically until all of its followers are in sync and caught up. */
   watch(leader: LeaderReplica): void {
-    this.#watched.add(leader);
+    if (!this.#watched.has(leader)) this.#watched.set(leader, 0);
     this.#startTicking();
+  }
+
+  /** Returns the brokers for which a commit has waited from one check to the next, and resets them. */
+  takeWaitedFor(): NodeId[] {
+    const brokerIds = [...this.#waitedFor];
+    this.#waitedFor.clear();
+    return brokerIds;
   }
 
   stop(): void {
@@ -74,7 +84,7 @@ export class IsrManager {
   #startTicking(): void {
     if (this.#isTicking || this.#stopped) return;
     this.#isTicking = true;
-    this.#options.timers.after(livenessCheckMs, () => this.#checkLeaders(this.#watched.values()));
+    this.#options.timers.after(livenessCheckMs, () => this.#checkLeaders(this.#watched.keys()));
   }
 
   /**
@@ -89,9 +99,19 @@ export class IsrManager {
         if (this.#watched.size > 0) this.#startTicking();
         return;
       }
-      if (!next.value.checkIsr()) this.#watched.delete(next.value);
+      this.#check(next.value);
     }
     this.#options.timers.soon(() => this.#checkLeaders(remaining));
+  }
+
+  #check(leader: LeaderReplica): void {
+    if (!leader.checkIsr()) {
+      this.#watched.delete(leader);
+      return;
+    }
+    const previousEnd = this.#watched.get(leader) ?? 0;
+    for (const id of membersDelaying(leader.state, previousEnd)) this.#waitedFor.add(id);
+    this.#watched.set(leader, leader.state.logEnd);
   }
 
   #flush(): void {

@@ -4,6 +4,7 @@ import {
   type LogSink,
   type Millis,
   type NodeId,
+  progressWindowMs,
   retryBackoffMs,
   slowMsMin,
   type Timer,
@@ -23,20 +24,20 @@ import {
   replicasOn,
 } from "@sordini/metadata";
 import type { ControllerConfig } from "../config.ts";
-import { findSlowBrokers } from "./slow-brokers.ts";
+import { type ClusterProgress, findSlowBrokers, keepsPace } from "./slow-brokers.ts";
 
-/** The first probation lasts this many session timeouts. Each further one is twice as long. */
-const probationSessions = 5;
-/** The longest probation. The doubling is reset once a broker has been fast for twice as long. */
-const probationMsMax = 300_000;
-/** A slow broker with this latency ends the probations of all others. */
-const stalledMsMin = 1_500;
+/**
+ * After a broker was degraded, the next must wait this long unless its latency is `urgentMsMin`.
+ * Otherwise, a load that slows down every leader would move the leadership every few seconds.
+ */
+const degradeIntervalMs = 30_000;
+const urgentMsMin = 1_500;
 
 export interface DegradedBrokersOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly log: LogSink;
-  readonly config: Pick<ControllerConfig, "heartbeatIntervalMs" | "sessionTimeoutMs">;
+  readonly config: Pick<ControllerConfig, "heartbeatIntervalMs">;
   readonly image: () => Image;
   readonly submit: (command: DegradeBroker) => Promise<DegradeBrokerReply | Redirect>;
 }
@@ -47,24 +48,17 @@ interface ReceivedReport extends ProgressReport {
   readonly sinceMs: Millis;
 }
 
-interface Probation {
-  readonly durationMs: Millis;
-  readonly isRepeated: boolean;
-  /** When the broker was last seen to be slow. */
-  sinceMs: Millis;
-  /** The image in which its partitions were last checked. */
-  checkedImage: Image | null;
-}
-
 /**
  * Compares the progress reports in the brokers' heartbeats during one term. It marks a slow broker
- * as degraded, and removes the mark once the broker has been fast for a probation period
- * (docs/adr/0076).
+ * as degraded, and removes the mark once the broker keeps pace again
+ * (docs/design/slow-and-dead-nodes.md).
  */
 export class DegradedBrokers {
   readonly #options: DegradedBrokersOptions;
   readonly #reports = new Map<NodeId, ReceivedReport>();
-  readonly #probations = new Map<NodeId, Probation>();
+  /** The image in which the partitions of the degraded brokers were last checked. */
+  #checkedImage: Image | null = null;
+  #degradedAtMs: Millis = Number.NEGATIVE_INFINITY;
   /** Caches the result of `#replicaSetsOf` until the broker's replicas change. */
   readonly #replicaSets = new WeakMap<ReplicaIndex, readonly NodeId[][]>();
   /** Set while a check is scheduled or running. */
@@ -87,7 +81,7 @@ export class DegradedBrokers {
     const sinceOf = (id: NodeId) => this.#recentReportOf(id, atMs)?.sinceMs ?? atMs;
     // A process that has just resumed after a pause needs a moment to respond to its peers.
     const slowLinks = report.slowLinks.filter((link) => atMs - sinceOf(link.brokerId) >= slowMsMin);
-    this.#reports.set(brokerId, { disk: report.disk, slowLinks, atMs, sinceMs: sinceOf(brokerId) });
+    this.#reports.set(brokerId, { ...report, slowLinks, atMs, sinceMs: sinceOf(brokerId) });
     const isSlow = [report.disk, ...report.slowLinks].some((each) => each.sustainedMs >= slowMsMin);
     if (!isSlow && !isDegraded(image, brokerId)) return;
     this.#timer ??= timers.after(retryBackoffMs, () => {
@@ -105,44 +99,43 @@ export class DegradedBrokers {
     const now = this.#options.clock.monotonicMs();
     this.#forgetOutdated(image, now);
     const live = brokersOf(image).filter(isLive);
-    const slow = findSlowBrokers({
+    const cluster: ClusterProgress = {
       reports: this.#reports,
       isDegraded: (id) => isDegraded(image, id),
       peersOf: (id) => this.#peersOf(id, live),
       replicaSetsOf: (id) => this.#replicaSetsOf(id),
-    });
-    // A probation ends early if the broker may have to replace one that has just become slow. A
-    // repeated probation ends early only if a broker has stalled. Otherwise, a load that slows down
-    // every leader would move the leadership back and forth.
-    const hasStalled = [...slow.keys()].some((id) => this.#isStalled(id));
-    const hasNewlySlow = [...slow.keys()].some((id) => !isDegraded(image, id));
-    const changes = live.flatMap((broker) => {
-      const { brokerId, degraded } = broker;
-      const reason = degraded ?? slow.get(brokerId);
-      if (reason === undefined) return [];
-      const probation = this.#probationOf(broker, now);
-      const endsEarly = hasStalled || (hasNewlySlow && !probation.isRepeated);
-      if (slow.has(brokerId) || !this.#reports.has(brokerId)) probation.sinceMs = now;
-      else if (endsEarly || now - probation.sinceMs >= probation.durationMs) {
-        return [this.#submit(broker, null)];
-      }
-      // The command is repeated after a change, because a new partition, a replica that has caught
-      // up or a lower `min.insync.replicas` may allow the broker to leave more ISRs.
-      if (probation.checkedImage === image) return [];
-      probation.checkedImage = image;
-      return [this.#submit(broker, reason)];
-    });
-    await Promise.all(changes);
+    };
+    const reasons = new Map<NodeId, string | null>();
+    // The command is repeated after a change, because a new partition, a replica that has caught
+    // up or a lower `min.insync.replicas` may allow the broker to leave more ISRs.
+    for (const { brokerId, degraded } of live) {
+      if (degraded !== undefined && image !== this.#checkedImage) reasons.set(brokerId, degraded);
+    }
+    this.#checkedImage = image;
+    const peakMsMin = now < this.#degradedAtMs + degradeIntervalMs ? urgentMsMin : 0;
+    for (const [brokerId, { reason, peakMs }] of findSlowBrokers(cluster)) {
+      if (isDegraded(image, brokerId) || peakMs < peakMsMin) continue;
+      reasons.set(brokerId, reason);
+      this.#degradedAtMs = now;
+    }
+    // Brokers recover one at a time, because one end of a broken link must stay degraded.
+    const recovered = live.find(
+      (each) => each.degraded !== undefined && keepsPace(cluster, each.brokerId),
+    );
+    if (recovered !== undefined && this.#hasFullWindow(live, now))
+      reasons.set(recovered.brokerId, null);
+    await Promise.all(
+      live.flatMap((broker) => {
+        const reason = reasons.get(broker.brokerId);
+        return reason === undefined ? [] : [this.#submit(broker, reason)];
+      }),
+    );
   }
 
-  #isStalled(brokerId: NodeId): boolean {
-    return [...this.#reports]
-      .flatMap(([id, { disk, slowLinks }]) =>
-        id === brokerId
-          ? [disk, ...slowLinks]
-          : slowLinks.filter((link) => link.brokerId === brokerId),
-      )
-      .some(({ peakMs }) => peakMs >= stalledMsMin);
+  /** A broker or controller that has just started has seen no symptom yet, which proves nothing. */
+  #hasFullWindow(live: readonly BrokerImage[], now: Millis): boolean {
+    const sinceOf = ({ brokerId }: BrokerImage) => this.#reports.get(brokerId)?.sinceMs ?? now;
+    return live.every((broker) => now - sinceOf(broker) >= progressWindowMs);
   }
 
   /** A broker without a recent report is left to its session timeout. */
@@ -157,21 +150,6 @@ export class DegradedBrokers {
       if (this.#recentReportOf(id, now) === undefined || !isLive(image.brokers.get(id)))
         this.#reports.delete(id);
     }
-    for (const [id, { sinceMs }] of this.#probations) {
-      if (now - sinceMs > 2 * probationMsMax) this.#probations.delete(id);
-    }
-  }
-
-  /** Returns the running probation of a degraded broker, or starts one. */
-  #probationOf({ brokerId, degraded }: BrokerImage, now: Millis): Probation {
-    const previous = this.#probations.get(brokerId);
-    if (previous !== undefined && degraded !== undefined) return previous;
-    const firstMs = probationSessions * this.#options.config.sessionTimeoutMs;
-    const durationMs = Math.min(previous ? 2 * previous.durationMs : firstMs, probationMsMax);
-    const isRepeated = previous !== undefined;
-    const probation = { durationMs, isRepeated, sinceMs: now, checkedImage: null };
-    this.#probations.set(brokerId, probation);
-    return probation;
   }
 
   /** Returns the brokers that store the same partitions, or all others if there are none. */
@@ -200,8 +178,8 @@ export class DegradedBrokers {
     const { submit, log } = this.#options;
     const reply = await submit({ kind: "degradeBroker", brokerId, brokerEpoch, reason });
     if (!isFailure(reply) || this.#isStopped) return;
-    // Without its probation, the broker is handled again by the next check.
-    this.#probations.delete(brokerId);
+    // The next check repeats the command.
+    this.#checkedImage = null;
     log.warn("Failed to change a broker's state", { brokerId, change: "degradeBroker", ...reply });
   }
 }

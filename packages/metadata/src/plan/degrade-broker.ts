@@ -1,4 +1,4 @@
-import { type Failure, isFailure, type NodeId, type Steps } from "@sordini/base";
+import { type Failure, isFailure, neededIsrSize, type NodeId, type Steps } from "@sordini/base";
 import type { DegradeBroker, DegradeBrokerReply } from "../broker-commands.ts";
 import { type Image, isDegraded, isLive } from "../image.ts";
 import type { PartitionState } from "../records.ts";
@@ -33,15 +33,13 @@ export function* planDegradeBroker(
   return draft.plan({ kind: "degradeBroker", remaining });
 }
 
-/**
- * Returns the ISR without its degraded followers, as far as `min.insync.replicas` live members
- * remain. Below that, slow writes would become failed writes (I74).
- */
+/** Returns the ISR without its degraded followers, as far as enough live members remain (I74). */
 function isrWithoutDegraded(image: Image, state: PartitionState): readonly NodeId[] {
   const { isr, leader } = state;
   const live = isr.filter((id) => isLive(image.brokers.get(id)));
   const degraded = live.filter((id) => id !== leader && isDegraded(image, id));
   if (degraded.length === 0) return isr;
-  const leaving = degraded.slice(0, Math.max(0, live.length - minIsrOf(image, state)));
+  const spare = live.length - neededIsrSize(minIsrOf(image, state));
+  const leaving = degraded.slice(0, Math.max(0, spare));
   return isr.filter((id) => !leaving.includes(id));
 }

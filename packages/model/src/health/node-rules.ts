@@ -112,7 +112,7 @@ function checkDegraded(brokers: readonly BrokerFacts[]): Finding[] {
     message: reasons.join(" "),
     advice:
       "Check that disk or network link. Other brokers have taken over where they can, and a " +
-      "degraded broker returns by itself once it has been healthy for a while.",
+      "degraded broker returns by itself once it keeps pace again.",
   });
 }
 

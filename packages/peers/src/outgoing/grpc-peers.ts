@@ -33,13 +33,15 @@ import { openReplication } from "./replication-stream.ts";
 import { openSessionStream } from "./session-stream.ts";
 import { openTransactionStream } from "./transaction-stream.ts";
 
-export type GrpcPeers = Omit<Peers, "canConnect"> & { close(): void };
+export type GrpcPeers = Peers & { close(): void };
 
 /** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
 export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}): GrpcPeers {
   const inputGuard = new InputGuard(options.log ?? silentLog);
   const bulk = new Channels("broker", options);
   const transactions = new Channels("broker", options);
+  // On a shared connection, a ping would measure the data ahead of it instead of the link.
+  const pings = new Channels("broker", options);
   const control = new Channels("controller", options);
 
   return {
@@ -79,8 +81,10 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
       };
     },
     ping: (broker, timeoutMs) => {
+      // Only live brokers are pinged, so replication need not wait for its backoff either.
       bulk.retry(broker);
-      return call({ client: bulk.to(broker), timeoutMs }, nodeService.identify, {}).then(
+      pings.retry(broker);
+      return call({ client: pings.to(broker), timeoutMs }, nodeService.identify, {}).then(
         ({ nodeId }) => nodeId === broker.nodeId,
         () => false,
       );
@@ -95,6 +99,7 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
     close: () => {
       bulk.close();
       transactions.close();
+      pings.close();
       control.close();
     },
   };

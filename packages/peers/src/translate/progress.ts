@@ -4,24 +4,31 @@ interface ProgressMessage {
   readonly diskSustainedMs: number;
   readonly diskPeakMs: number;
   readonly slowLinks: LinkLatency[];
+  readonly waitedFor: number[];
 }
 
 /** Converts the progress report of a heartbeat to its protobuf message. */
 export function toProgressMessage(report: ProgressReport | undefined): ProgressMessage | null {
   if (report === undefined) return null;
-  const { disk, slowLinks } = report;
-  return { diskSustainedMs: disk.sustainedMs, diskPeakMs: disk.peakMs, slowLinks: [...slowLinks] };
+  const { disk, slowLinks, waitedFor } = report;
+  return {
+    diskSustainedMs: disk.sustainedMs,
+    diskPeakMs: disk.peakMs,
+    slowLinks: [...slowLinks],
+    waitedFor: [...waitedFor],
+  };
 }
 
 /** Copies field by field, because spreading a decoded message loses its inherited defaults. */
 export function toProgressReport(
-  message: (Omit<ProgressMessage, "slowLinks"> & Pick<ProgressReport, "slowLinks">) | null,
+  message: (Omit<ProgressMessage, keyof ProgressReport> & Omit<ProgressReport, "disk">) | null,
 ): ProgressReport | undefined {
   if (message === null) return undefined;
   return {
     disk: { sustainedMs: message.diskSustainedMs, peakMs: message.diskPeakMs },
-    slowLinks: message.slowLinks.map(({ brokerId, listener, sustainedMs, peakMs }) => {
-      return { brokerId, listener, sustainedMs, peakMs };
+    slowLinks: message.slowLinks.map(({ brokerId, sustainedMs, peakMs }) => {
+      return { brokerId, sustainedMs, peakMs };
     }),
+    waitedFor: message.waitedFor,
   };
 }

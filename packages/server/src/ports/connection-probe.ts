@@ -1,5 +1,5 @@
 import { connect } from "node:net";
-import type { Endpoint, Millis } from "@sordini/base";
+import type { Endpoint } from "@sordini/base";
 import type { BrokerProbe } from "@sordini/controller";
 
 const connectTimeoutMs = 1_000;
@@ -7,21 +7,14 @@ const connectTimeoutMs = 1_000;
 /** Opens and closes a TCP connection. The kernel refuses it if no process listens on the port. */
 export const connectionProbe: BrokerProbe = {
   async isRefused(endpoint) {
-    const error = await tryConnect(endpoint, connectTimeoutMs);
+    const error = await tryConnect(endpoint);
     return error !== null && isRefusal(error);
   },
 };
 
-/** Resolves to whether a listener accepts a TCP connection in time. Never rejects. */
-export async function canConnect(endpoint: Endpoint, timeoutMs: Millis): Promise<boolean> {
-  const error = await tryConnect(endpoint, timeoutMs);
-  // A listener that is at its connection limit accepts the connection and then resets it.
-  return error === null || error.code === "ECONNRESET";
-}
-
-function tryConnect({ host, port }: Endpoint, timeoutMs: Millis) {
+function tryConnect({ host, port }: Endpoint) {
   return new Promise<NodeJS.ErrnoException | null>((resolve) => {
-    const socket = connect({ host, port, timeout: timeoutMs });
+    const socket = connect({ host, port, timeout: connectTimeoutMs });
     const settle = (error: Error | null): void => {
       socket.destroy();
       resolve(error);

@@ -18,10 +18,10 @@ export function checkWriteTime(
   throw new InvariantViolation("L16", `${waited}, ${since}`);
 }
 
-/** Checks that no broker is degraded, for a cluster whose brokers are all equally slow (I75). */
-export function checkNoneDegraded(image: Image): void {
+/** Checks that no broker is degraded, in a `situation` in which none delays commits alone (I75). */
+export function checkNoneDegraded(image: Image, situation: string): void {
   const broker = brokersOf(image).find(({ degraded }) => degraded !== undefined);
   if (broker === undefined) return;
-  const text = `all disks are slow, but broker ${broker.brokerId} is degraded: ${broker.degraded}`;
+  const text = `${situation}, but broker ${broker.brokerId} is degraded: ${broker.degraded}`;
   throw new InvariantViolation("I75", text);
 }

@@ -233,10 +233,6 @@ export class NodePeers implements Peers {
     return outcome === "responded";
   }
 
-  canConnect(listener: { readonly port: number }, timeoutMs: Millis): Promise<boolean> {
-    return this.ping(listener, timeoutMs);
-  }
-
   async readEvents(
     { nodeId, host, role }: NodeAddress,
     query: EventQuery,

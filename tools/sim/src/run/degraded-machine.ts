@@ -16,6 +16,8 @@ import { createSdk } from "../workload/sdk-client.ts";
 
 const topic = "liveness";
 const writeIntervalMs = 400;
+/** How soon after its fault has ended a broker must be back in the ISR (L16). */
+const rejoinMsMax = 20_000;
 
 /**
  * A late phase of a run: one machine of the recovered cluster degrades, or all disks become
@@ -44,12 +46,21 @@ export async function checkDegradedMachine(cluster: SimCluster): Promise<void> {
   const [nodeId, peerId] = replicas as [NodeId, NodeId];
   const writes = new TimedWrites(cluster);
   await writes.prepare(replicas);
+  // The victim must stay in this ISR of two (I74).
+  const pair = [{ partition: 0, replicas: [peerId, nodeId] }];
+  const config = { "min.insync.replicas": "1" };
+  await writes.complete(
+    writes.sdk.admin().createTopics([{ name: "liveness-pair", assignments: pair, config }]),
+  );
   const degradation = chance.pick([...degradationNames, null]);
   cluster.counts.add("liveness checks with a degraded machine");
-  if (degradation === null) return writes.withAllDisksSlow(300);
+  if (degradation === null) {
+    await writes.withAllDisksSlow(300);
+    return writes.withIdleSlowDisk(nodeId);
+  }
   await writes.withDegradation(degradation, { nodeId, peerId });
   endDegradation(cluster, { nodeId, peerId });
-  await writes.awaitRecovery();
+  await writes.awaitRecovery(rejoinMsMax);
 }
 
 /** An SDK producer that writes to a partition on each of three leaders, and checks the times. */
@@ -81,15 +92,15 @@ export class TimedWrites {
     await this.awaitRecovery();
   }
 
-  /** Starts the fault, and writes for longer than a probation. Returns the longest write's time. */
+  /** Starts the fault, and writes for 12 s. Returns the longest write's time. */
   async withDegradation(degradation: Degradation, victim: Victim): Promise<Millis> {
-    const { world, shape } = this.#cluster;
+    const { world } = this.#cluster;
     const description = `${degradation} on n${victim.nodeId} (peer n${victim.peerId})`;
     const fault = { description, atMs: world.nowMs };
     world.note(`FAULT ${description}`);
     degradations[degradation](this.#cluster, victim);
     let longestMs = 0;
-    while (world.nowMs < fault.atMs + 8_000 + 5 * shape.controller.sessionTimeoutMs) {
+    while (world.nowMs < fault.atMs + 12_000) {
       const startMs = world.nowMs;
       await this.complete(this.write(), () =>
         checkWriteTime(fault, { startMs, nowMs: world.nowMs }),
@@ -106,18 +117,41 @@ export class TimedWrites {
     cluster.world.note("FAULT all disks are slow");
     for (const id of cluster.brokerIds) cluster.node(id).disk.slowDown(byMs);
     for (const endMs = cluster.nowMs + 6_000; cluster.nowMs < endMs; ) {
-      await this.complete(this.write(), () => checkNoneDegraded(cluster.image));
+      await this.complete(this.write(), () =>
+        checkNoneDegraded(cluster.image, "all disks are slow"),
+      );
     }
     for (const id of cluster.brokerIds) cluster.node(id).disk.recover();
   }
 
+  /** Slows down one disk, and checks that no broker is degraded unless a record is appended. */
+  async withIdleSlowDisk(nodeId: NodeId): Promise<void> {
+    const cluster = this.#cluster;
+    const { world } = cluster;
+    const appendedBefore = this.#sumOfLogEnds(nodeId);
+    // The waits of earlier commits must have left the brokers' reports.
+    await world.run(world.nowMs + 3_000);
+    world.note(`FAULT the idle disk of n${nodeId} is slow`);
+    cluster.node(nodeId).disk.slowDown(300);
+    await world.run(world.nowMs + 5_000);
+    cluster.node(nodeId).disk.recover();
+    // The coordinators and the scheduler also append on their own.
+    if (this.#sumOfLogEnds(nodeId) > appendedBefore) return;
+    checkNoneDegraded(cluster.image, "no commit waits");
+  }
+
+  #sumOfLogEnds(nodeId: NodeId): number {
+    const logs = [...(this.#cluster.node(nodeId).logDirectory?.logs() ?? [])];
+    return logs.reduce((sum, { logEnd }) => sum + logEnd, 0);
+  }
+
   /** Waits until no broker is degraded and all replicas are in sync. */
-  async awaitRecovery(): Promise<void> {
+  async awaitRecovery(timeoutMs: Millis = 70_000): Promise<void> {
     const cluster = this.#cluster;
     const hasRecovered = () =>
       this.partitions.every(({ isr, replicas }) => isr.length === replicas.length) &&
       brokersOf(cluster.image).every((each) => !isLive(each) || each.degraded === undefined);
-    if (await cluster.world.run(cluster.nowMs + 70_000, hasRecovered)) return;
+    if (await cluster.world.run(cluster.nowMs + timeoutMs, hasRecovered)) return;
     throw new InvariantViolation("L16", "a healthy broker is still degraded or out of sync");
   }
 

@@ -11,7 +11,7 @@ import { SmallCluster } from "./small-cluster.ts";
 const victim = { nodeId: 3, peerId: 1 };
 
 /** Starts three brokers with a server's default timeouts. */
-async function start(shape: Partial<Shape> = {}, minInsync = 2) {
+async function start(shape: Partial<Shape> = {}, minInsync = 2, replicas = [1, 2, 3]) {
   const small = await SmallCluster.started({
     controllers: 1,
     controller: { ...defaultControllerConfig, heartbeatIntervalMs: 1_000 },
@@ -24,10 +24,15 @@ async function start(shape: Partial<Shape> = {}, minInsync = 2) {
   const { cluster } = small;
   const client = cluster.newClient();
   const writes = new TimedWrites(cluster, client);
-  await writes.prepare([1, 2, 3], minInsync);
+  await writes.prepare(replicas, minInsync);
   const degraded = () =>
     brokersOf(cluster.image).flatMap((each) => (each.degraded ? [each.brokerId] : []));
-  return { small, cluster, client, writes, degraded };
+  const writeFor = async (ms: number) => {
+    for (const endMs = cluster.nowMs + ms; cluster.nowMs < endMs; await small.pass(100)) {
+      await writes.complete(writes.write());
+    }
+  };
+  return { small, cluster, client, writes, degraded, writeFor };
 }
 
 test.each(degradationNames)(
@@ -40,16 +45,13 @@ test.each(degradationNames)(
     // Each partition has changed once, although preferred leaders were elected several times.
     expect(writes.partitions.map((each) => each.partitionEpoch)).toEqual([1, 1, 1]);
     const { findings } = await writes.complete(writes.sdk.admin().checkHealth());
-    const reason = name.endsWith("disk")
-      ? "its disk took"
-      : "broker . got no response from listener";
+    const reason = name.endsWith("disk") ? "its disk took" : "broker . got no response from broker";
     expect(findings[0]?.message).toMatch(
       new RegExp(`^Broker ${avoided} is degraded because ${reason}`),
     );
 
     endDegradation(cluster, victim);
-    await small.pass(10_000);
-    expect(degraded()).toEqual([avoided]);
+    await writes.awaitRecovery(6_000);
     await small.until(() =>
       writes.partitions.every(({ leader, replicas }) => leader === replicas[0]),
     );
@@ -145,17 +147,17 @@ test("an isolated leader fails a waiting request, so that its client can move", 
 });
 
 test("a degraded broker hands over, but stays in an ISR that needs it", async () => {
-  const { small, cluster, writes } = await start({}, 3);
+  const { cluster, writes, writeFor } = await start({}, 3);
   cluster.node(3).disk.slowDown(2_000);
-  await small.pass(15_000);
-  await writes.complete(writes.write());
+  await writeFor(15_000);
   expect(writes.partitions[2]).toMatchObject({ leader: 1, isr: [1, 2, 3], partitionEpoch: 1 });
 });
 
 test("a degraded broker rejoins when another fails, and leaves when that one returns", async () => {
-  const { small, cluster, writes, degraded } = await start();
+  const { small, cluster, writes, degraded, writeFor } = await start();
   const hasIsr = (ids: string) => writes.partitions.every(({ isr }) => isr.join() === ids);
   cluster.node(3).disk.slowDown(500);
+  await writeFor(4_000);
   await small.until(() => hasIsr("1,2"));
   cluster.kill(cluster.node(2));
   await writes.complete(writes.write());
@@ -164,7 +166,7 @@ test("a degraded broker rejoins when another fails, and leaves when that one ret
   await small.until(() => hasIsr("1,2"));
 });
 
-test("a broker on probation takes the place of one that degrades", async () => {
+test("a broker that has just recovered takes the place of one that degrades", async () => {
   const { small, cluster, writes, degraded } = await start();
   cluster.node(3).disk.hang();
   await small.until(() => degraded().length > 0);
@@ -173,16 +175,55 @@ test("a broker on probation takes the place of one that degrades", async () => {
   expect(degraded()).toEqual([2]);
 });
 
-test("a relapse doubles the probation", async () => {
+test("a slow follower stays in an ISR of two, and takes over when the leader dies", async () => {
+  const { small, cluster, writes, degraded, writeFor } = await start({}, 1, [2, 3]);
+  cluster.node(3).disk.slowDown(400);
+  await writeFor(5_000);
+  expect([degraded(), writes.partitions[0]?.isr]).toEqual([[3], [2, 3]]);
+  cluster.kill(cluster.node(2));
+  await small.until(() => writes.partitions.every(({ leader }) => leader === 3));
+  await writes.complete(writes.write());
+});
+
+test("a hung follower leaves an ISR of two after the lag time, and rejoins while slow", async () => {
+  const { small, cluster, writes, degraded } = await start({ replicaLagMs: 10_000 }, 1, [2, 3]);
+  const { disk } = cluster.node(3);
+  const startMs = cluster.nowMs;
+  disk.hang();
+  await writes.complete(writes.write());
+  expect(cluster.nowMs - startMs).toBeGreaterThan(10_000);
+  expect(writes.partitions[0]?.isr).toEqual([2]);
+  disk.recover();
+  disk.slowDown(400);
+  await small.until(() => writes.partitions.every(({ isr }) => isr.length === 2));
+  expect(degraded()).toEqual([3]);
+});
+
+test("a broker returns as quickly after its third fault as after its first", async () => {
   const { small, cluster, writes, degraded } = await start();
-  for (const expectedMs of [15_000, 30_000]) {
+  for (let fault = 0; fault < 3; fault++) {
     cluster.node(3).disk.hang();
     await small.until(() => degraded().length > 0);
     cluster.node(3).disk.recover();
-    const startMs = cluster.nowMs;
-    await writes.awaitRecovery();
-    expect(Math.abs(cluster.nowMs - startMs - expectedMs)).toBeLessThan(2_000);
+    await expect(writes.awaitRecovery(4_000)).resolves.toBeUndefined();
   }
+});
+
+test("a slow disk degrades its broker only once commits wait for it", async () => {
+  const { small, cluster, degraded, writeFor } = await start();
+  cluster.node(3).disk.slowDown(600);
+  await small.pass(10_000);
+  expect(degraded()).toEqual([]);
+  await writeFor(1_500);
+  expect(degraded()).toEqual([3]);
+});
+
+test("a new controller keeps a broker degraded whose listener is still cut", async () => {
+  const { small, cluster, writes } = await start({ controllers: 3 });
+  await writes.withDegradation("listener cut from one broker", victim);
+  cluster.kill(cluster.node(cluster.active?.nodeId ?? -1));
+  await small.pass(10_000);
+  expect(writes.partitions.map((each) => each.partitionEpoch)).toEqual([1, 1, 1]);
 });
 
 test.each([700, 5_000])("no broker is degraded when all syncs take %i ms", async (syncMs) => {
@@ -209,11 +250,11 @@ test("no broker is degraded by one stall, or when all links are slow", async () 
 });
 
 test("no broker is degraded when all replicas of a topic are slow in a large cluster", async () => {
-  const { small, cluster, writes, degraded } = await start({ brokers: 6 }, 1);
+  const { small, cluster, writes, degraded, writeFor } = await start({ brokers: 6 }, 1);
   const assignments = [{ partition: 0, replicas: [1, 2, 3, 4, 5, 6] }];
   await writes.complete(writes.sdk.admin().createTopics([{ name: "idle", assignments }]));
   for (const id of [1, 2, 3]) cluster.node(id).disk.slowDown(400);
-  await small.pass(8_000);
+  await writeFor(8_000);
   expect([degraded(), writes.partitions[0]?.isr]).toEqual([[], [1, 2, 3]]);
   cluster.node(3).disk.hang();
   await writes.complete(writes.write());
@@ -222,19 +263,18 @@ test("no broker is degraded when all replicas of a topic are slow in a large clu
 });
 
 test("a load that follows the leader does not keep moving it, but a hung disk does", async () => {
-  const { small, cluster, writes } = await start();
+  const { cluster, writes, writeFor } = await start();
   const leader = () => writes.partitions[0]?.leader ?? -1;
   for (let second = 0; second < 60; second++) {
     for (const id of [1, 2, 3]) cluster.node(id).disk.slowDown(id === leader() ? 400 : 0);
-    await small.pass(1_000);
+    await writeFor(1_000);
   }
   expect(writes.partitions[0]?.leaderEpoch).toBeLessThan(10);
   const ms = await writes.withDegradation("hung disk", { nodeId: leader(), peerId: -1 });
   expect(ms).toBeLessThan(5_000);
 });
 
-test("a slow disk is found although no append waits for a sync (L16)", async () => {
-  const { writes, degraded } = await start({ durability: "page-cache" });
-  await writes.withDegradation("slow disk", victim);
-  expect(degraded()).toEqual([3]);
+test("slow syncs do not delay writes that need no sync (L16)", async () => {
+  const { writes } = await start({ durability: "page-cache" });
+  expect(await writes.withDegradation("slow disk", victim)).toBeLessThan(5_000);
 });

@@ -2021,6 +2021,9 @@ export namespace sordini {
                 /** ProgressReport slowLinks. */
                 slowLinks: sordini.peer.v1.LinkLatency.$Properties[];
 
+                /** ProgressReport waitedFor. */
+                waitedFor: number[];
+
                 /**
                  * Creates a new ProgressReport instance using the specified properties.
                  * @param [properties] Properties to set
@@ -2062,6 +2065,9 @@ export namespace sordini {
                     /** ProgressReport slowLinks */
                     slowLinks?: (sordini.peer.v1.LinkLatency.$Properties[]|null);
 
+                    /** ProgressReport waitedFor */
+                    waitedFor?: (number[]|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
@@ -2091,9 +2097,6 @@ export namespace sordini {
 
                 /** LinkLatency brokerId. */
                 brokerId: number;
-
-                /** LinkLatency listener. */
-                listener: string;
 
                 /** LinkLatency sustainedMs. */
                 sustainedMs: number;
@@ -2135,9 +2138,6 @@ export namespace sordini {
 
                     /** LinkLatency brokerId */
                     brokerId?: (number|null);
-
-                    /** LinkLatency listener */
-                    listener?: (string|null);
 
                     /** LinkLatency sustainedMs */
                     sustainedMs?: (number|null);

@@ -2987,6 +2987,7 @@ export const sordini = $root.sordini = (() => {
 
                 const ProgressReport = function (properties) {
                     this.slowLinks = [];
+                    this.waitedFor = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -2996,6 +2997,7 @@ export const sordini = $root.sordini = (() => {
                 ProgressReport.prototype.diskSustainedMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ProgressReport.prototype.diskPeakMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 ProgressReport.prototype.slowLinks = $util.emptyArray;
+                ProgressReport.prototype.waitedFor = $util.emptyArray;
 
                 ProgressReport.create = function(properties) {
                     return new ProgressReport(properties);
@@ -3015,6 +3017,8 @@ export const sordini = $root.sordini = (() => {
                     if (message.slowLinks != null && message.slowLinks.length)
                         for (let i = 0; i < message.slowLinks.length; ++i)
                             $root.sordini.peer.v1.LinkLatency.encode(message.slowLinks[i], writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.waitedFor != null && message.waitedFor.length)
+                        writer.uint32(34).int32s(message.waitedFor);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -3074,6 +3078,20 @@ export const sordini = $root.sordini = (() => {
                                 message.slowLinks.push($root.sordini.peer.v1.LinkLatency.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
+                        case 4: {
+                                if (wireType === 2) {
+                                    if (!(message.waitedFor && message.waitedFor.length))
+                                        message.waitedFor = [];
+                                    reader.int32s(message.waitedFor);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.waitedFor && message.waitedFor.length))
+                                    message.waitedFor = [];
+                                message.waitedFor.push(reader.int32());
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -3104,7 +3122,6 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 LinkLatency.prototype.brokerId = 0;
-                LinkLatency.prototype.listener = "";
                 LinkLatency.prototype.sustainedMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 LinkLatency.prototype.peakMs = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
 
@@ -3121,12 +3138,10 @@ export const sordini = $root.sordini = (() => {
                         throw $Error("max depth exceeded");
                     if (message.brokerId != null && $Object.hasOwnProperty.call(message, "brokerId") && message.brokerId !== 0)
                         writer.uint32(8).int32(message.brokerId);
-                    if (message.listener != null && $Object.hasOwnProperty.call(message, "listener") && message.listener !== "")
-                        writer.uint32(18).string(message.listener);
                     if (message.sustainedMs != null && $Object.hasOwnProperty.call(message, "sustainedMs") && (typeof message.sustainedMs === "object" ? message.sustainedMs.low || message.sustainedMs.high : message.sustainedMs !== 0))
-                        writer.uint32(24).int64(message.sustainedMs);
+                        writer.uint32(16).int64(message.sustainedMs);
                     if (message.peakMs != null && $Object.hasOwnProperty.call(message, "peakMs") && (typeof message.peakMs === "object" ? message.peakMs.low || message.peakMs.high : message.peakMs !== 0))
-                        writer.uint32(32).int64(message.peakMs);
+                        writer.uint32(24).int64(message.peakMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -3170,15 +3185,6 @@ export const sordini = $root.sordini = (() => {
                                 continue;
                             }
                         case 2: {
-                                if (wireType !== 2)
-                                    break;
-                                if ((value = reader.stringVerify()).length)
-                                    message.listener = value;
-                                else
-                                    delete message.listener;
-                                continue;
-                            }
-                        case 3: {
                                 if (wireType !== 0)
                                     break;
                                 if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
@@ -3187,7 +3193,7 @@ export const sordini = $root.sordini = (() => {
                                     delete message.sustainedMs;
                                 continue;
                             }
-                        case 4: {
+                        case 3: {
                                 if (wireType !== 0)
                                     break;
                                 if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)

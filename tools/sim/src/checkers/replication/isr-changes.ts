@@ -84,7 +84,14 @@ export function checkIsrChange(
     // One event can apply several entries, so a broker may have recovered since its removal.
     const isHealthy = (id: number) =>
       isLive(image.brokers.get(id)) && !isDegraded(before, id) && !isDegraded(image, id);
-    if (isRemoval && !left.some(isHealthy)) return;
+    if (isRemoval && !left.some(isHealthy)) {
+      const isOnlySlow = (id: number) =>
+        [before, image].every(({ brokers }) => isLive(brokers.get(id))) &&
+        before.brokers.get(id)?.brokerEpoch === image.brokers.get(id)?.brokerEpoch;
+      if (now.isr.length >= 2 || !left.every(isOnlySlow)) return;
+      const removal = `the controller removed the degraded broker ${left.join(", ")}`;
+      throw new InvariantViolation("I74", `${name}: ${removal}, which left one in-sync replica`);
+    }
     const text = `${name}: the ISR went from ${was.isr.join(", ")} to ${now.isr.join(", ")}`;
     throw new InvariantViolation(
       "I19",

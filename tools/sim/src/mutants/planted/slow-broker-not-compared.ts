@@ -8,7 +8,12 @@ export default {
   edits: [
     {
       file: "packages/controller/src/sessions/slow-brokers.ts",
-      fragment: "if (!isMuchSlower(disk.sustainedMs, peersMs) || sharesLoad) continue;",
+      fragment: "if (!isMuchSlower(disk.sustainedMs, peersMs) || sharesLoad) return null;",
+      replacement: "",
+    },
+    {
+      file: "packages/replication/src/high-watermark.ts",
+      fragment: "behind.length === members.length ? [] :",
       replacement: "",
     },
   ],
