@@ -10,7 +10,6 @@ import { ClusterClock } from "../src/controller/cluster-clock.ts";
 import { MetadataSync } from "../src/controller/metadata-sync.ts";
 import type { Groups } from "../src/groups/groups.ts";
 import { batchOf, callFrom } from "./client.ts";
-import { TestCluster } from "./cluster.ts";
 import { TransactionalPartition } from "./transactional-partition.ts";
 import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
 
@@ -98,18 +97,6 @@ test("a backup has inherited settings, and all values in their canonical form", 
       "max.compaction.lag.ms": "9223372036854775807",
     },
   });
-});
-
-test("a restore into an unfinalized cluster says what it needs", async () => {
-  const cluster = await TestCluster.start([1]);
-  const request = {
-    ...(await cluster.topic("a")),
-    leaderEpoch: -1,
-    logStart: 0,
-    batches: new Uint8Array(),
-  };
-  const reply = await cluster.broker(1).api.restoreRecords(request, call);
-  expect(reply).toMatchObject({ message: expect.stringMatching(/^Restores need/) });
 });
 
 test("a reupload replaces a lost object, but never a tiered copy", async () => {

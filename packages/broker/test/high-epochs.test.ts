@@ -27,13 +27,15 @@ describe.each([10, 10_000])("after %i elections and broker registrations", (coun
 
   test("an in-sync replica that has not created its log yet leads", async () => {
     const cluster = await TestCluster.start([1, 2]);
-    const { controller } = cluster;
-    const ref = await cluster.topic("flights", { replicas: [1, 2] });
-    for (const id of [2, 1]) cluster.killAndFence(id);
+    for (const id of [2, 1]) await cluster.shutdown(id);
+    await cluster.time.advance(10);
+    const ref = { topicId: "AAAAAAAAAAAAAAAAAAAAAg", partition: 0 };
+    const leadership = { isr: [1], leader: -1, leaderEpoch: 1, partitionEpoch: 1 };
+    cluster.controller.commit([
+      { kind: "topic", v: 1, topicId: ref.topicId, name: "flights", internal: false },
+      { kind: "partition", v: 1, ...ref, replicas: [1, 2], ...leadership },
+    ]);
     raiseEpochs(cluster);
-    const { brokerEpoch } = controller.image.brokers.get(1)!;
-    controller.commit([{ kind: "brokerUnregistered", v: 1, brokerId: 1, brokerEpoch }]);
-    cluster.disks.delete(1);
     await cluster.startBroker(1);
     await cluster.time.advance(50);
     expect(await cluster.at(1).produce(ref, ["a"])).not.toHaveProperty("error");

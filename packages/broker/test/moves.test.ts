@@ -199,7 +199,6 @@ describe("a replica that leaves and returns", () => {
 
   /** Removes broker 2 while it is down, and then deletes a key that its log still has. */
   async function deleteKeyWithoutBroker2() {
-    // The scripted controller cannot compare logs, which later levels need after a restart.
     const topic = await TransactionalTopic.start([1, 2], compacted);
     const { cluster, ref } = topic;
     const mover = new Mover(cluster);

@@ -1,5 +1,5 @@
 import { crc32c, isFailure, type NodeId, utf8Decode } from "@sordini/base";
-import { metadataVersionRecord, newestMetadataVersion, type PartitionRef } from "@sordini/metadata";
+import type { PartitionRef } from "@sordini/metadata";
 import { acknowledgeTypes } from "@sordini/model";
 import {
   BatchBuilder,
@@ -31,7 +31,6 @@ async function start(
   { given, batchBytesMax = 1 << 20 }: { given?: TestCluster; batchBytesMax?: number } = {},
 ) {
   const cluster = given ?? (await TestCluster.start([1, 2, 3]));
-  cluster.controller.commit([metadataVersionRecord(newestMetadataVersion)]);
   const resource = { type: "group", name: groupId } as const;
   const changes = Object.entries({ "share.auto.offset.reset": "earliest", ...configs }).map(
     ([key, value]) => ({ resource, key, value }),

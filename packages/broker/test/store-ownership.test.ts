@@ -1,4 +1,4 @@
-import { emptyImage, metadataVersionRecord } from "@sordini/metadata";
+import { emptyImage } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
@@ -14,13 +14,11 @@ test.each(["new", "moved"])(
     const before = new Map(first.store.objects);
     const cluster = new TestCluster();
     expect(cluster.clusterId).toBe(first.cluster.clusterId);
-    cluster.controller.commit([metadataVersionRecord(2)]);
     // Both clusters have the same seed, so this broker takes the ids that would be equal.
     await cluster.startBroker(9);
     await cluster.shutdown(9);
     cluster.controller.image = { ...cluster.controller.image, brokers: emptyImage.brokers };
     cluster.controller.entries.length = 0;
-    cluster.controller.commit([metadataVersionRecord(2)]);
     if (kind === "moved") {
       cluster.controller.commit([{ kind: "objectStoreSet", v: 1, storeId: cluster.clusterId }]);
     }
@@ -40,7 +38,6 @@ test("brokers that adopt a store at once all use it", async () => {
   const cluster = new TestCluster();
   cluster.brokerOptions = { objectStore: new MemoryObjectStore(), remoteLimits: { retryMs: 100 } };
   const ids = [1, 2, 3];
-  cluster.controller.commit([metadataVersionRecord(2)]);
   await Promise.all(ids.map((id) => cluster.startBroker(id)));
   await cluster.time.until(() => ids.every((id) => cluster.broker(id).remote!.isVerified));
   expect(JSON.stringify(cluster.log.lines)).not.toContain("Another cluster");

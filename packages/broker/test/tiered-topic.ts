@@ -1,5 +1,4 @@
 import type { NodeId } from "@sordini/base";
-import { metadataVersionRecord, newestMetadataVersion } from "@sordini/metadata";
 import { MemoryObjectStore } from "@sordini/storage-testing";
 import type { RemoteLimits } from "../src/index.ts";
 import { callFrom } from "./client.ts";
@@ -22,7 +21,6 @@ export class TieredTopic extends TransactionalTopic {
     cluster.brokerOptions = { objectStore, remoteLimits: { ...smallLimits, ...limits } };
     cluster.retentionCheckMs = 100;
     for (const id of replicas) await cluster.startBroker(id);
-    cluster.controller.commit([metadataVersionRecord(newestMetadataVersion)]);
     await cluster.time.until(() => cluster.controller.image.remote.storeId !== null);
     const changes = [
       { resource: { type: "cluster", name: "" }, key: "log.retention.ms", value: "-1" },

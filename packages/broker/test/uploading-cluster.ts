@@ -1,5 +1,5 @@
 import { crc32c, type NodeId } from "@sordini/base";
-import { emptyImage, type Image, metadataVersionRecord, remotePointerOf } from "@sordini/metadata";
+import { emptyImage, type Image, remotePointerOf } from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import {
   type Extent,
@@ -35,7 +35,6 @@ export async function startUploading(topic: TopicOptions = {}, limits: Partial<R
   const cluster = new TestCluster();
   const { time, controller, clusterId } = cluster;
   const store = new MemoryObjectStore({ timers: time, pageLength: 5 });
-  controller.commit([metadataVersionRecord(2)]);
   cluster.brokerOptions = { objectStore: store, remoteLimits: { ...smallLimits, ...limits } };
   for (const id of topic.replicas ?? [1]) await cluster.startBroker(id);
   await time.until(() => controller.image.remote.storeId !== null);

@@ -5,7 +5,6 @@ import {
   emptyImage,
   encodeRecords,
   imageToRecords,
-  metadataVersionRecord,
   remotePointerOf,
   replayAll,
 } from "@sordini/metadata";
@@ -204,19 +203,6 @@ describe("a quorum recovery (I95)", () => {
       expect(status().error).toBeNull();
     },
   );
-
-  test("a stale leader waits until a lost metadata.version is finalized again", async () => {
-    const { cluster, time, upload, copy, status, salvaged, role } = await startWithStaleReplica();
-    const { remote, features } = emptyImage;
-    await recoverQuorum(cluster, { ...salvaged, remote, features });
-    await time.advance(1000);
-    expect(role()).toBe("offline");
-    expect(status().error).toContain("sordini cluster finalize");
-    cluster.controller.commit([metadataVersionRecord(2)]);
-    await time.advance(1000);
-    await upload("c=1");
-    expect((await copy()).records).toEqual(["a=1", "b=1", "c=1"]);
-  });
 
   test("a broker without a store does not lead a tiered partition", async () => {
     const { cluster, time, store, upload, copy, restart, salvaged, role } =

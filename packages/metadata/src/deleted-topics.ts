@@ -4,7 +4,6 @@
 
 import type { TopicId } from "@sordini/base";
 import type { Image } from "./image.ts";
-import { checkRecordLevel } from "./metadata-version.ts";
 
 const deletedTopicsMax = 10_000;
 
@@ -13,13 +12,7 @@ export function isTopicDeleted({ topics, deletedTopics }: Image, topicId: TopicI
   return !topics.has(topicId) && deletedTopics.lastIndexOf(topicId) >= 0;
 }
 
-/** Returns false below `metadata.version` 2, whose snapshots cannot hold the list of deletions. */
-export function listsDeletedTopics(image: Image): boolean {
-  return checkRecordLevel("deletedTopicsSet", image) === null;
-}
-
 /** Returns the image's list of deletions after one more. */
 export function withDeletedTopic(image: Image, topicId: TopicId): readonly TopicId[] {
-  if (!listsDeletedTopics(image)) return image.deletedTopics;
   return [...image.deletedTopics.slice(1 - deletedTopicsMax), topicId];
 }

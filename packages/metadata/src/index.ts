@@ -67,4 +67,4 @@ export * from "./topic-configs.ts";
 export * from "./topic-names.ts";
 export type { CommandOrigin } from "./events/committed-change.ts";
 export { describeChange } from "./events/describe-change.ts";
-export { isTopicDeleted, listsDeletedTopics } from "./deleted-topics.ts";
+export { isTopicDeleted } from "./deleted-topics.ts";

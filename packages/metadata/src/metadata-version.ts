@@ -1,4 +1,3 @@
-import { type Failure, failure } from "@sordini/base";
 import type { Image } from "./image.ts";
 import type { RecordKind } from "./records.ts";
 
@@ -10,8 +9,9 @@ import type { RecordKind } from "./records.ts";
 const feature = "metadata.version";
 
 /**
- * The lowest level at which each record kind may be written. Give a new kind the next unused level.
- * Its planner must check the finalized level and keep the old behaviour below that level.
+ * The lowest level at which each record kind may be written. Every kind of the first release has
+ * level 1. After that release, give a new kind the next unused level. Its planner must check the
+ * finalized level and keep the old behaviour below that level.
  */
 export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   brokerRegistered: 1,
@@ -35,16 +35,13 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   balancingSet: 1,
   producerIdsGiven: 1,
   featureLevel: 1,
-  objectStoreSet: 2,
-  remotePointerSet: 2,
-  deletedTopicsSet: 2,
+  objectStoreSet: 1,
+  remotePointerSet: 1,
+  deletedTopicsSet: 1,
 };
 
-/** Queues add no metadata records, but records of coordinators and calls between brokers. */
-export const queuesMetadataVersion = 2;
-
 /** The highest level that this version of Sordini reads. */
-export const newestMetadataVersion = Math.max(queuesMetadataVersion, ...Object.values(levelOfKind));
+export const newestMetadataVersion = Math.max(...Object.values(levelOfKind));
 
 /** Returns the finalized level, which is 1 until a level has been finalized. */
 export function metadataVersionOf({ features }: Image): number {
@@ -63,19 +60,5 @@ export function checkRecordLevel(kind: RecordKind, image: Image): string | null 
   return (
     `${kind} needs metadata.version ${levelOfKind[kind]}, and the cluster has finalized ` +
     `${finalized}: upgrade every node, then run \`sordini cluster finalize\``
-  );
-}
-
-/**
- * Returns UNSUPPORTED_VERSION until `queuesMetadataVersion` is finalized. `subject` names the
- * feature in the error message.
- */
-export function checkQueuesEnabled(image: Image, subject = "Queues"): Failure | null {
-  const finalized = metadataVersionOf(image);
-  if (finalized >= queuesMetadataVersion) return null;
-  return failure(
-    "UNSUPPORTED_VERSION",
-    `${subject} need metadata.version ${queuesMetadataVersion}, and the cluster has finalized ` +
-      `${finalized}: upgrade every node, then run \`sordini cluster finalize\``,
   );
 }

@@ -9,7 +9,7 @@ export type LeadershipId = number;
 
 /** An entry, a snapshot or a message that belongs to one leadership. */
 export interface OfLeadership {
-  /** It is absent or 0 if a quorum recovery or an older release wrote the data. */
+  /** It is absent or 0 if a quorum recovery wrote the data. */
   readonly leadershipId?: LeadershipId | undefined;
 }
 

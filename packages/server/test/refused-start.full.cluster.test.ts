@@ -286,11 +286,11 @@ test("the directories of a development version are refused and left unchanged", 
   };
   const slot = join(data(), "__cluster_metadata-0", "raft-state-0");
   const state = readFileSync(slot);
-  state.writeInt16BE(1, 10);
+  state.writeInt16BE(2, 10);
   state.writeUInt32BE(crc32c(state.subarray(4, state.readInt16BE(4))));
   writeFileSync(slot, state);
-  expectRefusal("The Raft state has format version 1");
+  expectRefusal("The Raft state has format version 2");
   const meta = join(data(), "meta.properties");
-  writeFileSync(meta, readFileSync(meta, "utf8").replace("sordini.format=1\n", ""));
+  writeFileSync(meta, readFileSync(meta, "utf8").replace("sordini.format=2", "sordini.format=1"));
   expectRefusal("incompatible version of Sordini");
 });

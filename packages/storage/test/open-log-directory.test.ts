@@ -53,7 +53,7 @@ describe("meta.properties", () => {
     const first = await openOn(files);
     const { directoryId } = first.directory;
     expect(utf8Decode(files.bytesOf(meta))).toBe(
-      `version=1\nsordini.format=1\n` +
+      `version=1\nsordini.format=2\n` +
         `cluster.id=${clusterId}\nnode.id=1\ndirectory.id=${directoryId}\n` +
         "broker.epoch=0\n",
     );

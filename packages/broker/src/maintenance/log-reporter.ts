@@ -61,7 +61,7 @@ export class LogReporter {
     void this.#send();
   }
 
-  /** Repeats all reports, for a controller that has just become active or been upgraded. */
+  /** Repeats all reports, for a controller that has just become active. */
   reportAll(): void {
     for (const partition of this.#leaderless) this.#unsent.add(partition);
     void this.#send();

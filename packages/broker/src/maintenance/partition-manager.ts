@@ -97,10 +97,8 @@ export class PartitionManager {
 
   /** Publishes a new metadata image and updates the replicas that it affects. */
   apply({ delta, image, nextOffset, isSnapshot }: MetadataChange): void {
-    const isUpgrade = image.features !== this.#options.view.image.features;
     this.#options.view.image = image;
     if (isSnapshot) this.#remover.onSnapshot();
-    if (isUpgrade) this.#reporter.reportAll();
     this.#options.view.metadataOffset = nextOffset;
     this.#applyBrokers(delta.brokers, image);
     if (this.#isRegistered) {

@@ -133,7 +133,7 @@ export class TombstoneScheduler {
       advice:
         disconnected.length > 0
           ? "Start the brokers in waitingFor. No data is at risk, but the log can grow"
-          : "Check that the brokers in waitingFor are upgraded and that their log cleaner runs",
+          : "Check that the log cleaner runs on the brokers in waitingFor",
     });
   }
 }

@@ -1,5 +1,5 @@
 import { isFailure, type Millis, randomUuid, type Uuid } from "@sordini/base";
-import { brokersOf, checkRecordLevel, hasTieredPartitions } from "@sordini/metadata";
+import { brokersOf, hasTieredPartitions } from "@sordini/metadata";
 import { callOptionsFor, listAll, markersPrefix, putDocument } from "@sordini/remote";
 import { internalTimeoutMs } from "../limits.ts";
 import { asStoreError, type RemoteContext } from "./context.ts";
@@ -46,8 +46,6 @@ export class StoreIdentity {
 
   async #verify(): Promise<string | null> {
     const { view, store } = this.#context;
-    const unsupported = checkRecordLevel("objectStoreSet", view.image);
-    if (unsupported !== null) return unsupported;
     const refusal = this.isVerified ? null : await this.#checkClaims();
     if (refusal !== null) return refusal;
     const { storeId } = view.image.remote;

@@ -1,5 +1,5 @@
 import { failure, type Offset } from "@sordini/base";
-import { auditedCluster, checkQueuesEnabled } from "@sordini/metadata";
+import { auditedCluster } from "@sordini/metadata";
 import type { BackupSummary, GroupBackup } from "@sordini/model";
 import { requestReupload } from "../backup/peer-calls.ts";
 import { restorePositions } from "../backup/restore-group.ts";
@@ -40,9 +40,7 @@ export const restoreRecords = operation<RestoreRecordsRequest, { readonly logEnd
   audit: ({ topicId }, _, { view }) => [
     { resource: `topic:${view.topicName(topicId) ?? topicId}`, isRoutine: true },
   ],
-  handle: (request, scope) =>
-    checkQueuesEnabled(scope.core.view.image, "Restores") ??
-    appendRestored(scope.core.restore, request, scope),
+  handle: (request, scope) => appendRestored(scope.core.restore, request, scope),
 });
 
 /** Stores a group's offsets and queue progress in topics that are being restored. */

@@ -7,7 +7,6 @@ import {
   schedulerMachine,
 } from "@sordini/coordinators/scheduler";
 import {
-  checkQueuesEnabled,
   isRestoring,
   scheduledRecordsTopic,
   topicByName,
@@ -95,7 +94,7 @@ export class Scheduler implements CoordinatorLifecycle {
     const topic = checkRequest(request) ?? (await this.#findTopic(request.topic, partitionMax));
     if (isFailure<TopicImage>(topic)) return topic;
     const { topicId } = topic;
-    const refused = checkQueuesEnabled(view.image) ?? (await this.#checkCoordinator(topicId, call));
+    const refused = await this.#checkCoordinator(topicId, call);
     if (refused !== null) return refused;
     const { writerId, sequence, isRestore = false } = request;
     // A second restore must not bring back a job that has since been delivered or cancelled, and a

@@ -11,7 +11,7 @@ import {
   partitionKey,
   RateLimitedLogger,
 } from "@sordini/base";
-import { checkQueuesEnabled, type PartitionRef } from "@sordini/metadata";
+import type { PartitionRef } from "@sordini/metadata";
 import { checkAcknowledgements } from "@sordini/replication";
 import { callerIdOf, principalOf } from "../admission/caller.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
@@ -143,7 +143,6 @@ export class SharePath {
     partitions,
     fetch,
   }: ShareRequest): Failure | null {
-    const { view } = this.#host;
     if ([groupId, memberId].some(({ length }) => length === 0 || length > groupTextLengthMax)) {
       const message = `A group id or member id must have 1 to ${groupTextLengthMax} characters`;
       return failure("INVALID_REQUEST", message);
@@ -158,8 +157,7 @@ export class SharePath {
         "The request that opens a share session cannot acknowledge",
       );
     }
-    // A broker that is starting does not know the cluster's level yet, and leads no partition.
-    return view.isCaughtUp ? checkQueuesEnabled(view.image) : null;
+    return null;
   }
 
   #updateSession(

@@ -49,8 +49,8 @@ export interface StoreState {
 }
 
 const magic = 0x534f5256; // "SORV"
-/** Version 1 was written by development versions, whose metadata log is incompatible. */
-const version = 2;
+/** Versions 1 and 2 were written by development versions, whose metadata log is incompatible. */
+const version = 3;
 const crcBytes = 4;
 const flag = { voteLost: 1, formatting: 2, unverified: 4, voted: 8 } as const;
 

@@ -18,7 +18,7 @@ test("a state of a development version is refused, and is not reported as corrup
   const bytes = encodeState(state, crc32c);
   expect(decodeState(bytes, crc32c)).toEqual(state);
   const old = bytes.slice();
-  viewOf(old).setInt16(10, 1);
+  viewOf(old).setInt16(10, 2);
   viewOf(old).setUint32(0, crc32c(old.subarray(4)));
-  expect(() => decodeState(old, crc32c)).toThrow("has format version 1");
+  expect(() => decodeState(old, crc32c)).toThrow("has format version 2");
 });

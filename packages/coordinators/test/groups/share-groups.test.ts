@@ -1,5 +1,4 @@
 import { assert, isFailure, Prng } from "@sordini/base";
-import { metadataVersionRecord, replay } from "@sordini/metadata";
 import { beforeEach, describe, expect, test } from "vitest";
 import {
   type GroupCommand,
@@ -34,7 +33,7 @@ const client = { rackId: null, clientId: "worker", clientHost: "/10.0.0.1" };
 let coordinator: Coordinator;
 beforeEach(() => {
   coordinator = new Coordinator();
-  coordinator.cluster = replay(smallCluster, metadataVersionRecord(2));
+  coordinator.cluster = smallCluster;
 });
 
 const run = (request: Request) => coordinator.submit(request).plan.reply;
@@ -94,14 +93,6 @@ function compactedLog() {
 }
 
 describe("membership", () => {
-  test("nothing is written before metadata.version 2", () => {
-    coordinator.cluster = smallCluster;
-    expect(errorOf(heartbeat(0))).toBe("UNSUPPORTED_VERSION");
-    expect(errorOf(reset(0))).toBe("UNSUPPORTED_VERSION");
-    expect(errorOf(loading())).toBe("GROUP_ID_NOT_FOUND");
-    expect(coordinator.log).toEqual([]);
-  });
-
   test("the first heartbeat assigns all partitions, and a later one writes nothing", () => {
     const assignment = [{ topicId, partitions: [0, 1] }];
     expect(run(heartbeat(0))).toMatchObject({ memberEpoch: 1, assignment });

@@ -1,5 +1,4 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
-import type { ClusterDescription } from "@sordini/broker";
 import { transactionVersionFeature, type UpdateFeatures } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";
@@ -17,10 +16,9 @@ type Request = RequestOf<typeof apis.updateFeatures>;
 export const updateFeatures = handler({
   api: apis.updateFeatures,
   versions: [0, 2],
-  operations: ["describeCluster", "updateFeatures"],
+  operations: ["updateFeatures"],
   async handle(request, context) {
-    const cluster = await context.broker.describeCluster(null, context);
-    const invalid = isFailure(cluster) ? cluster : checkUpdates(request, cluster);
+    const invalid = checkUpdates(request);
     if (invalid !== null)
       return { ...outcomeOf(denialOf(context, "alter") ?? invalid), results: [] };
     const outcome = await update(request, context);
@@ -31,14 +29,14 @@ export const updateFeatures = handler({
   },
 });
 
-function checkUpdates({ featureUpdates }: Request, cluster: ClusterDescription): Failure | null {
+function checkUpdates({ featureUpdates }: Request): Failure | null {
   const seen = new Set<string>();
   for (const { feature, maxVersionLevel } of featureUpdates) {
     if (seen.has(feature)) {
       return failure("INVALID_REQUEST", `Feature ${feature} is listed twice. List it once.`);
     }
     seen.add(feature);
-    const invalid = checkFeatureUpdate(feature, maxVersionLevel, cluster);
+    const invalid = checkFeatureUpdate(feature, maxVersionLevel);
     if (invalid !== null) return invalid;
   }
   return null;

@@ -3,7 +3,6 @@ import type { ClusterDescription } from "@sordini/broker";
 import {
   newestMetadataVersion,
   newestTransactionVersion,
-  queuesMetadataVersion,
   transactionVersionFeature,
 } from "@sordini/metadata";
 
@@ -30,11 +29,8 @@ const fixedLevels: ReadonlyMap<string, number> = new Map([
   ["metadata.version", 25],
 ]);
 
-/** Derives `share.version` from `sordini.metadata.version`. Level 2 includes dead letters. */
-function shareFeature({ metadataVersion }: ClusterDescription): Feature {
-  const finalized = metadataVersion >= queuesMetadataVersion ? 2 : 0;
-  return { name: "share.version", minVersion: 0, maxVersion: 2, finalized };
-}
+/** Share groups are always enabled. Level 2 includes dead letters. */
+const shareFeature: Feature = { name: "share.version", minVersion: 0, maxVersion: 2, finalized: 2 };
 
 /** All features, with the levels that the cluster has finalized. */
 export function featuresOf(cluster: ClusterDescription): Feature[] {
@@ -43,7 +39,7 @@ export function featuresOf(cluster: ClusterDescription): Feature[] {
   });
   return [
     ...fixed,
-    shareFeature(cluster),
+    shareFeature,
     {
       name: metadataVersionFeature,
       minVersion: 1,
@@ -63,11 +59,7 @@ export function featuresOf(cluster: ClusterDescription): Feature[] {
  * Returns INVALID_UPDATE_VERSION for an update that can never succeed. A fixed feature may be set
  * to its current level. A feature that Sordini lacks may be set to 0, which means disabled.
  */
-export function checkFeatureUpdate(
-  name: string,
-  level: number,
-  cluster: ClusterDescription,
-): Failure | null {
+export function checkFeatureUpdate(name: string, level: number): Failure | null {
   const invalid = (reason: string) =>
     failure(
       "INVALID_UPDATE_VERSION",
@@ -76,11 +68,10 @@ export function checkFeatureUpdate(
   if (name === metadataVersionFeature) return level >= 1 ? null : invalid("It cannot be disabled.");
   // The controller checks this one, because the allowed levels depend on the current ones.
   if (name === transactionVersionFeature) return null;
-  const share = shareFeature(cluster);
-  if (name === share.name) {
+  if (name === shareFeature.name) {
     // Setup scripts for Kafka 4.1 enable share groups with level 1, which level 2 includes.
-    if (level === share.finalized || (level > 0 && level < share.finalized)) return null;
-    return invalid(`It is ${share.finalized}, and changes only with ${metadataVersionFeature}.`);
+    if (level > 0 && level <= shareFeature.finalized) return null;
+    return invalid(`Share groups are always enabled, at version ${shareFeature.finalized}.`);
   }
   const fixed = fixedLevels.get(name);
   if (level === (fixed ?? 0)) return null;

@@ -7,7 +7,6 @@ import {
   topicConfigValue,
 } from "../effective-configs.ts";
 import type { Image } from "../image.ts";
-import { levelOfKind, metadataVersionOf } from "../metadata-version.ts";
 import type { ConfigPair } from "../records.ts";
 
 /**
@@ -61,11 +60,7 @@ function checkStore(image: Image, { staticConfigs }: ConfigDefaults): Failure | 
         "broker, and check with `sordini cluster health` that they reach it",
     );
   }
-  const level = levelOfKind.remotePointerSet;
-  if (metadataVersionOf(image) >= level) return null;
-  return invalid(
-    `remote.storage.enable=true needs metadata.version ${level}: run \`sordini cluster finalize\``,
-  );
+  return null;
 }
 
 function invalid(message: string): Failure {

@@ -132,7 +132,7 @@ test("refuses to discard records of a newer version in any directory", async () 
 
 test("takes the cluster id from the log directory if the metadata is lost", async () => {
   const properties =
-    "version=1\nsordini.format=1\n" +
+    "version=1\nsordini.format=2\n" +
     "cluster.id=ours\nnode.id=2\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n";
   fs.writeFileSync(join(root, "meta.properties"), properties);
   fs.mkdirSync(join(root, "__cluster_metadata-0"));
@@ -154,7 +154,7 @@ function logDirectory(nodeId: number, partition: number, clusterId = "ours"): st
   fs.mkdirSync(join(root, "__cluster_metadata-0"), { recursive: true });
   fs.writeFileSync(
     join(directory, "meta.properties"),
-    `version=1\nsordini.format=1\n` +
+    `version=1\nsordini.format=2\n` +
       `cluster.id=${clusterId}\nnode.id=${nodeId}\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n`,
   );
   return directory;

@@ -33,8 +33,8 @@ export interface MetaProperties {
 }
 
 const fileName = "meta.properties";
-/** The format of the whole directory. Development versions did not write this line. */
-const formatLine = "sordini.format=1";
+/** The format of the whole directory. Development versions wrote format 1, or no such line. */
+const formatLine = "sordini.format=2";
 /** The stored cluster time is replaced when it is off by this much. */
 const clusterTimeStepMs = 60_000;
 

@@ -1,13 +1,6 @@
 import { assert, isFailure, type Millis, type NodeId, type Offset } from "@sordini/base";
 import type { ProduceSuccess } from "@sordini/broker";
-import {
-  emptyImage,
-  type Image,
-  metadataVersionOf,
-  newestMetadataVersion,
-  type PartitionState,
-  topicByName,
-} from "@sordini/metadata";
+import { emptyImage, type Image, type PartitionState, topicByName } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { RecordName } from "../checkers/history.ts";
@@ -17,7 +10,6 @@ import { batchOf } from "../workload/load-batches.ts";
 import { permanentTopic, Topics } from "../workload/topics.ts";
 
 const waitMsMax = 60_000;
-const finalizeAttemptsMax = 20;
 const context = { caller: callerNamed("producer"), timeoutMs: 500 };
 
 /** Three brokers with one partition, to which a client keeps writing. */
@@ -71,15 +63,6 @@ export class DisasterRun {
       for (const node of cluster.machines.values()) node.start();
       return this.#areBrokersUp();
     };
-    // A rebuild without any old metadata returns to the first level, which has no object store.
-    const metadataVersion = newestMetadataVersion;
-    const finalize = { kind: "updateFeatures", validateOnly: false, metadataVersion } as const;
-    for (let attempt = 0; attempt < finalizeAttemptsMax && cluster.objectStore; attempt++) {
-      await this.until("the brokers", areStarted);
-      if (metadataVersionOf(cluster.image) === metadataVersion) break;
-      await this.complete("finalizing", this.client.submit(finalize, 1_000));
-      await this.advance(100);
-    }
     await this.until(
       "a complete ISR",
       () => areStarted() && this.state.isr.length === this.state.replicas.length,

@@ -29,7 +29,6 @@ beforeEach(async () => {
   waits = [];
   sdk = createSdk(small.cluster, client, { onWaiting: ({ message }) => void waits.push(message) });
   await run(async () => {
-    await sdk.admin().finalizeMetadataVersion();
     const config = {
       "compression.type": "producer",
       "retention.ms": "-1",

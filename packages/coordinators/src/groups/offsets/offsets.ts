@@ -3,7 +3,6 @@ import {
   compareText,
   type Image as ClusterImage,
   isTopicDeleted,
-  listsDeletedTopics,
   type TopicPartition,
 } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
@@ -129,7 +128,7 @@ export function offsetsOfDeletedTopics({ image, cluster }: Images): readonly Del
     if (topicId === zeroUuid) return !cluster.topicIds.has(topic);
     if (cluster.topics.has(topicId)) return false;
     const isNameReused = cluster.topicIds.has(topic);
-    return isNameReused || !listsDeletedTopics(cluster) || isTopicDeleted(cluster, topicId);
+    return isNameReused || isTopicDeleted(cluster, topicId);
   };
   const groupIds = new Set([...image.offsets.keys(), ...image.pending.byGroup.keys()]);
   const deleted = [...groupIds].flatMap((groupId) =>

@@ -1,5 +1,4 @@
 import { type Failure, failure, quoted, type TopicId } from "@sordini/base";
-import { checkQueuesEnabled } from "@sordini/metadata";
 import type { Draft } from "../draft.ts";
 import { checkNames, noSuchGroup } from "../errors.ts";
 import { offsetsPerRequestMax } from "../offsets/offsets.ts";
@@ -18,10 +17,10 @@ export function notShareGroup(state: Parameters<typeof stateOf>[0], groupId: str
 
 /** Returns null if the group is a share group, or if one can be created with its id. */
 export function checkCreatable(draft: Draft): Failure | null {
-  const { groupId, shareGroup, context } = draft;
+  const { groupId, shareGroup } = draft;
   if (shareGroup !== undefined) return null;
   if (stateOf(draft, groupId) !== "Dead") return notShareGroup(draft, groupId);
-  return checkQueuesEnabled(context.cluster) ?? checkNames(groupId, []);
+  return checkNames(groupId, []);
 }
 
 /**
