@@ -1,4 +1,4 @@
-import { crc32c, type Offset, viewOf } from "@sordini/base";
+import { crc32c, type Epoch, type Offset, viewOf } from "@sordini/base";
 import {
   batchLengthAtByte,
   batchLengthEndsAtByte,
@@ -19,43 +19,87 @@ export interface StoredBatch {
   readonly sizeBytes: number;
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
+  readonly leaderEpoch: Epoch;
 }
 
-/** Returns a log's valid batches, and describes the first invalid one of each segment. */
+/** The bytes between two valid batches of a segment, and the offsets that they should hold. */
+export interface CorruptRange {
+  readonly path: string;
+  readonly from: Offset;
+  readonly to: Offset;
+  readonly problem: string;
+}
+
+/** Returns a log's valid batches, and every corrupt range between them. */
 export function inspectSegments(
   files: MemoryFiles,
   log: PartitionLog,
-): { readonly batches: readonly StoredBatch[]; readonly problems: readonly string[] } {
+): { readonly batches: readonly StoredBatch[]; readonly corruptRanges: readonly CorruptRange[] } {
   const batches: StoredBatch[] = [];
-  const problems: string[] = [];
-  for (const { path, baseOffset: segmentBase } of segmentsOf(files, log)) {
-    const bytes = files.bytesOf(path);
-    let baseOffset = segmentBase;
-    for (let position = 0; position < bytes.length; ) {
-      const sizeBytes = validSizeOf(bytes.subarray(position), baseOffset, log);
-      if (sizeBytes === null) {
-        problems.push(`${path} has no valid batch for offset ${baseOffset} at byte ${position}`);
-        break;
-      }
-      const nextOffset = nextOffsetAt(bytes, position);
-      batches.push({ path, position, sizeBytes, baseOffset, nextOffset });
-      position += sizeBytes;
-      baseOffset = nextOffset;
+  const corruptRanges: CorruptRange[] = [];
+  const segments = segmentsOf(files, log).toSorted((a, b) => a.baseOffset - b.baseOffset);
+  for (const [index, { path, baseOffset }] of segments.entries()) {
+    let from = baseOffset;
+    let position = 0;
+    const addCorruptRange = (to: Offset): void => {
+      const problem = `${path} has no valid batch for offset ${from} at byte ${position}`;
+      corruptRanges.push({ path, from, to, problem });
+    };
+    for (const batch of intactBatchesIn(files, path)) {
+      const isAdjacent = batch.position === position;
+      const hasOffset = isAdjacent ? batch.baseOffset === from : batch.baseOffset > from;
+      if (!hasOffset || !hasEpochOf(log, batch)) continue;
+      if (!isAdjacent) addCorruptRange(batch.baseOffset);
+      batches.push(batch);
+      from = batch.nextOffset;
+      position = batch.position + batch.sizeBytes;
+    }
+    if (position < files.bytesOf(path).length) {
+      addCorruptRange(segments[index + 1]?.baseOffset ?? log.logEnd);
     }
   }
-  return { batches, problems };
+  return { batches, corruptRanges };
+}
+
+/** Returns true if no segment is corrupt, and no sealed one is truncated or missing. */
+export function hasIntactSegments(files: MemoryFiles, log: PartitionLog): boolean {
+  const { batches, corruptRanges } = inspectSegments(files, log);
+  let end = log.logStart;
+  for (const batch of batches) if (batch.baseOffset <= end) end = Math.max(end, batch.nextOffset);
+  return corruptRanges.length === 0 && end >= log.activeSegmentBase;
+}
+
+/** Returns the batches of a file whose CRC is right. It covers neither offset nor epoch. */
+export function intactBatchesIn(files: MemoryFiles, path: string): StoredBatch[] {
+  const bytes = files.bytesOf(path);
+  const view = viewOf(bytes);
+  const batches: StoredBatch[] = [];
+  for (let position = 0; position + batchOverheadBytes <= bytes.length; ) {
+    const sizeBytes = intactSizeOf(bytes.subarray(position));
+    if (sizeBytes !== null) {
+      const baseOffset = Number(view.getBigInt64(position));
+      const nextOffset = nextOffsetAt(bytes, position);
+      const leaderEpoch = leaderEpochAt(bytes, position);
+      batches.push({ path, position, sizeBytes, baseOffset, nextOffset, leaderEpoch });
+    }
+    position += sizeBytes ?? 1;
+  }
+  return batches;
 }
 
 /** Describes the missing or corrupt index and checksum files of a log's sealed segments. */
-export function inspectSidecars(files: MemoryFiles, log: PartitionLog): string[] {
+export function inspectSidecars(
+  files: MemoryFiles,
+  log: PartitionLog,
+): { readonly segmentPath: string; readonly problem: string }[] {
   const paths = new Set(files.paths());
   const sealed = segmentsOf(files, log).filter((each) => each.baseOffset < log.activeSegmentBase);
-  return sealed
-    .flatMap(({ path }) =>
-      ["index", "timeindex", "checksum"].map((kind) => path.replace(/log$/, kind)),
-    )
-    .filter((path) => !paths.has(path) || !endsWithCrc(files.bytesOf(path)))
-    .map((path) => `${path} is missing or corrupt`);
+  return sealed.flatMap(({ path: segmentPath }) =>
+    ["index", "timeindex", "checksum"]
+      .map((kind) => segmentPath.replace(/log$/, kind))
+      .filter((path) => !paths.has(path) || !endsWithCrc(files.bytesOf(path)))
+      .map((path) => ({ segmentPath, problem: `${path} is missing or corrupt` })),
+  );
 }
 
 function segmentsOf(files: MemoryFiles, log: PartitionLog) {
@@ -66,16 +110,16 @@ function segmentsOf(files: MemoryFiles, log: PartitionLog) {
   });
 }
 
-function validSizeOf(bytes: Uint8Array, baseOffset: Offset, log: PartitionLog): number | null {
-  if (bytes.length < batchOverheadBytes) return null;
+function intactSizeOf(bytes: Uint8Array): number | null {
   const view = viewOf(bytes);
   const sizeBytes = view.getUint32(batchLengthAtByte) + batchLengthEndsAtByte;
   if (sizeBytes < batchOverheadBytes || sizeBytes > bytes.length) return null;
-  if (view.getBigInt64(0) !== BigInt(baseOffset) || magicAt(bytes, 0) !== 2) return null;
-  if (!isBatchIntact(bytes, 0, crc32c)) return null;
-  const last = nextOffsetAt(bytes, 0) - 1;
-  const hasEpoch = last < log.logStart || leaderEpochAt(bytes, 0) === log.epochs.epochOf(last);
-  return hasEpoch ? sizeBytes : null;
+  if (!Number.isSafeInteger(Number(view.getBigUint64(0))) || magicAt(bytes, 0) !== 2) return null;
+  return isBatchIntact(bytes, 0, crc32c) ? sizeBytes : null;
+}
+
+function hasEpochOf(log: PartitionLog, { nextOffset, leaderEpoch }: StoredBatch): boolean {
+  return nextOffset <= log.logStart || leaderEpoch === log.epochs.epochOf(nextOffset - 1);
 }
 
 function endsWithCrc(bytes: Uint8Array): boolean {

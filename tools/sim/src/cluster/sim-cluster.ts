@@ -115,9 +115,9 @@ export class SimCluster implements ClusterView, Listeners {
   readonly #firstVoters: readonly NodeId[];
   readonly #spares: readonly NodeId[];
   readonly #options: SimClusterOptions;
-  readonly #checkers: readonly StateChecker[];
+  #checkers: readonly StateChecker[];
   readonly #touched = new Set<SimNode>();
-  #clients = 0;
+  readonly #clients: SimProcess[] = [];
   /** The newest leader's term, and its commit index at election (null once that has advanced). */
   #leadership: { readonly term: Term; readonly commit: Index | null } = { term: 0, commit: null };
   readonly #leadershipListeners: LeadershipListener[] = [];
@@ -240,12 +240,24 @@ export class SimCluster implements ClusterView, Listeners {
 
   /** Creates a client process. */
   newClient(): SimProcess {
-    return new SimProcess({
-      nodeId: firstClientId + this.#clients++,
+    const process = new SimProcess({
+      nodeId: firstClientId + this.#clients.length,
       world: this.world,
       onRan: () => undefined,
       onThrown: (_, error) => this.world.fail(error),
     });
+    this.#clients.push(process);
+    return process;
+  }
+
+  /** Kills the existing clients and removes the checkers, which all rely on the fault model. */
+  stopClientsAndCheckers(): void {
+    for (const process of this.#clients) {
+      process.kill();
+      this.network.ended(process, "reset");
+    }
+    this.#checkers = [];
+    this.#imageListeners.length = 0;
   }
 
   /** Starts the initial voters and the brokers. */

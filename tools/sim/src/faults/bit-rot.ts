@@ -109,13 +109,13 @@ export const scatteredRot: Fault = {
       const log = node.logDirectory?.get(state);
       const replica = [...(node.broker?.replicas ?? [])].find((each) => each.log === log)?.replica;
       if (log === undefined || replica === undefined || !budget.allowsLogs(node)) return null;
-      const { batches, problems } = inspectSegments(node.disk.files, log);
+      const { batches, corruptRanges } = inspectSegments(node.disk.files, log);
       const candidates = batches.filter(
         (batch) =>
           batch.nextOffset <= replica.highWatermark &&
           [...chosen.values()].every((other) => !overlaps(batch, other)),
       );
-      if (problems.length > 0 || candidates.length === 0) return null;
+      if (corruptRanges.length > 0 || candidates.length === 0) return null;
       chosen.set(node, chance.pick(candidates));
     }
     if (chosen.size < 2) return null;

@@ -1,15 +1,16 @@
 import type { NodeId } from "@sordini/base";
+import type { PartitionState } from "@sordini/metadata";
+import type { Voter } from "@sordini/raft";
+import type { SimCluster } from "../cluster/sim-cluster.ts";
+import type { SimNode } from "../cluster/sim-node.ts";
 import {
   awaitedReplicas,
   completeReplicas,
   isLive,
   originalReplicas,
-  type PartitionState,
   replicasOn,
-} from "@sordini/metadata";
-import type { Voter } from "@sordini/raft";
-import type { SimCluster } from "../cluster/sim-cluster.ts";
-import type { SimNode } from "../cluster/sim-node.ts";
+} from "../checkers/definitions.ts";
+import { hasIntactSegments } from "../checkers/segment-files.ts";
 
 /** A corrupted byte of a segment. */
 export interface FlippedByte {
@@ -64,7 +65,8 @@ export class CorruptionBudget {
     if (!node.roles.broker || shape.durability !== "fsync") return false;
     for (const id of [...this.#brokers.keys()])
       if (this.#hasRecovered(id)) this.#brokers.delete(id);
-    if ((this.staleNodeId ?? node.nodeId) !== node.nodeId) return false;
+    this.updateStaleNode();
+    if ((this.#staleNodeId ?? node.nodeId) !== node.nodeId) return false;
     const isIntact = (id: NodeId) =>
       id !== node.nodeId && !this.#brokers.has(id) && !this.#hasFlippedByte(id);
     return replicasOn(image, node.nodeId).every((state) => completeReplicas(state).some(isIntact));
@@ -84,9 +86,13 @@ export class CorruptionBudget {
 
   /** The broker that has lost records undetectably and has not caught up yet, or null. */
   get staleNodeId(): NodeId | null {
+    return this.#staleNodeId;
+  }
+
+  /** Clears `staleNodeId` if that broker is in all of its ISRs again. */
+  updateStaleNode(): void {
     if (this.#staleNodeId !== null && this.#hasRecovered(this.#staleNodeId))
       this.#staleNodeId = null;
-    return this.#staleNodeId;
   }
 
   spendLogs(node: SimNode, { isSilent } = { isSilent: false }): void {
@@ -156,13 +162,12 @@ export class CorruptionBudget {
     const { image } = this.#cluster;
     const node = this.#cluster.node(id);
     if (node.broker === null || node.incarnation <= (this.#brokers.get(id) ?? 0)) return false;
-    for (const { log } of node.broker.replicas) {
-      if (log === null || log.integrity.hasSuspects || log.integrity.corruptRanges.length > 0)
-        return false;
-    }
     const registered = image.brokers.get(id);
     if (!isLive(registered) || registered?.brokerEpoch !== node.broker.brokerEpoch) return false;
-    return replicasOn(image, id).every(({ isr }) => isr.includes(id));
+    if (!replicasOn(image, id).every(({ isr }) => isr.includes(id))) return false;
+    return [...node.broker.replicas].every(
+      ({ log }) => log !== null && hasIntactSegments(node.disk.files, log),
+    );
   }
 
   /** Returns true if the node has detected the flipped byte and taken the log offline. */

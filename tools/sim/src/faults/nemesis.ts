@@ -1,11 +1,12 @@
 import type { Millis, NodeId } from "@sordini/base";
 import type { ReplicaView } from "@sordini/broker";
-import { type PartitionState, replicasOn } from "@sordini/metadata";
+import type { PartitionState } from "@sordini/metadata";
 import type { Chance } from "../chance.ts";
 import type { LeadershipListener, SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import type { Topics } from "../workload/topics.ts";
 import { CorruptionBudget } from "./corruption-budget.ts";
+import { replicasOn } from "../checkers/definitions.ts";
 
 /** The typical times for which a machine stays down. */
 const downMs = [0, 5, 50, 300, 1_500];

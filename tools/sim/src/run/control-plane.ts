@@ -1,11 +1,12 @@
 import { assert, type Millis } from "@sordini/base";
-import { encodeRecords, isLive } from "@sordini/metadata";
+import { encodeRecords } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { hasManyPartitions } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { SimNode } from "../cluster/sim-node.ts";
 import { starve } from "../faults/overload-faults.ts";
+import { isLive } from "../checkers/definitions.ts";
 
 /**
  * Ends a run with one of the checks below. It needs a complete quorum that can lose a voter, and

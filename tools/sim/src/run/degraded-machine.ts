@@ -1,5 +1,5 @@
 import { type Millis, type NodeId, shuffled } from "@sordini/base";
-import { brokersOf, hostOf, isLive, partitionsOf, topicByName } from "@sordini/metadata";
+import { brokersOf, hostOf, partitionsOf, topicByName } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkNoneDegraded, checkWriteTime } from "../checkers/write-liveness.ts";
@@ -13,6 +13,7 @@ import {
   type Victim,
 } from "../faults/degradation-faults.ts";
 import { createSdk } from "../workload/sdk-client.ts";
+import { isLive } from "../checkers/definitions.ts";
 
 const topic = "liveness";
 const writeIntervalMs = 400;

@@ -1,21 +1,16 @@
 import { type Millis, type NodeId, partitionKey } from "@sordini/base";
-import {
-  completeReplicas,
-  isLive,
-  type LeaderlessPartition,
-  partitionOf,
-  replicasOn,
-} from "@sordini/metadata";
+import { type LeaderlessPartition, partitionOf } from "@sordini/metadata";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { CorruptionBudget } from "../faults/corruption-budget.ts";
+import { completeReplicas, isLive, replicasOn } from "../checkers/definitions.ts";
 
-/** Ends a run whose faults have exceeded the fault model. */
+/** Interrupts a run whose faults have exceeded the fault model. `checkQuarantines` follows. */
 export class FaultModelExceeded extends Error {
   override readonly name = "FaultModelExceeded";
 }
 
 /**
- * Ends the run at an election that the fault model excludes: a replica with a stale disk was
+ * Interrupts the run at an election that the fault model excludes: a replica with a stale disk was
  * eligible, and every intact eligible replica stayed away for the whole wait. The controller then
  * has no way to notice the missing records (docs/adr/0016).
  */
@@ -43,9 +38,11 @@ export function watchExemptElections(cluster: SimCluster, budget: CorruptionBudg
         (reportedAtMs.get(keyOf(state, id)) ?? Infinity) < deadlineMs;
       const present = completeReplicas(state).filter(wasPresent);
       if (cluster.nowMs < deadlineMs || present.join() !== String(staleNodeId)) continue;
-      cluster.counts.add("runs ended by an election outside the fault model");
+      cluster.counts.add("elections outside the fault model");
       throw new FaultModelExceeded();
     }
+    // This comes last, because an exempt election also puts the stale broker into the ISR.
+    budget.updateStaleNode();
     before = cluster.image;
   });
 }

@@ -1,14 +1,9 @@
 import type { NodeId } from "@sordini/base";
-import {
-  completeReplicas,
-  isLive,
-  type PartitionState,
-  replicasOn,
-  targetReplicas,
-} from "@sordini/metadata";
+import type { PartitionState } from "@sordini/metadata";
 import type { ConvergenceExemptions } from "../checkers/convergence.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
+import { completeReplicas, isLive, replicasOn, targetReplicas } from "../checkers/definitions.ts";
 
 /**
  * Decides which brokers and partitions may legitimately stay unavailable at the end of a run. Keep

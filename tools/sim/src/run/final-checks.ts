@@ -12,7 +12,7 @@ import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
 import { checkHistory } from "../checkers/log-history.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
 import { isStoreTopic } from "../checkers/remote/history.ts";
-import { inspectSegments, inspectSidecars } from "../checkers/segment-files.ts";
+import { findUnrepaired, type StoredLog } from "../checkers/repairs.ts";
 import { isShareTopic } from "../checkers/share/history.ts";
 import { isAppTopic } from "../checkers/streams/app.ts";
 import { checkAbortedIndexes } from "../checkers/transactions/aborted-index.ts";
@@ -78,10 +78,10 @@ export class FinalChecks {
     const { invariant, msMax } = deadlines.scrubbing;
     let deadlineMs = 0;
     let fewestProblems = Number.POSITIVE_INFINITY;
-    const intact = new Set<PartitionLog>();
+    const repaired = new Set<PartitionLog>();
     for (;;) {
       await this.#recovery.awaitInSync();
-      const problems = mayFlipBits ? this.#inspectLogs(intact) : [];
+      const problems = mayFlipBits ? this.#inspectLogs(repaired) : [];
       const [problem] = problems;
       if (problem === undefined) return;
       if (problems.length < fewestProblems) deadlineMs = world.nowMs + msMax;
@@ -91,41 +91,32 @@ export class FinalChecks {
     }
   }
 
-  /** Describes the corrupt files, and adds the logs that have none to `intact`. */
-  #inspectLogs(intact: Set<PartitionLog>): string[] {
-    const { cluster, exemptions } = this.#simulation;
-    return cluster.nodes().flatMap(({ nodeId, logDirectory, disk: { files } }) =>
-      [...(logDirectory?.logs() ?? [])].flatMap((log) => {
-        const isAssigned = partitionOf(cluster.image, log.id)?.replicas.includes(nodeId) === true;
-        if (!log.online || intact.has(log) || !isAssigned || exemptions.isLockedOut(nodeId))
-          return [];
-        const problems = [...inspectSegments(files, log).problems, ...inspectSidecars(files, log)];
-        if (problems.length === 0) intact.add(log);
-        const beyondRepair = this.#segmentsBeyondRepair(log);
-        return problems
-          .filter((problem) => !beyondRepair.some((prefix) => problem.startsWith(prefix)))
-          .map((problem) => `on broker ${nodeId}, ${problem}`);
-      }),
-    );
+  /** Describes what remains to be repaired, and adds the logs that need nothing to `repaired`. */
+  #inspectLogs(repaired: Set<PartitionLog>): string[] {
+    const { cluster, exemptions, replication } = this.#simulation;
+    const states = topicsOf(cluster.image).flatMap((topic) => partitionsOf(topic));
+    return states.flatMap((state) => {
+      const logs = this.#logsOf(state);
+      const committedEnd = replication.committedOf(state)?.highWatermark ?? 0;
+      // The last ISR member of a lost partition no longer has the records.
+      const isr = exemptions.isLost(state) ? [] : state.isr;
+      return logs.flatMap((stored) => {
+        const { nodeId, log } = stored;
+        const isServing = state.replicas.includes(nodeId) && !exemptions.isLockedOut(nodeId);
+        if (!log.online || !isServing || repaired.has(log)) return [];
+        const others = logs.filter((other) => other !== stored);
+        const problems = findUnrepaired(stored, { others, committedEnd, isr });
+        if (problems.length === 0) repaired.add(log);
+        return problems.map((problem) => `on broker ${nodeId}, ${problem}`);
+      });
+    });
   }
 
-  /**
-   * Returns the paths, without their extensions, of the segments in which the broker has found a
-   * corrupt batch that no other replica has. It may never have been replicated.
-   */
-  #segmentsBeyondRepair(log: PartitionLog): string[] {
-    const others = this.#simulation.cluster
-      .nodes()
-      .flatMap(({ logDirectory }) => logDirectory?.get(log.id) ?? [])
-      .filter((other) => other !== log);
-    const hasCopy = (offset: number) =>
-      others.some(
-        ({ logEnd, epochs }) =>
-          offset < logEnd && epochs.epochOf(offset) === log.epochs.epochOf(offset),
-      );
-    return log.integrity.corruptRanges
-      .filter(({ from }) => !hasCopy(from))
-      .map(({ path }) => path.replace(/log$/, ""));
+  #logsOf(ref: PartitionRef): StoredLog[] {
+    return this.#simulation.cluster.nodes().flatMap(({ nodeId, logDirectory, disk: { files } }) => {
+      const log = logDirectory?.get(ref);
+      return log === undefined ? [] : { nodeId, files, log };
+    });
   }
 
   /** Checks that all nodes agree on logs, epoch histories and metadata (L2, L3, L8, L9, I20). */

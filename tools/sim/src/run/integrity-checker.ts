@@ -69,7 +69,7 @@ export class IntegrityChecker implements StateChecker {
     // After a later change, the broker may rightly have asked other replicas.
     const now = partitionOf(this.#cluster().image, state);
     if (!directory.online || now?.partitionEpoch !== state.partitionEpoch) return;
-    if (directory.corruptLogs().length > 0) return;
+    if (this.#corrupted.has(nodeId) && directory.corruptLogs().length > 0) return;
     const problem = this.#problemsOf(state).find((each) => problems.includes(each));
     if (problem === undefined) return;
     throw new InvariantViolation("I78", `broker ${nodeId} deleted its log, although ${problem}`);
@@ -79,8 +79,8 @@ export class IntegrityChecker implements StateChecker {
     return state.isr.flatMap((nodeId) => {
       const { disk, logDirectory } = this.#cluster().node(nodeId);
       const log = logDirectory?.get(state);
-      const problems = log === undefined ? [] : inspectSegments(disk.files, log).problems;
-      return problems.map((problem) => `on broker ${nodeId}, ${problem}`);
+      const ranges = log === undefined ? [] : inspectSegments(disk.files, log).corruptRanges;
+      return ranges.map(({ problem }) => `on broker ${nodeId}, ${problem}`);
     });
   }
 }

@@ -7,9 +7,7 @@ import {
   partitionsOf,
   type PartitionState,
   reassignmentsOf,
-  replicasOn,
   serverConfigValue,
-  targetReplicas,
   topicsOf,
 } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
@@ -27,6 +25,7 @@ import {
 } from "../workload/moves/commands.ts";
 import type { MoveOperator } from "../workload/moves/move-operator.ts";
 import { type Deadline, deadlines, type Simulation } from "./simulation.ts";
+import { replicasOn, targetReplicas } from "../checkers/definitions.ts";
 
 const pollMs = 50;
 
@@ -74,6 +73,11 @@ export class MoveRecovery {
   async finish(): Promise<void> {
     this.#isFinal = true;
     await this.#awaitNone(deadlines.moves, () => this.#findPendingCommand() ?? this.#findMove());
+    await this.awaitRemovals();
+  }
+
+  /** Waits until no disk holds a replica that a move has removed (L11). */
+  async awaitRemovals(): Promise<void> {
     await this.#awaitNone(deadlines.removals, () => this.#findRemovedReplica());
   }
 

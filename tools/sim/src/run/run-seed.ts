@@ -8,6 +8,7 @@ import { World } from "../world/world.ts";
 import { raiseProducerBound } from "../workload/producer-bound.ts";
 import { checkControlPlane } from "./control-plane.ts";
 import { FinalChecks } from "./final-checks.ts";
+import { checkQuarantines } from "./quarantine-check.ts";
 import { Recovery } from "./recovery.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
 import { checkDegradedMachine } from "./degraded-machine.ts";
@@ -40,7 +41,7 @@ export async function runScenario(
     const simulation = scenario.hasDisasters ? null : new Simulation(scenario, options);
     const cluster = simulation?.cluster ?? uncheckedCluster(scenario, options);
     const { world } = cluster;
-    const run = () => (simulation === null ? runDisasters(cluster) : runPhases(simulation));
+    const run = () => (simulation === null ? runDisasters(cluster) : runSimulation(simulation));
     const violation = await findViolation(world, run);
     if (violation !== null) world.note(`VIOLATION ${violation.invariant}: ${violation.text}`);
     cluster.counts.add("records acknowledged", simulation?.recorder.acknowledged ?? 0);
@@ -79,10 +80,18 @@ async function findViolation(
     await run();
     return null;
   } catch (error) {
-    const isEnd = error instanceof StepLimitReached || error instanceof FaultModelExceeded;
-    return isEnd ? null : violationOf(error);
+    return error instanceof StepLimitReached ? null : violationOf(error);
   } finally {
     process.off("unhandledRejection", failed);
+  }
+}
+
+async function runSimulation(simulation: Simulation): Promise<void> {
+  try {
+    await runPhases(simulation);
+  } catch (error) {
+    if (!(error instanceof FaultModelExceeded)) throw error;
+    await checkQuarantines(simulation);
   }
 }
 
@@ -144,7 +153,7 @@ async function injectFaults({ scenario, world, cluster, nemesis }: Simulation): 
   for (const { atMs, fault: name, seed } of scenario.actions) {
     const fault = faults.find((each) => each.name === name);
     assert(fault !== undefined, `unknown fault "${name}"`);
-    world.after(atMs, `fault: ${name}`, () => {
+    nemesis.later(atMs, `fault: ${name}`, () => {
       const description = fault.inject(nemesis, new Chance(seed));
       if (description === null) return;
       cluster.counts.add(`fault: ${name}`);

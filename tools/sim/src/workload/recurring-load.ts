@@ -1,6 +1,6 @@
 import type { TopicId } from "@sordini/base";
 import { type Producer, SordiniError } from "@sordini/client";
-import { isLive, topicByName } from "@sordini/metadata";
+import { topicByName } from "@sordini/metadata";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { RecordName } from "../checkers/history.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
@@ -8,6 +8,7 @@ import type { SimProcess } from "../world/sim-process.ts";
 import { ClusterClient } from "./cluster-client.ts";
 import { nameIn, type Recorder } from "./recorder.ts";
 import { createSdk } from "./sdk-client.ts";
+import { isLive } from "../checkers/definitions.ts";
 
 export interface RecurringLoadOptions {
   readonly cluster: SimCluster;

@@ -1,8 +1,9 @@
 import { type NodeId, partitionKey, type PartitionKey } from "@sordini/base";
-import { emptyImage, type Image, partitionOf, removalEpochOf } from "@sordini/metadata";
+import { emptyImage, type Image, partitionOf } from "@sordini/metadata";
 import type { LogDirectory, LogId, PartitionLog } from "@sordini/storage";
 import { InvariantViolation, type NodeView, type StateChecker } from "../cluster-view.ts";
 import { checkReplicaChange, type PartitionStep } from "./replica-changes.ts";
+import { removalEpochOf } from "../definitions.ts";
 
 /** Checks each committed change of a partition's replicas (I58) and each deleted log (I59). */
 export class MoveChecker implements StateChecker {
@@ -12,12 +13,18 @@ export class MoveChecker implements StateChecker {
   readonly #logs = new WeakMap<LogDirectory, readonly PartitionLog[]>();
   /** The logs that each broker may still have although their replica was removed. */
   readonly #leftOver = new Map<NodeId, Map<PartitionKey, LogId>>();
+  /** The brokers whose disk a fault has corrupted. Only they may give up a log as corrupt. */
+  readonly #corrupted = new Set<NodeId>();
   /** The newest committed metadata, and the number of entries that it includes. */
   #image = emptyImage;
   #applied = 0;
 
   constructor({ minInsync }: { readonly minInsync: number }) {
     this.#minInsync = minInsync;
+  }
+
+  onDiskCorrupted(nodeId: NodeId): void {
+    this.#corrupted.add(nodeId);
   }
 
   afterEvent({ nodeId, controller, logDirectory }: NodeView): void {
@@ -66,7 +73,8 @@ export class MoveChecker implements StateChecker {
     for (const log of known) {
       if (directory.get(log.id) === log) continue;
       leftOver?.delete(partitionKey(log.id));
-      if (!isCorrupt(directory, log)) checkDeletion(this.#image, { nodeId, log });
+      if (this.#corrupted.has(nodeId) && isCorrupt(directory, log)) continue;
+      checkDeletion(this.#image, { nodeId, log });
     }
   }
 }

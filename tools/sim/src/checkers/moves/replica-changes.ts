@@ -1,6 +1,7 @@
 import type { NodeId } from "@sordini/base";
-import { originalReplicas, type PartitionState, removalEpochOf } from "@sordini/metadata";
+import type { PartitionState } from "@sordini/metadata";
 import { InvariantViolation } from "../cluster-view.ts";
+import { originalReplicas, removalEpochOf } from "../definitions.ts";
 
 /** Two consecutive committed states of a partition. */
 export interface PartitionStep {

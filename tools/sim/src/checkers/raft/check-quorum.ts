@@ -1,8 +1,9 @@
-import { isSame, quorumSize } from "@sordini/raft";
+import { isSame } from "@sordini/raft";
 import type { Leader, RaftState, Voter } from "@sordini/raft";
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
 import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { peerName } from "./peer-name.ts";
+import { quorumSize } from "../definitions.ts";
 
 interface Contact {
   readonly term: number;

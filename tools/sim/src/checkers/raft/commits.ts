@@ -1,9 +1,10 @@
-import { type Index, isPinned, isSame, quorumSize, type Term, type Voter } from "@sordini/raft";
+import { type Index, isPinned, isSame, type Term, type Voter } from "@sordini/raft";
 import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
 import type { Acknowledgements } from "./acknowledgements.ts";
 import type { CommittedLog } from "./committed-log.ts";
 import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 import { diskOf } from "./peer-name.ts";
+import { quorumSize } from "../definitions.ts";
 
 /**
  * Checks the rules for committed entries:

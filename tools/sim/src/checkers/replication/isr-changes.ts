@@ -1,8 +1,9 @@
-import { type Image, isDegraded, isLive, type PartitionState } from "@sordini/metadata";
+import type { Image, PartitionState } from "@sordini/metadata";
 import { type IsrProposal, progressOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { PartitionModel } from "./partition-model.ts";
 import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
+import { isDegraded, isLive } from "../definitions.ts";
 
 /**
  * Checks the replicas that a leader proposes to add to the ISR (I18). The leader must know their

@@ -1,8 +1,8 @@
 import type { NodeId } from "@sordini/base";
-import { completeReplicas } from "@sordini/metadata";
 import { InvariantViolation } from "../cluster-view.ts";
 import { firstDifference, type PartitionModel } from "./partition-model.ts";
 import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
+import { completeReplicas } from "../definitions.ts";
 
 /**
  * Checks that every running in-sync or eligible replica holds everything below the true high

@@ -7,7 +7,6 @@ import {
   partitionsOf,
   type PartitionState,
   reassignmentsOf,
-  targetReplicas,
   topicsOf,
 } from "@sordini/metadata";
 import { moveRates } from "../../cluster/move-shape.ts";
@@ -15,6 +14,7 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { setBrokerMode, setClusterConfig, submitMs, throttleKey } from "./commands.ts";
+import { targetReplicas } from "../../checkers/definitions.ts";
 
 /** How long the operator watches a move for the moment at which it interferes. */
 const watchMsMax = 1_000;

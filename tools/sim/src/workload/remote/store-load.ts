@@ -4,7 +4,6 @@ import { type Admin, SordiniError } from "@sordini/client";
 import {
   brokersOf,
   clockErrorMsMax,
-  isLive,
   partitionsOf,
   type PartitionState,
   remotePointerOf,
@@ -29,6 +28,7 @@ import { OldReader } from "./old-reader.ts";
 import { RecordFeeder } from "./record-feeder.ts";
 import { Restorer } from "./restorer.ts";
 import { StoreAdmin } from "./store-admin.ts";
+import { isLive } from "../../checkers/definitions.ts";
 
 export interface StoreLoadOptions {
   readonly cluster: SimCluster;

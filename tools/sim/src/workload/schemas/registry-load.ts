@@ -1,5 +1,5 @@
 import { schemasTopic } from "@sordini/model/schemas";
-import { brokersOf, configsOf, isLive, type PartitionState, topicByName } from "@sordini/metadata";
+import { brokersOf, configsOf, type PartitionState, topicByName } from "@sordini/metadata";
 import { RegistryHistory } from "../../checkers/schemas/registry-history.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
@@ -9,6 +9,7 @@ import { ForeignRegistry } from "./foreign-registry.ts";
 import { listSchemas, register, takeOver } from "./operations.ts";
 import { RegistryClient } from "./registry-client.ts";
 import { SerdeLoad } from "./serde-load.ts";
+import { isLive } from "../../checkers/definitions.ts";
 
 /** With the default settings, a run would end long before the first compaction. */
 const compactionConfigs = { "segment.ms": "50", "min.cleanable.dirty.ratio": "0.01" };
