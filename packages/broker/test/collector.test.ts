@@ -92,6 +92,26 @@ test("the objects of a topic that a quorum recovery has lost are kept", async ()
   expect(files()).toHaveLength(2);
 });
 
+test("a pointer that a quorum recovery has set back frees nothing until it is rebuilt", async () => {
+  const { cluster, time, store, prefix, leader, upload, copy, files, status } =
+    await startUploading();
+  await upload("a=1");
+  const salvaged = cluster.controller.image;
+  await upload("a=2");
+  const before = files();
+  // Only the rebuild lists a single partition, so the collector still works.
+  store.onCall = ({ operation, name }) =>
+    operation === "list" && name.startsWith(prefix) ? "unavailable" : undefined;
+  await recoverQuorum(cluster, salvaged);
+  await time.until(() => leader().remote!.deletionLease.isHeld);
+  await time.advance(3000);
+  expect(files()).toEqual(before);
+  expect(status().collectorError).toBeNull();
+  store.onCall = null;
+  await time.until(() => status().deletedObjects > 0, 60_000);
+  expect((await copy()).records).toEqual(["a=1", "a=2"]);
+});
+
 /** Starts the store's jobs for a cluster on copied disks, in which the topic has been deleted. */
 function startClone({ cluster, ref }: Awaited<ReturnType<typeof startUploading>>): RemoteStorage {
   const { context } = cluster.broker(1).remote!;

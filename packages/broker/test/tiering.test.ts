@@ -228,6 +228,24 @@ test("total retention counts both tiers once, and distrusts a suspect clock", as
   expect(await topic.offsets(-2, -4)).toEqual([26, 26]);
 });
 
+test("a retention that is raised while the store is slow deletes nothing", async () => {
+  const { topic, records, store, time } = await start([1]);
+  const response = Promise.withResolvers<void>();
+  let isWaiting = false;
+  store.onCall = async ({ operation, name }) => {
+    if (operation !== "get" || !name.endsWith(".page")) return;
+    isWaiting = true;
+    await response.promise;
+  };
+  topic.configure({ "retention.bytes": `${topic.leader.tieredPointer!.bytes >> 1}` });
+  await time.until(() => isWaiting);
+  topic.configure({ "retention.bytes": "1000000" });
+  await time.advance(50);
+  response.resolve();
+  await time.advance(300);
+  expect(await topic.readAll()).toEqual(records);
+});
+
 test("a moved replica copies only the local tail, and then serves everything", async () => {
   const { topic, cluster, ref, records } = await start([1]);
   await cluster.startBroker(2);
