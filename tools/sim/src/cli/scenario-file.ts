@@ -1,4 +1,4 @@
-import { faults } from "../faults/index.ts";
+import { knownFaults } from "../faults/index.ts";
 import type { Action } from "../faults/fault.ts";
 import { drawScenario, type Scenario } from "../run/scenario.ts";
 
@@ -17,8 +17,8 @@ export function parseScenario(text: string): Scenario {
   for (const [i, action] of (value as Scenario).actions.entries()) {
     const path = `scenario.actions[${i}]`;
     check(action, { atMs: 0, fault: "", seed: 0 } satisfies Action, path);
-    if (faults.some(({ name }) => name === action.fault)) continue;
-    const names = faults.map(({ name }) => name).join(", ");
+    if (knownFaults.some(({ name }) => name === action.fault)) continue;
+    const names = knownFaults.map(({ name }) => name).join(", ");
     throw new ScenarioError(`${path}.fault: unknown fault "${action.fault}", expected ${names}`);
   }
   return value as Scenario;

@@ -186,10 +186,11 @@ export class Tally {
   }
 
   #facts(): Record<string, number> {
-    const shown = new Set(Object.values(activities));
-    const rest = [...this.#counts].filter(
-      ([kind]) => !kind.startsWith(faultPrefix) && !shown.has(kind),
-    );
+    const shown = new Set([
+      ...Object.values(activities),
+      ...faults.map(({ name }) => faultPrefix + name),
+    ]);
+    const rest = [...this.#counts].filter(([kind]) => !shown.has(kind));
     return Object.fromEntries(rest.toSorted(([a], [b]) => (a < b ? -1 : 1)));
   }
 

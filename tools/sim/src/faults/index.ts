@@ -5,6 +5,7 @@ import type { Action, Fault } from "./fault.ts";
 import { leaderFaults } from "./leader-faults.ts";
 import { metadataRollback } from "./metadata-rollback.ts";
 import { networkFaults } from "./network-faults.ts";
+import { ordinaryEvents } from "./ordinary-events.ts";
 import { otherFaults } from "./other-faults.ts";
 import { overloadFaults } from "./overload-faults.ts";
 import { processFaults } from "./process-faults.ts";
@@ -26,6 +27,9 @@ export const faults: readonly Fault[] = [
   ...forgeryFaults,
   degradedMachine,
 ];
+
+/** Everything that an action can name. */
+export const knownFaults: readonly Fault[] = [...faults, ...ordinaryEvents];
 
 /** The share of all fault kinds that a run uses: either many kinds, or a few more often. */
 const kindShares = [0.2, 0.5, 0.5];
@@ -49,7 +53,7 @@ export function drawSparseFailovers(chance: Chance, horizonMs: Millis): Action[]
 
 /** Draws a schedule of the named faults. */
 export function drawActionsOf(chance: Chance, names: readonly string[], timing: Timing): Action[] {
-  const kinds = faults.filter(({ name }) => names.includes(name));
+  const kinds = knownFaults.filter(({ name }) => names.includes(name));
   assert(kinds.length === new Set(names).size, `unknown fault among ${names.join(", ")}`);
   return scatter(chance, kinds, timing);
 }

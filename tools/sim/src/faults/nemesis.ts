@@ -16,6 +16,8 @@ export class Nemesis {
   readonly cluster: SimCluster;
   readonly topics: Topics;
   readonly budget: CorruptionBudget;
+  /** When the latest hiccup of each disk ends. */
+  readonly slowDisksUntilMs = new Map<NodeId, Millis>();
   readonly #retired = new Set<SimNode>();
   readonly #lastSteps: (() => void)[] = [];
   #isOver = false;

@@ -132,7 +132,8 @@ const rolling: Fault = {
   },
 };
 
-function restartCleanly(nemesis: Nemesis, target: SimNode, downMs: Millis): void {
+/** Shuts the node down, and starts it `downMs` after its process has ended. */
+export function restartCleanly(nemesis: Nemesis, target: SimNode, downMs: Millis): void {
   target.stop(() => {
     nemesis.cluster.ended(target);
     nemesis.startLater(target, downMs);

@@ -20,6 +20,7 @@ export interface ConnectionHost {
   isBlocked(from: NodeId, to: NodeId): boolean;
   isListenerBlocked(from: NodeId, to: NodeId): boolean;
   latencyMs(from: NodeId, to: NodeId, side: Side): Millis;
+  transmit(from: NodeId, to: NodeId, sizeBytes: number): Millis;
   abortMs(from: NodeId, to: NodeId): Millis;
   chance(from: NodeId, to: NodeId): Chance;
   forget(connection: Connection): void;
@@ -89,9 +90,12 @@ export class Connection {
     });
   }
 
-  /** Runs `callback` on the given side, after everything that was sent there before. */
-  deliver(to: Side, callback: () => void): void {
-    this.#send(to, () => this.#process(to)?.run(callback));
+  /**
+   * Runs `callback` on the given side, after everything that was sent there before. `sizeBytes`
+   * counts against the link's bandwidth.
+   */
+  deliver(to: Side, callback: () => void, sizeBytes = 0): void {
+    this.#send(to, () => this.#process(to)?.run(callback), sizeBytes);
   }
 
   /** Returns the number of messages in flight to the given side. */
@@ -165,11 +169,13 @@ export class Connection {
     }
   }
 
-  #send(to: Side, callback: () => void): void {
+  #send(to: Side, callback: () => void, sizeBytes = 0): void {
     if (this.#state === "gone") return;
     const direction = this.#directions[to];
     const { world } = this.#network;
-    const arrival = world.nowMs + this.#network.latencyMs(...this.#ends(to), to);
+    const [from, target] = this.#ends(to);
+    const sentAtMs = world.nowMs + this.#network.transmit(from, target, sizeBytes);
+    const arrival = sentAtMs + this.#network.latencyMs(from, target, to);
     const atMs = Math.max(direction.lastAtMs, arrival);
     direction.lastAtMs = atMs;
     direction.queue.push({ atMs, callback });

@@ -32,6 +32,15 @@ export interface LinkDelay {
   readonly isResponsesOnly: boolean;
 }
 
+/** A link of limited bandwidth, and the time at which it will have sent all that is queued. */
+interface NarrowLink {
+  readonly bytesPerSecond: number;
+  freeAtMs: Millis;
+}
+
+/** A small message waits only for a router's buffer, not for other connections' whole backlog. */
+const routerQueueMsMax = 80;
+
 export const defaultNetwork: NetworkConfig = {
   latencyMs: { min: 0.05, max: 0.3 },
   spikeMs: 20,
@@ -53,6 +62,7 @@ export class Network implements ConnectionHost {
   /** The directions in which connections to the broker listener carry no messages. */
   readonly #blockedListeners = new Set<LinkKey>();
   readonly #late = new Map<LinkKey, LinkDelay>();
+  readonly #narrow = new Map<LinkKey, NarrowLink>();
   readonly #chances = new Map<LinkKey, Chance>();
   #connectionCount = 0;
 
@@ -119,6 +129,23 @@ export class Network implements ConnectionHost {
 
   clearAllDelays(): void {
     this.#late.clear();
+    this.#narrow.clear();
+  }
+
+  /** Limits the rate of replicated records from one node to the other. Null removes the limit. */
+  limitBandwidth(from: NodeId, to: NodeId, bytesPerSecond: number | null): void {
+    if (bytesPerSecond === null) this.#narrow.delete(linkKeyOf(from, to));
+    else this.#narrow.set(linkKeyOf(from, to), { bytesPerSecond, freeAtMs: 0 });
+  }
+
+  /** Queues a message on its link, and returns how long it takes until it has been sent. */
+  transmit(from: NodeId, to: NodeId, sizeBytes: number): Millis {
+    const link = this.#narrow.get(linkKeyOf(from, to));
+    if (link === undefined) return 0;
+    const { nowMs } = this.world;
+    link.freeAtMs = Math.max(link.freeAtMs, nowMs) + (1_000 * sizeBytes) / link.bytesPerSecond;
+    const queuedMs = link.freeAtMs - nowMs;
+    return sizeBytes > 0 ? queuedMs : Math.min(queuedMs, routerQueueMsMax);
   }
 
   /** Breaks every connection between two nodes, and returns how many there were. */

@@ -85,7 +85,8 @@ export class NodePeers implements Peers {
     const stream: SenderStream = {
       push: (pushes) => {
         const sent = pushes.map(copyOf);
-        connection.deliver("client", () => events.onPushes(sent));
+        const sizeBytes = sent.reduce((sum, push) => sum + sizeOf(push), 0);
+        connection.deliver("client", () => events.onPushes(sent), sizeBytes);
         return this.#hasCapacity(connection, () => sender?.onDrain());
       },
       close: (reason) => connection.break(reason.message),
@@ -309,7 +310,7 @@ function failureOf(result: Exclude<CallResult<unknown>, { outcome: "responded" }
 
 /** Copies the records into one buffer, as sending them over a real network would. */
 function copyOf(push: ReplicaPush): ReplicaPush {
-  const size = push.recordSets.reduce((sum, recordSet) => sum + recordSet.length, 0);
+  const size = sizeOf(push);
   if (size === 0) return push;
   const whole = new Uint8Array(size);
   let position = 0;
@@ -318,4 +319,8 @@ function copyOf(push: ReplicaPush): ReplicaPush {
     position += recordSet.length;
   }
   return { ...push, recordSets: [whole] };
+}
+
+function sizeOf({ recordSets }: ReplicaPush): number {
+  return recordSets.reduce((sum, recordSet) => sum + recordSet.length, 0);
 }

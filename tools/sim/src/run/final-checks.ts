@@ -18,6 +18,7 @@ import { isAppTopic } from "../checkers/streams/app.ts";
 import { checkAbortedIndexes } from "../checkers/transactions/aborted-index.ts";
 import { hasManyPartitions, rackOf } from "../cluster/shape.ts";
 import { delayedTopic } from "../cluster/sim-cluster.ts";
+import { acksOneTopic } from "../workload/acks-one-load.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { expiringTopic } from "../workload/expiring-producers.ts";
 import { keyedTopic } from "../workload/keyed-load.ts";
@@ -31,6 +32,7 @@ import { activePartitions } from "./workloads.ts";
 const convergenceMsMax = 30_000;
 /** The ordinary history does not track the records of these topics. */
 const unrecordedTopics = new Set([
+  acksOneTopic,
   delayedTopic,
   keyedTopic,
   expiringTopic,

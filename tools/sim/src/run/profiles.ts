@@ -1,12 +1,15 @@
 import type { Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
 import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
+import { fastSync, instantIo } from "../cluster/sim-disk.ts";
 import { diskFaults } from "../faults/disk-faults.ts";
 import type { Fault } from "../faults/fault.ts";
 import { drawActionsOf } from "../faults/index.ts";
 import { networkFaults } from "../faults/network-faults.ts";
+import { ordinaryEvents } from "../faults/ordinary-events.ts";
 import { processFaults } from "../faults/process-faults.ts";
 import { staleDiskFaults } from "../faults/stale-disk-faults.ts";
+import { defaultNetwork } from "../network/network.ts";
 import { World } from "../world/world.ts";
 import { noOptionalWorkloads } from "./focus.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
@@ -40,6 +43,7 @@ const profiles = {
     withFailovers(chance, chance.isHit(0.7) ? { shareMembers: 2 } : { scheduleWriters: 2 }),
   store: (chance) => withFailovers(chance, { hasStore: true }),
   streams: (chance) => withFailovers(chance, { streamsHosts: chance.pick([2, 3]) }),
+  ordinary: drawOrdinaryDay,
 } satisfies Record<string, (chance: Chance) => Ingredients>;
 
 export type ProfileName = keyof typeof profiles;
@@ -100,6 +104,36 @@ function drawLog(chance: Chance): Ingredients {
     ],
     intervalMs: chance.pick([100, 200, 400]),
     faultsMs: 2_500,
+  };
+}
+
+/** Healthy machines with the default timeouts, and only events that need no defence (I100). */
+function drawOrdinaryDay(chance: Chance): Ingredients {
+  const everyday = ["kill", "clean restart", "rolling restart", "slow links", "administration"];
+  return {
+    shape: {
+      ...chance.pick([{}, {}, {}, { groups: 1 }, { scheduleWriters: 1 }, { deleters: 1 }]),
+      brokers: chance.pick([2, 3, 3, 3, 4]),
+      replicationFactor: chance.pick([2, 3, 3]),
+      minInsync: chance.pick([1, 2]),
+      combined: chance.isHit(0.5),
+      partitions: chance.pick([1, 3]),
+      controller: { heartbeatIntervalMs: 500, sessionTimeoutMs: 3_000, disconnectGraceMs: 100 },
+      replicaLagMs: 30_000,
+      network: defaultNetwork,
+      syncMs: { ...fastSync, spikeProbability: 0.01 },
+      ioMs: instantIo,
+      segmentBytes: chance.pick([4_000, 1 << 20]),
+      cleanerBackoffMs: 300,
+      moveIntervalMs: chance.pick([0, 700]),
+    },
+    faults: [
+      chance.pick(ordinaryEvents).name,
+      ...someOf(chance, 0.5, ordinaryEvents),
+      ...everyday.filter(() => chance.isHit(0.4)),
+    ],
+    intervalMs: chance.pick([700, 1_500]),
+    faultsMs: 10_000,
   };
 }
 

@@ -16,7 +16,7 @@ export class Recovery {
 
   /** Ends the faults, waits for the cluster and its clients to recover, and stops the clients. */
   async run(): Promise<void> {
-    const { world, cluster, nemesis, workloads } = this.#simulation;
+    const { world, cluster, nemesis, workloads, isOrdinary } = this.#simulation;
     world.note("HEAL");
     nemesis.end();
     workloads.store?.endFaults();
@@ -42,7 +42,7 @@ export class Recovery {
       await this.awaitInSync();
     }
     const chance = new Chance(world.stream("retirement"));
-    const retired = chance.isHit(0.5) ? nemesis.retireSome(chance) : [];
+    const retired = !isOrdinary && chance.isHit(0.5) ? nemesis.retireSome(chance) : [];
     world.note(`RETIRED ${retired.map(({ nodeId }) => `n${nodeId}`).join(" ")}`);
     await this.awaitInSync();
     for (const { nodeId } of retired) await moves?.awaitReplacement(nodeId);

@@ -2,12 +2,13 @@ import { assert, type Millis } from "@sordini/base";
 import { Chance } from "../chance.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { runDisasters } from "../disasters/run-disasters.ts";
-import { faults } from "../faults/index.ts";
+import { knownFaults } from "../faults/index.ts";
 import { withoutRealWorld } from "../world/forbidden.ts";
 import { World } from "../world/world.ts";
 import { raiseProducerBound } from "../workload/producer-bound.ts";
 import { checkControlPlane } from "./control-plane.ts";
 import { FinalChecks } from "./final-checks.ts";
+import { OrdinaryDay } from "./ordinary-day.ts";
 import { checkQuarantines } from "./quarantine-check.ts";
 import { Recovery } from "./recovery.ts";
 import { drawScenario, type Scenario } from "./scenario.ts";
@@ -96,11 +97,13 @@ async function runSimulation(simulation: Simulation): Promise<void> {
 }
 
 async function runPhases(simulation: Simulation): Promise<void> {
+  const ordinaryDay = simulation.isOrdinary ? new OrdinaryDay(simulation) : null;
   await start(simulation);
   await injectFaults(simulation);
   const recovery = new Recovery(simulation);
   await recovery.run();
   await new FinalChecks(simulation, recovery).run();
+  await ordinaryDay?.checkEnd();
   // These phases take longer than all the rest of a small run, and do not depend on its workload.
   if (simulation.scenario.profile !== undefined) return;
   await checkDegradedMachine(simulation.cluster);
@@ -151,7 +154,7 @@ async function start(simulation: Simulation): Promise<void> {
 /** Runs the fault phase, during which the safety invariants are checked after each event. */
 async function injectFaults({ scenario, world, cluster, nemesis }: Simulation): Promise<void> {
   for (const { atMs, fault: name, seed } of scenario.actions) {
-    const fault = faults.find((each) => each.name === name);
+    const fault = knownFaults.find((each) => each.name === name);
     assert(fault !== undefined, `unknown fault "${name}"`);
     nemesis.later(atMs, `fault: ${name}`, () => {
       const description = fault.inject(nemesis, new Chance(seed));

@@ -58,6 +58,7 @@ export const deadlines = {
   voters: { invariant: "L9", msMax: 30_000 },
   throttled: { invariant: "I56", msMax: 60_000 },
   scrubbing: { invariant: "I77", msMax: 60_000 },
+  calm: { invariant: "I100", msMax: 10_000 },
   producerExpiry: { invariant: "I30", msMax: 30_000 },
 } as const satisfies Record<string, Deadline>;
 
@@ -81,6 +82,8 @@ export class Simulation {
   readonly workloads: Workloads;
   /** True if the scenario corrupts log files, which the brokers must then repair. */
   readonly mayFlipBits: boolean;
+  /** True if the scenario has only ordinary events, which must cause no false alarm (I100). */
+  readonly isOrdinary: boolean;
 
   constructor(scenario: Scenario, { steps = Infinity, trace, onEvent }: RunOptions) {
     this.scenario = scenario;
@@ -116,6 +119,7 @@ export class Simulation {
     watchExemptElections(this.cluster, this.nemesis.budget);
     this.exemptions = new Exemptions(this.cluster, this.nemesis);
     this.mayFlipBits = actions.some(({ fault }) => /rot$|^corrupt files$|^bad sector$/.test(fault));
+    this.isOrdinary = scenario.profile === "ordinary";
     this.workloads = new Workloads(this);
   }
 

@@ -3,6 +3,7 @@ import type { ReplicationChecker } from "../checkers/replication/replication-che
 import { hasMoves } from "../cluster/move-shape.ts";
 import { hasManyPartitions, rackOf, type Shape } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
+import { AcksOneLoad } from "../workload/acks-one-load.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { ExpiringProducers } from "../workload/expiring-producers.ts";
 import { GroupLoads } from "../workload/groups/group-load.ts";
@@ -37,6 +38,7 @@ interface WorkloadsOptions {
   readonly replication: ReplicationChecker;
   readonly exemptions: Exemptions;
   readonly mayFlipBits: boolean;
+  readonly isOrdinary: boolean;
 }
 
 interface Workload {
@@ -74,6 +76,7 @@ export class Workloads {
     replication,
     exemptions,
     mayFlipBits,
+    isOrdinary,
   }: WorkloadsOptions) {
     const { shape } = cluster;
     const { thinkMs, recordsPerBatchMax } = shape;
@@ -118,6 +121,7 @@ export class Workloads {
       this.security,
       shape.straggles ? new Stragglers(cluster, { mayFlipBits }) : null,
       shape.kafkaRounds > 0 ? new KafkaLoad(cluster, recorder) : null,
+      isOrdinary ? new AcksOneLoad(cluster) : null,
     ];
     this.operator = hasMoves(shape) ? new MoveOperator(cluster) : null;
     this.registry = shape.registryWriters > 0 ? new RegistryLoad(cluster, truth) : null;

@@ -96,11 +96,12 @@ export class Topics {
 
   /**
    * Creates and deletes a topic with a unique name, so that the checker cannot attribute a wrong
-   * response to some other command with an unknown outcome.
+   * response to some other command with an unknown outcome. It awaits `between` in between.
    */
-  async createAndDelete(): Promise<void> {
+  async createAndDelete(between?: () => Promise<void>): Promise<void> {
     const name = `once-${this.#temporaryCount++}`;
     await this.#create(name);
+    await between?.();
     await this.#delete(name);
   }
 

@@ -18,7 +18,10 @@ function logOf(letters: string, { leaderEpoch = 0, flippedByte = 30 } = {}): Sto
     return bytes;
   });
   const path = `/logs/${logDirectoryName(id)}/${"0".repeat(20)}.log`;
-  const files = { paths: () => [path], bytesOf: (_) => joinBytes(batches) } as MemoryFiles;
+  const files = {
+    paths: () => [path],
+    bytesOf: () => joinBytes(batches),
+  } as unknown as MemoryFiles;
   const epochs = EpochHistory.empty.assign({ epoch: leaderEpoch, start: 0 });
   const log = { id, epochs, logStart: 0, logEnd: letters.length, activeSegmentBase: 0 };
   return { nodeId: 1, files, log: log as PartitionLog };

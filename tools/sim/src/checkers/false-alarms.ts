@@ -1,0 +1,36 @@
+import type { Millis, NodeId } from "@sordini/base";
+import type { Image } from "@sordini/metadata";
+import { InvariantViolation } from "./cluster-view.ts";
+
+/** A verdict uses the last two seconds of reports, and takes a moment to commit. */
+const verdictDelayMsMax = 4_000;
+
+/** Matches a quarantined file of a broker or a controller, and any file of a renamed log. */
+const quarantinedPattern = /quarantine|-stray\b|-damaged\b/;
+
+/** Checks that a change of the metadata degrades only brokers whose disk was just slow (I100). */
+export function checkDegradations(
+  {
+    before,
+    image,
+    nowMs,
+  }: { readonly before: Image; readonly image: Image; readonly nowMs: Millis },
+  slowDisksUntilMs: ReadonlyMap<NodeId, Millis>,
+): void {
+  for (const { brokerId, degraded } of image.brokers.values()) {
+    if (degraded === undefined || before.brokers.get(brokerId)?.degraded !== undefined) continue;
+    if (nowMs <= (slowDisksUntilMs.get(brokerId) ?? -Infinity) + verdictDelayMsMax) continue;
+    const text = `the healthy broker ${brokerId} was degraded because ${degraded}`;
+    throw new InvariantViolation("I100", text);
+  }
+}
+
+/** Describes a file that is quarantined or belongs to a deleted topic, or returns null (I100). */
+export function findLeftover(image: Image, paths: readonly string[]): string | null {
+  for (const path of paths) {
+    if (quarantinedPattern.test(path)) return `${path} is quarantined`;
+    const [, topicId] = /^\/logs\/([\w-]{22})-\d+/.exec(path) ?? [];
+    if (topicId !== undefined && !image.topics.has(topicId)) return `${path} outlives its topic`;
+  }
+  return null;
+}
