@@ -8,11 +8,8 @@ import { fileURLToPath } from "node:url";
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 export const protoFiles = [
-  "sordini/peer/v1/event.proto",
   "sordini/peer/v1/quorum.proto",
   "sordini/peer/v1/peer.proto",
-  "sordini/peer/v1/metrics.proto",
-  "sordini/peer/v1/repair.proto",
   "sordini/peer/v1/relay.proto",
   "sordini/node/v1/node.proto",
   "sordini/security/v1/authentication.proto",

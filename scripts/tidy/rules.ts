@@ -210,11 +210,12 @@ export const directoryCyclesAllowed: readonly string[] = ["chaos"];
 export const directoryLayers: Readonly<Record<string, readonly (readonly string[])[]>> = {
   storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
+    ["features"],
     ["requests", "maintenance", "statistics"],
     ["share", "scheduler", "backup", "health"],
     ["remote"],
     ["produce", "fetch", "replicate", "groups", "transactions", "schemas"],
-    ["coordinator"],
+    ["coordinator", "peers"],
     ["replicas"],
     ["downloads"],
     ["controller", "quotas"],

@@ -23,6 +23,10 @@ import { ControllerSession } from "./controller/controller-session.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
 import { ProgressMonitor } from "./controller/progress-monitor.ts";
 import { createRecoveryReporter } from "./controller/recovery-reporter.ts";
+import { eventCalls } from "./controller/event-collector.ts";
+import type { BrokerFeature } from "./feature.ts";
+import { createObjectStorage, type StoreParts } from "./features/object-storage.ts";
+import { createQueues } from "./features/queues.ts";
 import type { GroupsApi } from "./groups/api.ts";
 import { diskReadsMax, shutdownMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
@@ -34,14 +38,13 @@ import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
 import type { RemoteStorage } from "./remote/remote-storage.ts";
-import type { RepairPeer } from "./repair-ports.ts";
+import type { CallPeer, PeerCallTable } from "./peer-calls.ts";
 import type { ReplicaHosts } from "./replicas/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
-import type { ProbeBroker } from "./health/collector.ts";
 import { BrokerStatistics } from "./statistics/broker-statistics.ts";
-import type { CalleeEvents, CalleeStream, TransactionHello } from "./transaction-stream.ts";
+import type { CalleeEvents, CalleeStream, PeerHello } from "./peer-stream.ts";
 import type { TransactionsApi } from "./transactions/api.ts";
 
 /** A broker's lifecycle: it starts and stops the components. Requests go through `api`. */
@@ -50,7 +53,8 @@ export class Broker {
   readonly api: BrokerApi;
   readonly statistics: BrokerStatistics;
   readonly #options: BrokerOptions;
-  readonly #components: Components;
+  readonly #components: Components & StoreParts;
+  readonly #features: readonly BrokerFeature[];
   readonly #retention: RetentionManager;
   readonly #cleaner: LogCleaner;
   readonly #scrubber: LogScrubber;
@@ -65,14 +69,17 @@ export class Broker {
     const { config, timers, rng, log, events } = options;
     this.#options = options;
     const hasSession = () => this.#session?.isEstablished === true;
-    this.#components = createComponents(options, {
+    const core = createComponents(options, {
       brokerEpoch: () => this.brokerEpoch,
       hasSession,
       logs: () => this.#logs,
     });
-    const { partitions, view, authorizer, clock } = this.#components;
-    this.api = createBrokerApi(this.#components, { ...options, authorizer });
-    this.statistics = new BrokerStatistics({ ...this.#components, hasSession });
+    const { partitions, view, clock } = core;
+    const queues = createQueues(options, core);
+    const objectStorage = createObjectStorage(options, core);
+    this.#components = { ...core, ...objectStorage.parts };
+    const { scheduler } = queues;
+    this.statistics = new BrokerStatistics({ ...this.#components, scheduler, hasSession });
     this.#progress = new ProgressMonitor({
       ...options,
       ...config,
@@ -113,6 +120,28 @@ export class Broker {
       events,
       rng,
     });
+    this.#features = [...this.#coreFeatures(), queues, objectStorage];
+    this.api = this.#connectFeatures();
+  }
+
+  /** The parts of the core use the interface of features too, so there is only one list. */
+  #coreFeatures(): BrokerFeature[] {
+    const { events, configReport } = this.#options;
+    const { groups, transactions, router, schemas, health } = this.#components;
+    const node = { peerCalls: eventCalls(events), healthFacts: configReport };
+    const maintenance = [this.#retention, this.#cleaner, this.#scrubber];
+    return [node, health, this.statistics, ...maintenance, groups, transactions, router, schemas];
+  }
+
+  /** Fills the table of peer calls, the health collector and the operation table. */
+  #connectFeatures(): BrokerApi {
+    const { router, health, authorizer } = this.#components;
+    for (const feature of this.#features) {
+      router.table.add(feature.peerCalls ?? []);
+      if (feature.healthFacts !== undefined) health.add(feature.healthFacts.bind(feature));
+    }
+    const operations = this.#features.flatMap((feature) => feature.operations ?? []);
+    return createBrokerApi(this.#components, { ...this.#options, authorizer }, operations);
   }
 
   /** The broker's epoch, or -1 before its first session with a controller. */
@@ -162,16 +191,13 @@ export class Broker {
     this.#session = this.#createSession(logs, this.#manager);
     this.#session.start();
     this.#progress.start();
-    this.#retention.start();
-    this.#cleaner.start();
-    this.#scrubber.start();
-    this.remote?.start();
+    for (const feature of this.#features) feature.start?.();
     return null;
   }
 
   #createSession(logs: ReplicaLogs, manager: PartitionManager): ControllerSession {
     const { config, peers, timers, rng, log, onReplaced, onSettings } = this.#options;
-    const { active, view, sync, coordinators, receivers, producerIds } = this.#components;
+    const { active, view, sync, receivers, producerIds } = this.#components;
     let isNew = logs.brokerEpoch === 0 && [...logs.all()].length === 0;
     const { clusterId, nodeId, incarnationId, endpoints, rack, hostId } = config;
     return new ControllerSession({
@@ -196,7 +222,7 @@ export class Broker {
           manager.apply(change);
           if (changesAcls) view.publishAclChange();
           this.#components.credentials.onMetadata(change.image);
-          for (const coordinator of coordinators) coordinator.onMetadata(change);
+          for (const feature of this.#features) feature.onMetadata?.(change);
           this.#components.quotas.onMetadata();
           this.#options.meter?.onMetadata(change.delta, { isReplay: !view.isCaughtUp });
           const { configs } = change.delta;
@@ -275,14 +301,11 @@ export class Broker {
     this.#freeSpace.stop();
     this.#progress.stop();
     this.#diskReporter.stop();
-    this.#retention.stop();
-    this.#cleaner.stop();
-    this.#scrubber.stop();
     this.#session?.stop();
     this.#manager?.stop();
     this.#components.receivers.stop();
     this.#components.isr.stop();
-    for (const coordinator of this.#components.coordinators) coordinator.stop?.();
+    for (const feature of this.#features) feature.stop?.();
     const reason = failure("NOT_LEADER_OR_FOLLOWER", "This broker is shutting down");
     this.#components.senders.closeAll(reason);
     for (const partition of this.#components.partitions) partition.goOffline(reason);
@@ -293,19 +316,24 @@ export class Broker {
     return this.#components.senders.accept(hello, stream);
   }
 
-  /** Accepts another broker's stream of verifications and markers, like `acceptReplication`. */
-  acceptTransactionStream(hello: TransactionHello, stream: CalleeStream): CalleeEvents | Failure {
-    return this.#components.exchange.server.accept(hello, stream);
+  /** Accepts another broker's stream of ordered calls, like `acceptReplication`. */
+  acceptPeerStream(hello: PeerHello, stream: CalleeStream): CalleeEvents | Failure {
+    return this.#components.router.server.accept(hello, stream);
   }
 
-  /** Serves the repairs of other replicas. Only the inter-broker listener calls it. */
-  get repairPeer(): RepairPeer {
-    return this.#scrubber;
+  /** The calls that this broker serves. Only the inter-broker listener may offer them. */
+  get peerCalls(): PeerCallTable {
+    return this.#components.router.table;
+  }
+
+  /** Calls any node in the name of this broker. */
+  get callPeer(): CallPeer {
+    return this.#components.callPeer;
   }
 
   /** Returns the health findings that this broker exports as metrics. It may take seconds. */
-  checkHealth(probe: ProbeBroker): Promise<readonly Finding[]> {
-    return this.#components.health.check(probe);
+  checkHealth(): Promise<readonly Finding[]> {
+    return this.#components.health.check();
   }
 
   /** The transaction coordinator, bypassing the request pipeline. For tests and the simulator. */
@@ -370,8 +398,7 @@ export class Broker {
   #createHosts(): ReplicaHosts {
     const { clock, timers, crc32c, log } = this.#options;
     const replays = new Budget<null>({ total: diskReadsMax });
-    const { isr, receivers, senders, coordinators, wheel, produceBudget, producerBudget } =
-      this.#components;
+    const { isr, receivers, senders, wheel, produceBudget, producerBudget } = this.#components;
     return {
       partition: {
         producerState: {
@@ -399,7 +426,7 @@ export class Broker {
         onEpochStarted: (leader) => {
           isr.watch(leader);
           senders.onLeadershipStarted(leader);
-          for (const coordinator of coordinators) coordinator.onLeader(leader);
+          for (const feature of this.#features) feature.onLeader?.(leader);
         },
         isCutOffFrom: ({ nodeId, attached }) =>
           this.#session?.isEstablished !== true &&

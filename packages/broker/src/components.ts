@@ -1,8 +1,6 @@
 import { type BrokerEpoch, FairScheduler } from "@sordini/base";
 import { topicResource } from "@sordini/metadata";
 import { DeadlineWheel } from "./admission/deadlines.ts";
-import { Backups } from "./backup/backups.ts";
-import { serveBackupCall } from "./backup/peer-calls.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { ActiveController } from "./controller/active-controller.ts";
 import { ClusterClock } from "./controller/cluster-clock.ts";
@@ -11,7 +9,6 @@ import { ControllerClient } from "./controller/controller-client.ts";
 import { CredentialStore } from "./controller/credential-store.ts";
 import { EventCollector } from "./controller/event-collector.ts";
 import { MetadataSync } from "./controller/metadata-sync.ts";
-import type { CoordinatorLifecycle } from "./coordinator/lifecycle.ts";
 import { BacklogReader } from "./fetch/backlogs.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
@@ -21,8 +18,6 @@ import type { MayDescribe } from "./groups/member-permissions.ts";
 import { AclAuthorizer } from "./requests/acl-authorizer.ts";
 import { offsetsTopic } from "./groups/offsets-topic.ts";
 import { HealthCollector } from "./health/collector.ts";
-import { queueFacts } from "./queue-facts.ts";
-import { objectStoreStatusOf } from "./remote/object-store-status.ts";
 import { costPerTickMax, offsetsDelayForReadersMsMax, offsetsDelayMsMax } from "./limits.ts";
 import { OtherReplicas } from "./maintenance/other-replicas.ts";
 import type { ReplicaLogs } from "./maintenance/replica-logs.ts";
@@ -30,9 +25,6 @@ import { PartitionMarkerWriter } from "./produce/marker-writer.ts";
 import { ProducePath } from "./produce/produce.ts";
 import { ProducerIds } from "./produce/producer-ids.ts";
 import { ClientQuotas } from "./quotas/client-quotas.ts";
-import { defaultRemoteLimits, type RemoteContext } from "./remote/context.ts";
-import { RemoteStorage } from "./remote/remote-storage.ts";
-import { Tiering } from "./remote/tiering.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
 import { LeaderWaits } from "./replicas/leader-waits.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
@@ -43,11 +35,11 @@ import { ReplicationReceivers } from "./replicate/receivers.ts";
 import { ReplicationThrottle } from "./replicate/replication-throttle.ts";
 import { ReplicationSenders } from "./replicate/senders.ts";
 import { TopicCreator } from "./requests/topic-creator.ts";
-import { Scheduler } from "./scheduler/scheduler.ts";
 import { LazySchemaRegistry } from "./schemas/lazy-registry.ts";
-import { QueueCalls } from "./share/queue-calls.ts";
-import { SharePath } from "./share/share-path.ts";
-import { TransactionExchange } from "./transactions/exchange.ts";
+import { PeerRouter } from "./peers/router.ts";
+import { TransactionCoordinator } from "./transactions/coordinator.ts";
+import { MarkerSender } from "./transactions/marker-sender.ts";
+import { Verifier } from "./transactions/verifier.ts";
 import { MarkerRouter } from "./transactions/marker-router.ts";
 import { createBudgets } from "./quotas/budgets.ts";
 
@@ -62,35 +54,25 @@ export interface StartedState {
 export type Components = ReturnType<typeof createComponents>;
 type Shared = ReturnType<typeof createShared>;
 
-/** Creates the components that exist for the whole life of a broker. None of them does I/O yet. */
+/** Creates the core of a broker, on which its features are built. Nothing does I/O yet. */
 export function createComponents(options: BrokerOptions, state: StartedState) {
   const shared = createShared(options, state);
   const paths = createRequestPaths(options, shared, state);
   shared.view.onAclsChanged(() => paths.fetch.recheckPermissions());
-  const coordinators: CoordinatorLifecycle[] = [
-    paths.groups,
-    paths.exchange,
-    paths.schemas,
-    paths.scheduler,
-  ];
-  if (shared.remote !== undefined) coordinators.push(shared.remote);
-  const tiering = shared.remote && new Tiering({ ...options, ...shared, remote: shared.remote });
-  if (tiering !== undefined) coordinators.push(tiering);
-  if (paths.backups !== undefined) coordinators.push(paths.backups);
-  const restore = { ...options, ...shared, deleter: paths.deleter };
-  const replication = createReplication(options, shared, state);
-  const parts = { ...shared, ...paths, nodeId: options.config.nodeId };
-  const health = new HealthCollector(parts);
-  if (options.configReport !== undefined) health.add(options.configReport);
-  health.add(() => ({ objectStore: objectStoreStatusOf(parts) }));
-  health.add((scope) => queueFacts(parts, scope));
-  return { ...parts, coordinators, tiering, restore, health, ...replication };
+  const core = { ...shared, ...paths };
+  return {
+    ...core,
+    ...createReplication(options, shared, state),
+    health: new HealthCollector(core),
+    eventCollector: new EventCollector(core),
+    otherReplicas: new OtherReplicas(core),
+  };
 }
 
 function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: StartedState) {
   const { config, timers, rng, peers, log } = options;
   const clock = new ClusterClock({ nodeId: config.nodeId, local: options.clock, log });
-  const { clusterId, nodeId, staticConfigs, produceInFlightBytesMax } = config;
+  const { clusterId, nodeId, incarnationId, staticConfigs, produceInFlightBytesMax } = config;
   const partitions = new PartitionTable();
   const active = new ActiveController(config.controllers);
   const view = new ClusterView(clusterId, active, { brokerId: nodeId, staticConfigs });
@@ -99,6 +81,9 @@ function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: Start
   const sync = new MetadataSync({ client, clock, timers, hasSession });
   const budgets = createBudgets(view, produceInFlightBytesMax);
   return {
+    nodeId,
+    sender: () => ({ brokerId: nodeId, brokerEpoch: brokerEpoch(), incarnationId }),
+    hasControllerSession: hasSession,
     clock,
     timers,
     partitions,
@@ -107,14 +92,6 @@ function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: Start
     wheel,
     client,
     sync,
-    remote: createRemoteStorage(options, { view, client, sync, clock, partitions }, brokerEpoch),
-    eventCollector: new EventCollector({
-      ...options,
-      nodeId,
-      view,
-      active,
-      listener: config.replicationListener,
-    }),
     credentials: new CredentialStore(view),
     authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
@@ -131,40 +108,18 @@ function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: Start
   };
 }
 
-function createRemoteStorage(
-  options: BrokerOptions,
-  parts: Pick<RemoteContext, "view" | "client" | "sync" | "clock"> & { partitions: PartitionTable },
-  brokerEpoch: () => BrokerEpoch,
-): RemoteStorage | undefined {
-  const { objectStore: store, crc32c, timers, rng, log } = options;
-  if (store === undefined) return undefined;
-  const { nodeId: brokerId, incarnationId } = options.config;
-  const limits = { ...defaultRemoteLimits, ...options.remoteLimits };
-  const sender = () => ({ brokerId, brokerEpoch: brokerEpoch(), incarnationId });
-  const context = { ...parts, store, crc32c, timers, rng, log, limits, sender };
-  return new RemoteStorage(context, parts.partitions);
-}
-
 /** Creates the coordinators, and the produce path that they call and that calls them. */
 function createCoordinators(options: BrokerOptions, shared: Shared, state: StartedState) {
-  const { clusterId, nodeId, incarnationId, replicationListener } = options.config;
-  const { view, client, timers } = shared;
+  const { clusterId, nodeId, replicationListener } = options.config;
+  const { view, client, timers, sender } = shared;
   const producerIds = new ProducerIds({
-    allocate: (timeoutMs) => {
-      const sender = { brokerId: nodeId, brokerEpoch: state.brokerEpoch(), incarnationId };
-      return client.submit({ kind: "allocateProducerIds", ...sender }, timeoutMs);
-    },
+    allocate: (timeoutMs) => client.submit({ kind: "allocateProducerIds", ...sender() }, timeoutMs),
     nextProducerId: () => view.image.nextProducerId,
   });
-  const coordinatorPorts = {
-    ...options,
-    ...shared,
-    nodeId,
-    hasControllerSession: state.hasSession,
-  };
+  const ports = { ...options, ...shared };
   // The coordinator and the partitions call each other, so these callbacks refer to later lines.
-  const exchange: TransactionExchange = new TransactionExchange({
-    ...coordinatorPorts,
+  const router: PeerRouter = new PeerRouter({
+    ...ports,
     listener: replicationListener,
     identity: () => ({
       clusterId,
@@ -172,62 +127,45 @@ function createCoordinators(options: BrokerOptions, shared: Shared, state: Start
       brokerEpoch: state.brokerEpoch(),
       directoryIds: state.logs()?.directoryIds ?? [],
     }),
+    serveTransaction: (request, timeoutMs) =>
+      request.kind === "verify"
+        ? transactions.verify(request, timeoutMs)
+        : markers.writeMarker(request, timeoutMs),
+  });
+  const transactions: TransactionCoordinator = new TransactionCoordinator({
+    ...ports,
+    markers: new MarkerSender({ ...ports, brokers: router.client }),
     takeProducerId: () => producerIds.tryTake(),
     partitionOfGroup: (groupId, call) => groups.partitionOf(groupId, call),
-    writeMarker: (request, timeoutMs) => markers.writeMarker(request, timeoutMs),
-    serveBackupRequest: (json, timeoutMs) => serveBackupCall(backups?.context, json, timeoutMs),
-    serveQueueRequest: (request, timeoutMs) => queueCalls.serve(request, timeoutMs),
   });
-  const { coordinator: transactions, verifier, callBroker } = exchange;
-  const path = new ProducePath({ ...options, ...shared, budget: shared.produceBudget, verifier });
-  const queueCalls: QueueCalls = new QueueCalls({
-    ...shared,
-    callBroker,
-    produce: path,
-    groups: () => groups,
-  });
-  const groups = new Groups({
-    ...coordinatorPorts,
-    verifier,
-    mayDescribe: createMayDescribe(shared),
-  });
+  const verifier = new Verifier({ ...ports, brokers: router.client, coordinator: transactions });
+  const path = new ProducePath({ ...ports, budget: shared.produceBudget, verifier });
+  const groups = new Groups({ ...ports, verifier, mayDescribe: createMayDescribe(shared) });
   const markers = new MarkerRouter({
     ...shared,
-    data: new PartitionMarkerWriter({ ...options, ...shared }),
+    data: new PartitionMarkerWriter(ports),
     offsets: { topic: offsetsTopic, writer: groups },
   });
-  const backups: Backups | undefined = createBackups(shared, { nodeId, groups, callBroker });
   return {
-    backups,
     produce: { path, scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }) },
     producerIds,
     groups,
-    exchange,
+    router,
+    callPeer: router.call,
     transactions,
-    verifier,
     markers,
-    queueCalls,
-    scheduler: new Scheduler({ ...coordinatorPorts, leaders: queueCalls }),
-    schemas: new LazySchemaRegistry(coordinatorPorts, options.openSchemaRegistry),
+    schemas: new LazySchemaRegistry(ports, options.openSchemaRegistry),
   };
-}
-
-function createBackups(
-  { remote, clock, partitions }: Shared,
-  parts: Pick<Backups["context"], "nodeId" | "groups" | "callBroker">,
-): Backups | undefined {
-  return remote && new Backups({ ...remote.context, ...parts, remote, clock, partitions });
 }
 
 function createRequestPaths(options: BrokerOptions, shared: Shared, state: StartedState) {
   const { rack, selectsByRack } = options.config;
   const { view, sync } = shared;
   const coordinators = createCoordinators(options, shared, state);
-  const { groups, transactions, queueCalls } = coordinators;
+  const { groups, transactions } = coordinators;
   return {
     ...coordinators,
     fetch: new FetchPath({ ...shared, rack, selectsByRack }),
-    share: new SharePath({ ...options, ...shared, store: queueCalls, leaders: queueCalls }),
     offsets: new OffsetLister(shared),
     backlogs: new BacklogReader(shared),
     deleter: new RecordDeleter(shared),
@@ -251,7 +189,6 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
   return {
     isr: new IsrManager({ nodeId, incarnationId, brokerEpoch, client, timers }),
     senders,
-    otherReplicas: new OtherReplicas({ ...shared, nodeId, peers, listener: replicationListener }),
     scrubCounts: { verifiedBytes: 0, corruptRanges: 0, repairedRanges: 0 },
     moves: new MoveReporter({ view, partitions, senders }),
     receivers: new ReplicationReceivers({

@@ -3,8 +3,9 @@ import type { Pause } from "./admission/large-requests.ts";
 
 /**
  * Contributes facts to a broker's health report. To report something new, add a field to
- * `BrokerReport`, return it from a source, and add a rule to "@sordini/model/health". The CLI, the
- * console, the metrics and the simulator then all show the finding. A source never rejects.
+ * `BrokerReport` and to `readReport`, return it from a source, and add a rule to
+ * "@sordini/model/health". The CLI, the console, the metrics and the simulator then all show the
+ * finding. A source never rejects.
  */
 export type HealthSource = (
   scope: HealthScope,

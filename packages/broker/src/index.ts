@@ -8,7 +8,8 @@ export type { Backlog } from "./fetch/backlogs.ts";
 export type * from "./meter.ts";
 export type * from "./ports.ts";
 export type * from "./queue-ports.ts";
-export type * from "./repair-ports.ts";
+export { type EncodedCall, PeerCallTable, serving } from "./peer-calls.ts";
+export { encodeBody } from "./peer-codec.ts";
 export { defaultRemoteLimits, type RemoteLimits } from "./remote/context.ts";
 export type { RemoteStatus } from "./remote/remote-storage.ts";
 export { Throttle } from "./quotas/throttle.ts";
@@ -21,7 +22,7 @@ export type * from "./share/api.ts";
 export type * from "./transactions/api.ts";
 export type { TransactionDescription } from "@sordini/coordinators/transactions";
 export type * from "./transaction-ports.ts";
-export type * from "./transaction-stream.ts";
+export type * from "./peer-stream.ts";
 export { transactionStateTopic } from "./transactions/state-topic.ts";
 export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
@@ -67,10 +68,11 @@ export type {
   PipelineOptions,
   RequestObserver,
 } from "./requests/pipeline.ts";
-export { eventEntriesPerResponseMax } from "./controller/event-collector.ts";
+export { eventCalls, eventEntriesPerResponseMax } from "./controller/event-collector.ts";
 export * from "./statistics/broker-statistics.ts";
 export type * from "./statistics/group-progress.ts";
 export * from "./statistics/queue-progress.ts";
+export { type BacklogQuery, readBacklogs, readGroups } from "./statistics/peer-calls.ts";
 export { runInSlices } from "./statistics/run-in-slices.ts";
 export { checkRepeats } from "./coordinator/repeats.ts";
 export type { ShareOffset } from "./requests/share-group-operations.ts";

@@ -1,5 +1,4 @@
 import type { ControllerAddress, Endpoint, Failure, Millis, NodeId, Offset } from "@sordini/base";
-import type { EventPage, EventQuery } from "@sordini/model";
 import type {
   CommandReply,
   CommittedEntry,
@@ -17,9 +16,9 @@ import type {
   SessionHeartbeat,
 } from "@sordini/metadata";
 import type { Caller } from "./admission/caller.ts";
-import type { RepairPeer } from "./repair-ports.ts";
+import type { EncodedCall } from "./peer-calls.ts";
 import type { ReceiverEvents, ReceiverStream, ReplicationHello } from "./replication-stream.ts";
-import type { CallerEvents, CallerStream, TransactionHello } from "./transaction-stream.ts";
+import type { CallerEvents, CallerStream, PeerHello } from "./peer-stream.ts";
 
 /** The broker's connections to other nodes: gRPC in production, a fake network in the simulator. */
 export interface Peers {
@@ -30,14 +29,10 @@ export interface Peers {
     events: ReceiverEvents,
   ): ReceiverStream;
   /**
-   * Opens a stream for verifications and transaction markers to another broker. No event is
+   * Opens the stream for ordered calls, such as markers, to another broker. No event is
    * delivered before this returns.
    */
-  openTransactionStream(
-    target: Endpoint,
-    hello: TransactionHello,
-    events: CallerEvents,
-  ): CallerStream;
+  openPeerStream(target: Endpoint, hello: PeerHello, events: CallerEvents): CallerStream;
   /** Opens the broker's session with a controller, which may not be the active one. */
   openSession(
     controller: ControllerAddress,
@@ -70,12 +65,14 @@ export interface Peers {
     controller: ControllerAddress,
     timeoutMs: Millis,
   ): Promise<QuorumDescription | Redirect>;
-  /** Returns the repair calls of another broker. Each fails after `timeoutMs`. */
-  repairPeer(node: NodeAddress, timeoutMs: Millis): RepairPeer;
+  /** Sends a direct call of broker `brokerId` to a node's `PeerCallTable`. Never rejects. */
+  call(
+    node: NodeAddress,
+    call: EncodedCall & { readonly brokerId: NodeId },
+    timeoutMs: Millis,
+  ): Promise<Uint8Array | Failure>;
   /** Resolves to whether a broker responds on a connection that carries no data. Never rejects. */
   ping(broker: NodeAddress, timeoutMs: Millis): Promise<boolean>;
-  /** Reads one page of another node's recent events. Never rejects. */
-  readEvents(node: NodeAddress, query: EventQuery, timeoutMs: Millis): Promise<EventPage | Failure>;
 }
 
 /** The listener on which a node serves other nodes in one of its roles. */

@@ -15,8 +15,8 @@ import type {
   CallerEvents,
   CallerStream,
   PeerCall,
-  TransactionHello,
-} from "../src/transaction-stream.ts";
+  PeerHello,
+} from "../src/peer-stream.ts";
 import type { ScriptedController } from "./scripted-controller.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
@@ -87,8 +87,8 @@ export class MemoryNetwork {
     return {
       openReplication: (target, hello, events) =>
         this.#openReplication({ from: node, to: target.port }, hello, events),
-      openTransactionStream: (target, hello, events) =>
-        this.#openTransactionStream({ from: node, to: target.port }, hello, events),
+      openPeerStream: (target, hello, events) =>
+        this.#openPeerStream({ from: node, to: target.port }, hello, events),
       openSession: (controller, registration, events) =>
         this.#openSession({ from: node, to: controller.nodeId }, registration, events),
       forward: (controller, { command }, timeoutMs) => {
@@ -98,14 +98,11 @@ export class MemoryNetwork {
         const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
         return response as Promise<CommandReply | Redirect>;
       },
-      repairPeer: ({ nodeId }) => {
-        const peer = this.#isUp(node, nodeId) ? this.brokers.get(nodeId)?.repairPeer : undefined;
-        const refuse = async () => failure("BROKER_NOT_AVAILABLE", "connection refused");
-        return peer ?? { readRange: refuse, verifyReplica: refuse };
+      call: async ({ nodeId }, call, timeoutMs) => {
+        const broker = this.#isUp(node, nodeId) ? this.brokers.get(nodeId) : undefined;
+        if (broker === undefined) return failure("BROKER_NOT_AVAILABLE", "connection refused");
+        return broker.peerCalls.serve(call, "direct", timeoutMs);
       },
-      readEvents: async ({ nodeId }, query) =>
-        this.brokers.get(nodeId)?.events.read(query) ??
-        failure("BROKER_NOT_AVAILABLE", "connection refused"),
       reportLogs: async (controller, report, timeoutMs) => {
         const respond = () => {
           this.#active().reportLogs(report);
@@ -155,7 +152,7 @@ export class MemoryNetwork {
     };
   }
 
-  #openTransactionStream(ends: Ends, hello: TransactionHello, events: CallerEvents): CallerStream {
+  #openPeerStream(ends: Ends, hello: PeerHello, events: CallerEvents): CallerStream {
     let callee: CalleeEvents | undefined;
     let caller: CallerEvents | undefined = events;
     const connection = this.#connect(ends, (reason) => {
@@ -163,7 +160,7 @@ export class MemoryNetwork {
       caller?.onClosed(reason);
     });
     this.#deliver(connection, () => {
-      const accepted = this.brokers.get(ends.to)?.acceptTransactionStream(hello, {
+      const accepted = this.brokers.get(ends.to)?.acceptPeerStream(hello, {
         send: (results) => this.#deliver(connection, () => caller?.onResults(results)),
         close: (reason) => this.#break(connection, reason.message),
       });

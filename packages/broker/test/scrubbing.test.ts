@@ -1,6 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import { FileError } from "@sordini/storage";
 import { expect, test } from "vitest";
+import { verifyReplica } from "../src/maintenance/repair-calls.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 import { Mover } from "./moving-cluster.ts";
@@ -381,11 +382,11 @@ test("a salvaged leader serves and vouches for nothing until that is recorded (I
   await startSalvaged();
   await cluster.time.until(() => cluster.state(ref).leader === 1, 25_000);
   const isIntact = async ({ leaderEpoch }: { leaderEpoch: number }) => {
-    const request = { ...ref, brokerId: 2, leaderEpoch, ageMsMax: 60_000 };
+    const request = { ...ref, leaderEpoch, ageMsMax: 60_000 };
     await cluster.time.advance(500);
-    await cluster.broker(1).repairPeer.verifyReplica(request);
+    await cluster.broker(1).peerCalls.run(verifyReplica, request, 0);
     await cluster.time.advance(500);
-    return cluster.broker(1).repairPeer.verifyReplica(request);
+    return cluster.broker(1).peerCalls.run(verifyReplica, request, 0);
   };
   const before = cluster.state(ref);
   expect(await isIntact(before)).toEqual({ isIntact: false });

@@ -1,10 +1,10 @@
 import { type Failure, isFailure } from "@sordini/base";
 import { expect, test } from "vitest";
-import type { CalleeEvents, PeerMarker, PeerResult, TransactionHello } from "../src/index.ts";
+import type { CalleeEvents, PeerMarker, PeerResult, PeerHello } from "../src/index.ts";
 import { TransactionCluster } from "./transaction-cluster.ts";
 
 /** Opens a stream to broker 2 in the name of broker 3. */
-function open(cluster: TransactionCluster, changes: Partial<TransactionHello> = {}) {
+function open(cluster: TransactionCluster, changes: Partial<PeerHello> = {}) {
   const { brokerEpoch, directoryIds } = cluster.controller.image.brokers.get(3)!;
   const { clusterId } = cluster.broker(2).metadata;
   const hello = { clusterId, brokerId: 3, brokerEpoch, directoryIds, toBrokerId: 2, streamId: 5 };
@@ -12,7 +12,7 @@ function open(cluster: TransactionCluster, changes: Partial<TransactionHello> = 
   const closings: Failure[] = [];
   const events = cluster
     .broker(2)
-    .acceptTransactionStream(
+    .acceptPeerStream(
       { ...hello, ...changes },
       { send: (more) => results.push(...more), close: (reason) => closings.push(reason) },
     );
@@ -42,7 +42,7 @@ async function sendMarker(
 
 test("only a registered broker can open a stream", async () => {
   const cluster = await TransactionCluster.create();
-  const forgeries: [Partial<TransactionHello>, string][] = [
+  const forgeries: [Partial<PeerHello>, string][] = [
     [{ clusterId: "another" }, "INCONSISTENT_CLUSTER_ID"],
     [{ toBrokerId: 1 }, "NOT_LEADER_OR_FOLLOWER"],
     [{ brokerId: 9 }, "BROKER_ID_NOT_REGISTERED"],

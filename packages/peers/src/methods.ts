@@ -7,7 +7,7 @@ import {
   raftService,
   relayedBytesMax,
   relayService,
-  transactionPeerService,
+  peerStreamService,
 } from "./rpc/index.ts";
 import { controlMessageBytesMax, forwardedBytesMax, publicMessageBytesMax } from "./limits.ts";
 
@@ -54,7 +54,7 @@ const publicMethods = new Set<Method>([
 /** The size limits for requests. All other methods have `controlMessageBytesMax`. */
 const messageLimits = new Map<Method, number>([
   [controllerService.forward, forwardedBytesMax],
-  [transactionPeerService.exchange, messageBytesMax],
+  [peerStreamService.exchange, messageBytesMax],
   [relayService.relay, 2 * relayedBytesMax],
   [raftService.deliver, messageBytesMax],
 ]);

@@ -1,19 +1,17 @@
 import { assert, type NodeId } from "@sordini/base";
 import {
   controllerService,
-  eventPeerService,
   type Method,
-  metricsPeerService,
   nodeService,
   type Origin,
   quorumService,
   raftService,
   type ReceivedRequestOf,
-  repairPeerService,
   replicationService,
   type ServerStream,
   toStatusError,
-  transactionPeerService,
+  peerCallService,
+  peerStreamService,
   type UnaryHandler,
 } from "./rpc/index.ts";
 import type { ConnectionIdentity, NodeClaim } from "@sordini/security";
@@ -55,12 +53,8 @@ const senders = new Map<Method, Sender>([
   row(controllerService.forward, "broker", namesNoNode),
   row(quorumService.describeQuorum, "broker", namesNoNode),
   row(replicationService.replicate, "broker", ({ hello }) => hello?.followerId),
-  row(transactionPeerService.exchange, "broker", ({ hello }) => hello?.brokerId),
-  row(eventPeerService.readEvents, "broker", namesNoNode),
-  row(metricsPeerService.reportGroups, "broker", ({ brokerId }) => brokerId),
-  row(metricsPeerService.reportBacklogs, "broker", ({ brokerId }) => brokerId),
-  row(repairPeerService.readRange, "broker", ({ brokerId }) => brokerId),
-  row(repairPeerService.verifyReplica, "broker", ({ brokerId }) => brokerId),
+  row(peerStreamService.exchange, "broker", ({ hello }) => hello?.brokerId),
+  row(peerCallService.call, "broker", ({ brokerId }) => brokerId),
   row(nodeService.identify, null, namesNoNode),
 ]);
 

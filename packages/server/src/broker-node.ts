@@ -6,23 +6,19 @@ import { ThreadedInspector } from "@sordini/compression";
 import { rackSelector } from "@sordini/configs";
 import {
   createGrpcPeers,
-  eventPeerHandlers,
   type GrpcPeers,
   Health,
-  metricsPeerHandlers,
   nodeHandlers,
-  repairPeerHandlers,
   replicationHandlers,
-  transactionPeerHandlers,
+  peerCallHandlers,
+  peerStreamHandlers,
 } from "@sordini/peers";
 import {
-  eventPeerService,
   healthService,
-  metricsPeerService,
   nodeService,
-  repairPeerService,
   replicationService,
-  transactionPeerService,
+  peerCallService,
+  peerStreamService,
 } from "@sordini/peers/rpc";
 import {
   type FileLock,
@@ -226,11 +222,9 @@ function addServices(
   const checkToken = createTokenCheck({ listener: name, incarnationId }, listenerContext);
   const relay = relayHandlers(() => kafka.server());
   server.addRelay(relay, checkToken);
-  server.addForPeers(eventPeerService, eventPeerHandlers(broker.events));
   server.addForPeers(replicationService, replicationHandlers(broker, systemTimers));
-  server.addForPeers(transactionPeerService, transactionPeerHandlers(broker, systemTimers));
-  server.addForPeers(repairPeerService, repairPeerHandlers(broker.repairPeer));
-  server.addForPeers(metricsPeerService, metricsPeerHandlers(broker.statistics, clusterId));
+  server.addForPeers(peerCallService, peerCallHandlers(broker.peerCalls, clusterId));
+  server.addForPeers(peerStreamService, peerStreamHandlers(broker, systemTimers));
 }
 
 function createUserClients(

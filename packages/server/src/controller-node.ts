@@ -1,6 +1,6 @@
 import { type Failure, isFailure, type LogSink, type Rng, type Uuid } from "@sordini/base";
 import type { EventLog } from "@sordini/model";
-import { createControllerApi, type Endpoint } from "@sordini/broker";
+import { createControllerApi, type Endpoint, eventCalls, PeerCallTable } from "@sordini/broker";
 import {
   ContradictionError,
   Controller,
@@ -13,7 +13,7 @@ import {
 import {
   checkCommand,
   controllerHandlers,
-  eventPeerHandlers,
+  peerCallHandlers,
   GrpcRaftTransport,
   Health,
   nodeHandlers,
@@ -24,7 +24,7 @@ import { type InitialCredential, NewerRecordError } from "@sordini/metadata";
 import { defaultRaftOptions } from "@sordini/raft";
 import {
   controllerService,
-  eventPeerService,
+  peerCallService,
   healthService,
   nodeService,
   quorumService,
@@ -144,7 +144,8 @@ export class ControllerNode {
           timers: systemTimers,
         }),
       );
-      server.add(eventPeerService, eventPeerHandlers(options.events));
+      const peerCalls = new PeerCallTable().add(eventCalls(options.events));
+      server.add(peerCallService, peerCallHandlers(peerCalls, clusterId));
       server.add(healthService, health.handlers());
       server.add(nodeService, nodeHandlers({ nodeId, clusterId, role: "controller" }));
     }

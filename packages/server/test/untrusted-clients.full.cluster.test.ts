@@ -198,7 +198,7 @@ test("only a registered broker can write markers", async () => {
   const forge = (endpoint: { host: string; port: number }) =>
     new Promise((settle) => {
       const events = { onResults: settle, onClosed: settle };
-      const stream = peers.openTransactionStream(endpoint, hello, events);
+      const stream = peers.openPeerStream(endpoint, hello, events);
       stream.send([{ callId: 1, timeoutMs: 1_000, request }]);
     });
   const clients = { host: "127.0.0.1", port: Number(cluster.bootstrap.split(/[:,]/)[1]) };

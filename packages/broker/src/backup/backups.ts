@@ -13,7 +13,6 @@ import {
   putDocument,
   summaryOf,
 } from "@sordini/remote";
-import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
 import { asStoreError, repeat } from "../remote/context.ts";
 import { capture, findDeletedPositions, refreshMetadata, retryForAWhile } from "./capture.ts";
 import { type BackupContext, BackupError } from "./context.ts";
@@ -23,7 +22,7 @@ const capturesMax = 3;
 const reviewIntervalMs = 60_000;
 
 /** Creates and expires backups. The live broker with the lowest id does so periodically. */
-export class Backups implements CoordinatorLifecycle {
+export class Backups {
   readonly context: BackupContext;
   #job: { cancel(): void } | null = null;
   #running: Promise<unknown> = Promise.resolve();
@@ -42,11 +41,9 @@ export class Backups implements CoordinatorLifecycle {
     this.#reviewedAtMs = context.clock.monotonicMs();
   }
 
-  onLeader(): void {}
-
-  onMetadata(): void {
+  start(): void {
     const { timers, limits } = this.context;
-    this.#job ??= repeat(timers, limits.retryMs, () => this.#check().then(() => limits.retryMs));
+    this.#job = repeat(timers, limits.retryMs, () => this.#check().then(() => limits.retryMs));
   }
 
   stop(): void {

@@ -4,7 +4,7 @@ import type { Groups } from "../groups/groups.ts";
 import type { RemoteContext } from "../remote/context.ts";
 import type { RemoteStorage } from "../remote/remote-storage.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import type { CallBroker } from "../transaction-stream.ts";
+import type { CallPeer } from "../peer-calls.ts";
 
 export interface BackupContext extends RemoteContext {
   readonly nodeId: NodeId;
@@ -12,7 +12,7 @@ export interface BackupContext extends RemoteContext {
   readonly remote: RemoteStorage;
   readonly partitions: PartitionTable;
   readonly groups: Pick<Groups, "readShard" | "cutShard">;
-  readonly callBroker: CallBroker;
+  readonly callPeer: CallPeer;
 }
 
 /** Ends an attempt to create a backup. */

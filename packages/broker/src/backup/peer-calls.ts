@@ -19,7 +19,13 @@ import { internalTimeoutMs } from "../limits.ts";
 import { isUploadedTopic } from "../remote/remote-storage.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { PeerBackup } from "../transaction-stream.ts";
+import {
+  partitionFields,
+  type PeerCallRow,
+  peerMethod,
+  type PeerMethod,
+  serving,
+} from "../peer-calls.ts";
 import { appTopicsOf } from "./app-topics.ts";
 import type { BackupContext } from "./context.ts";
 import { exportGroups } from "./export-groups.ts";
@@ -27,19 +33,12 @@ import { exportGroups } from "./export-groups.ts";
 export const uploadsPerCallMax = 1_000;
 
 const uploadSchema = v.object({
-  topicId: v.string(),
-  partition: quantity,
+  ...partitionFields,
   /** The epoch keeps a deposed leader from reporting its old high watermark. */
   leaderEpoch: quantity,
   /** Null stands for the present high watermark. */
   end: v.nullable(quantity),
 });
-
-const requestSchema = v.union([
-  v.object({ shard: quantity }),
-  v.object({ reupload: v.pick(uploadSchema, ["topicId", "partition"]) }),
-  v.object({ uploads: v.pipe(v.array(uploadSchema), v.maxLength(uploadsPerCallMax)) }),
-]);
 
 const shardSchema = v.object({
   groups: v.array(backupGroupSchema),
@@ -61,16 +60,36 @@ const resultSchema = v.union([
 
 export type ShardExport = v.InferOutput<typeof shardSchema>;
 export type Upload = v.InferOutput<typeof uploadSchema>;
-type Request = v.InferOutput<typeof requestSchema>;
+
+const readShard = peerMethod({
+  name: "exportGroups",
+  route: "stream",
+  request: v.object({ shard: quantity }),
+  response: shardSchema,
+});
+
+const uploadPartitions = peerMethod({
+  name: "uploadPartitions",
+  route: "stream",
+  request: v.pipe(v.array(uploadSchema), v.maxLength(uploadsPerCallMax)),
+  response: v.array(resultSchema),
+});
+
+const reupload = peerMethod({
+  name: "reupload",
+  route: "stream",
+  request: v.object(partitionFields),
+  response: v.null(),
+});
 
 /** Reads the groups of one partition of `__consumer_offsets` from its leader. */
 export function requestGroups(context: BackupContext, brokerId: NodeId, shard: number) {
-  return call(context, { brokerId, request: { shard } }, shardSchema);
+  return call(context, readShard, { brokerId, request: { shard } });
 }
 
 /** Makes a leader upload partitions, and waits a few seconds for that. */
 export function requestUploads(context: BackupContext, brokerId: NodeId, uploads: Upload[]) {
-  return call(context, { brokerId, request: { uploads } }, v.array(resultSchema));
+  return call(context, uploadPartitions, { brokerId, request: uploads });
 }
 
 /** Makes the leaders of a topic replace its copies, which may have corrupt or missing objects. */
@@ -83,8 +102,7 @@ export async function requestReupload(
     return failure("INVALID_REQUEST", `No uploaded topic is named ${quoted(name)}`);
   }
   for (const { topicId, partition, leader: brokerId } of partitionsOf(topic)) {
-    const request = { reupload: { topicId, partition } };
-    const failed = await call(context, { brokerId, request }, v.null());
+    const failed = await call(context, reupload, { brokerId, request: { topicId, partition } });
     if (failed === null) continue;
     return failure(
       "INVALID_REQUEST",
@@ -94,44 +112,36 @@ export async function requestReupload(
   return null;
 }
 
-async function call<T>(
-  { callBroker, limits }: BackupContext,
+async function call<Request, Response>(
+  { callPeer, limits }: BackupContext,
+  method: PeerMethod<Request, Response>,
   { brokerId, request }: { readonly brokerId: NodeId; readonly request: Request },
-  schema: v.GenericSchema<unknown, T>,
-): Promise<T | Failure> {
+): Promise<Response | Failure> {
   if (brokerId < 0) return failure("LEADER_NOT_AVAILABLE", "It has no leader");
-  const json = JSON.stringify(request);
   const timeoutMs = Math.min(internalTimeoutMs / 2, limits.backupWaitMs);
-  const reply = await callBroker(brokerId, { kind: "backup", json }, timeoutMs);
-  return isFailure(reply) ? reply : parse(reply.json, schema);
+  return callPeer(method, request, { nodeId: brokerId, timeoutMs });
 }
 
-/** Serves one call within `timeoutMs`. `context` is undefined on a broker without a store. */
-export async function serveBackupCall(
-  context: BackupContext | undefined,
-  json: string,
-  timeoutMs: Millis,
-): Promise<PeerBackup | Failure> {
+/** Returns the handlers of these calls. `context` is undefined on a broker without a store. */
+export function backupCalls(context: BackupContext | undefined): PeerCallRow[] {
   if (context === undefined) {
-    return failure("INVALID_CONFIG", "Its leader has no sordini.object.store.url");
+    const handle = () => failure("INVALID_CONFIG", "Its leader has no sordini.object.store.url");
+    return [readShard, uploadPartitions, reupload].map((method) => ({ method, handle }));
   }
-  const request = parse(json, requestSchema);
-  if (isFailure<Request>(request)) return request;
-  if ("reupload" in request) {
-    return context.remote.reupload(request.reupload) ?? { kind: "backup", json: "null" };
-  }
-  if ("uploads" in request) {
-    const results = request.uploads.map((each) => upload(context, each, timeoutMs));
-    return { kind: "backup", json: JSON.stringify(await Promise.all(results)) };
-  }
-  return exportShard(context, request.shard, timeoutMs);
+  return [
+    serving(readShard, ({ shard }, timeoutMs) => exportShard(context, shard, timeoutMs)),
+    serving(uploadPartitions, (uploads, timeoutMs) =>
+      Promise.all(uploads.map((each) => upload(context, each, timeoutMs))),
+    ),
+    serving(reupload, (partition) => context.remote.reupload(partition)),
+  ];
 }
 
 async function exportShard(
   { groups, view }: BackupContext,
   shard: number,
   timeoutMs: Millis,
-): Promise<PeerBackup | Failure> {
+): Promise<ShardExport | Failure> {
   const state = await groups.readShard(shard, timeoutMs);
   if (isFailure<CoordinatorState>(state)) return state;
   const isApp = (groupId: string) =>
@@ -140,7 +150,10 @@ async function exportShard(
   if (isFailure<OffsetsCut>(cut)) return cut;
   const { offsets, ...transactions } = cut;
   const exported = exportGroups({ ...state.image, offsets }, view.image);
-  return { kind: "backup", json: JSON.stringify({ groups: exported, ...transactions }) };
+  // Nothing else validates the shards of the broker that writes the backup.
+  const parsed = v.safeParse(shardSchema, { groups: exported, ...transactions });
+  if (parsed.success) return parsed.output;
+  return failure("INVALID_REQUEST", `A backup cannot store a group: ${parsed.issues[0].message}`);
 }
 
 async function upload(
@@ -166,9 +179,4 @@ async function upload(
 export function copyOf(pointer: RemotePointer | undefined): BackupPartition {
   const { manifest = null, logStart = 0, end = 0, bytes = 0 } = pointer ?? {};
   return { manifest, logStart, end: Math.max(logStart, end), bytes };
-}
-
-function parse<T>(json: string, schema: v.GenericSchema<unknown, T>): T | Failure {
-  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), json);
-  return parsed.success ? parsed.output : failure("INVALID_REQUEST", "A backup call is malformed");
 }

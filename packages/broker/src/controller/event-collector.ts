@@ -1,7 +1,22 @@
 import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
-import type { EventCursor, EventLog, EventPage, EventQuery, RecordedEvent } from "@sordini/model";
+import {
+  type EventCursor,
+  type EventLog,
+  type EventPage,
+  type EventQuery,
+  isEventType,
+  type RecordedEvent,
+} from "@sordini/model";
 import { brokersOf } from "@sordini/metadata";
-import type { NodeAddress, Peers } from "../ports.ts";
+import * as v from "valibot";
+import {
+  type CallPeer,
+  integer,
+  type PeerCallRow,
+  peerMethod,
+  quantity,
+  serving,
+} from "../peer-calls.ts";
 import type { ActiveController } from "./active-controller.ts";
 import type { ClusterView } from "./cluster-view.ts";
 
@@ -33,12 +48,9 @@ export interface CollectedEvents {
 
 export interface EventCollectorOptions {
   readonly nodeId: NodeId;
-  readonly events: Pick<EventLog, "read">;
   readonly view: ClusterView;
   readonly active: ActiveController;
-  readonly peers: Pick<Peers, "readEvents">;
-  /** The listener on which brokers reach each other. */
-  readonly listener: string;
+  readonly callPeer: CallPeer;
 }
 
 /** Reads the recent events of all nodes. It needs no active controller (docs/adr/0052). */
@@ -82,21 +94,56 @@ export class EventCollector {
     return [...new Set([nodeId, ...brokers, ...controllers])].sort((a, b) => a - b);
   }
 
-  async #read(nodeId: NodeId, query: EventQuery): Promise<EventPage | Failure> {
-    const { nodeId: ownId, events, peers } = this.#options;
-    if (nodeId === ownId) return events.read(query);
-    const address = this.#addressOf(nodeId);
-    if (address !== undefined) return peers.readEvents(address, query, nodeTimeoutMs);
-    return failure("BROKER_NOT_AVAILABLE", `Broker ${nodeId} has no listener for other brokers`);
-  }
-
   /** A node with both roles has one event log, which either of its listeners serves. */
-  #addressOf(nodeId: NodeId): NodeAddress | undefined {
-    const { view, active, listener } = this.#options;
-    const voter = active.voters.find((each) => each.nodeId === nodeId);
-    if (voter !== undefined) return { ...voter, role: "controller" };
-    const endpoints = view.image.brokers.get(nodeId)?.endpoints ?? [];
-    const endpoint = endpoints.find((each) => each.listener === listener);
-    return endpoint && { nodeId, host: endpoint.host, port: endpoint.port, role: "broker" };
+  #read(nodeId: NodeId, query: EventQuery): Promise<EventPage | Failure> {
+    const { active, callPeer } = this.#options;
+    const role = active.voters.some((each) => each.nodeId === nodeId) ? "controller" : "broker";
+    return callPeer(readEvents, query, { nodeId, role, timeoutMs: nodeTimeoutMs });
   }
 }
+
+/** Lets brokers read the events of a broker or a controller. */
+export function eventCalls(log: Pick<EventLog, "read">): PeerCallRow[] {
+  return [serving(readEvents, (query) => log.read(query))];
+}
+
+const cursorSchema = v.object({ startedAtMs: v.number(), sequence: integer });
+const subjectFields = {
+  topic: v.optional(v.string()),
+  group: v.optional(v.string()),
+  count: quantity,
+};
+const eventSchema = v.object({
+  ...subjectFields,
+  type: v.string(),
+  level: v.picklist(["info", "warn"]),
+  message: v.string(),
+  cause: v.optional(v.string()),
+  nodeId: integer,
+  timeMs: v.number(),
+  partition: v.optional(integer),
+  broker: v.optional(integer),
+  subjects: v.array(v.object(subjectFields)),
+});
+
+const readEvents = peerMethod<EventQuery, EventPage>({
+  name: "readEvents",
+  route: "direct",
+  request: v.object({
+    after: v.nullable(cursorSchema),
+    sinceMs: v.number(),
+    entriesMax: v.pipe(quantity, v.maxValue(eventEntriesPerResponseMax)),
+  }),
+  response: v.object({
+    // This node cannot tell which permissions the event types of a newer version need.
+    events: v.pipe(
+      v.array(eventSchema),
+      v.transform((all) =>
+        all.flatMap(({ type, ...rest }) => (isEventType(type) ? { type, ...rest } : [])),
+      ),
+    ),
+    cursor: cursorSchema,
+    hasMore: v.boolean(),
+    hasGap: v.boolean(),
+  }),
+});

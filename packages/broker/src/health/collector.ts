@@ -1,4 +1,4 @@
-import type { NodeId } from "@sordini/base";
+import { isFailure, type NodeId } from "@sordini/base";
 import { brokersOf, isLive } from "@sordini/metadata";
 import {
   assessHealth,
@@ -9,18 +9,20 @@ import {
 } from "@sordini/model/health";
 import { yieldToEventLoop } from "@sordini/storage";
 import type { HealthScope, HealthSource } from "../health-source.ts";
-import { entriesPerStepMax, healthReportersMax } from "../limits.ts";
+import { entriesPerStepMax, healthReportersMax, internalTimeoutMs } from "../limits.ts";
+import { type CallPeer, serving } from "../peer-calls.ts";
 import { inspectCluster, type InspectionOptions } from "./cluster-inspection.ts";
 import { coreFacts, type CoreFactsOptions } from "./core-facts.ts";
+import { readReport } from "./read-report.ts";
 
-export type HealthCollectorOptions = CoreFactsOptions &
-  InspectionOptions & { readonly nodeId: NodeId };
-
-/** Resolves to true if the broker responds to a request. It never rejects. */
-export type ProbeBroker = (brokerId: NodeId) => Promise<boolean>;
+export interface HealthCollectorOptions extends CoreFactsOptions, Omit<InspectionOptions, "clock"> {
+  readonly nodeId: NodeId;
+  readonly callPeer: CallPeer;
+}
 
 /** Collects a broker's health facts for all of their readers (docs/design/broker-features.md). */
 export class HealthCollector {
+  readonly peerCalls = [serving(readReport, () => this.report())];
   readonly #options: HealthCollectorOptions;
   readonly #sources: HealthSource[] = [];
 
@@ -44,24 +46,27 @@ export class HealthCollector {
    * Applies the rules of `cluster health`, without checking ACLs. The first few brokers check the
    * whole cluster, and the others only themselves. It may take seconds.
    */
-  async check(probe: ProbeBroker): Promise<readonly Finding[]> {
+  async check(): Promise<readonly Finding[]> {
     const { nodeId } = this.#options;
-    const own: BrokerProbe = { kind: "report", ...(await this.report()) };
     if (!this.#checksCluster()) {
       return assessHealth({
         source: { kind: "public", reason: "Other brokers check the cluster", hasController: true },
-        brokers: [{ nodeId, isFenced: false, mode: "active", probe: own }],
+        brokers: [{ nodeId, isFenced: false, mode: "active", probe: await this.#probe(nodeId) }],
         partitions: [],
       }).findings;
     }
     const request = { brokerId: null, listener: "" };
     const cluster = await inspectCluster(this.#options, request, this.#ownScope());
-    const probes = cluster.brokers.map(async ({ nodeId: brokerId }): Promise<BrokerProbe> => {
-      if (brokerId === nodeId) return own;
-      if (await probe(brokerId)) return { kind: "refused", reason: "It checks its own disks" };
-      return { kind: "silent", reason: "It does not respond" };
-    });
+    const probes = cluster.brokers.map((broker) => this.#probe(broker.nodeId));
     return assessHealth(clusterFactsOf(cluster, await Promise.all(probes))).findings;
+  }
+
+  async #probe(nodeId: NodeId): Promise<BrokerProbe> {
+    const target = { nodeId, timeoutMs: internalTimeoutMs };
+    const report = await this.#options.callPeer(readReport, null, target);
+    return isFailure(report)
+      ? { kind: "silent", reason: report.message }
+      : { ...report, kind: "report" };
   }
 
   /** A broker without a session cannot know whether the usual reporters are still running. */

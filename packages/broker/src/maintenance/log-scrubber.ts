@@ -6,7 +6,13 @@ import {
   type RangeCopy,
   yieldToEventLoop,
 } from "@sordini/storage";
-import type { ReadRangeRequest, RepairPeer, VerifyReplicaRequest } from "../repair-ports.ts";
+import { serving } from "../peer-calls.ts";
+import {
+  readRange,
+  type ReadRangeRequest,
+  verifyReplica,
+  type VerifyReplicaRequest,
+} from "./repair-calls.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { LogCleaner } from "./log-cleaner.ts";
 import { needsRepair, RangeRepairer, type RangeRepairerOptions } from "./range-repairer.ts";
@@ -28,7 +34,11 @@ export interface LogScrubberOptions extends RangeRepairerOptions {
  * Verifies the logs of this broker in throttled rounds, so that corruption is repaired while the
  * other replicas still have intact copies. It also serves their repairs (docs/adr/0078).
  */
-export class LogScrubber implements RepairPeer {
+export class LogScrubber {
+  readonly peerCalls = [
+    serving(readRange, (request) => this.readRange(request)),
+    serving(verifyReplica, (request) => this.verifyReplica(request)),
+  ];
   readonly #options: LogScrubberOptions;
   readonly #repairer: RangeRepairer;
   readonly #roundThrottler: Throttler;

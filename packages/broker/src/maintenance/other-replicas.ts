@@ -13,8 +13,8 @@ import type { PossibleLosses } from "@sordini/replication";
 import type { PartitionLog, RangeCopy } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { slowRetryMs } from "../limits.ts";
-import type { Peers } from "../ports.ts";
-import type { ReadRangeRequest, RepairPeer } from "../repair-ports.ts";
+import type { CallPeer } from "../peer-calls.ts";
+import { readRange, type ReadRangeRequest, verifyReplica } from "./repair-calls.ts";
 import type { FollowerReplica } from "../replicas/follower-replica.ts";
 import type { LeaderEvidence } from "../replicas/quarantine.ts";
 
@@ -22,10 +22,8 @@ const timeoutMs = 5_000;
 
 export interface OtherReplicasOptions {
   readonly nodeId: NodeId;
-  /** The name of the inter-broker listener. */
-  readonly listener: string;
   readonly view: ClusterView;
-  readonly peers: Pick<Peers, "repairPeer">;
+  readonly callPeer: CallPeer;
   readonly clock: Clock;
   readonly timers: Timers;
 }
@@ -49,13 +47,9 @@ export class OtherReplicas {
   }
 
   /** Resolves to null if the broker cannot be reached, or cannot read its disk. */
-  async readRange(
-    nodeId: NodeId,
-    request: Omit<ReadRangeRequest, "brokerId">,
-  ): Promise<RangeCopy | null> {
-    const brokerId = this.#options.nodeId;
-    const response = await this.#peer(nodeId)?.readRange({ ...request, brokerId });
-    return response === undefined || "error" in response ? null : response;
+  async readRange(nodeId: NodeId, request: ReadRangeRequest): Promise<RangeCopy | null> {
+    const response = await this.#options.callPeer(readRange, request, { nodeId, timeoutMs });
+    return "error" in response ? null : response;
   }
 
   /**
@@ -63,12 +57,12 @@ export class OtherReplicas {
    * by this broker's monotonic clock.
    */
   async isIntact(nodeId: NodeId, state: PartitionState, sinceMs: Millis): Promise<boolean> {
-    const { nodeId: brokerId, clock } = this.#options;
+    const { callPeer, clock } = this.#options;
     const { topicId, partition, leaderEpoch } = state;
     const ageMsMax = Math.ceil(clock.monotonicMs() - sinceMs);
-    const request = { brokerId, topicId, partition, leaderEpoch, ageMsMax };
-    const response = await this.#peer(nodeId)?.verifyReplica(request);
-    return response !== undefined && !("error" in response) && response.isIntact;
+    const request = { topicId, partition, leaderEpoch, ageMsMax };
+    const response = await callPeer(verifyReplica, request, { nodeId, timeoutMs });
+    return !("error" in response) && response.isIntact;
   }
 
   /**
@@ -138,12 +132,6 @@ export class OtherReplicas {
       else high = from;
     }
     return low;
-  }
-
-  #peer(nodeId: NodeId): RepairPeer | undefined {
-    const { view, listener, peers } = this.#options;
-    const endpoint = view.endpointOf(nodeId, listener);
-    return endpoint && peers.repairPeer({ ...endpoint, nodeId, role: "broker" }, timeoutMs);
   }
 }
 

@@ -1,7 +1,6 @@
 import { type Failure, failure, type Millis, type Offset, type Uuid } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
-import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
 import { offsetsTopic } from "../groups/offsets-topic.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -46,7 +45,7 @@ export function isUploadedTopic(name: string): boolean {
 }
 
 /** Copies the partitions that this broker leads to the object store (docs/adr/0109). */
-export class RemoteStorage implements CoordinatorLifecycle {
+export class RemoteStorage {
   readonly context: RemoteContext;
   readonly rebuilder: TieredStateRebuilder;
   readonly deletionLease: DeletionLease;

@@ -4,7 +4,6 @@ import type { EventSink, RemotePointer } from "@sordini/model";
 import type { PartitionLog, RecordInspector } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
-import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition, TieringHost } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -28,7 +27,7 @@ const jobsMax = 16;
  * records of tiered partitions (docs/adr/0110). A partition runs one job at a time. Total retention
  * reads the store, so it has its own queue, and no job waits for it.
  */
-export class Tiering implements CoordinatorLifecycle, TieringHost {
+export class Tiering implements TieringHost {
   readonly reader: RemoteReader;
   readonly #options: TieringOptions;
   /** The partitions that need a job, and whether it applies retention. */

@@ -4,6 +4,7 @@ import type { BackupSummary, GroupBackup } from "@sordini/model";
 import { requestReupload } from "../backup/peer-calls.ts";
 import { restorePositions } from "../backup/restore-group.ts";
 import { appendRestored, type RestoreRecordsRequest } from "../backup/restore-records.ts";
+import type { ObjectStorageCore } from "./feature-cores.ts";
 import { operation } from "./operation.ts";
 import { onCluster } from "./rules.ts";
 
@@ -13,7 +14,11 @@ const noStore = failure(
 );
 
 /** Creates a backup of everything that was committed before the request. */
-export const createBackup = operation<{ readonly reupload?: string | undefined }, BackupSummary>({
+export const createBackup = operation<
+  { readonly reupload?: string | undefined },
+  BackupSummary,
+  ObjectStorageCore
+>({
   authorize: onCluster("alter"),
   audit: (_, created) => [{ resource: auditedCluster, detail: created?.id ?? "create a backup" }],
   handle: async ({ reupload }, { core: { backups } }) => {
@@ -24,7 +29,11 @@ export const createBackup = operation<{ readonly reupload?: string | undefined }
 });
 
 /** Lists the newest backups of this cluster. */
-export const listBackups = operation<{ readonly limit: number }, readonly BackupSummary[]>({
+export const listBackups = operation<
+  { readonly limit: number },
+  readonly BackupSummary[],
+  ObjectStorageCore
+>({
   authorize: onCluster("describe"),
   cost: "query",
   handle({ limit }, { core }) {
@@ -34,7 +43,11 @@ export const listBackups = operation<{ readonly limit: number }, readonly Backup
 });
 
 /** Appends the batches of a backup to a topic that is being restored. */
-export const restoreRecords = operation<RestoreRecordsRequest, { readonly logEnd: Offset }>({
+export const restoreRecords = operation<
+  RestoreRecordsRequest,
+  { readonly logEnd: Offset },
+  ObjectStorageCore
+>({
   authorize: onCluster("alter"),
   cost: ({ batches }) => Math.ceil(batches.length / 1024),
   audit: ({ topicId }, _, { view }) => [
@@ -44,7 +57,7 @@ export const restoreRecords = operation<RestoreRecordsRequest, { readonly logEnd
 });
 
 /** Stores a group's offsets and queue progress in topics that are being restored. */
-export const restoreGroup = operation<GroupBackup, object>({
+export const restoreGroup = operation<GroupBackup, object, ObjectStorageCore>({
   authorize: onCluster("alter"),
   audit: ({ groupId }) => [{ resource: `group:${groupId}` }],
   handle: async (group, { core, context }) => (await restorePositions(core, group, context)) ?? {},

@@ -30,7 +30,7 @@ import * as healthOperations from "./health-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
 import { describeMoves } from "./move-operations.ts";
 import { describeObjectStore } from "./object-store-operations.ts";
-import type { Operation, RequestContext } from "./operation.ts";
+import type { Operation, OperationSet, RequestContext } from "./operation.ts";
 import type { ClientCursor, CursorRequest } from "./partition-operations.ts";
 import * as partitionOperations from "./partition-operations.ts";
 import { type Method, type PipelineOptions, RequestPipeline } from "./pipeline.ts";
@@ -43,11 +43,9 @@ import * as transactionOperations from "./transaction-operations.ts";
 import { shareFetch } from "./share-records.ts";
 import * as userOperations from "./user-operations.ts";
 
-/** The operation table: everything that a client can request from a broker (docs/adr/0034). */
-export const operations = {
+const coreOperations = {
   ...partitionOperations,
   ...groupOperations,
-  ...shareGroupOperations,
   ...transactionOperations,
   ...quotaOperations,
   ...userOperations,
@@ -55,12 +53,9 @@ export const operations = {
   ...metadataOperations,
   ...adminOperations,
   ...aclOperations,
-  ...schedulerOperations,
-  ...backupOperations,
   ...schemaOperations,
   changeQuorum,
   describeMoves,
-  describeObjectStore,
   describeBacklogs,
   describeTraffic,
   describeHistory,
@@ -69,8 +64,14 @@ export const operations = {
   listReassignments,
   alterReplicaLogDirs,
   listEvents,
-  shareFetch,
 };
+
+// The listeners need the types of these rows. A broker serves them only through its features.
+export const queueOperations = { ...shareGroupOperations, ...schedulerOperations, shareFetch };
+export const objectStorageOperations = { ...backupOperations, describeObjectStore };
+
+/** The operation table: everything that a client can request from a broker (docs/adr/0034). */
+export const operations = { ...coreOperations, ...queueOperations, ...objectStorageOperations };
 
 export type OperationName = keyof typeof operations;
 
@@ -83,7 +84,8 @@ export type BrokerApi = Omit<Methods, "fetch"> & FetchMethod & ListenerSupport;
 type Methods = {
   readonly [Name in OperationName]: (typeof operations)[Name] extends Operation<
     infer Request,
-    infer Response
+    infer Response,
+    never
   >
     ? Method<Request, Response>
     : never;
@@ -168,13 +170,19 @@ export type ListenerMetadata = Pick<
   | "consumerSessionTimeoutMs"
 >;
 
-/** Connects every row of the table to the request pipeline. */
-export function createBrokerApi(core: BrokerCore, options: PipelineOptions): BrokerApi {
+/** Connects the broker's own rows, and those of its features, to the request pipeline. */
+export function createBrokerApi(
+  core: BrokerCore,
+  options: PipelineOptions,
+  ofFeatures: readonly OperationSet[] = [],
+): BrokerApi {
   const pipeline = new RequestPipeline(core, options);
-  const methods = Object.entries(operations).map(([name, row]) => [
-    name,
-    pipeline.methodOf(name, row as Operation<unknown, object>),
-  ]);
+  const methods = [{ rows: coreOperations, core }, ...ofFeatures].flatMap((set) =>
+    Object.entries(set.rows).map(([name, row]) => [
+      name,
+      pipeline.methodOf(name, row as Operation<unknown, object>, set.core),
+    ]),
+  );
   return {
     ...(Object.fromEntries(methods) as Omit<BrokerApi, keyof ListenerSupport>),
     ...createListenerSupport(core, options),

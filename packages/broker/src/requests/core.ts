@@ -1,8 +1,6 @@
 import type { Budget, Clock, Failure, Timers } from "@sordini/base";
 import type { AdminCommand, CommandReply } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
-import type { Backups } from "../backup/backups.ts";
-import type { RestorePorts } from "../backup/restore-records.ts";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { DirectoryDescription } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -19,16 +17,13 @@ import type { TrafficSource } from "../meter.ts";
 import type { ConnectionTable } from "../ports.ts";
 import type { ProduceTarget } from "../produce/produce-slices.ts";
 import type { ProducerIds } from "../produce/producer-ids.ts";
-import type { PartitionLeaders, ShareStateStore } from "../queue-ports.ts";
+import type { ShareStateStore } from "../queue-ports.ts";
 import type { ClientQuotas } from "../quotas/client-quotas.ts";
-import type { RemoteStorage } from "../remote/remote-storage.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
-import type { Scheduler } from "../scheduler/scheduler.ts";
 import type { LazySchemaRegistry } from "../schemas/lazy-registry.ts";
-import type { SharePath } from "../share/share-path.ts";
 import type { MarkerWriter } from "../transaction-ports.ts";
 import type { TransactionsApi } from "../transactions/api.ts";
 import type { AclSettings } from "./acl-authorizer.ts";
@@ -61,20 +56,12 @@ export interface BrokerCore extends NodeCore {
   readonly produce: ProduceTarget;
   readonly producerIds: ProducerIds;
   readonly fetch: FetchPath;
-  readonly share: SharePath;
   readonly offsets: OffsetLister;
   readonly backlogs: BacklogReader;
   readonly deleter: RecordDeleter;
-  /** Undefined without an object store. */
-  readonly remote: RemoteStorage | undefined;
   readonly moves: MoveReporter;
   readonly groups: GroupsApi & ShareStateStore;
-  readonly queueCalls: PartitionLeaders;
   readonly transactions: TransactionsApi;
-  readonly scheduler: Scheduler;
-  /** Undefined without an object store. */
-  readonly backups: Backups | undefined;
-  readonly restore: RestorePorts;
   readonly schemas: LazySchemaRegistry;
   readonly markers: MarkerWriter;
   readonly matchTopics: MatchTopics;

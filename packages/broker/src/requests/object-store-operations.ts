@@ -4,12 +4,14 @@ import type { StoredPartition } from "@sordini/model";
 import type { CallRequest, CallResponse } from "@sordini/model/calls";
 import type { RemoteLog } from "../remote/remote-log.ts";
 import { objectStoreStatusOf } from "../remote/object-store-status.ts";
+import type { ObjectStorageCore } from "./feature-cores.ts";
 import { mapInSlices, operation } from "./operation.ts";
 
 /** Describes this broker's uploads, and the partitions of a topic that it leads. */
 export const describeObjectStore = operation<
   CallRequest<"describeObjectStore">,
-  CallResponse<"describeObjectStore">
+  CallResponse<"describeObjectStore">,
+  ObjectStorageCore
 >({
   authorize: ({ topic }, permissions) =>
     permissions.check("describe", clusterResource) ??

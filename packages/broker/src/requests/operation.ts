@@ -107,6 +107,22 @@ export function operation<Request, Response extends object, Core = BrokerCore>(
   return row;
 }
 
+/** Rows of the table, with the components that their handlers receive as `core`. */
+export interface OperationSet {
+  readonly rows: Readonly<Record<string, object>>;
+  readonly core: BrokerCore;
+}
+
+/** Declares a set. The function exists only to check that `core` has what the rows use. */
+export function operationSet<Core extends BrokerCore>(
+  rows: Readonly<
+    Record<string, { handle: (request: never, scope: HandlerScope<NoInfer<Core>>) => unknown }>
+  >,
+  core: Core,
+): OperationSet {
+  return { rows, core };
+}
+
 /** Like `items.map`, but lets other work run whenever the request's time slice is used up. */
 export async function mapInSlices<Item, Result>(
   items: Iterable<Item>,

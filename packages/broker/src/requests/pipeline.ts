@@ -105,6 +105,7 @@ export class RequestPipeline<Core extends NodeCore = BrokerCore> {
   methodOf<Request, Response extends object>(
     name: string,
     operation: Operation<Request, Response, Core>,
+    core: Core = this.#core,
   ): Method<Request, Response> {
     const row = operation as unknown as Row;
     // The outermost step comes first.
@@ -116,7 +117,6 @@ export class RequestPipeline<Core extends NodeCore = BrokerCore> {
       (next: Invoke) => this.#admit(row, next),
     ];
     const invoke = steps.reduceRight((next, step) => step(next), handle(row));
-    const core = this.#core;
     const method = (request: Request, context: RequestContext, encode?: Encoder<object, object>) =>
       invoke({ core, request, context, encode, pause: doNothing, releaseSlot: doNothing });
     return method as Method<Request, Response>;

@@ -5,10 +5,11 @@ import {
 } from "@sordini/coordinators/scheduler";
 import { clusterResource, topicResource } from "@sordini/metadata";
 import type { AlterScheduleRequest } from "../scheduler/types.ts";
+import type { QueueCore } from "./feature-cores.ts";
 import { operation } from "./operation.ts";
 
 /** Schedules, replaces and cancels records. It is authorized and charged like a produce request. */
-export const alterSchedule = operation<AlterScheduleRequest, readonly ChangeResult[]>({
+export const alterSchedule = operation<AlterScheduleRequest, readonly ChangeResult[], QueueCore>({
   authorize: ({ topic, isRestore = false }, permissions) =>
     permissions.check("write", topicResource(topic)) ??
     (isRestore ? permissions.check("alter", clusterResource) : null),
@@ -27,7 +28,7 @@ export const alterSchedule = operation<AlterScheduleRequest, readonly ChangeResu
 });
 
 /** Counts the scheduled records of a topic. */
-export const describeSchedule = operation<{ readonly topic: string }, ScheduleCounts>({
+export const describeSchedule = operation<{ readonly topic: string }, ScheduleCounts, QueueCore>({
   authorize: ({ topic }, permissions) => permissions.check("describe", topicResource(topic)),
   handle: ({ topic }, { core, context }) => core.scheduler.describe(topic, context),
 });

@@ -17,6 +17,7 @@ import {
 import { shareOffsetReadsMax, shareOffsetsWaitMsMax } from "../limits.ts";
 import type { Permissions } from "./authorizer.ts";
 import { authorizeDescriptions, authorizeHeartbeat, groupCommand } from "./group-rules.ts";
+import type { QueueCore } from "./feature-cores.ts";
 import { chunksOf, type HandlerScope, operation } from "./operation.ts";
 import { onGroup } from "./rules.ts";
 
@@ -26,7 +27,8 @@ export const shareHeartbeat = groupCommand<"shareHeartbeat">(authorizeHeartbeat)
 
 export const describeShareGroups = operation<
   readonly string[],
-  readonly (ShareGroupDescription | Failure)[]
+  readonly (ShareGroupDescription | Failure)[],
+  QueueCore
 >({
   authorize: authorizeDescriptions,
   handle: (groupIds, { core, context }) => core.groups.describeShareGroups(groupIds, context),
@@ -64,7 +66,11 @@ export interface ShareOffset extends TopicPartition {
 }
 
 /** Returns a group's start offset, lag and counts. A partition without a leader has an error. */
-export const describeShareOffsets = operation<ShareOffsetsRequest, readonly ShareOffset[]>({
+export const describeShareOffsets = operation<
+  ShareOffsetsRequest,
+  readonly ShareOffset[],
+  QueueCore
+>({
   authorize(request, permissions) {
     const denial = onGroup("describe")(request, permissions);
     if (denial !== null) return denial;
@@ -97,7 +103,7 @@ export const describeShareOffsets = operation<ShareOffsetsRequest, readonly Shar
 
 async function readBacklogs(
   partitions: readonly SharePartitionSummary[],
-  { core, context }: HandlerScope,
+  { core, context }: HandlerScope<QueueCore>,
 ) {
   const backlogs = new Map<string, ShareOffset["backlog"]>();
   const deadline = core.clock.monotonicMs() + Math.min(context.timeoutMs, shareOffsetsWaitMsMax);

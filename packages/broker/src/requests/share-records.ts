@@ -1,10 +1,11 @@
 import type { TopicId } from "@sordini/base";
 import type { ShareRequest, ShareResponse } from "../share/api.ts";
+import type { QueueCore } from "./feature-cores.ts";
 import { operation } from "./operation.ts";
 import { onGroup } from "./rules.ts";
 
 /** Acknowledges and acquires the records of a share group. See `SharePath.serve`. */
-export const shareFetch = operation<ShareRequest, ShareResponse>({
+export const shareFetch = operation<ShareRequest, ShareResponse, QueueCore>({
   // A session outlives changes of the ACLs, so each acquisition checks them again.
   authorize(request, permissions) {
     const checkGroup = () => onGroup("read")(request, permissions);

@@ -13,7 +13,6 @@ import {
   type TopicImage,
 } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
-import type { CoordinatorLifecycle } from "../coordinator/lifecycle.ts";
 import { CoordinatorRuntime } from "../coordinator/runtime.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { awaitsRestore, notBeingRestored } from "../replicas/restoring.ts";
@@ -40,7 +39,7 @@ const clockUnconfirmed = failure(
 );
 
 /** Stores records, and appends each to its topic when it is due (docs/adr/0107). */
-export class Scheduler implements CoordinatorLifecycle {
+export class Scheduler {
   readonly #options: SchedulerOptions;
   readonly #runtime: CoordinatorRuntime<SchedulerTypes, SchedulerShard>;
 

@@ -1,9 +1,11 @@
-import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
+import { type Failure, failure, isFailure, type Millis } from "@sordini/base";
 import { partitionOf, type PartitionRef } from "@sordini/metadata";
+import * as v from "valibot";
 import type { Caller } from "../admission/caller.ts";
 import type { GroupsApi } from "../groups/api.ts";
 import type { ProducePath } from "../produce/produce.ts";
 import type {
+  LoadedShareState,
   LoadShareState,
   LogOffsets,
   PartitionLeaders,
@@ -12,19 +14,100 @@ import type {
 } from "../queue-ports.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { CallBroker, PeerOutcome, QueueRequest } from "../transaction-stream.ts";
+import {
+  bytes,
+  type CallPeer,
+  partitionFields,
+  peerMethod,
+  type PeerMethod,
+  quantity,
+  serving,
+} from "../peer-calls.ts";
 
 export interface QueueCallsOptions extends ReplicaLookup {
-  readonly callBroker: CallBroker;
-  /** The group coordinator is created later, because it calls partition leaders itself. */
-  readonly groups: () => ShareStateStore & Pick<GroupsApi, "coordinatorOf">;
+  readonly callPeer: CallPeer;
+  readonly groups: ShareStateStore & Pick<GroupsApi, "coordinatorOf">;
   readonly produce: ProducePath;
 }
+
+/** The schemas of the fields of `ShareCounts`. */
+export const shareCountFields = {
+  ready: quantity,
+  active: quantity,
+  retrying: quantity,
+  deadLettering: quantity,
+  dead: quantity,
+  expired: quantity,
+};
+
+const partitionSchema = v.object(partitionFields);
+// The receiver keeps the pages, which must not keep the whole message in memory.
+const copiedBytes = v.pipe(
+  bytes,
+  v.transform((view) => new Uint8Array(view)),
+);
+const stateFields = {
+  stateEpoch: quantity,
+  progress: v.object({
+    start: quantity,
+    next: quantity,
+    lastEpoch: v.pipe(v.number(), v.safeInteger(), v.minValue(-1)),
+    counts: v.object(shareCountFields),
+  }),
+  pages: v.array(v.object({ index: quantity, content: copiedBytes })),
+};
+
+const loadShareState = peerMethod<LoadShareState, LoadedShareState>({
+  name: "loadShareState",
+  route: "stream",
+  request: v.object({
+    kind: v.literal("loadShareState"),
+    groupId: v.string(),
+    partition: partitionSchema,
+    leaderEpoch: quantity,
+    initialOffset: quantity,
+  }),
+  response: v.object(stateFields),
+});
+
+const writeShareState = peerMethod<WriteShareState, null>({
+  name: "writeShareState",
+  route: "stream",
+  request: v.object({
+    kind: v.literal("writeShareState"),
+    groupId: v.string(),
+    partition: partitionSchema,
+    leaderEpoch: v.exactOptional(quantity),
+    sequence: quantity,
+    ...stateFields,
+  }),
+  response: v.null(),
+});
+
+const appendBatch = peerMethod({
+  name: "appendBatch",
+  route: "stream",
+  request: v.object({ partition: partitionSchema, batch: bytes }),
+  response: v.null(),
+});
+
+const readOffsets = peerMethod({
+  name: "readOffsets",
+  route: "stream",
+  request: v.object({ partition: partitionSchema }),
+  response: v.object({ logStart: quantity, highWatermark: quantity }),
+});
 
 const brokerItself: Caller = { address: "queues", listener: "", clientId: "", principal: "" };
 
 /** Routes the calls of share groups and of the scheduler, and serves those for this broker. */
 export class QueueCalls implements ShareStateStore, PartitionLeaders {
+  readonly peerCalls = [
+    serving(loadShareState, (request, ms) => this.#options.groups.loadShareState(request, ms)),
+    serving(writeShareState, (request, ms) => this.#options.groups.writeShareState(request, ms)),
+    serving(appendBatch, ({ partition, batch }, ms) => this.#appendLocally(partition, batch, ms)),
+    serving(readOffsets, ({ partition }) => this.#readOffsets(partition)),
+  ];
   readonly #options: QueueCallsOptions;
 
   constructor(options: QueueCallsOptions) {
@@ -32,60 +115,41 @@ export class QueueCalls implements ShareStateStore, PartitionLeaders {
   }
 
   loadShareState(request: LoadShareState, timeoutMs: Millis) {
-    return this.#callCoordinator(request, timeoutMs);
+    return this.#callCoordinator(loadShareState, request, timeoutMs);
   }
 
   writeShareState(request: WriteShareState, timeoutMs: Millis) {
-    return this.#callCoordinator(request, timeoutMs);
+    return this.#callCoordinator(writeShareState, request, timeoutMs);
   }
 
   append(partition: PartitionRef, batch: Uint8Array, timeoutMs: Millis) {
-    return this.#callLeader({ kind: "append", partition, batch }, timeoutMs);
+    return this.#callLeader(appendBatch, { partition, batch }, timeoutMs);
   }
 
   offsetsOf(partition: PartitionRef, timeoutMs: Millis) {
-    return this.#callLeader({ kind: "readOffsets", partition }, timeoutMs);
+    return this.#callLeader(readOffsets, { partition }, timeoutMs);
   }
 
-  /** Runs a request that has been routed to this broker. */
-  serve(request: QueueRequest, timeoutMs: Millis): Promise<PeerOutcome> {
-    switch (request.kind) {
-      case "loadShareState":
-        return this.#options.groups().loadShareState(request, timeoutMs);
-      case "writeShareState":
-        return this.#options.groups().writeShareState(request, timeoutMs);
-      case "append":
-        return this.#appendLocally(request.partition, request.batch, timeoutMs);
-      case "readOffsets":
-        return Promise.resolve(this.#readOffsets(request.partition));
-    }
-  }
-
-  async #callCoordinator<R extends LoadShareState | WriteShareState>(
-    request: R,
+  async #callCoordinator<Request extends { readonly groupId: string }, Response>(
+    method: PeerMethod<Request, Response>,
+    request: Request,
     timeoutMs: Millis,
-  ): Promise<PeerOutcome<R>> {
-    const { groups, callBroker } = this.#options;
-    const found = await groups().coordinatorOf(request.groupId, {
-      caller: brokerItself,
-      timeoutMs,
-    });
-    return typeof found === "number" ? callBroker(found, request, timeoutMs) : found;
+  ): Promise<Response | Failure> {
+    const { groups, callPeer } = this.#options;
+    const nodeId = await groups.coordinatorOf(request.groupId, { caller: brokerItself, timeoutMs });
+    return typeof nodeId === "number" ? callPeer(method, request, { nodeId, timeoutMs }) : nodeId;
   }
 
-  async #callLeader<R extends QueueRequest>(
-    request: R,
+  async #callLeader<Request extends { readonly partition: PartitionRef }, Response>(
+    method: PeerMethod<Request, Response>,
+    request: Request,
     timeoutMs: Millis,
-  ): Promise<PeerOutcome<R>> {
-    const found = this.#leaderOf(request.partition);
-    return typeof found === "number" ? this.#options.callBroker(found, request, timeoutMs) : found;
-  }
-
-  #leaderOf(ref: PartitionRef): NodeId | Failure {
-    const { view } = this.#options;
+  ): Promise<Response | Failure> {
+    const { view, callPeer } = this.#options;
+    const ref = request.partition;
     const state = partitionOf(view.image, ref);
     if (state === undefined) return view.notLeaderError(ref);
-    if (state.leader >= 0) return state.leader;
+    if (state.leader >= 0) return callPeer(method, request, { nodeId: state.leader, timeoutMs });
     const name = `${view.topicName(ref.topicId)}-${ref.partition}`;
     return failure("LEADER_NOT_AVAILABLE", `${name} has no leader`);
   }

@@ -128,7 +128,8 @@ export class StateWriter {
     const request = {
       kind: "writeShareState",
       groupId,
-      partition,
+      // The reference may be a whole `PartitionState`, which would be encoded with every write.
+      partition: { topicId: partition.topicId, partition: partition.partition },
       leaderEpoch: leaderEpoch(),
       stateEpoch: this.#stateEpoch,
       sequence: this.#sequence,

@@ -21,6 +21,8 @@ import type { MoveReporter } from "../replicate/move-progress.ts";
 import type { Scheduler, TopicScheduleCounts } from "../scheduler/scheduler.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
 import { type ObjectStoreParts, objectStoreStatusOf } from "../remote/object-store-status.ts";
+import { serving } from "../peer-calls.ts";
+import { type BacklogQuery, readBacklogs, readGroups } from "./peer-calls.ts";
 import { runInSlices } from "./run-in-slices.ts";
 import type { Budgets } from "../quotas/budgets.ts";
 
@@ -60,11 +62,6 @@ export interface PartitionOffsets {
   readonly highWatermark: Offset;
 }
 
-/** A position in a partition. With `endOfLog`, only the partition's offsets are wanted. */
-export interface BacklogQuery extends PartitionRef {
-  readonly offset: Offset;
-}
-
 /** An offset beyond every log, whose backlog is empty and so needs no disk read. */
 export const endOfLog: Offset = Number.MAX_SAFE_INTEGER;
 
@@ -73,6 +70,10 @@ export const endOfLog: Offset = Number.MAX_SAFE_INTEGER;
  * node and other brokers may call it.
  */
 export class BrokerStatistics {
+  readonly peerCalls = [
+    serving(readGroups, () => this.reportGroups()),
+    serving(readBacklogs, ({ queries, searchMs }) => this.describeBacklogs(queries, searchMs)),
+  ];
   readonly #options: BrokerStatisticsOptions;
 
   constructor(options: BrokerStatisticsOptions) {

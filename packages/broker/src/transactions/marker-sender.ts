@@ -20,7 +20,7 @@ import {
   reconnectDelayMsMax,
   reconnectDelayMsMin,
 } from "../limits.ts";
-import type { PeerClient } from "./peer-client.ts";
+import type { PeerClient } from "../peers/peer-client.ts";
 
 export interface MarkerSenderOptions {
   readonly view: Pick<ClusterView, "image">;

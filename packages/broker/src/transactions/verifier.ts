@@ -16,7 +16,7 @@ import { PendingCall } from "../coordinator/pending-call.ts";
 import { reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { TransactionVerifier, VerifyRequest } from "../transaction-ports.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
-import type { PeerClient } from "./peer-client.ts";
+import type { PeerClient } from "../peers/peer-client.ts";
 
 export interface VerifierOptions {
   readonly view: Pick<ClusterView, "image">;

@@ -14,24 +14,22 @@ import {
   type CallErrorKind,
   callUnary,
   controllerService,
-  eventPeerService,
   isStatusError,
   type Method,
   nodeService,
   quorumService,
-  repairPeerService,
+  peerCallService,
   type RequestOf,
   toCallError,
 } from "../rpc/index.ts";
 import { InputGuard, silentLog } from "../input-guard.ts";
-import { toEventPage } from "../translate/events.ts";
 import { decodeReply, encodeCommand, type ForwardedReply } from "../translate/forwarding.ts";
 import { toAlterPartitionReply } from "../translate/leader-commands.ts";
 import { toQuorumDescription } from "../translate/quorum.ts";
 import { Channels, type ChannelsOptions } from "./channels.ts";
 import { openReplication } from "./replication-stream.ts";
 import { openSessionStream } from "./session-stream.ts";
-import { openTransactionStream } from "./transaction-stream.ts";
+import { openPeerStream } from "./peer-stream.ts";
 
 export type GrpcPeers = Peers & { close(): void };
 
@@ -40,15 +38,17 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
   const inputGuard = new InputGuard(options.log ?? silentLog);
   const bulk = new Channels("broker", options);
   const transactions = new Channels("broker", options);
+  const direct = new Channels("broker", options);
   // On a shared connection, a ping would measure the data ahead of it instead of the link.
   const pings = new Channels("broker", options);
   const control = new Channels("controller", options);
+  let isClosed = false;
 
   return {
     openReplication: (target, hello, events) =>
       openReplication({ channels: bulk, inputGuard }, target, { hello, events }),
-    openTransactionStream: (target, hello, events) =>
-      openTransactionStream({ channels: transactions, inputGuard }, target, { hello, events }),
+    openPeerStream: (target, hello, events) =>
+      openPeerStream({ channels: transactions, inputGuard }, target, { hello, events }),
     openSession: (controller, registration, events) =>
       openSessionStream({ channels: control, inputGuard }, controller, { registration, events }),
     forward: (controller, request, timeoutMs) =>
@@ -72,13 +72,17 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
         toQuorumDescription,
         toRedirect,
       ),
-    repairPeer: (node, timeoutMs) => {
-      const target = { client: bulk.to(node), timeoutMs };
-      const { readRange, verifyReplica } = repairPeerService;
-      return {
-        readRange: (request) => call(target, readRange, request).catch(toRedirect),
-        verifyReplica: (request) => call(target, verifyReplica, request).catch(toRedirect),
-      };
+    call: async (node, { brokerId, method, body }, timeoutMs) => {
+      if (isClosed) return failure("BROKER_NOT_AVAILABLE", "This broker is shutting down");
+      const client = (node.role === "controller" ? control : direct).to(node);
+      const request = { clusterId, brokerId, method, body, timeoutMs: Math.ceil(timeoutMs) };
+      try {
+        return (await call({ client, timeoutMs }, peerCallService.call, request)).body;
+      } catch (error) {
+        // Otherwise the channel would keep reconnecting to a broker that may never return.
+        direct.retry(node);
+        return toFailure(error);
+      }
     },
     ping: (broker, timeoutMs) => {
       // Only live brokers are pinged, so replication need not wait for its backoff either.
@@ -89,18 +93,9 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
         () => false,
       );
     },
-    readEvents: (node, query, timeoutMs) => {
-      const client = (node.role === "controller" ? control : transactions).to(node);
-      return call({ client, timeoutMs }, eventPeerService.readEvents, query).then(
-        toEventPage,
-        toFailure,
-      );
-    },
     close: () => {
-      bulk.close();
-      transactions.close();
-      pings.close();
-      control.close();
+      isClosed = true;
+      for (const channels of [bulk, transactions, direct, pings, control]) channels.close();
     },
   };
 }

@@ -1,5 +1,6 @@
 import type { NodeId, Uuid } from "@sordini/base";
-import { isStatusError, metricsPeerService, nodeService } from "../rpc/index.ts";
+import { encodeBody, readBacklogs } from "@sordini/broker";
+import { isStatusError, nodeService, peerCallService } from "../rpc/index.ts";
 import { callOnce } from "../call-once.ts";
 import type { NodeRole } from "../identify.ts";
 import type { ChannelTo, NodeAddress } from "./channels.ts";
@@ -32,9 +33,9 @@ export async function probeTrust(
       await callOnce(peer, { method: nodeService.identify, request: {}, timeoutMs }, channel);
     } else {
       // A broker's listener may serve clients too, and then anyone can call Identify.
-      const method = metricsPeerService.reportBacklogs;
-      const request = { clusterId, brokerId: nodeId };
-      await callOnce(peer, { method, request, timeoutMs }, channel);
+      const body = encodeBody({ queries: [], searchMs: 0 });
+      const request = { clusterId, brokerId: nodeId, method: readBacklogs.name, body };
+      await callOnce(peer, { method: peerCallService.call, request, timeoutMs }, channel);
     }
     return { kind: "accepted" };
   } catch (error) {

@@ -1,11 +1,11 @@
-import { ByteReader, MalformedError } from "@sordini/base";
+import { assert, ByteReader, MalformedError } from "@sordini/base";
 
 const varint = 0;
 const fixed64 = 1;
 const lengthDelimited = 2;
 const fixed32 = 5;
 
-/** Fields with a higher number are skipped. Raise it before reading such a field. */
+/** Fields with a higher number are skipped. Reading one fails an assertion until this is raised. */
 const fieldNumberMax = 15;
 
 /**
@@ -43,19 +43,19 @@ export class FieldReader {
 
   /** Returns an int64 field, or 0 if it is absent. Values beyond 2^53 lose precision. */
   integer(fieldNumber: number): number {
-    return integers[fieldNumber] as number;
+    return slotOf(integers, fieldNumber);
   }
 
   /** Returns a string field, or "" if it is absent. */
   string(fieldNumber: number): string {
-    const start = starts[fieldNumber] as number;
+    const start = slotOf(starts, fieldNumber);
     if (start === 0) return "";
     return new ByteReader(this.#frame, start).string((ends[fieldNumber] as number) - start);
   }
 
   /** Returns a view of a bytes field or a nested message, or null if it is absent. */
   bytes(fieldNumber: number): Uint8Array | null {
-    const start = starts[fieldNumber] as number;
+    const start = slotOf(starts, fieldNumber);
     return start === 0 ? null : this.#frame.subarray(start, ends[fieldNumber]);
   }
 
@@ -100,6 +100,11 @@ export class FieldReader {
       reader.skip(wireType === fixed64 ? 8 : 4);
     else throw new MalformedError(`Wire type ${wireType} is not supported`);
   }
+}
+
+function slotOf(slots: readonly number[], fieldNumber: number): number {
+  assert(fieldNumber <= fieldNumberMax, "fieldNumberMax must cover every field that is read");
+  return slots[fieldNumber] as number;
 }
 
 // The fields of the current message, by number. A start of 0 means that the field is absent.

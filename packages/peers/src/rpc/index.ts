@@ -16,12 +16,9 @@ export {
 } from "./failures.ts";
 export { EncodedMessage } from "./encoded.ts";
 export { refusalOf } from "./entries.ts";
-export { eventPeerService } from "./event-service.ts";
 export { FrameInParts, frameOf } from "./framing.ts";
 export type * from "./handlers.ts";
 export * from "./limits.ts";
-export { metricsPeerService } from "./metrics-peer-service.ts";
-export { repairPeerService } from "./repair-peer-service.ts";
 export { receiveWholeFrames } from "./receive-internals.ts";
 export { bytesOf } from "./serialized.ts";
 export * from "./services.ts";

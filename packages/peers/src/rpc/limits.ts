@@ -4,9 +4,6 @@ import { recordBatchBytesMax } from "@sordini/base";
 // together. They are checked on the encoded bytes, so a megabyte of empty elements is rejected
 // before it is decoded.
 
-/** The queries in one ReportBacklogs request, which a broker handles in one event-loop tick. */
-export const backlogQueriesMax = 256;
-
 /**
  * The largest message that carries records: the largest batch that a topic may accept, plus the
  * other fields. It is the same in both directions, so a leader can replicate whatever it accepts.

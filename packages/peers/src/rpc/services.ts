@@ -44,15 +44,24 @@ export const replicationService = {
   },
 } as const;
 
-export const transactionPeerService = {
+export const peerStreamService = {
   exchange: {
     ...bidi,
-    ...path("sordini.peer.v1.TransactionPeerService/Exchange"),
+    ...path("sordini.peer.v1.PeerStreamService/Exchange"),
     ...request(codec(peer.ExchangeRequest), {
       1: { what: "hellos", max: 1, within: { 5: directories } },
       2: { what: "calls", max: entriesPerRequestMax },
     }),
     ...response(codec(peer.ExchangeResponse)),
+  },
+} as const;
+
+export const peerCallService = {
+  call: {
+    ...unary,
+    ...path("sordini.peer.v1.PeerCallService/Call"),
+    ...request(codec(peer.CallRequest)),
+    ...response(codec(peer.CallResponse)),
   },
 } as const;
 

@@ -9,6 +9,7 @@ import {
   openStream,
   replicationService,
 } from "../../src/rpc/index.ts";
+import { FieldReader } from "../../src/rpc/field-reader.ts";
 import { decodeReplicateResponse, encodeReplicateResponse } from "../../src/rpc/data-messages.ts";
 import { FieldWriter } from "../../src/rpc/field-writer.ts";
 import { sordini } from "../../src/rpc/messages.ts";
@@ -138,3 +139,13 @@ test("grpc-js sends a message that is in parts", async () => {
 function anonymously(): Admission {
   return { identity: plaintextIdentity, schedule: (work) => work() };
 }
+
+test("a field that the reader skips cannot be read by mistake", () => {
+  // The message has field 15 with the value 5, and field 16 with the value 6.
+  const fields = new FieldReader(Uint8Array.of(0x0a, 5, 0x78, 5, 0x80, 1, 6));
+  expect(fields.nextMessage(1)).toBe(true);
+  expect(fields.integer(15)).toBe(5);
+  for (const type of ["integer", "string", "bytes"] as const) {
+    expect(() => fields[type](16)).toThrow("fieldNumberMax");
+  }
+});

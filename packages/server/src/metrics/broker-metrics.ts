@@ -1,6 +1,11 @@
-import type { Clock, NodeId, Timers } from "@sordini/base";
-import type { Broker, BrokerStatistics, GroupReport } from "@sordini/broker";
-import type { MetricsPeers } from "@sordini/peers";
+import { type Clock, isFailure, type NodeId, type Timers } from "@sordini/base";
+import {
+  type Broker,
+  type BrokerStatistics,
+  type GroupReport,
+  readBacklogs,
+  readGroups,
+} from "@sordini/broker";
 import { emptyImage, type Image } from "@sordini/metadata";
 import { budgetLines } from "./budget-lines.ts";
 import { OffsetExchange } from "./exchange.ts";
@@ -9,6 +14,7 @@ import { groupLines } from "./group-lines.ts";
 import { HealthMetrics } from "./health-metrics.ts";
 import { HistorySampler } from "./history-sampler.ts";
 import { KnownOffsets } from "./known-offsets.ts";
+import { peerTimeoutMs } from "./limits.ts";
 import { objectStoreLines } from "./object-store-lines.ts";
 import {
   clusterLines,
@@ -22,8 +28,8 @@ import { replicaLines, replicaRowsOf } from "./replica-lines.ts";
 import { type Lines, single } from "./text.ts";
 
 /** The part of a `Broker` that metrics read. */
-export interface MeasuredBroker extends Pick<Broker, "checkHealth"> {
-  readonly statistics: Pick<BrokerStatistics, keyof BrokerStatistics>;
+export interface MeasuredBroker extends Pick<Broker, "checkHealth" | "callPeer"> {
+  readonly statistics: Omit<BrokerStatistics, "peerCalls">;
   readonly isFenced: boolean;
   readonly offlineDirectories: readonly string[];
 }
@@ -32,9 +38,6 @@ export interface BrokerMetricsOptions {
   readonly nodeId: NodeId;
   readonly broker: MeasuredBroker;
   readonly recorder: Recorder;
-  readonly peers: Pick<MetricsPeers, keyof MetricsPeers>;
-  /** The name of the listener on which brokers call each other. */
-  readonly listener: string;
   readonly clock: Clock;
   readonly timers: Timers;
 }
@@ -45,23 +48,16 @@ export class BrokerMetrics {
   readonly #exchange: OffsetExchange;
   readonly #health: HealthMetrics;
   readonly #sampler: HistorySampler | null;
-  #isClosed = false;
 
   constructor(options: BrokerMetricsOptions) {
-    const { broker, peers } = options;
+    const { broker } = options;
     this.#options = options;
     const brokers = this.#brokers();
-    const probe = async (id: NodeId) => (await brokers.describeBacklogs(id, [], 0)) !== null;
-    this.#health = new HealthMetrics({ ...options, check: () => broker.checkHealth(probe) });
+    this.#health = new HealthMetrics({ ...options, check: () => broker.checkHealth() });
     const image = () => broker.statistics.image;
     const { history } = options.recorder;
     this.#sampler = history && new HistorySampler({ ...options, history, brokers, image });
-    this.#exchange = new OffsetExchange({
-      ...options,
-      brokers,
-      image,
-      onIdle: () => peers.disconnect(),
-    });
+    this.#exchange = new OffsetExchange({ ...options, brokers, image });
   }
 
   /** Resolves to the committed offsets of the groups that this broker coordinates. */
@@ -125,11 +121,9 @@ export class BrokerMetrics {
   }
 
   close(): void {
-    this.#isClosed = true;
     this.#exchange.close();
     this.#health.close();
     this.#sampler?.close();
-    this.#options.peers.disconnect();
   }
 
   #knownOffsets(image: Image, scope: Scope): KnownOffsets {
@@ -138,26 +132,17 @@ export class BrokerMetrics {
     return new KnownOffsets({ nodeId, image, local: broker.statistics, collected });
   }
 
-  /** Calls this broker directly, and the others at their addresses in the metadata. */
   #brokers(): Brokers {
-    const { nodeId, broker, peers, listener } = this.#options;
-    const { statistics } = broker;
-    const addressOf = (brokerId: NodeId) => {
-      const endpoints = statistics.image?.brokers.get(brokerId)?.endpoints;
-      const endpoint = endpoints?.find((each) => each.listener === listener);
-      // A round that is still running at shutdown must not open new connections.
-      return endpoint === undefined || this.#isClosed ? null : { ...endpoint, nodeId: brokerId };
-    };
+    const { callPeer } = this.#options.broker;
     return {
-      async reportGroups(brokerId) {
-        if (brokerId === nodeId) return statistics.reportGroups();
-        const address = addressOf(brokerId);
-        return address && peers.reportGroups(address);
+      async reportGroups(nodeId) {
+        const report = await callPeer(readGroups, null, { nodeId, timeoutMs: peerTimeoutMs });
+        return isFailure(report) ? null : report;
       },
-      async describeBacklogs(brokerId, queries, searchMs) {
-        if (brokerId === nodeId) return statistics.describeBacklogs(queries, searchMs);
-        const address = addressOf(brokerId);
-        return address && peers.describeBacklogs(address, queries, searchMs);
+      async describeBacklogs(nodeId, queries, searchMs) {
+        const target = { nodeId, timeoutMs: searchMs + peerTimeoutMs };
+        const backlogs = await callPeer(readBacklogs, { queries, searchMs }, target);
+        return isFailure(backlogs) ? null : backlogs;
       },
     };
   }

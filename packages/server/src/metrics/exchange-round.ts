@@ -5,6 +5,7 @@ import {
   chunksOf,
   currentShareCounts,
   endOfLog,
+  entriesPerStepMax,
   type GroupReport,
   offsetsTopic,
   type PartitionOffsets,
@@ -12,7 +13,6 @@ import {
 } from "@sordini/broker";
 import { type Image, partitionOf, type PartitionRef, topicByName } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
-import { backlogQueriesMax } from "@sordini/peers/rpc";
 import { yieldToEventLoop } from "@sordini/storage";
 import { ageSearchMsMax } from "./limits.ts";
 
@@ -205,7 +205,7 @@ async function send(
   { brokers, clock, timers }: RoundOptions,
 ): Promise<void> {
   const searchEndMs = clock.monotonicMs() + ageSearchMsMax;
-  for (const chunk of chunksOf(queries, backlogQueriesMax)) {
+  for (const chunk of chunksOf(queries, entriesPerStepMax)) {
     const searchMs = Math.max(0, Math.round(searchEndMs - clock.monotonicMs()));
     const backlogs = await brokers.describeBacklogs(leader, chunk, searchMs);
     if (backlogs === null) return;

@@ -18,8 +18,6 @@ export interface ExchangeOptions extends RoundOptions {
   readonly timers: Timers;
   /** Returns null while the broker has no current metadata. */
   readonly image: () => Image | null;
-  /** Called when the rounds have stopped, so that the connections can be closed. */
-  readonly onIdle: () => void;
 }
 
 const nothing: Collected = {
@@ -77,7 +75,6 @@ export class OffsetExchange {
     const scope = (["cluster", "node"] as const).find(isScraped);
     if (scope === undefined) {
       this.#latest = { ...this.#latest, collected: nothing };
-      this.#options.onIdle();
       return;
     }
     const image = this.#options.image();

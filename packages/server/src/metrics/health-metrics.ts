@@ -61,7 +61,6 @@ export class HealthMetrics {
     const { clock, timers, check } = this.#options;
     this.#findings = await check();
     this.#checkedMs = clock.monotonicMs();
-    // The checks end before the offset exchange does, which then closes their connections.
     const isScraped = this.#checkedMs + healthPauseMs - this.#scrapedMs < scrapeIntervalMsMax;
     this.#timer = null;
     if (!isScraped || this.#isClosed) return;

@@ -4,7 +4,6 @@ import type { Uuid } from "@sordini/base";
 import type { GroupReport } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import { History } from "@sordini/model/history";
-import { MetricsPeers } from "@sordini/peers";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { ListenerContext } from "../connections/listener-context.ts";
@@ -15,7 +14,6 @@ import type { NodeDirectories } from "../node-directories.ts";
 import { BrokerMetrics, type MeasuredBroker } from "./broker-metrics.ts";
 import { controllerLines } from "./controller-lines.ts";
 import { DiskSpaceReader } from "./disk-space.ts";
-import { peerTimeoutMs } from "./limits.ts";
 import { nodeLines, type NodeState } from "./node-lines.ts";
 import { partitionLines } from "./partition-lines.ts";
 import { processMetricsText } from "./process-metrics.ts";
@@ -52,24 +50,11 @@ export class NodeMetrics implements MetricsSource {
 
   /** Adds the metrics of the roles, once they have started. */
   watch({ controller, broker }: { controller: Controller | null; broker: MeasuredBroker | null }) {
-    const { config, clusterId, listenerContext } = this.#options;
-    const { nodeId, replicationListener: listener } = config;
+    const { nodeId } = this.#options.config;
     this.#controller = controller;
-    if (broker === null || listener === null) return;
-    const peers = new MetricsPeers({
-      sender: { clusterId, brokerId: nodeId },
-      channelTo: listenerContext.nodes.channelTo,
-      log: listenerContext.log,
-      timeoutMs: peerTimeoutMs,
-    });
-    const ports = { peers, clock: systemClock, timers: systemTimers };
-    this.#broker = new BrokerMetrics({
-      nodeId,
-      broker,
-      listener,
-      recorder: this.recorder,
-      ...ports,
-    });
+    if (broker === null) return;
+    const ports = { clock: systemClock, timers: systemTimers };
+    this.#broker = new BrokerMetrics({ nodeId, broker, recorder: this.recorder, ...ports });
   }
 
   async *node(): AsyncGenerator<string> {

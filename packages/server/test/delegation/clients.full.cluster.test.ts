@@ -160,9 +160,9 @@ describe("two brokers with their own inter-broker listener", () => {
   });
 
   test("a method for nodes cannot be delegated", async () => {
-    const { readEvents } = rpc.eventPeerService;
+    const { call } = rpc.peerCallService;
     const headers = { user, token: tokenOf(1) };
-    expect(await statusOf("INTER.BROKER", readEvents, headers)).toBe(permissionDenied);
+    expect(await statusOf("INTER.BROKER", call, headers)).toBe(permissionDenied);
   });
 
   test("a client follows a broker that restarts with another port and token", async () => {
@@ -188,7 +188,7 @@ describe("one broker whose PLAINTEXT inter-broker listener also serves clients",
     const statuses = () =>
       Promise.all([
         statusOf("PLAINTEXT", relay, { user, token: tokenOf(1) }),
-        statusOf("PLAINTEXT", rpc.eventPeerService.readEvents, {}),
+        statusOf("PLAINTEXT", rpc.peerCallService.call, {}),
       ]);
     expect(await statuses()).toEqual([permissionDenied, permissionDenied]);
     const admin = (await cluster.clientFor("admin")).admin();

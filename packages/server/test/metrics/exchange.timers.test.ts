@@ -68,7 +68,6 @@ test("brokers are called only while there are scrapes", async () => {
   expect(lagOf(broker)).toEqual(complete);
   await vi.advanceTimersByTimeAsync(scrapeIntervalMsMax + 2 * roundPauseMsMax);
   expect(vi.getTimerCount()).toBe(0);
-  expect(broker.disconnectCount).toBe(1);
   expect(lagOf(broker)).toEqual(onlyLocal);
 });
 

@@ -1,6 +1,14 @@
-import type { NodeId, Offset, Timers } from "@sordini/base";
+import { type Failure, failure, type NodeId, type Offset, type Timers } from "@sordini/base";
 import type { Finding } from "@sordini/model/health";
-import type { BacklogQuery, GroupReport, ReplicaStatistics } from "@sordini/broker";
+import {
+  type BacklogQuery,
+  type GroupReport,
+  PeerCallTable,
+  readBacklogs,
+  readGroups,
+  type ReplicaStatistics,
+  serving,
+} from "@sordini/broker";
 import {
   emptyImage,
   type Image,
@@ -62,10 +70,9 @@ export class ScriptedBroker {
   readonly reports = new Map<NodeId, GroupReport>();
   /** Brokers whose calls fail, or never complete. */
   readonly faults = new Map<NodeId, "fails" | "hangs">();
-  /** The broker that each call went to. */
+  /** The other broker that each call went to. */
   readonly calls: NodeId[] = [];
   findings: readonly Finding[] = [];
-  disconnectCount = 0;
   /** The number of times that the state of a partition was read. */
   readCount = 0;
 
@@ -96,14 +103,15 @@ export class ScriptedBroker {
         isFenced: false,
         offlineDirectories: [],
         checkHealth: async () => this.findings,
+        callPeer: async (method, request, { nodeId }) => {
+          const table = new PeerCallTable().add([
+            serving(readGroups, () => this.#reportOf(nodeId)),
+            serving(readBacklogs, ({ queries }) => backlogsOf(queries)),
+          ]);
+          return this.#call(nodeId, await table.run(method, request, 0));
+        },
       },
       recorder: this.recorder,
-      listener: "INTERNAL",
-      peers: {
-        reportGroups: ({ nodeId }) => this.#call(nodeId, this.#reportOf(nodeId)),
-        describeBacklogs: ({ nodeId }, queries) => this.#call(nodeId, backlogsOf(queries)),
-        disconnect: () => void (this.disconnectCount += 1),
-      },
       clock: { monotonicMs: () => Date.now(), wallMs: () => Date.now() },
       timers,
     });
@@ -127,11 +135,11 @@ export class ScriptedBroker {
     return this.reports.get(nodeId) ?? { groups: [], omittedCount: 0 };
   }
 
-  #call<T>(nodeId: NodeId, response: T): Promise<T | null> {
-    this.calls.push(nodeId);
+  #call<T>(nodeId: NodeId, response: T): Promise<T | Failure> {
+    if (nodeId !== 1) this.calls.push(nodeId);
     const fault = this.faults.get(nodeId);
     if (fault === "hangs") return new Promise(() => undefined);
-    return Promise.resolve(fault === "fails" ? null : response);
+    return Promise.resolve(fault === "fails" ? failure("NETWORK_EXCEPTION", "reset") : response);
   }
 
   #offsetsOf(ref: PartitionRef) {

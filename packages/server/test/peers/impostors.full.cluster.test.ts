@@ -56,8 +56,8 @@ const peerMethods: readonly PeerMethod[] = [
   { ...onController, method: controller.reportLogs, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.reportDiskUsage, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.forward },
-  { ...onController, method: rpc.eventPeerService.readEvents },
-  { ...onBroker, method: rpc.eventPeerService.readEvents },
+  { ...onController, method: rpc.peerCallService.call, asNode1: { brokerId: 1 } },
+  { ...onBroker, method: rpc.peerCallService.call, asNode1: { brokerId: 1 } },
   { ...onController, method: rpc.quorumService.describeQuorum },
   { ...onController, method: rpc.nodeService.identify, role: null },
   {
@@ -67,11 +67,7 @@ const peerMethods: readonly PeerMethod[] = [
     asNode1: { hello: { fromNodeId: 1 } },
   },
   { ...onBroker, method: rpc.replicationService.replicate, asNode1: { hello: { followerId: 1 } } },
-  { ...onBroker, method: rpc.transactionPeerService.exchange, asNode1: { hello: { brokerId: 1 } } },
-  { ...onBroker, method: rpc.repairPeerService.readRange, asNode1: { brokerId: 1 } },
-  { ...onBroker, method: rpc.repairPeerService.verifyReplica, asNode1: { brokerId: 1 } },
-  { ...onBroker, method: rpc.metricsPeerService.reportGroups, asNode1: { brokerId: 1 } },
-  { ...onBroker, method: rpc.metricsPeerService.reportBacklogs, asNode1: { brokerId: 1 } },
+  { ...onBroker, method: rpc.peerStreamService.exchange, asNode1: { hello: { brokerId: 1 } } },
   {
     ...onBroker,
     method: rpc.relayService.relay,

@@ -7,23 +7,23 @@ import {
   type Millis,
   type NodeId,
 } from "@sordini/base";
-import type { EventPage, EventQuery } from "@sordini/model";
+import { eventCalls, PeerCallTable } from "@sordini/broker";
 import type {
   CallerEvents,
   CallerStream,
   ControllerRequest,
   ControllerSessionStream,
+  EncodedCall,
   NodeAddress,
   Peers,
   ReceiverEvents,
   ReceiverStream,
-  RepairPeer,
   ReplicaPush,
   ReplicationHello,
   SenderEvents,
   SenderStream,
   SessionEvents,
-  TransactionHello,
+  PeerHello,
 } from "@sordini/broker";
 import type { Controller, SessionHandle, SessionSink } from "@sordini/controller";
 import type {
@@ -42,7 +42,7 @@ import { call, type CallResult } from "./call.ts";
 import type { Connection } from "./connection.ts";
 import type { ListenerRole, Listeners } from "./listeners.ts";
 import type { Network } from "./network.ts";
-import { openTransactionStream } from "./transaction-stream.ts";
+import { openPeerStream } from "./peer-stream.ts";
 
 type ForwardResult = CommandReply | QuorumVoters | PlanBalanceReply | Redirect;
 
@@ -103,12 +103,12 @@ export class NodePeers implements Peers {
     };
   }
 
-  openTransactionStream(
+  openPeerStream(
     { port: target }: { readonly port: number },
-    hello: TransactionHello,
+    hello: PeerHello,
     events: CallerEvents,
   ): CallerStream {
-    return openTransactionStream({ ...this.#options, target }, hello, events);
+    return openPeerStream({ ...this.#options, target }, hello, events);
   }
 
   openSession(
@@ -205,20 +205,6 @@ export class NodePeers implements Peers {
     return this.#call(controller, call);
   }
 
-  repairPeer({ nodeId: to }: NodeAddress, timeoutMs: Millis): RepairPeer {
-    const { network, process: from, listeners } = this.#options;
-    const server = () => listeners.brokerAt(to)?.repairPeer;
-    const send = async <T>(what: string, handle: (peer: RepairPeer) => Promise<T>) => {
-      const route = { network, from, to, listenerRole: "broker" } as const;
-      const result = await call({ ...route, what, timeoutMs, server, handle });
-      return result.outcome === "responded" ? result.reply : failureOf(result);
-    };
-    return {
-      readRange: (request) => send("readRange", (peer) => peer.readRange(request)),
-      verifyReplica: (request) => send("verifyReplica", (peer) => peer.verifyReplica(request)),
-    };
-  }
-
   async ping({ port }: { readonly port: number }, timeoutMs: Millis): Promise<boolean> {
     const { network, process: from, listeners } = this.#options;
     const { outcome } = await call({
@@ -234,23 +220,26 @@ export class NodePeers implements Peers {
     return outcome === "responded";
   }
 
-  async readEvents(
+  async call(
     { nodeId, host, role }: NodeAddress,
-    query: EventQuery,
+    request: EncodedCall,
     timeoutMs: Millis,
-  ): Promise<EventPage | Failure> {
+  ): Promise<Uint8Array | Failure> {
     const { network, process: from, listeners } = this.#options;
     const result = await call({
-      what: "readEvents",
+      what: request.method,
       timeoutMs,
       network,
       from,
       to: nodeId,
       ...(role === "controller" ? { host } : {}),
       listenerRole: role,
-      server: () =>
-        role === "controller" ? listeners.controllerAt(nodeId) : listeners.brokerAt(nodeId),
-      handle: async ({ events }) => events.read(query),
+      server: () => {
+        if (role === "broker") return listeners.brokerAt(nodeId)?.peerCalls;
+        const events = listeners.controllerAt(nodeId)?.events;
+        return events && new PeerCallTable().add(eventCalls(events));
+      },
+      handle: (table) => table.serve(request, "direct", timeoutMs),
     });
     return result.outcome === "responded" ? result.reply : failureOf(result);
   }

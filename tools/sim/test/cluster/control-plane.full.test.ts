@@ -190,7 +190,7 @@ describe("a controller whose directory is rolled back", () => {
 test("the findings that a broker exports show a voter that has lost its disk", async () => {
   const { small, cluster, first, others } = await start({ combined: true });
   const check = async () => {
-    const findings = first.broker?.checkHealth(async () => true);
+    const findings = first.broker?.checkHealth();
     await small.pass(1_000);
     return (await findings)?.map(({ code }) => code);
   };

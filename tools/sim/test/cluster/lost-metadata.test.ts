@@ -23,7 +23,7 @@ test.each([
   });
   const run = new DisasterRun(cluster);
   const isReported = async () => {
-    const health = cluster.node(1).broker?.checkHealth(async () => true);
+    const health = cluster.node(1).broker?.checkHealth();
     const findings = (await run.complete("the findings", Promise.resolve(health))) ?? [];
     return findings.some(({ code }) => code === "voters-diverged");
   };

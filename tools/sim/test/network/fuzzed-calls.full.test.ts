@@ -2,7 +2,7 @@ import type { Broker } from "@sordini/broker";
 import { anonymousPrincipal } from "@sordini/base";
 import {
   controllerHandlers,
-  eventPeerHandlers,
+  peerCallHandlers,
   Health,
   InputGuard,
   nodeHandlers,
@@ -13,7 +13,7 @@ import { type LocatedBatch, readBatchHeader } from "@sordini/records";
 import {
   bytesOf,
   controllerService,
-  eventPeerService,
+  peerCallService,
   type Handlers,
   healthService,
   type Method,
@@ -302,14 +302,37 @@ describe("a node responds to any request", () => {
     );
   });
 
-  test("for its events", async () => {
+  test("for its table of peer calls", async () => {
     const broker = () => small.cluster.brokerAt(1) as Broker;
     const number = fc.oneof(fc.integer({ min: -1, max: 4 }), fc.integer());
     const cursor = fc.option(fc.record({ startedAtMs: number, sequence: number }));
-    await fuzz(
-      () => ({ node: 1, service: eventPeerService, handlers: eventPeerHandlers(broker().events) }),
-      { readEvents: fc.record({ after: cursor, sinceMs: number, entriesMax: fc.nat() }) },
+    const { clusterId } = broker().metadata;
+    const topicId = fc.constantFrom("", ...broker().metadata.image.topics.keys());
+    const ref = { topicId, partition: number };
+    const requests = {
+      readEvents: fc.record({ after: cursor, sinceMs: number, entriesMax: number }),
+      readRange: fc.record({
+        ...ref,
+        from: number,
+        to: number,
+        epoch: number,
+        cleanedEndMin: number,
+      }),
+      verifyReplica: fc.record({ ...ref, leaderEpoch: number, ageMsMax: number }),
+      readBacklogs: fc.record({
+        queries: fc.array(fc.record({ ...ref, offset: number })),
+        searchMs: number,
+      }),
+    };
+    const calls = Object.entries(requests).map(([method, request]) =>
+      fc.oneof(request, fc.jsonValue()).map((value) => {
+        return { clusterId, method, body: Buffer.from(`${JSON.stringify(value)}\n`) };
+      }),
     );
+    const handlers = () => peerCallHandlers(broker().peerCalls, clusterId);
+    await fuzz(() => ({ node: 1, service: peerCallService, handlers: handlers() }), {
+      call: fc.oneof(...calls),
+    });
   });
 
   test("for its identity or health", async () => {

@@ -12,445 +12,6 @@ export namespace sordini {
         namespace v1 {
 
             /**
-             * Properties of an EventCursor.
-             * @deprecated Use sordini.peer.v1.EventCursor.$Properties instead.
-             */
-            interface IEventCursor extends sordini.peer.v1.EventCursor.$Properties {
-            }
-
-            /** Represents an EventCursor. */
-            class EventCursor {
-
-                /**
-                 * Constructs a new EventCursor.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.EventCursor.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** EventCursor startedAtMs. */
-                startedAtMs: number;
-
-                /** EventCursor sequence. */
-                sequence: number;
-
-                /**
-                 * Creates a new EventCursor instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns EventCursor instance
-                 */
-                static create(properties: sordini.peer.v1.EventCursor.$Shape): sordini.peer.v1.EventCursor & sordini.peer.v1.EventCursor.$Shape;
-                static create(properties?: sordini.peer.v1.EventCursor.$Properties): sordini.peer.v1.EventCursor;
-
-                /**
-                 * Encodes the specified EventCursor message. Does not implicitly {@link sordini.peer.v1.EventCursor.verify|verify} messages.
-                 * @param message EventCursor message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.EventCursor.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes an EventCursor message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.EventCursor & sordini.peer.v1.EventCursor.$Shape} EventCursor
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.EventCursor & sordini.peer.v1.EventCursor.$Shape;
-            }
-
-            namespace EventCursor {
-
-                /** Properties of an EventCursor. */
-                interface $Properties {
-
-                    /** EventCursor startedAtMs */
-                    startedAtMs?: (number|null);
-
-                    /** EventCursor sequence */
-                    sequence?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of an EventCursor. */
-                type $Shape = sordini.peer.v1.EventCursor.$Properties;
-            }
-
-            /**
-             * Properties of a RecordedEvent.
-             * @deprecated Use sordini.peer.v1.RecordedEvent.$Properties instead.
-             */
-            interface IRecordedEvent extends sordini.peer.v1.RecordedEvent.$Properties {
-            }
-
-            /** Represents a RecordedEvent. */
-            class RecordedEvent {
-
-                /**
-                 * Constructs a new RecordedEvent.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.RecordedEvent.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** RecordedEvent nodeId. */
-                nodeId: number;
-
-                /** RecordedEvent timeMs. */
-                timeMs: number;
-
-                /** RecordedEvent type. */
-                type: string;
-
-                /** RecordedEvent level. */
-                level: string;
-
-                /** RecordedEvent message. */
-                message: string;
-
-                /** RecordedEvent cause. */
-                cause: string;
-
-                /** RecordedEvent topic. */
-                topic: string;
-
-                /** RecordedEvent partition. */
-                partition: number;
-
-                /** RecordedEvent group. */
-                group: string;
-
-                /** RecordedEvent broker. */
-                broker: number;
-
-                /** RecordedEvent count. */
-                count: number;
-
-                /** RecordedEvent subjects. */
-                subjects: sordini.peer.v1.EventSubjectCount.$Properties[];
-
-                /**
-                 * Creates a new RecordedEvent instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns RecordedEvent instance
-                 */
-                static create(properties: sordini.peer.v1.RecordedEvent.$Shape): sordini.peer.v1.RecordedEvent & sordini.peer.v1.RecordedEvent.$Shape;
-                static create(properties?: sordini.peer.v1.RecordedEvent.$Properties): sordini.peer.v1.RecordedEvent;
-
-                /**
-                 * Encodes the specified RecordedEvent message. Does not implicitly {@link sordini.peer.v1.RecordedEvent.verify|verify} messages.
-                 * @param message RecordedEvent message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.RecordedEvent.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a RecordedEvent message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.RecordedEvent & sordini.peer.v1.RecordedEvent.$Shape} RecordedEvent
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.RecordedEvent & sordini.peer.v1.RecordedEvent.$Shape;
-            }
-
-            namespace RecordedEvent {
-
-                /** Properties of a RecordedEvent. */
-                interface $Properties {
-
-                    /** RecordedEvent nodeId */
-                    nodeId?: (number|null);
-
-                    /** RecordedEvent timeMs */
-                    timeMs?: (number|null);
-
-                    /** RecordedEvent type */
-                    type?: (string|null);
-
-                    /** RecordedEvent level */
-                    level?: (string|null);
-
-                    /** RecordedEvent message */
-                    message?: (string|null);
-
-                    /** RecordedEvent cause */
-                    cause?: (string|null);
-
-                    /** RecordedEvent topic */
-                    topic?: (string|null);
-
-                    /** RecordedEvent partition */
-                    partition?: (number|null);
-
-                    /** RecordedEvent group */
-                    group?: (string|null);
-
-                    /** RecordedEvent broker */
-                    broker?: (number|null);
-
-                    /** RecordedEvent count */
-                    count?: (number|null);
-
-                    /** RecordedEvent subjects */
-                    subjects?: (sordini.peer.v1.EventSubjectCount.$Properties[]|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a RecordedEvent. */
-                type $Shape = sordini.peer.v1.RecordedEvent.$Properties;
-            }
-
-            /**
-             * Properties of an EventSubjectCount.
-             * @deprecated Use sordini.peer.v1.EventSubjectCount.$Properties instead.
-             */
-            interface IEventSubjectCount extends sordini.peer.v1.EventSubjectCount.$Properties {
-            }
-
-            /** Represents an EventSubjectCount. */
-            class EventSubjectCount {
-
-                /**
-                 * Constructs a new EventSubjectCount.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.EventSubjectCount.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** EventSubjectCount topic. */
-                topic: string;
-
-                /** EventSubjectCount group. */
-                group: string;
-
-                /** EventSubjectCount count. */
-                count: number;
-
-                /**
-                 * Creates a new EventSubjectCount instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns EventSubjectCount instance
-                 */
-                static create(properties: sordini.peer.v1.EventSubjectCount.$Shape): sordini.peer.v1.EventSubjectCount & sordini.peer.v1.EventSubjectCount.$Shape;
-                static create(properties?: sordini.peer.v1.EventSubjectCount.$Properties): sordini.peer.v1.EventSubjectCount;
-
-                /**
-                 * Encodes the specified EventSubjectCount message. Does not implicitly {@link sordini.peer.v1.EventSubjectCount.verify|verify} messages.
-                 * @param message EventSubjectCount message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.EventSubjectCount.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes an EventSubjectCount message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.EventSubjectCount & sordini.peer.v1.EventSubjectCount.$Shape} EventSubjectCount
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.EventSubjectCount & sordini.peer.v1.EventSubjectCount.$Shape;
-            }
-
-            namespace EventSubjectCount {
-
-                /** Properties of an EventSubjectCount. */
-                interface $Properties {
-
-                    /** EventSubjectCount topic */
-                    topic?: (string|null);
-
-                    /** EventSubjectCount group */
-                    group?: (string|null);
-
-                    /** EventSubjectCount count */
-                    count?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of an EventSubjectCount. */
-                type $Shape = sordini.peer.v1.EventSubjectCount.$Properties;
-            }
-
-            /**
-             * Properties of a ReadEventsRequest.
-             * @deprecated Use sordini.peer.v1.ReadEventsRequest.$Properties instead.
-             */
-            interface IReadEventsRequest extends sordini.peer.v1.ReadEventsRequest.$Properties {
-            }
-
-            /** Represents a ReadEventsRequest. */
-            class ReadEventsRequest {
-
-                /**
-                 * Constructs a new ReadEventsRequest.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReadEventsRequest.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReadEventsRequest after. */
-                after?: (sordini.peer.v1.EventCursor.$Properties|null);
-
-                /** ReadEventsRequest sinceMs. */
-                sinceMs: number;
-
-                /** ReadEventsRequest entriesMax. */
-                entriesMax: number;
-
-                /**
-                 * Creates a new ReadEventsRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReadEventsRequest instance
-                 */
-                static create(properties: sordini.peer.v1.ReadEventsRequest.$Shape): sordini.peer.v1.ReadEventsRequest & sordini.peer.v1.ReadEventsRequest.$Shape;
-                static create(properties?: sordini.peer.v1.ReadEventsRequest.$Properties): sordini.peer.v1.ReadEventsRequest;
-
-                /**
-                 * Encodes the specified ReadEventsRequest message. Does not implicitly {@link sordini.peer.v1.ReadEventsRequest.verify|verify} messages.
-                 * @param message ReadEventsRequest message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReadEventsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReadEventsRequest message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReadEventsRequest & sordini.peer.v1.ReadEventsRequest.$Shape} ReadEventsRequest
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReadEventsRequest & sordini.peer.v1.ReadEventsRequest.$Shape;
-            }
-
-            namespace ReadEventsRequest {
-
-                /** Properties of a ReadEventsRequest. */
-                interface $Properties {
-
-                    /** ReadEventsRequest after */
-                    after?: (sordini.peer.v1.EventCursor.$Properties|null);
-
-                    /** ReadEventsRequest sinceMs */
-                    sinceMs?: (number|null);
-
-                    /** ReadEventsRequest entriesMax */
-                    entriesMax?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReadEventsRequest. */
-                type $Shape = sordini.peer.v1.ReadEventsRequest.$Properties;
-            }
-
-            /**
-             * Properties of a ReadEventsResponse.
-             * @deprecated Use sordini.peer.v1.ReadEventsResponse.$Properties instead.
-             */
-            interface IReadEventsResponse extends sordini.peer.v1.ReadEventsResponse.$Properties {
-            }
-
-            /** Represents a ReadEventsResponse. */
-            class ReadEventsResponse {
-
-                /**
-                 * Constructs a new ReadEventsResponse.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReadEventsResponse.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReadEventsResponse events. */
-                events: sordini.peer.v1.RecordedEvent.$Properties[];
-
-                /** ReadEventsResponse cursor. */
-                cursor?: (sordini.peer.v1.EventCursor.$Properties|null);
-
-                /** ReadEventsResponse hasMore. */
-                hasMore: boolean;
-
-                /** ReadEventsResponse hasGap. */
-                hasGap: boolean;
-
-                /**
-                 * Creates a new ReadEventsResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReadEventsResponse instance
-                 */
-                static create(properties: sordini.peer.v1.ReadEventsResponse.$Shape): sordini.peer.v1.ReadEventsResponse & sordini.peer.v1.ReadEventsResponse.$Shape;
-                static create(properties?: sordini.peer.v1.ReadEventsResponse.$Properties): sordini.peer.v1.ReadEventsResponse;
-
-                /**
-                 * Encodes the specified ReadEventsResponse message. Does not implicitly {@link sordini.peer.v1.ReadEventsResponse.verify|verify} messages.
-                 * @param message ReadEventsResponse message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReadEventsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReadEventsResponse message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReadEventsResponse & sordini.peer.v1.ReadEventsResponse.$Shape} ReadEventsResponse
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReadEventsResponse & sordini.peer.v1.ReadEventsResponse.$Shape;
-            }
-
-            namespace ReadEventsResponse {
-
-                /** Properties of a ReadEventsResponse. */
-                interface $Properties {
-
-                    /** ReadEventsResponse events */
-                    events?: (sordini.peer.v1.RecordedEvent.$Properties[]|null);
-
-                    /** ReadEventsResponse cursor */
-                    cursor?: (sordini.peer.v1.EventCursor.$Properties|null);
-
-                    /** ReadEventsResponse hasMore */
-                    hasMore?: (boolean|null);
-
-                    /** ReadEventsResponse hasGap */
-                    hasGap?: (boolean|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReadEventsResponse. */
-                type $Shape = sordini.peer.v1.ReadEventsResponse.$Properties;
-            }
-
-            /**
              * Properties of a DescribeQuorumRequest.
              * @deprecated Use sordini.peer.v1.DescribeQuorumRequest.$Properties instead.
              */
@@ -5048,7 +4609,7 @@ export namespace sordini {
                 hello?: (sordini.peer.v1.ExchangeHello.$Properties|null);
 
                 /** ExchangeRequest calls. */
-                calls: sordini.peer.v1.TransactionCall.$Properties[];
+                calls: sordini.peer.v1.StreamedCall.$Properties[];
 
                 /**
                  * Creates a new ExchangeRequest instance using the specified properties.
@@ -5086,7 +4647,7 @@ export namespace sordini {
                     hello?: (sordini.peer.v1.ExchangeHello.$Properties|null);
 
                     /** ExchangeRequest calls */
-                    calls?: (sordini.peer.v1.TransactionCall.$Properties[]|null);
+                    calls?: (sordini.peer.v1.StreamedCall.$Properties[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -5192,697 +4753,128 @@ export namespace sordini {
             }
 
             /**
-             * Properties of a TransactionCall.
-             * @deprecated Use sordini.peer.v1.TransactionCall.$Properties instead.
+             * Properties of a StreamedCall.
+             * @deprecated Use sordini.peer.v1.StreamedCall.$Properties instead.
              */
-            interface ITransactionCall extends sordini.peer.v1.TransactionCall.$Properties {
+            interface IStreamedCall extends sordini.peer.v1.StreamedCall.$Properties {
             }
 
-            /** Represents a TransactionCall. */
-            class TransactionCall {
+            /** Represents a StreamedCall. */
+            class StreamedCall {
 
                 /**
-                 * Constructs a new TransactionCall.
+                 * Constructs a new StreamedCall.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: sordini.peer.v1.TransactionCall.$Properties);
+                constructor(properties?: sordini.peer.v1.StreamedCall.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** TransactionCall callId. */
+                /** StreamedCall callId. */
                 callId: number;
 
-                /** TransactionCall timeoutMs. */
+                /** StreamedCall timeoutMs. */
                 timeoutMs: number;
 
-                /** TransactionCall topicId. */
+                /** StreamedCall topicId. */
                 topicId: string;
 
-                /** TransactionCall partition. */
+                /** StreamedCall partition. */
                 partition: number;
 
-                /** TransactionCall producerId. */
+                /** StreamedCall producerId. */
                 producerId: number;
 
-                /** TransactionCall producerEpoch. */
+                /** StreamedCall producerEpoch. */
                 producerEpoch: number;
 
-                /** TransactionCall transactionVersion. */
+                /** StreamedCall transactionVersion. */
                 transactionVersion: number;
 
-                /** TransactionCall verify. */
+                /** StreamedCall verify. */
                 verify?: (sordini.peer.v1.VerifyPartition.$Properties|null);
 
-                /** TransactionCall marker. */
+                /** StreamedCall marker. */
                 marker?: (sordini.peer.v1.WriteMarker.$Properties|null);
 
-                /** TransactionCall loadShareState. */
-                loadShareState?: (sordini.peer.v1.LoadShareState.$Properties|null);
+                /** StreamedCall method. */
+                method: string;
 
-                /** TransactionCall writeShareState. */
-                writeShareState?: (sordini.peer.v1.WriteShareState.$Properties|null);
-
-                /** TransactionCall append. */
-                append?: (sordini.peer.v1.AppendBatch.$Properties|null);
-
-                /** TransactionCall readOffsets. */
-                readOffsets?: (sordini.peer.v1.ReadLogOffsets.$Properties|null);
-
-                /** TransactionCall backupJson. */
-                backupJson: string;
+                /** StreamedCall body. */
+                body: Uint8Array;
 
                 /**
-                 * Creates a new TransactionCall instance using the specified properties.
+                 * Creates a new StreamedCall instance using the specified properties.
                  * @param [properties] Properties to set
-                 * @returns TransactionCall instance
+                 * @returns StreamedCall instance
                  */
-                static create(properties: sordini.peer.v1.TransactionCall.$Shape): sordini.peer.v1.TransactionCall & sordini.peer.v1.TransactionCall.$Shape;
-                static create(properties?: sordini.peer.v1.TransactionCall.$Properties): sordini.peer.v1.TransactionCall;
+                static create(properties: sordini.peer.v1.StreamedCall.$Shape): sordini.peer.v1.StreamedCall & sordini.peer.v1.StreamedCall.$Shape;
+                static create(properties?: sordini.peer.v1.StreamedCall.$Properties): sordini.peer.v1.StreamedCall;
 
                 /**
-                 * Encodes the specified TransactionCall message. Does not implicitly {@link sordini.peer.v1.TransactionCall.verify|verify} messages.
-                 * @param message TransactionCall message or plain object to encode
+                 * Encodes the specified StreamedCall message. Does not implicitly {@link sordini.peer.v1.StreamedCall.verify|verify} messages.
+                 * @param message StreamedCall message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: sordini.peer.v1.TransactionCall.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: sordini.peer.v1.StreamedCall.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes a TransactionCall message from the specified reader or buffer.
+                 * Decodes a StreamedCall message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.TransactionCall & sordini.peer.v1.TransactionCall.$Shape} TransactionCall
+                 * @returns {sordini.peer.v1.StreamedCall & sordini.peer.v1.StreamedCall.$Shape} StreamedCall
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.TransactionCall & sordini.peer.v1.TransactionCall.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.StreamedCall & sordini.peer.v1.StreamedCall.$Shape;
             }
 
-            namespace TransactionCall {
+            namespace StreamedCall {
 
-                /** Properties of a TransactionCall. */
+                /** Properties of a StreamedCall. */
                 interface $Properties {
 
-                    /** TransactionCall callId */
+                    /** StreamedCall callId */
                     callId?: (number|null);
 
-                    /** TransactionCall timeoutMs */
+                    /** StreamedCall timeoutMs */
                     timeoutMs?: (number|null);
 
-                    /** TransactionCall topicId */
+                    /** StreamedCall topicId */
                     topicId?: (string|null);
 
-                    /** TransactionCall partition */
+                    /** StreamedCall partition */
                     partition?: (number|null);
 
-                    /** TransactionCall producerId */
+                    /** StreamedCall producerId */
                     producerId?: (number|null);
 
-                    /** TransactionCall producerEpoch */
+                    /** StreamedCall producerEpoch */
                     producerEpoch?: (number|null);
 
-                    /** TransactionCall transactionVersion */
+                    /** StreamedCall transactionVersion */
                     transactionVersion?: (number|null);
 
-                    /** TransactionCall verify */
+                    /** StreamedCall verify */
                     verify?: (sordini.peer.v1.VerifyPartition.$Properties|null);
 
-                    /** TransactionCall marker */
+                    /** StreamedCall marker */
                     marker?: (sordini.peer.v1.WriteMarker.$Properties|null);
 
-                    /** TransactionCall loadShareState */
-                    loadShareState?: (sordini.peer.v1.LoadShareState.$Properties|null);
+                    /** StreamedCall method */
+                    method?: (string|null);
 
-                    /** TransactionCall writeShareState */
-                    writeShareState?: (sordini.peer.v1.WriteShareState.$Properties|null);
-
-                    /** TransactionCall append */
-                    append?: (sordini.peer.v1.AppendBatch.$Properties|null);
-
-                    /** TransactionCall readOffsets */
-                    readOffsets?: (sordini.peer.v1.ReadLogOffsets.$Properties|null);
-
-                    /** TransactionCall backupJson */
-                    backupJson?: (string|null);
+                    /** StreamedCall body */
+                    body?: (Uint8Array|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Shape of a TransactionCall. */
-                type $Shape = sordini.peer.v1.TransactionCall.$Properties;
-            }
-
-            /**
-             * Properties of a LoadShareState.
-             * @deprecated Use sordini.peer.v1.LoadShareState.$Properties instead.
-             */
-            interface ILoadShareState extends sordini.peer.v1.LoadShareState.$Properties {
-            }
-
-            /** Represents a LoadShareState. */
-            class LoadShareState {
-
-                /**
-                 * Constructs a new LoadShareState.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.LoadShareState.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** LoadShareState groupId. */
-                groupId: string;
-
-                /** LoadShareState leaderEpoch. */
-                leaderEpoch: number;
-
-                /** LoadShareState initialOffset. */
-                initialOffset: number;
-
-                /**
-                 * Creates a new LoadShareState instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns LoadShareState instance
-                 */
-                static create(properties: sordini.peer.v1.LoadShareState.$Shape): sordini.peer.v1.LoadShareState & sordini.peer.v1.LoadShareState.$Shape;
-                static create(properties?: sordini.peer.v1.LoadShareState.$Properties): sordini.peer.v1.LoadShareState;
-
-                /**
-                 * Encodes the specified LoadShareState message. Does not implicitly {@link sordini.peer.v1.LoadShareState.verify|verify} messages.
-                 * @param message LoadShareState message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.LoadShareState.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a LoadShareState message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.LoadShareState & sordini.peer.v1.LoadShareState.$Shape} LoadShareState
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.LoadShareState & sordini.peer.v1.LoadShareState.$Shape;
-            }
-
-            namespace LoadShareState {
-
-                /** Properties of a LoadShareState. */
-                interface $Properties {
-
-                    /** LoadShareState groupId */
-                    groupId?: (string|null);
-
-                    /** LoadShareState leaderEpoch */
-                    leaderEpoch?: (number|null);
-
-                    /** LoadShareState initialOffset */
-                    initialOffset?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a LoadShareState. */
-                type $Shape = sordini.peer.v1.LoadShareState.$Properties;
-            }
-
-            /**
-             * Properties of a WriteShareState.
-             * @deprecated Use sordini.peer.v1.WriteShareState.$Properties instead.
-             */
-            interface IWriteShareState extends sordini.peer.v1.WriteShareState.$Properties {
-            }
-
-            /** Represents a WriteShareState. */
-            class WriteShareState {
-
-                /**
-                 * Constructs a new WriteShareState.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.WriteShareState.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** WriteShareState groupId. */
-                groupId: string;
-
-                /** WriteShareState sequence. */
-                sequence: number;
-
-                /** WriteShareState state. */
-                state?: (sordini.peer.v1.ShareState.$Properties|null);
-
-                /** WriteShareState leaderEpoch. */
-                leaderEpoch: number;
-
-                /**
-                 * Creates a new WriteShareState instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns WriteShareState instance
-                 */
-                static create(properties: sordini.peer.v1.WriteShareState.$Shape): sordini.peer.v1.WriteShareState & sordini.peer.v1.WriteShareState.$Shape;
-                static create(properties?: sordini.peer.v1.WriteShareState.$Properties): sordini.peer.v1.WriteShareState;
-
-                /**
-                 * Encodes the specified WriteShareState message. Does not implicitly {@link sordini.peer.v1.WriteShareState.verify|verify} messages.
-                 * @param message WriteShareState message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.WriteShareState.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a WriteShareState message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.WriteShareState & sordini.peer.v1.WriteShareState.$Shape} WriteShareState
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.WriteShareState & sordini.peer.v1.WriteShareState.$Shape;
-            }
-
-            namespace WriteShareState {
-
-                /** Properties of a WriteShareState. */
-                interface $Properties {
-
-                    /** WriteShareState groupId */
-                    groupId?: (string|null);
-
-                    /** WriteShareState sequence */
-                    sequence?: (number|null);
-
-                    /** WriteShareState state */
-                    state?: (sordini.peer.v1.ShareState.$Properties|null);
-
-                    /** WriteShareState leaderEpoch */
-                    leaderEpoch?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a WriteShareState. */
-                type $Shape = sordini.peer.v1.WriteShareState.$Properties;
-            }
-
-            /**
-             * Properties of a ShareState.
-             * @deprecated Use sordini.peer.v1.ShareState.$Properties instead.
-             */
-            interface IShareState extends sordini.peer.v1.ShareState.$Properties {
-            }
-
-            /** Represents a ShareState. */
-            class ShareState {
-
-                /**
-                 * Constructs a new ShareState.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ShareState.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ShareState stateEpoch. */
-                stateEpoch: number;
-
-                /** ShareState start. */
-                start: number;
-
-                /** ShareState next. */
-                next: number;
-
-                /** ShareState lastEpoch. */
-                lastEpoch: number;
-
-                /** ShareState ready. */
-                ready: number;
-
-                /** ShareState active. */
-                active: number;
-
-                /** ShareState retrying. */
-                retrying: number;
-
-                /** ShareState deadLettering. */
-                deadLettering: number;
-
-                /** ShareState dead. */
-                dead: number;
-
-                /** ShareState expired. */
-                expired: number;
-
-                /** ShareState pages. */
-                pages: sordini.peer.v1.SharePage.$Properties[];
-
-                /**
-                 * Creates a new ShareState instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ShareState instance
-                 */
-                static create(properties: sordini.peer.v1.ShareState.$Shape): sordini.peer.v1.ShareState & sordini.peer.v1.ShareState.$Shape;
-                static create(properties?: sordini.peer.v1.ShareState.$Properties): sordini.peer.v1.ShareState;
-
-                /**
-                 * Encodes the specified ShareState message. Does not implicitly {@link sordini.peer.v1.ShareState.verify|verify} messages.
-                 * @param message ShareState message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ShareState.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ShareState message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ShareState & sordini.peer.v1.ShareState.$Shape} ShareState
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ShareState & sordini.peer.v1.ShareState.$Shape;
-            }
-
-            namespace ShareState {
-
-                /** Properties of a ShareState. */
-                interface $Properties {
-
-                    /** ShareState stateEpoch */
-                    stateEpoch?: (number|null);
-
-                    /** ShareState start */
-                    start?: (number|null);
-
-                    /** ShareState next */
-                    next?: (number|null);
-
-                    /** ShareState lastEpoch */
-                    lastEpoch?: (number|null);
-
-                    /** ShareState ready */
-                    ready?: (number|null);
-
-                    /** ShareState active */
-                    active?: (number|null);
-
-                    /** ShareState retrying */
-                    retrying?: (number|null);
-
-                    /** ShareState deadLettering */
-                    deadLettering?: (number|null);
-
-                    /** ShareState dead */
-                    dead?: (number|null);
-
-                    /** ShareState expired */
-                    expired?: (number|null);
-
-                    /** ShareState pages */
-                    pages?: (sordini.peer.v1.SharePage.$Properties[]|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ShareState. */
-                type $Shape = sordini.peer.v1.ShareState.$Properties;
-            }
-
-            /**
-             * Properties of a SharePage.
-             * @deprecated Use sordini.peer.v1.SharePage.$Properties instead.
-             */
-            interface ISharePage extends sordini.peer.v1.SharePage.$Properties {
-            }
-
-            /** Represents a SharePage. */
-            class SharePage {
-
-                /**
-                 * Constructs a new SharePage.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.SharePage.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** SharePage index. */
-                index: number;
-
-                /** SharePage content. */
-                content: Uint8Array;
-
-                /**
-                 * Creates a new SharePage instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns SharePage instance
-                 */
-                static create(properties: sordini.peer.v1.SharePage.$Shape): sordini.peer.v1.SharePage & sordini.peer.v1.SharePage.$Shape;
-                static create(properties?: sordini.peer.v1.SharePage.$Properties): sordini.peer.v1.SharePage;
-
-                /**
-                 * Encodes the specified SharePage message. Does not implicitly {@link sordini.peer.v1.SharePage.verify|verify} messages.
-                 * @param message SharePage message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.SharePage.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a SharePage message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.SharePage & sordini.peer.v1.SharePage.$Shape} SharePage
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.SharePage & sordini.peer.v1.SharePage.$Shape;
-            }
-
-            namespace SharePage {
-
-                /** Properties of a SharePage. */
-                interface $Properties {
-
-                    /** SharePage index */
-                    index?: (number|null);
-
-                    /** SharePage content */
-                    content?: (Uint8Array|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a SharePage. */
-                type $Shape = sordini.peer.v1.SharePage.$Properties;
-            }
-
-            /**
-             * Properties of an AppendBatch.
-             * @deprecated Use sordini.peer.v1.AppendBatch.$Properties instead.
-             */
-            interface IAppendBatch extends sordini.peer.v1.AppendBatch.$Properties {
-            }
-
-            /** Represents an AppendBatch. */
-            class AppendBatch {
-
-                /**
-                 * Constructs a new AppendBatch.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.AppendBatch.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** AppendBatch batch. */
-                batch: Uint8Array;
-
-                /**
-                 * Creates a new AppendBatch instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns AppendBatch instance
-                 */
-                static create(properties: sordini.peer.v1.AppendBatch.$Shape): sordini.peer.v1.AppendBatch & sordini.peer.v1.AppendBatch.$Shape;
-                static create(properties?: sordini.peer.v1.AppendBatch.$Properties): sordini.peer.v1.AppendBatch;
-
-                /**
-                 * Encodes the specified AppendBatch message. Does not implicitly {@link sordini.peer.v1.AppendBatch.verify|verify} messages.
-                 * @param message AppendBatch message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.AppendBatch.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes an AppendBatch message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.AppendBatch & sordini.peer.v1.AppendBatch.$Shape} AppendBatch
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.AppendBatch & sordini.peer.v1.AppendBatch.$Shape;
-            }
-
-            namespace AppendBatch {
-
-                /** Properties of an AppendBatch. */
-                interface $Properties {
-
-                    /** AppendBatch batch */
-                    batch?: (Uint8Array|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of an AppendBatch. */
-                type $Shape = sordini.peer.v1.AppendBatch.$Properties;
-            }
-
-            /**
-             * Properties of a ReadLogOffsets.
-             * @deprecated Use sordini.peer.v1.ReadLogOffsets.$Properties instead.
-             */
-            interface IReadLogOffsets extends sordini.peer.v1.ReadLogOffsets.$Properties {
-            }
-
-            /** Represents a ReadLogOffsets. */
-            class ReadLogOffsets {
-
-                /**
-                 * Constructs a new ReadLogOffsets.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReadLogOffsets.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /**
-                 * Creates a new ReadLogOffsets instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReadLogOffsets instance
-                 */
-                static create(properties: sordini.peer.v1.ReadLogOffsets.$Shape): sordini.peer.v1.ReadLogOffsets & sordini.peer.v1.ReadLogOffsets.$Shape;
-                static create(properties?: sordini.peer.v1.ReadLogOffsets.$Properties): sordini.peer.v1.ReadLogOffsets;
-
-                /**
-                 * Encodes the specified ReadLogOffsets message. Does not implicitly {@link sordini.peer.v1.ReadLogOffsets.verify|verify} messages.
-                 * @param message ReadLogOffsets message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReadLogOffsets.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReadLogOffsets message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReadLogOffsets & sordini.peer.v1.ReadLogOffsets.$Shape} ReadLogOffsets
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReadLogOffsets & sordini.peer.v1.ReadLogOffsets.$Shape;
-            }
-
-            namespace ReadLogOffsets {
-
-                /** Properties of a ReadLogOffsets. */
-                interface $Properties {
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReadLogOffsets. */
-                type $Shape = sordini.peer.v1.ReadLogOffsets.$Properties;
-            }
-
-            /**
-             * Properties of a LogOffsets.
-             * @deprecated Use sordini.peer.v1.LogOffsets.$Properties instead.
-             */
-            interface ILogOffsets extends sordini.peer.v1.LogOffsets.$Properties {
-            }
-
-            /** Represents a LogOffsets. */
-            class LogOffsets {
-
-                /**
-                 * Constructs a new LogOffsets.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.LogOffsets.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** LogOffsets logStart. */
-                logStart: number;
-
-                /** LogOffsets highWatermark. */
-                highWatermark: number;
-
-                /**
-                 * Creates a new LogOffsets instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns LogOffsets instance
-                 */
-                static create(properties: sordini.peer.v1.LogOffsets.$Shape): sordini.peer.v1.LogOffsets & sordini.peer.v1.LogOffsets.$Shape;
-                static create(properties?: sordini.peer.v1.LogOffsets.$Properties): sordini.peer.v1.LogOffsets;
-
-                /**
-                 * Encodes the specified LogOffsets message. Does not implicitly {@link sordini.peer.v1.LogOffsets.verify|verify} messages.
-                 * @param message LogOffsets message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.LogOffsets.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a LogOffsets message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.LogOffsets & sordini.peer.v1.LogOffsets.$Shape} LogOffsets
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.LogOffsets & sordini.peer.v1.LogOffsets.$Shape;
-            }
-
-            namespace LogOffsets {
-
-                /** Properties of a LogOffsets. */
-                interface $Properties {
-
-                    /** LogOffsets logStart */
-                    logStart?: (number|null);
-
-                    /** LogOffsets highWatermark */
-                    highWatermark?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a LogOffsets. */
-                type $Shape = sordini.peer.v1.LogOffsets.$Properties;
+                /** Shape of a StreamedCall. */
+                type $Shape = sordini.peer.v1.StreamedCall.$Properties;
             }
 
             /**
@@ -6047,7 +5039,7 @@ export namespace sordini {
                 $unknowns?: Uint8Array[];
 
                 /** ExchangeResponse results. */
-                results: sordini.peer.v1.TransactionCallResult.$Properties[];
+                results: sordini.peer.v1.StreamedCallResult.$Properties[];
 
                 /**
                  * Creates a new ExchangeResponse instance using the specified properties.
@@ -6082,7 +5074,7 @@ export namespace sordini {
                 interface $Properties {
 
                     /** ExchangeResponse results */
-                    results?: (sordini.peer.v1.TransactionCallResult.$Properties[]|null);
+                    results?: (sordini.peer.v1.StreamedCallResult.$Properties[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6093,1295 +5085,240 @@ export namespace sordini {
             }
 
             /**
-             * Properties of a TransactionCallResult.
-             * @deprecated Use sordini.peer.v1.TransactionCallResult.$Properties instead.
+             * Properties of a StreamedCallResult.
+             * @deprecated Use sordini.peer.v1.StreamedCallResult.$Properties instead.
              */
-            interface ITransactionCallResult extends sordini.peer.v1.TransactionCallResult.$Properties {
+            interface IStreamedCallResult extends sordini.peer.v1.StreamedCallResult.$Properties {
             }
 
-            /** Represents a TransactionCallResult. */
-            class TransactionCallResult {
+            /** Represents a StreamedCallResult. */
+            class StreamedCallResult {
 
                 /**
-                 * Constructs a new TransactionCallResult.
+                 * Constructs a new StreamedCallResult.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: sordini.peer.v1.TransactionCallResult.$Properties);
+                constructor(properties?: sordini.peer.v1.StreamedCallResult.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** TransactionCallResult callId. */
+                /** StreamedCallResult callId. */
                 callId: number;
 
-                /** TransactionCallResult errorCode. */
+                /** StreamedCallResult errorCode. */
                 errorCode: number;
 
-                /** TransactionCallResult errorMessage. */
+                /** StreamedCallResult errorMessage. */
                 errorMessage: string;
 
-                /** TransactionCallResult state. */
-                state?: (sordini.peer.v1.ShareState.$Properties|null);
-
-                /** TransactionCallResult offsets. */
-                offsets?: (sordini.peer.v1.LogOffsets.$Properties|null);
-
-                /** TransactionCallResult backupJson. */
-                backupJson: string;
+                /** StreamedCallResult body. */
+                body: Uint8Array;
 
                 /**
-                 * Creates a new TransactionCallResult instance using the specified properties.
+                 * Creates a new StreamedCallResult instance using the specified properties.
                  * @param [properties] Properties to set
-                 * @returns TransactionCallResult instance
+                 * @returns StreamedCallResult instance
                  */
-                static create(properties: sordini.peer.v1.TransactionCallResult.$Shape): sordini.peer.v1.TransactionCallResult & sordini.peer.v1.TransactionCallResult.$Shape;
-                static create(properties?: sordini.peer.v1.TransactionCallResult.$Properties): sordini.peer.v1.TransactionCallResult;
+                static create(properties: sordini.peer.v1.StreamedCallResult.$Shape): sordini.peer.v1.StreamedCallResult & sordini.peer.v1.StreamedCallResult.$Shape;
+                static create(properties?: sordini.peer.v1.StreamedCallResult.$Properties): sordini.peer.v1.StreamedCallResult;
 
                 /**
-                 * Encodes the specified TransactionCallResult message. Does not implicitly {@link sordini.peer.v1.TransactionCallResult.verify|verify} messages.
-                 * @param message TransactionCallResult message or plain object to encode
+                 * Encodes the specified StreamedCallResult message. Does not implicitly {@link sordini.peer.v1.StreamedCallResult.verify|verify} messages.
+                 * @param message StreamedCallResult message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: sordini.peer.v1.TransactionCallResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: sordini.peer.v1.StreamedCallResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes a TransactionCallResult message from the specified reader or buffer.
+                 * Decodes a StreamedCallResult message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.TransactionCallResult & sordini.peer.v1.TransactionCallResult.$Shape} TransactionCallResult
+                 * @returns {sordini.peer.v1.StreamedCallResult & sordini.peer.v1.StreamedCallResult.$Shape} StreamedCallResult
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.TransactionCallResult & sordini.peer.v1.TransactionCallResult.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.StreamedCallResult & sordini.peer.v1.StreamedCallResult.$Shape;
             }
 
-            namespace TransactionCallResult {
+            namespace StreamedCallResult {
 
-                /** Properties of a TransactionCallResult. */
+                /** Properties of a StreamedCallResult. */
                 interface $Properties {
 
-                    /** TransactionCallResult callId */
+                    /** StreamedCallResult callId */
                     callId?: (number|null);
 
-                    /** TransactionCallResult errorCode */
+                    /** StreamedCallResult errorCode */
                     errorCode?: (number|null);
 
-                    /** TransactionCallResult errorMessage */
+                    /** StreamedCallResult errorMessage */
                     errorMessage?: (string|null);
 
-                    /** TransactionCallResult state */
-                    state?: (sordini.peer.v1.ShareState.$Properties|null);
-
-                    /** TransactionCallResult offsets */
-                    offsets?: (sordini.peer.v1.LogOffsets.$Properties|null);
-
-                    /** TransactionCallResult backupJson */
-                    backupJson?: (string|null);
+                    /** StreamedCallResult body */
+                    body?: (Uint8Array|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Shape of a TransactionCallResult. */
-                type $Shape = sordini.peer.v1.TransactionCallResult.$Properties;
+                /** Shape of a StreamedCallResult. */
+                type $Shape = sordini.peer.v1.StreamedCallResult.$Properties;
             }
 
             /**
-             * Properties of a ReportGroupsRequest.
-             * @deprecated Use sordini.peer.v1.ReportGroupsRequest.$Properties instead.
+             * Properties of a CallRequest.
+             * @deprecated Use sordini.peer.v1.CallRequest.$Properties instead.
              */
-            interface IReportGroupsRequest extends sordini.peer.v1.ReportGroupsRequest.$Properties {
+            interface ICallRequest extends sordini.peer.v1.CallRequest.$Properties {
             }
 
-            /** Represents a ReportGroupsRequest. */
-            class ReportGroupsRequest {
+            /** Represents a CallRequest. */
+            class CallRequest {
 
                 /**
-                 * Constructs a new ReportGroupsRequest.
+                 * Constructs a new CallRequest.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: sordini.peer.v1.ReportGroupsRequest.$Properties);
+                constructor(properties?: sordini.peer.v1.CallRequest.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** ReportGroupsRequest clusterId. */
+                /** CallRequest clusterId. */
                 clusterId: string;
 
-                /** ReportGroupsRequest brokerId. */
+                /** CallRequest brokerId. */
                 brokerId: number;
 
-                /**
-                 * Creates a new ReportGroupsRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportGroupsRequest instance
-                 */
-                static create(properties: sordini.peer.v1.ReportGroupsRequest.$Shape): sordini.peer.v1.ReportGroupsRequest & sordini.peer.v1.ReportGroupsRequest.$Shape;
-                static create(properties?: sordini.peer.v1.ReportGroupsRequest.$Properties): sordini.peer.v1.ReportGroupsRequest;
+                /** CallRequest timeoutMs. */
+                timeoutMs: number;
+
+                /** CallRequest method. */
+                method: string;
+
+                /** CallRequest body. */
+                body: Uint8Array;
 
                 /**
-                 * Encodes the specified ReportGroupsRequest message. Does not implicitly {@link sordini.peer.v1.ReportGroupsRequest.verify|verify} messages.
-                 * @param message ReportGroupsRequest message or plain object to encode
+                 * Creates a new CallRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CallRequest instance
+                 */
+                static create(properties: sordini.peer.v1.CallRequest.$Shape): sordini.peer.v1.CallRequest & sordini.peer.v1.CallRequest.$Shape;
+                static create(properties?: sordini.peer.v1.CallRequest.$Properties): sordini.peer.v1.CallRequest;
+
+                /**
+                 * Encodes the specified CallRequest message. Does not implicitly {@link sordini.peer.v1.CallRequest.verify|verify} messages.
+                 * @param message CallRequest message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: sordini.peer.v1.ReportGroupsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: sordini.peer.v1.CallRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes a ReportGroupsRequest message from the specified reader or buffer.
+                 * Decodes a CallRequest message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportGroupsRequest & sordini.peer.v1.ReportGroupsRequest.$Shape} ReportGroupsRequest
+                 * @returns {sordini.peer.v1.CallRequest & sordini.peer.v1.CallRequest.$Shape} CallRequest
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportGroupsRequest & sordini.peer.v1.ReportGroupsRequest.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.CallRequest & sordini.peer.v1.CallRequest.$Shape;
             }
 
-            namespace ReportGroupsRequest {
+            namespace CallRequest {
 
-                /** Properties of a ReportGroupsRequest. */
+                /** Properties of a CallRequest. */
                 interface $Properties {
 
-                    /** ReportGroupsRequest clusterId */
+                    /** CallRequest clusterId */
                     clusterId?: (string|null);
 
-                    /** ReportGroupsRequest brokerId */
+                    /** CallRequest brokerId */
                     brokerId?: (number|null);
 
+                    /** CallRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** CallRequest method */
+                    method?: (string|null);
+
+                    /** CallRequest body */
+                    body?: (Uint8Array|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Shape of a ReportGroupsRequest. */
-                type $Shape = sordini.peer.v1.ReportGroupsRequest.$Properties;
+                /** Shape of a CallRequest. */
+                type $Shape = sordini.peer.v1.CallRequest.$Properties;
             }
 
             /**
-             * Properties of a ReportGroupsResponse.
-             * @deprecated Use sordini.peer.v1.ReportGroupsResponse.$Properties instead.
+             * Properties of a CallResponse.
+             * @deprecated Use sordini.peer.v1.CallResponse.$Properties instead.
              */
-            interface IReportGroupsResponse extends sordini.peer.v1.ReportGroupsResponse.$Properties {
+            interface ICallResponse extends sordini.peer.v1.CallResponse.$Properties {
             }
 
-            /** Represents a ReportGroupsResponse. */
-            class ReportGroupsResponse {
+            /** Represents a CallResponse. */
+            class CallResponse {
 
                 /**
-                 * Constructs a new ReportGroupsResponse.
+                 * Constructs a new CallResponse.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: sordini.peer.v1.ReportGroupsResponse.$Properties);
+                constructor(properties?: sordini.peer.v1.CallResponse.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** ReportGroupsResponse groups. */
-                groups: sordini.peer.v1.ReportedGroup.$Properties[];
-
-                /** ReportGroupsResponse omittedCount. */
-                omittedCount: number;
-
-                /** ReportGroupsResponse queues. */
-                queues: sordini.peer.v1.ReportedQueue.$Properties[];
+                /** CallResponse body. */
+                body: Uint8Array;
 
                 /**
-                 * Creates a new ReportGroupsResponse instance using the specified properties.
+                 * Creates a new CallResponse instance using the specified properties.
                  * @param [properties] Properties to set
-                 * @returns ReportGroupsResponse instance
+                 * @returns CallResponse instance
                  */
-                static create(properties: sordini.peer.v1.ReportGroupsResponse.$Shape): sordini.peer.v1.ReportGroupsResponse & sordini.peer.v1.ReportGroupsResponse.$Shape;
-                static create(properties?: sordini.peer.v1.ReportGroupsResponse.$Properties): sordini.peer.v1.ReportGroupsResponse;
+                static create(properties: sordini.peer.v1.CallResponse.$Shape): sordini.peer.v1.CallResponse & sordini.peer.v1.CallResponse.$Shape;
+                static create(properties?: sordini.peer.v1.CallResponse.$Properties): sordini.peer.v1.CallResponse;
 
                 /**
-                 * Encodes the specified ReportGroupsResponse message. Does not implicitly {@link sordini.peer.v1.ReportGroupsResponse.verify|verify} messages.
-                 * @param message ReportGroupsResponse message or plain object to encode
+                 * Encodes the specified CallResponse message. Does not implicitly {@link sordini.peer.v1.CallResponse.verify|verify} messages.
+                 * @param message CallResponse message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: sordini.peer.v1.ReportGroupsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: sordini.peer.v1.CallResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes a ReportGroupsResponse message from the specified reader or buffer.
+                 * Decodes a CallResponse message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportGroupsResponse & sordini.peer.v1.ReportGroupsResponse.$Shape} ReportGroupsResponse
+                 * @returns {sordini.peer.v1.CallResponse & sordini.peer.v1.CallResponse.$Shape} CallResponse
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportGroupsResponse & sordini.peer.v1.ReportGroupsResponse.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.CallResponse & sordini.peer.v1.CallResponse.$Shape;
             }
 
-            namespace ReportGroupsResponse {
+            namespace CallResponse {
 
-                /** Properties of a ReportGroupsResponse. */
+                /** Properties of a CallResponse. */
                 interface $Properties {
 
-                    /** ReportGroupsResponse groups */
-                    groups?: (sordini.peer.v1.ReportedGroup.$Properties[]|null);
-
-                    /** ReportGroupsResponse omittedCount */
-                    omittedCount?: (number|null);
-
-                    /** ReportGroupsResponse queues */
-                    queues?: (sordini.peer.v1.ReportedQueue.$Properties[]|null);
+                    /** CallResponse body */
+                    body?: (Uint8Array|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Shape of a ReportGroupsResponse. */
-                type $Shape = sordini.peer.v1.ReportGroupsResponse.$Properties;
-            }
-
-            /**
-             * Properties of a ReportedGroup.
-             * @deprecated Use sordini.peer.v1.ReportedGroup.$Properties instead.
-             */
-            interface IReportedGroup extends sordini.peer.v1.ReportedGroup.$Properties {
-            }
-
-            /** Represents a ReportedGroup. */
-            class ReportedGroup {
-
-                /**
-                 * Constructs a new ReportedGroup.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReportedGroup.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReportedGroup groupId. */
-                groupId: string;
-
-                /** ReportedGroup memberCount. */
-                memberCount: number;
-
-                /** ReportedGroup lastCommitAgeMs. */
-                lastCommitAgeMs: number;
-
-                /** ReportedGroup topics. */
-                topics: sordini.peer.v1.ReportedOffsets.$Properties[];
-
-                /**
-                 * Creates a new ReportedGroup instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportedGroup instance
-                 */
-                static create(properties: sordini.peer.v1.ReportedGroup.$Shape): sordini.peer.v1.ReportedGroup & sordini.peer.v1.ReportedGroup.$Shape;
-                static create(properties?: sordini.peer.v1.ReportedGroup.$Properties): sordini.peer.v1.ReportedGroup;
-
-                /**
-                 * Encodes the specified ReportedGroup message. Does not implicitly {@link sordini.peer.v1.ReportedGroup.verify|verify} messages.
-                 * @param message ReportedGroup message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReportedGroup.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReportedGroup message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportedGroup & sordini.peer.v1.ReportedGroup.$Shape} ReportedGroup
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedGroup & sordini.peer.v1.ReportedGroup.$Shape;
-            }
-
-            namespace ReportedGroup {
-
-                /** Properties of a ReportedGroup. */
-                interface $Properties {
-
-                    /** ReportedGroup groupId */
-                    groupId?: (string|null);
-
-                    /** ReportedGroup memberCount */
-                    memberCount?: (number|null);
-
-                    /** ReportedGroup lastCommitAgeMs */
-                    lastCommitAgeMs?: (number|null);
-
-                    /** ReportedGroup topics */
-                    topics?: (sordini.peer.v1.ReportedOffsets.$Properties[]|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReportedGroup. */
-                type $Shape = sordini.peer.v1.ReportedGroup.$Properties;
-            }
-
-            /**
-             * Properties of a ReportedOffsets.
-             * @deprecated Use sordini.peer.v1.ReportedOffsets.$Properties instead.
-             */
-            interface IReportedOffsets extends sordini.peer.v1.ReportedOffsets.$Properties {
-            }
-
-            /** Represents a ReportedOffsets. */
-            class ReportedOffsets {
-
-                /**
-                 * Constructs a new ReportedOffsets.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReportedOffsets.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReportedOffsets topicId. */
-                topicId: string;
-
-                /** ReportedOffsets offsets. */
-                offsets: number[];
-
-                /**
-                 * Creates a new ReportedOffsets instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportedOffsets instance
-                 */
-                static create(properties: sordini.peer.v1.ReportedOffsets.$Shape): sordini.peer.v1.ReportedOffsets & sordini.peer.v1.ReportedOffsets.$Shape;
-                static create(properties?: sordini.peer.v1.ReportedOffsets.$Properties): sordini.peer.v1.ReportedOffsets;
-
-                /**
-                 * Encodes the specified ReportedOffsets message. Does not implicitly {@link sordini.peer.v1.ReportedOffsets.verify|verify} messages.
-                 * @param message ReportedOffsets message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReportedOffsets.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReportedOffsets message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportedOffsets & sordini.peer.v1.ReportedOffsets.$Shape} ReportedOffsets
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedOffsets & sordini.peer.v1.ReportedOffsets.$Shape;
-            }
-
-            namespace ReportedOffsets {
-
-                /** Properties of a ReportedOffsets. */
-                interface $Properties {
-
-                    /** ReportedOffsets topicId */
-                    topicId?: (string|null);
-
-                    /** ReportedOffsets offsets */
-                    offsets?: (number[]|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReportedOffsets. */
-                type $Shape = sordini.peer.v1.ReportedOffsets.$Properties;
-            }
-
-            /**
-             * Properties of a ReportedQueue.
-             * @deprecated Use sordini.peer.v1.ReportedQueue.$Properties instead.
-             */
-            interface IReportedQueue extends sordini.peer.v1.ReportedQueue.$Properties {
-            }
-
-            /** Represents a ReportedQueue. */
-            class ReportedQueue {
-
-                /**
-                 * Constructs a new ReportedQueue.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReportedQueue.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReportedQueue groupId. */
-                groupId: string;
-
-                /** ReportedQueue memberCount. */
-                memberCount: number;
-
-                /** ReportedQueue topics. */
-                topics: sordini.peer.v1.ReportedQueueTopic.$Properties[];
-
-                /**
-                 * Creates a new ReportedQueue instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportedQueue instance
-                 */
-                static create(properties: sordini.peer.v1.ReportedQueue.$Shape): sordini.peer.v1.ReportedQueue & sordini.peer.v1.ReportedQueue.$Shape;
-                static create(properties?: sordini.peer.v1.ReportedQueue.$Properties): sordini.peer.v1.ReportedQueue;
-
-                /**
-                 * Encodes the specified ReportedQueue message. Does not implicitly {@link sordini.peer.v1.ReportedQueue.verify|verify} messages.
-                 * @param message ReportedQueue message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReportedQueue.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReportedQueue message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportedQueue & sordini.peer.v1.ReportedQueue.$Shape} ReportedQueue
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedQueue & sordini.peer.v1.ReportedQueue.$Shape;
-            }
-
-            namespace ReportedQueue {
-
-                /** Properties of a ReportedQueue. */
-                interface $Properties {
-
-                    /** ReportedQueue groupId */
-                    groupId?: (string|null);
-
-                    /** ReportedQueue memberCount */
-                    memberCount?: (number|null);
-
-                    /** ReportedQueue topics */
-                    topics?: (sordini.peer.v1.ReportedQueueTopic.$Properties[]|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReportedQueue. */
-                type $Shape = sordini.peer.v1.ReportedQueue.$Properties;
-            }
-
-            /**
-             * Properties of a ReportedQueueTopic.
-             * @deprecated Use sordini.peer.v1.ReportedQueueTopic.$Properties instead.
-             */
-            interface IReportedQueueTopic extends sordini.peer.v1.ReportedQueueTopic.$Properties {
-            }
-
-            /** Represents a ReportedQueueTopic. */
-            class ReportedQueueTopic {
-
-                /**
-                 * Constructs a new ReportedQueueTopic.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReportedQueueTopic.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReportedQueueTopic topicId. */
-                topicId: string;
-
-                /** ReportedQueueTopic partitions. */
-                partitions: sordini.peer.v1.ReportedQueuePartition.$Properties[];
-
-                /**
-                 * Creates a new ReportedQueueTopic instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportedQueueTopic instance
-                 */
-                static create(properties: sordini.peer.v1.ReportedQueueTopic.$Shape): sordini.peer.v1.ReportedQueueTopic & sordini.peer.v1.ReportedQueueTopic.$Shape;
-                static create(properties?: sordini.peer.v1.ReportedQueueTopic.$Properties): sordini.peer.v1.ReportedQueueTopic;
-
-                /**
-                 * Encodes the specified ReportedQueueTopic message. Does not implicitly {@link sordini.peer.v1.ReportedQueueTopic.verify|verify} messages.
-                 * @param message ReportedQueueTopic message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReportedQueueTopic.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReportedQueueTopic message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportedQueueTopic & sordini.peer.v1.ReportedQueueTopic.$Shape} ReportedQueueTopic
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedQueueTopic & sordini.peer.v1.ReportedQueueTopic.$Shape;
-            }
-
-            namespace ReportedQueueTopic {
-
-                /** Properties of a ReportedQueueTopic. */
-                interface $Properties {
-
-                    /** ReportedQueueTopic topicId */
-                    topicId?: (string|null);
-
-                    /** ReportedQueueTopic partitions */
-                    partitions?: (sordini.peer.v1.ReportedQueuePartition.$Properties[]|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReportedQueueTopic. */
-                type $Shape = sordini.peer.v1.ReportedQueueTopic.$Properties;
-            }
-
-            /**
-             * Properties of a ReportedQueuePartition.
-             * @deprecated Use sordini.peer.v1.ReportedQueuePartition.$Properties instead.
-             */
-            interface IReportedQueuePartition extends sordini.peer.v1.ReportedQueuePartition.$Properties {
-            }
-
-            /** Represents a ReportedQueuePartition. */
-            class ReportedQueuePartition {
-
-                /**
-                 * Constructs a new ReportedQueuePartition.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReportedQueuePartition.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReportedQueuePartition start. */
-                start: number;
-
-                /** ReportedQueuePartition next. */
-                next: number;
-
-                /** ReportedQueuePartition ready. */
-                ready: number;
-
-                /** ReportedQueuePartition active. */
-                active: number;
-
-                /** ReportedQueuePartition retrying. */
-                retrying: number;
-
-                /** ReportedQueuePartition deadLettering. */
-                deadLettering: number;
-
-                /** ReportedQueuePartition dead. */
-                dead: number;
-
-                /** ReportedQueuePartition expired. */
-                expired: number;
-
-                /**
-                 * Creates a new ReportedQueuePartition instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportedQueuePartition instance
-                 */
-                static create(properties: sordini.peer.v1.ReportedQueuePartition.$Shape): sordini.peer.v1.ReportedQueuePartition & sordini.peer.v1.ReportedQueuePartition.$Shape;
-                static create(properties?: sordini.peer.v1.ReportedQueuePartition.$Properties): sordini.peer.v1.ReportedQueuePartition;
-
-                /**
-                 * Encodes the specified ReportedQueuePartition message. Does not implicitly {@link sordini.peer.v1.ReportedQueuePartition.verify|verify} messages.
-                 * @param message ReportedQueuePartition message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReportedQueuePartition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReportedQueuePartition message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportedQueuePartition & sordini.peer.v1.ReportedQueuePartition.$Shape} ReportedQueuePartition
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedQueuePartition & sordini.peer.v1.ReportedQueuePartition.$Shape;
-            }
-
-            namespace ReportedQueuePartition {
-
-                /** Properties of a ReportedQueuePartition. */
-                interface $Properties {
-
-                    /** ReportedQueuePartition start */
-                    start?: (number|null);
-
-                    /** ReportedQueuePartition next */
-                    next?: (number|null);
-
-                    /** ReportedQueuePartition ready */
-                    ready?: (number|null);
-
-                    /** ReportedQueuePartition active */
-                    active?: (number|null);
-
-                    /** ReportedQueuePartition retrying */
-                    retrying?: (number|null);
-
-                    /** ReportedQueuePartition deadLettering */
-                    deadLettering?: (number|null);
-
-                    /** ReportedQueuePartition dead */
-                    dead?: (number|null);
-
-                    /** ReportedQueuePartition expired */
-                    expired?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReportedQueuePartition. */
-                type $Shape = sordini.peer.v1.ReportedQueuePartition.$Properties;
-            }
-
-            /**
-             * Properties of a ReportBacklogsRequest.
-             * @deprecated Use sordini.peer.v1.ReportBacklogsRequest.$Properties instead.
-             */
-            interface IReportBacklogsRequest extends sordini.peer.v1.ReportBacklogsRequest.$Properties {
-            }
-
-            /** Represents a ReportBacklogsRequest. */
-            class ReportBacklogsRequest {
-
-                /**
-                 * Constructs a new ReportBacklogsRequest.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReportBacklogsRequest.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReportBacklogsRequest clusterId. */
-                clusterId: string;
-
-                /** ReportBacklogsRequest brokerId. */
-                brokerId: number;
-
-                /** ReportBacklogsRequest queries. */
-                queries: sordini.peer.v1.BacklogQuery.$Properties[];
-
-                /** ReportBacklogsRequest searchMs. */
-                searchMs: number;
-
-                /**
-                 * Creates a new ReportBacklogsRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportBacklogsRequest instance
-                 */
-                static create(properties: sordini.peer.v1.ReportBacklogsRequest.$Shape): sordini.peer.v1.ReportBacklogsRequest & sordini.peer.v1.ReportBacklogsRequest.$Shape;
-                static create(properties?: sordini.peer.v1.ReportBacklogsRequest.$Properties): sordini.peer.v1.ReportBacklogsRequest;
-
-                /**
-                 * Encodes the specified ReportBacklogsRequest message. Does not implicitly {@link sordini.peer.v1.ReportBacklogsRequest.verify|verify} messages.
-                 * @param message ReportBacklogsRequest message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReportBacklogsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReportBacklogsRequest message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportBacklogsRequest & sordini.peer.v1.ReportBacklogsRequest.$Shape} ReportBacklogsRequest
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportBacklogsRequest & sordini.peer.v1.ReportBacklogsRequest.$Shape;
-            }
-
-            namespace ReportBacklogsRequest {
-
-                /** Properties of a ReportBacklogsRequest. */
-                interface $Properties {
-
-                    /** ReportBacklogsRequest clusterId */
-                    clusterId?: (string|null);
-
-                    /** ReportBacklogsRequest brokerId */
-                    brokerId?: (number|null);
-
-                    /** ReportBacklogsRequest queries */
-                    queries?: (sordini.peer.v1.BacklogQuery.$Properties[]|null);
-
-                    /** ReportBacklogsRequest searchMs */
-                    searchMs?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReportBacklogsRequest. */
-                type $Shape = sordini.peer.v1.ReportBacklogsRequest.$Properties;
-            }
-
-            /**
-             * Properties of a BacklogQuery.
-             * @deprecated Use sordini.peer.v1.BacklogQuery.$Properties instead.
-             */
-            interface IBacklogQuery extends sordini.peer.v1.BacklogQuery.$Properties {
-            }
-
-            /** Represents a BacklogQuery. */
-            class BacklogQuery {
-
-                /**
-                 * Constructs a new BacklogQuery.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.BacklogQuery.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** BacklogQuery topicId. */
-                topicId: string;
-
-                /** BacklogQuery partition. */
-                partition: number;
-
-                /** BacklogQuery offset. */
-                offset: number;
-
-                /**
-                 * Creates a new BacklogQuery instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns BacklogQuery instance
-                 */
-                static create(properties: sordini.peer.v1.BacklogQuery.$Shape): sordini.peer.v1.BacklogQuery & sordini.peer.v1.BacklogQuery.$Shape;
-                static create(properties?: sordini.peer.v1.BacklogQuery.$Properties): sordini.peer.v1.BacklogQuery;
-
-                /**
-                 * Encodes the specified BacklogQuery message. Does not implicitly {@link sordini.peer.v1.BacklogQuery.verify|verify} messages.
-                 * @param message BacklogQuery message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.BacklogQuery.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a BacklogQuery message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.BacklogQuery & sordini.peer.v1.BacklogQuery.$Shape} BacklogQuery
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.BacklogQuery & sordini.peer.v1.BacklogQuery.$Shape;
-            }
-
-            namespace BacklogQuery {
-
-                /** Properties of a BacklogQuery. */
-                interface $Properties {
-
-                    /** BacklogQuery topicId */
-                    topicId?: (string|null);
-
-                    /** BacklogQuery partition */
-                    partition?: (number|null);
-
-                    /** BacklogQuery offset */
-                    offset?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a BacklogQuery. */
-                type $Shape = sordini.peer.v1.BacklogQuery.$Properties;
-            }
-
-            /**
-             * Properties of a ReportBacklogsResponse.
-             * @deprecated Use sordini.peer.v1.ReportBacklogsResponse.$Properties instead.
-             */
-            interface IReportBacklogsResponse extends sordini.peer.v1.ReportBacklogsResponse.$Properties {
-            }
-
-            /** Represents a ReportBacklogsResponse. */
-            class ReportBacklogsResponse {
-
-                /**
-                 * Constructs a new ReportBacklogsResponse.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReportBacklogsResponse.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReportBacklogsResponse backlogs. */
-                backlogs: sordini.peer.v1.ReportedBacklog.$Properties[];
-
-                /**
-                 * Creates a new ReportBacklogsResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportBacklogsResponse instance
-                 */
-                static create(properties: sordini.peer.v1.ReportBacklogsResponse.$Shape): sordini.peer.v1.ReportBacklogsResponse & sordini.peer.v1.ReportBacklogsResponse.$Shape;
-                static create(properties?: sordini.peer.v1.ReportBacklogsResponse.$Properties): sordini.peer.v1.ReportBacklogsResponse;
-
-                /**
-                 * Encodes the specified ReportBacklogsResponse message. Does not implicitly {@link sordini.peer.v1.ReportBacklogsResponse.verify|verify} messages.
-                 * @param message ReportBacklogsResponse message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReportBacklogsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReportBacklogsResponse message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportBacklogsResponse & sordini.peer.v1.ReportBacklogsResponse.$Shape} ReportBacklogsResponse
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportBacklogsResponse & sordini.peer.v1.ReportBacklogsResponse.$Shape;
-            }
-
-            namespace ReportBacklogsResponse {
-
-                /** Properties of a ReportBacklogsResponse. */
-                interface $Properties {
-
-                    /** ReportBacklogsResponse backlogs */
-                    backlogs?: (sordini.peer.v1.ReportedBacklog.$Properties[]|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReportBacklogsResponse. */
-                type $Shape = sordini.peer.v1.ReportBacklogsResponse.$Properties;
-            }
-
-            /**
-             * Properties of a ReportedBacklog.
-             * @deprecated Use sordini.peer.v1.ReportedBacklog.$Properties instead.
-             */
-            interface IReportedBacklog extends sordini.peer.v1.ReportedBacklog.$Properties {
-            }
-
-            /** Represents a ReportedBacklog. */
-            class ReportedBacklog {
-
-                /**
-                 * Constructs a new ReportedBacklog.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReportedBacklog.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReportedBacklog isKnown. */
-                isKnown: boolean;
-
-                /** ReportedBacklog logStart. */
-                logStart: number;
-
-                /** ReportedBacklog highWatermark. */
-                highWatermark: number;
-
-                /** ReportedBacklog ageMs. */
-                ageMs: number;
-
-                /**
-                 * Creates a new ReportedBacklog instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReportedBacklog instance
-                 */
-                static create(properties: sordini.peer.v1.ReportedBacklog.$Shape): sordini.peer.v1.ReportedBacklog & sordini.peer.v1.ReportedBacklog.$Shape;
-                static create(properties?: sordini.peer.v1.ReportedBacklog.$Properties): sordini.peer.v1.ReportedBacklog;
-
-                /**
-                 * Encodes the specified ReportedBacklog message. Does not implicitly {@link sordini.peer.v1.ReportedBacklog.verify|verify} messages.
-                 * @param message ReportedBacklog message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReportedBacklog.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReportedBacklog message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReportedBacklog & sordini.peer.v1.ReportedBacklog.$Shape} ReportedBacklog
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedBacklog & sordini.peer.v1.ReportedBacklog.$Shape;
-            }
-
-            namespace ReportedBacklog {
-
-                /** Properties of a ReportedBacklog. */
-                interface $Properties {
-
-                    /** ReportedBacklog isKnown */
-                    isKnown?: (boolean|null);
-
-                    /** ReportedBacklog logStart */
-                    logStart?: (number|null);
-
-                    /** ReportedBacklog highWatermark */
-                    highWatermark?: (number|null);
-
-                    /** ReportedBacklog ageMs */
-                    ageMs?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReportedBacklog. */
-                type $Shape = sordini.peer.v1.ReportedBacklog.$Properties;
-            }
-
-            /**
-             * Properties of a ReadRangeRequest.
-             * @deprecated Use sordini.peer.v1.ReadRangeRequest.$Properties instead.
-             */
-            interface IReadRangeRequest extends sordini.peer.v1.ReadRangeRequest.$Properties {
-            }
-
-            /** Represents a ReadRangeRequest. */
-            class ReadRangeRequest {
-
-                /**
-                 * Constructs a new ReadRangeRequest.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReadRangeRequest.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReadRangeRequest brokerId. */
-                brokerId: number;
-
-                /** ReadRangeRequest topicId. */
-                topicId: string;
-
-                /** ReadRangeRequest partition. */
-                partition: number;
-
-                /** ReadRangeRequest from. */
-                from: number;
-
-                /** ReadRangeRequest to. */
-                to: number;
-
-                /** ReadRangeRequest epoch. */
-                epoch: number;
-
-                /** ReadRangeRequest cleanedEndMin. */
-                cleanedEndMin: number;
-
-                /**
-                 * Creates a new ReadRangeRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReadRangeRequest instance
-                 */
-                static create(properties: sordini.peer.v1.ReadRangeRequest.$Shape): sordini.peer.v1.ReadRangeRequest & sordini.peer.v1.ReadRangeRequest.$Shape;
-                static create(properties?: sordini.peer.v1.ReadRangeRequest.$Properties): sordini.peer.v1.ReadRangeRequest;
-
-                /**
-                 * Encodes the specified ReadRangeRequest message. Does not implicitly {@link sordini.peer.v1.ReadRangeRequest.verify|verify} messages.
-                 * @param message ReadRangeRequest message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReadRangeRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReadRangeRequest message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReadRangeRequest & sordini.peer.v1.ReadRangeRequest.$Shape} ReadRangeRequest
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReadRangeRequest & sordini.peer.v1.ReadRangeRequest.$Shape;
-            }
-
-            namespace ReadRangeRequest {
-
-                /** Properties of a ReadRangeRequest. */
-                interface $Properties {
-
-                    /** ReadRangeRequest brokerId */
-                    brokerId?: (number|null);
-
-                    /** ReadRangeRequest topicId */
-                    topicId?: (string|null);
-
-                    /** ReadRangeRequest partition */
-                    partition?: (number|null);
-
-                    /** ReadRangeRequest from */
-                    from?: (number|null);
-
-                    /** ReadRangeRequest to */
-                    to?: (number|null);
-
-                    /** ReadRangeRequest epoch */
-                    epoch?: (number|null);
-
-                    /** ReadRangeRequest cleanedEndMin */
-                    cleanedEndMin?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReadRangeRequest. */
-                type $Shape = sordini.peer.v1.ReadRangeRequest.$Properties;
-            }
-
-            /**
-             * Properties of a ReadRangeResponse.
-             * @deprecated Use sordini.peer.v1.ReadRangeResponse.$Properties instead.
-             */
-            interface IReadRangeResponse extends sordini.peer.v1.ReadRangeResponse.$Properties {
-            }
-
-            /** Represents a ReadRangeResponse. */
-            class ReadRangeResponse {
-
-                /**
-                 * Constructs a new ReadRangeResponse.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.ReadRangeResponse.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** ReadRangeResponse batches. */
-                batches: Uint8Array;
-
-                /** ReadRangeResponse cleanedEnd. */
-                cleanedEnd: number;
-
-                /** ReadRangeResponse logStart. */
-                logStart: number;
-
-                /**
-                 * Creates a new ReadRangeResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReadRangeResponse instance
-                 */
-                static create(properties: sordini.peer.v1.ReadRangeResponse.$Shape): sordini.peer.v1.ReadRangeResponse & sordini.peer.v1.ReadRangeResponse.$Shape;
-                static create(properties?: sordini.peer.v1.ReadRangeResponse.$Properties): sordini.peer.v1.ReadRangeResponse;
-
-                /**
-                 * Encodes the specified ReadRangeResponse message. Does not implicitly {@link sordini.peer.v1.ReadRangeResponse.verify|verify} messages.
-                 * @param message ReadRangeResponse message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.ReadRangeResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a ReadRangeResponse message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.ReadRangeResponse & sordini.peer.v1.ReadRangeResponse.$Shape} ReadRangeResponse
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReadRangeResponse & sordini.peer.v1.ReadRangeResponse.$Shape;
-            }
-
-            namespace ReadRangeResponse {
-
-                /** Properties of a ReadRangeResponse. */
-                interface $Properties {
-
-                    /** ReadRangeResponse batches */
-                    batches?: (Uint8Array|null);
-
-                    /** ReadRangeResponse cleanedEnd */
-                    cleanedEnd?: (number|null);
-
-                    /** ReadRangeResponse logStart */
-                    logStart?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a ReadRangeResponse. */
-                type $Shape = sordini.peer.v1.ReadRangeResponse.$Properties;
-            }
-
-            /**
-             * Properties of a VerifyReplicaRequest.
-             * @deprecated Use sordini.peer.v1.VerifyReplicaRequest.$Properties instead.
-             */
-            interface IVerifyReplicaRequest extends sordini.peer.v1.VerifyReplicaRequest.$Properties {
-            }
-
-            /** Represents a VerifyReplicaRequest. */
-            class VerifyReplicaRequest {
-
-                /**
-                 * Constructs a new VerifyReplicaRequest.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.VerifyReplicaRequest.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** VerifyReplicaRequest brokerId. */
-                brokerId: number;
-
-                /** VerifyReplicaRequest topicId. */
-                topicId: string;
-
-                /** VerifyReplicaRequest partition. */
-                partition: number;
-
-                /** VerifyReplicaRequest leaderEpoch. */
-                leaderEpoch: number;
-
-                /** VerifyReplicaRequest ageMsMax. */
-                ageMsMax: number;
-
-                /**
-                 * Creates a new VerifyReplicaRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns VerifyReplicaRequest instance
-                 */
-                static create(properties: sordini.peer.v1.VerifyReplicaRequest.$Shape): sordini.peer.v1.VerifyReplicaRequest & sordini.peer.v1.VerifyReplicaRequest.$Shape;
-                static create(properties?: sordini.peer.v1.VerifyReplicaRequest.$Properties): sordini.peer.v1.VerifyReplicaRequest;
-
-                /**
-                 * Encodes the specified VerifyReplicaRequest message. Does not implicitly {@link sordini.peer.v1.VerifyReplicaRequest.verify|verify} messages.
-                 * @param message VerifyReplicaRequest message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.VerifyReplicaRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a VerifyReplicaRequest message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.VerifyReplicaRequest & sordini.peer.v1.VerifyReplicaRequest.$Shape} VerifyReplicaRequest
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.VerifyReplicaRequest & sordini.peer.v1.VerifyReplicaRequest.$Shape;
-            }
-
-            namespace VerifyReplicaRequest {
-
-                /** Properties of a VerifyReplicaRequest. */
-                interface $Properties {
-
-                    /** VerifyReplicaRequest brokerId */
-                    brokerId?: (number|null);
-
-                    /** VerifyReplicaRequest topicId */
-                    topicId?: (string|null);
-
-                    /** VerifyReplicaRequest partition */
-                    partition?: (number|null);
-
-                    /** VerifyReplicaRequest leaderEpoch */
-                    leaderEpoch?: (number|null);
-
-                    /** VerifyReplicaRequest ageMsMax */
-                    ageMsMax?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a VerifyReplicaRequest. */
-                type $Shape = sordini.peer.v1.VerifyReplicaRequest.$Properties;
-            }
-
-            /**
-             * Properties of a VerifyReplicaResponse.
-             * @deprecated Use sordini.peer.v1.VerifyReplicaResponse.$Properties instead.
-             */
-            interface IVerifyReplicaResponse extends sordini.peer.v1.VerifyReplicaResponse.$Properties {
-            }
-
-            /** Represents a VerifyReplicaResponse. */
-            class VerifyReplicaResponse {
-
-                /**
-                 * Constructs a new VerifyReplicaResponse.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.peer.v1.VerifyReplicaResponse.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** VerifyReplicaResponse isIntact. */
-                isIntact: boolean;
-
-                /**
-                 * Creates a new VerifyReplicaResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns VerifyReplicaResponse instance
-                 */
-                static create(properties: sordini.peer.v1.VerifyReplicaResponse.$Shape): sordini.peer.v1.VerifyReplicaResponse & sordini.peer.v1.VerifyReplicaResponse.$Shape;
-                static create(properties?: sordini.peer.v1.VerifyReplicaResponse.$Properties): sordini.peer.v1.VerifyReplicaResponse;
-
-                /**
-                 * Encodes the specified VerifyReplicaResponse message. Does not implicitly {@link sordini.peer.v1.VerifyReplicaResponse.verify|verify} messages.
-                 * @param message VerifyReplicaResponse message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.peer.v1.VerifyReplicaResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes a VerifyReplicaResponse message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.peer.v1.VerifyReplicaResponse & sordini.peer.v1.VerifyReplicaResponse.$Shape} VerifyReplicaResponse
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.VerifyReplicaResponse & sordini.peer.v1.VerifyReplicaResponse.$Shape;
-            }
-
-            namespace VerifyReplicaResponse {
-
-                /** Properties of a VerifyReplicaResponse. */
-                interface $Properties {
-
-                    /** VerifyReplicaResponse isIntact */
-                    isIntact?: (boolean|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of a VerifyReplicaResponse. */
-                type $Shape = sordini.peer.v1.VerifyReplicaResponse.$Properties;
+                /** Shape of a CallResponse. */
+                type $Shape = sordini.peer.v1.CallResponse.$Properties;
             }
 
             /**

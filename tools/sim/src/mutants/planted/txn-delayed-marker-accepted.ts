@@ -24,7 +24,7 @@ export default {
   breaks: ["I34", "B48"],
   edits: [
     {
-      file: "packages/broker/src/transactions/peer-server.ts",
+      file: "packages/broker/src/peers/peer-server.ts",
       fragment: "close(previous, replaced);",
       replacement: "",
     },

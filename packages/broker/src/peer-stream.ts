@@ -1,49 +1,24 @@
 import type { Epoch, Failure, Millis, NodeId } from "@sordini/base";
-import type { PartitionRef } from "@sordini/metadata";
 import type { BrokerHello } from "./controller/broker-identity.ts";
-import type {
-  LoadedShareState,
-  LoadShareState,
-  LogOffsets,
-  WriteShareState,
-} from "./queue-ports.ts";
+import type { EncodedCall } from "./peer-calls.ts";
 import type { MarkerRequest, VerifyRequest } from "./transaction-ports.ts";
 
 // The stream on which one broker calls the coordinators and the partitions of another.
 // Calls arrive in order, and each result returns as soon as it is known, so a slow call delays no
 // other (docs/adr/0038).
 
-export interface TransactionHello extends BrokerHello {
+export interface PeerHello extends BrokerHello {
   /** Increases with each stream that the caller opens. A new stream replaces earlier ones. */
   readonly streamId: number;
 }
 
-export type PeerRequest = PeerVerify | PeerMarker | QueueRequest | PeerBackup;
+/** Verifications and markers are on the data path, so they have their own binary encoding. */
+export type PeerRequest = PeerVerify | PeerMarker | (EncodedCall & { readonly kind: "call" });
 
-/** One step of a backup. `backup/peer-calls.ts` defines the JSON of the request and the reply. */
-export interface PeerBackup {
-  readonly kind: "backup";
-  readonly json: string;
-}
-
-/** The calls of `ShareStateStore` and `PartitionLeaders`. */
-export type QueueRequest =
-  | LoadShareState
-  | WriteShareState
-  | { readonly kind: "append"; readonly partition: PartitionRef; readonly batch: Uint8Array }
-  | { readonly kind: "readOffsets"; readonly partition: PartitionRef };
-
-interface Replies {
-  readonly verify: null;
-  readonly marker: null;
-  readonly loadShareState: LoadedShareState;
-  readonly writeShareState: null;
-  readonly append: null;
-  readonly readOffsets: LogOffsets;
-  readonly backup: PeerBackup;
-}
-
-export type PeerOutcome<R extends PeerRequest = PeerRequest> = Replies[R["kind"]] | Failure;
+export type PeerOutcome<R extends PeerRequest = PeerRequest> =
+  | (R extends EncodedCall ? Uint8Array : never)
+  | Failure
+  | null;
 
 /**
  * Makes one attempt to run a request on a broker, which may be this one. Never rejects. After
@@ -74,8 +49,8 @@ export interface PeerCall {
 export interface PeerResult {
   readonly callId: number;
   readonly failure: Failure | null;
-  /** Set if the call has succeeded and returns a value. */
-  readonly reply?: LoadedShareState | LogOffsets | PeerBackup;
+  /** The encoded response, if a call of the table has succeeded. */
+  readonly reply?: Uint8Array;
 }
 
 /** The calling broker's end of the stream. */

@@ -1,8 +1,8 @@
 import type { Clock } from "@sordini/base";
 import { scheduleOverdueMs } from "@sordini/model/health";
-import type { Groups } from "./groups/groups.ts";
-import { type HealthScope, sampleItems } from "./health-source.ts";
-import type { Scheduler } from "./scheduler/scheduler.ts";
+import type { Groups } from "../groups/groups.ts";
+import { type HealthScope, sampleItems } from "../health-source.ts";
+import type { Scheduler } from "../scheduler/scheduler.ts";
 
 /** Counts the queues that this broker coordinates, and finds its overdue scheduled records. */
 export async function queueFacts(

@@ -1,27 +1,43 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
-import type { Broker, CalleeEvents } from "@sordini/broker";
+import { type Failure, failure, isFailure, quoted, type Uuid } from "@sordini/base";
+import type { Broker, CalleeEvents, PeerCallTable } from "@sordini/broker";
 import type {
   Handlers,
+  peerCallService,
   ReceivedRequestOf,
   ServerStream,
-  transactionPeerService,
+  peerStreamService,
 } from "../rpc/index.ts";
+import { requestTimeoutMsMax } from "../limits.ts";
 import { identifyPeer } from "../peer-identity.ts";
 import { fromCallMessage, toResultMessage } from "../translate/peer-calls.ts";
-import { refuseWith } from "../translate/refuse.ts";
+import { orThrow, refuseWith } from "../translate/refuse.ts";
 import { awaitHello, type HelloTimers } from "./hello.ts";
 
-type Exchange = typeof transactionPeerService.exchange;
-type Callee = Pick<Broker, "acceptTransactionStream">;
+type Exchange = typeof peerStreamService.exchange;
+type Callee = Pick<Broker, "acceptPeerStream">;
 
-/**
- * Implements TransactionPeerService. Another broker sends a hello, and then verifications for this
- * broker's transaction coordinator and markers for its partitions.
- */
-export function transactionPeerHandlers(
+/** Implements PeerCallService. It checks no ACLs, so it must be served only to other nodes. */
+export function peerCallHandlers(
+  table: PeerCallTable,
+  clusterId: Uuid,
+): Handlers<typeof peerCallService> {
+  return {
+    async call(request) {
+      if (request.clusterId !== clusterId) {
+        const message = `This is cluster ${clusterId}, not ${quoted(request.clusterId)}`;
+        orThrow(failure("INCONSISTENT_CLUSTER_ID", message));
+      }
+      const timeoutMs = Math.min(request.timeoutMs, requestTimeoutMsMax);
+      return { body: orThrow(await table.serve(request, "direct", timeoutMs)) };
+    },
+  };
+}
+
+/** Implements PeerStreamService. Another broker sends a hello, and then its ordered calls. */
+export function peerStreamHandlers(
   broker: Callee,
   timers: HelloTimers,
-): Handlers<typeof transactionPeerService> {
+): Handlers<typeof peerStreamService> {
   return { exchange: (stream) => serveExchange({ broker, timers }, stream) };
 }
 
@@ -52,7 +68,7 @@ function serveExchange(
     const claim = { clusterId, nodeId: brokerId, directoryIds, toNodeId: toBrokerId };
     const peer = identifyPeer(claim, { clusterId: null, nodeId: null });
     if (isFailure(peer)) return peer;
-    return broker.acceptTransactionStream(hello, {
+    return broker.acceptPeerStream(hello, {
       send: (results) => void stream.write({ results: results.map(toResultMessage) }),
       close: (reason) => refuseWith(stream, reason),
     });

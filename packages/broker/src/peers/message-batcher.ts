@@ -1,6 +1,5 @@
 import { chunkBytesMax, type Timers } from "@sordini/base";
 import { peerCallsPerMessageMax } from "../limits.ts";
-import type { PeerOutcome, PeerRequest } from "../transaction-stream.ts";
 
 /** Collects the items of one event-loop tick, and sends them in as few messages as possible. */
 export class MessageBatcher<Item> {
@@ -29,12 +28,4 @@ export class MessageBatcher<Item> {
     this.#payloadBytes = 0;
     while (this.#items.length > 0) this.#send(this.#items.splice(0, peerCallsPerMessageMax));
   }
-}
-
-/** Estimates the size of the records or pages in a request or a reply. */
-export function payloadBytesOf(value: PeerRequest | NonNullable<PeerOutcome>): number {
-  if ("batch" in value) return value.batch.length;
-  if ("json" in value) return value.json.length;
-  if (!("pages" in value)) return 0;
-  return value.pages.reduce((sum, { content }) => sum + content.length, 0);
 }

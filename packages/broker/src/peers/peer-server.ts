@@ -7,9 +7,9 @@ import type {
   PeerCall,
   PeerOutcome,
   PeerResult,
-  TransactionHello,
-} from "../transaction-stream.ts";
-import { MessageBatcher, payloadBytesOf } from "./message-batcher.ts";
+  PeerHello,
+} from "../peer-stream.ts";
+import { MessageBatcher } from "./message-batcher.ts";
 import type { ServeRequest } from "./peer-client.ts";
 
 export interface PeerServerOptions extends HelloRecipient {
@@ -18,7 +18,7 @@ export interface PeerServerOptions extends HelloRecipient {
 }
 
 interface AcceptedStream {
-  readonly hello: TransactionHello;
+  readonly hello: PeerHello;
   readonly stream: CalleeStream;
   readonly results: MessageBatcher<PeerResult>;
   isOpen: boolean;
@@ -40,7 +40,7 @@ export class PeerServer {
   }
 
   /** Accepts the stream if its hello matches the sender's registration (docs/adr/0021). */
-  accept(hello: TransactionHello, stream: CalleeStream): CalleeEvents | Failure {
+  accept(hello: PeerHello, stream: CalleeStream): CalleeEvents | Failure {
     const refused = this.#checkHello(hello);
     if (refused !== null) return refused;
     const previous = this.#latest.get(hello.brokerId);
@@ -65,7 +65,7 @@ export class PeerServer {
     for (const accepted of this.#latest.values()) close(accepted, reason);
   }
 
-  #checkHello(hello: TransactionHello): Failure | null {
+  #checkHello(hello: PeerHello): Failure | null {
     const status = checkBrokerHello(hello, this.#options);
     if (status === "known") return null;
     if (status !== "ahead") return status;
@@ -83,8 +83,8 @@ export class PeerServer {
       void this.#serve(call).then((result) => {
         if (!accepted.isOpen) return;
         const { callId } = call;
-        if (result === null || "error" in result) accepted.results.add({ callId, failure: result });
-        else accepted.results.add({ callId, failure: null, reply: result }, payloadBytesOf(result));
+        if (!(result instanceof Uint8Array)) accepted.results.add({ callId, failure: result });
+        else accepted.results.add({ callId, failure: null, reply: result }, result.length);
       });
     }
   }

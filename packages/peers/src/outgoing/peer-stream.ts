@@ -1,16 +1,16 @@
-import type { CallerEvents, CallerStream, Endpoint, TransactionHello } from "@sordini/broker";
-import { transactionPeerService } from "../rpc/index.ts";
+import type { CallerEvents, CallerStream, Endpoint, PeerHello } from "@sordini/broker";
+import { peerStreamService } from "../rpc/index.ts";
 import { fromResultMessage, toCallMessage } from "../translate/peer-calls.ts";
 import type { Connections } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
 
-/** Opens the stream on which this broker sends verifications and markers to another one. */
-export function openTransactionStream(
+/** Opens the stream on which this broker sends its ordered calls to another one. */
+export function openPeerStream(
   { channels, inputGuard }: Connections,
   target: Endpoint,
-  { hello, events }: { readonly hello: TransactionHello; readonly events: CallerEvents },
+  { hello, events }: { readonly hello: PeerHello; readonly events: CallerEvents },
 ): CallerStream {
-  const method = transactionPeerService.exchange;
+  const method = peerStreamService.exchange;
   const broker = { ...target, nodeId: hello.toBrokerId };
   // The caller has a backoff of its own, and its metadata says that the target is up.
   channels.retry(broker);

@@ -12,17 +12,17 @@ import type {
   PeerOutcome,
   PeerRequest,
   PeerResult,
-  TransactionHello,
-} from "../transaction-stream.ts";
-import { MessageBatcher, payloadBytesOf } from "./message-batcher.ts";
+  PeerHello,
+} from "../peer-stream.ts";
+import { MessageBatcher } from "./message-batcher.ts";
 
 /** Runs a request on this broker. It resolves within `timeoutMs` and never rejects. */
 export type ServeRequest = (request: PeerRequest, timeoutMs: Millis) => Promise<PeerOutcome>;
 
 export interface PeerClientOptions {
   readonly nodeId: NodeId;
-  readonly view: Pick<ClusterView, "image" | "endpointOf">;
-  readonly peers: Pick<Peers, "openTransactionStream">;
+  readonly view: Pick<ClusterView, "clusterId" | "image" | "endpointOf">;
+  readonly peers: Pick<Peers, "openPeerStream">;
   /** The name of the inter-broker listener. */
   readonly listener: string;
   readonly identity: () => Omit<BrokerHello, "toBrokerId">;
@@ -93,7 +93,7 @@ export class PeerClient {
 
 interface ConnectionOptions extends Pick<PeerClientOptions, "peers" | "timers" | "wheel"> {
   readonly target: Endpoint;
-  readonly hello: TransactionHello;
+  readonly hello: PeerHello;
   readonly onClosed: () => void;
 }
 
@@ -110,7 +110,7 @@ class Connection {
   constructor(options: ConnectionOptions) {
     this.#options = options;
     this.#calls = new MessageBatcher(options.timers, (calls) => this.#stream.send(calls));
-    this.#stream = options.peers.openTransactionStream(options.target, options.hello, {
+    this.#stream = options.peers.openPeerStream(options.target, options.hello, {
       onResults: (results) => results.forEach((result) => this.#settle(result)),
       onClosed: (reason) => this.close(reason),
     });
@@ -127,7 +127,8 @@ class Connection {
     this.#inFlight.set(this.#lastCallId, call);
     // A healthy broker responds within its timeout, so a longer silence means a broken stream.
     wheel.add(call, internalTimeoutMs + slowRetryMs);
-    this.#calls.add({ callId: this.#lastCallId, timeoutMs, request }, payloadBytesOf(request));
+    const payloadBytes = request.kind === "call" ? request.body.length : 0;
+    this.#calls.add({ callId: this.#lastCallId, timeoutMs, request }, payloadBytes);
     return call.result.promise;
   }
 

@@ -1,11 +1,11 @@
 import { isFailure, type NodeId } from "@sordini/base";
-import type { CalleeEvents, CallerEvents, CallerStream, TransactionHello } from "@sordini/broker";
+import type { CalleeEvents, CallerEvents, CallerStream, PeerHello } from "@sordini/broker";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { Connection } from "./connection.ts";
 import type { Listeners } from "./listeners.ts";
 import type { Network } from "./network.ts";
 
-export interface TransactionStreamOptions {
+export interface PeerStreamOptions {
   readonly process: SimProcess;
   readonly network: Network;
   readonly listeners: Listeners;
@@ -23,9 +23,9 @@ const delaysMsMax = [20, 200, 1_000];
  * after their retries, when the producer may be in its next transaction. Results are delayed too,
  * so that a marker can overtake a verification.
  */
-export function openTransactionStream(
-  options: TransactionStreamOptions,
-  hello: TransactionHello,
+export function openPeerStream(
+  options: PeerStreamOptions,
+  hello: PeerHello,
   events: CallerEvents,
 ): CallerStream {
   const { process, network, listeners, target, delayedCallShare } = options;
@@ -46,7 +46,7 @@ export function openTransactionStream(
     },
   });
   connection.deliver("server", () => {
-    const accepted = listeners.brokerAt(target)?.acceptTransactionStream(hello, {
+    const accepted = listeners.brokerAt(target)?.acceptPeerStream(hello, {
       send: (results) => {
         const deliver = () => connection.deliver("client", () => caller?.onResults(results));
         if (chance.isHit(delayedCallShare)) later(deliver);

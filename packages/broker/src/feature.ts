@@ -1,0 +1,25 @@
+import type { MetadataChange } from "./controller/metadata-feed.ts";
+import type { HealthSource } from "./health-source.ts";
+import type { PeerCallRow } from "./peer-calls.ts";
+import type { LeaderReplica } from "./replicas/leader-replica.ts";
+import type { OperationSet } from "./requests/operation.ts";
+
+/**
+ * What a part adds to a broker, and the events that it receives (docs/design/broker-features.md).
+ * The broker calls its features in the order of their list.
+ */
+export interface BrokerFeature {
+  /** The requests of clients. They pass through the same pipeline as the broker's own. */
+  readonly operations?: OperationSet;
+  /** The calls that it serves to other brokers. They may arrive before `start`. */
+  readonly peerCalls?: readonly PeerCallRow[];
+  readonly healthFacts?: HealthSource | undefined;
+  /** Called once the log directories are open, before any metadata has arrived. */
+  start?(): void;
+  /** Called when this broker starts a leader epoch in a partition of any topic. */
+  onLeader?(leader: LeaderReplica): void;
+  /** Called after each change to the cluster metadata. */
+  onMetadata?(change: MetadataChange): void;
+  /** Called before the partitions go offline, even if `start` has not been called. */
+  stop?(): void;
+}

@@ -1,0 +1,62 @@
+import { Backups } from "../backup/backups.ts";
+import { backupCalls } from "../backup/peer-calls.ts";
+import type { BrokerOptions } from "../broker-options.ts";
+import type { Components } from "../components.ts";
+import type { BrokerFeature } from "../feature.ts";
+import { defaultRemoteLimits } from "../remote/context.ts";
+import { objectStoreStatusOf } from "../remote/object-store-status.ts";
+import { RemoteStorage } from "../remote/remote-storage.ts";
+import { Tiering } from "../remote/tiering.ts";
+import { objectStorageOperations } from "../requests/broker-api.ts";
+import { operationSet } from "../requests/operation.ts";
+
+/** The parts that replicas, retention and the metrics call. They are undefined without a store. */
+export interface StoreParts {
+  readonly remote: RemoteStorage | undefined;
+  readonly tiering: Tiering | undefined;
+  readonly backups: Backups | undefined;
+}
+
+/**
+ * Creates the feature with uploads, tiering, backups and restores. Without a store it still accepts
+ * a restore, and tells its other callers which setting is missing.
+ */
+export function createObjectStorage(
+  options: BrokerOptions,
+  core: Components,
+): BrokerFeature & { readonly parts: StoreParts } {
+  const remote = createRemoteStorage(options, core);
+  const tiering = remote && new Tiering({ ...options, ...core, remote });
+  const backups = remote && new Backups({ ...remote.context, ...core, remote });
+  const own = { ...core, remote, backups, restore: { ...options, ...core, remote } };
+  return {
+    parts: { remote, tiering, backups },
+    operations: operationSet(objectStorageOperations, own),
+    peerCalls: backupCalls(backups?.context),
+    healthFacts: () => ({ objectStore: objectStoreStatusOf(own) }),
+    start() {
+      remote?.start();
+      backups?.start();
+    },
+    onLeader(leader) {
+      remote?.onLeader(leader);
+      tiering?.onLeader(leader);
+    },
+    onMetadata(change) {
+      remote?.onMetadata(change);
+      tiering?.onMetadata(change);
+    },
+    stop() {
+      for (const part of [remote, tiering, backups]) part?.stop();
+    },
+  };
+}
+
+function createRemoteStorage(options: BrokerOptions, core: Components): RemoteStorage | undefined {
+  const { objectStore: store, crc32c, timers, rng, log } = options;
+  if (store === undefined) return undefined;
+  const { view, client, sync, clock, sender, partitions } = core;
+  const limits = { ...defaultRemoteLimits, ...options.remoteLimits };
+  const context = { view, client, sync, clock, store, crc32c, timers, rng, log, limits, sender };
+  return new RemoteStorage(context, partitions);
+}

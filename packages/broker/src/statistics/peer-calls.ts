@@ -1,0 +1,61 @@
+import type { Millis, Offset } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
+import * as v from "valibot";
+import type { Backlog } from "../fetch/backlogs.ts";
+import { entriesPerStepMax, requestTimeoutMsMax } from "../limits.ts";
+import { integer, partitionFields, peerMethod, quantity } from "../peer-calls.ts";
+import { shareCountFields } from "../share/queue-calls.ts";
+import type { GroupReport } from "./group-progress.ts";
+
+// The calls with which a broker collects the offsets for its metrics (docs/adr/0054).
+
+/** A position in a partition. With `endOfLog`, only the partition's offsets are wanted. */
+export interface BacklogQuery extends PartitionRef {
+  readonly offset: Offset;
+}
+
+const groupFields = { groupId: v.string(), memberCount: quantity };
+const groupSchema = v.object({
+  ...groupFields,
+  lastCommitAgeMs: v.nullable(v.number()),
+  // A consumer may commit any offset.
+  topics: v.array(v.object({ topicId: v.string(), offsets: v.array(v.number()) })),
+});
+const progressSchema = v.object({ start: integer, next: integer, ...shareCountFields });
+const queueSchema = v.object({
+  ...groupFields,
+  topics: v.array(v.object({ topicId: v.string(), partitions: v.array(progressSchema) })),
+});
+
+/** See `BrokerStatistics.reportGroups`. */
+export const readGroups = peerMethod<null, GroupReport>({
+  name: "readGroups",
+  route: "direct",
+  request: v.null(),
+  response: v.object({
+    groups: v.array(groupSchema),
+    queues: v.array(queueSchema),
+    omittedCount: quantity,
+  }),
+});
+
+/** See `BrokerStatistics.describeBacklogs`. */
+export const readBacklogs = peerMethod<
+  { readonly queries: readonly BacklogQuery[]; readonly searchMs: Millis },
+  readonly (Backlog | null)[]
+>({
+  name: "readBacklogs",
+  route: "direct",
+  request: v.object({
+    queries: v.pipe(
+      v.array(v.object({ ...partitionFields, offset: v.number() })),
+      v.maxLength(entriesPerStepMax),
+    ),
+    searchMs: v.pipe(quantity, v.maxValue(requestTimeoutMsMax)),
+  }),
+  response: v.array(
+    v.nullable(
+      v.object({ logStart: quantity, highWatermark: quantity, ageMs: v.nullable(v.number()) }),
+    ),
+  ),
+});
