@@ -58,6 +58,7 @@ export function sdkPage(): string {
     "Quota administration": ["./types/quota-admin.ts"],
     "Moving replicas": ["./types/move-admin.ts"],
     Connections: ["./types/connection-admin.ts"],
+    Quarantine: ["./types/quarantine-admin.ts"],
     Traffic: ["./types/traffic-admin.ts"],
     Events: ["./types/event-admin.ts", "./types/batch-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],

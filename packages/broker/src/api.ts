@@ -20,7 +20,7 @@ import type {
   PartitionRef,
   PartitionState,
 } from "@sordini/metadata";
-import type { DiskSpace, Outage, QuarantinedRecords } from "@sordini/storage";
+import type { DiskSpace, Outage } from "@sordini/storage";
 import type { RecordError } from "@sordini/records";
 import type { Acks } from "@sordini/replication";
 
@@ -193,7 +193,6 @@ export interface DirectoryDescription {
   readonly outage: Outage | null;
   /** The size of its file system; null if the disk has failed or does not respond. */
   readonly space: DiskSpace | null;
-  readonly quarantined: readonly QuarantinedRecords[];
   readonly logs: readonly (PartitionRef & { readonly sizeBytes: number })[];
 }
 

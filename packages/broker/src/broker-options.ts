@@ -17,6 +17,7 @@ import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
 import type { BrokerMeter, TrafficSource } from "./meter.ts";
+import type { NodeQuarantine } from "./node-quarantine.ts";
 import type { ConnectionTable, Peers } from "./ports.ts";
 import type { OpenLogDirectory } from "./maintenance/replica-logs.ts";
 import type { RemoteLimits } from "./remote/context.ts";
@@ -78,6 +79,8 @@ export interface BrokerOptions extends PipelineOptions {
   readonly log: LogSink;
   /** The event log of this node, which a controller in the same process shares. */
   readonly events: EventLog;
+  /** The inventory of this node, to which the broker adds its log directories. */
+  readonly quarantine: NodeQuarantine;
   /** Omit it, and the `observer`, if nothing reads the broker's metrics. */
   readonly meter?: BrokerMeter | undefined;
   /** Gives `describeTraffic` what the `meter` and the `observer` have counted. */

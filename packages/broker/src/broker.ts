@@ -32,6 +32,7 @@ import { diskReadsMax, shutdownMsMax } from "./limits.ts";
 import { DiskReporter } from "./maintenance/disk-reporter.ts";
 import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
+import { LogQuarantine } from "./maintenance/log-quarantine.ts";
 import { LogScrubber } from "./maintenance/log-scrubber.ts";
 import { PartitionManager } from "./maintenance/partition-manager.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
@@ -126,11 +127,14 @@ export class Broker {
 
   /** The parts of the core use the interface of features too, so there is only one list. */
   #coreFeatures(): BrokerFeature[] {
-    const { events, configReport } = this.#options;
-    const { groups, transactions, router, schemas, health } = this.#components;
+    const { events, configReport, quarantine, log } = this.#options;
+    const { groups, transactions, router, schemas, health, quarantines } = this.#components;
     const node = { peerCalls: eventCalls(events), healthFacts: configReport };
-    const maintenance = [this.#retention, this.#cleaner, this.#scrubber];
-    return [node, health, this.statistics, ...maintenance, groups, transactions, router, schemas];
+    const logs = () => this.#logs;
+    const logQuarantine = new LogQuarantine({ ...this.#components, quarantine, logs, log });
+    const reports = [node, health, this.statistics, quarantine, quarantines];
+    const maintenance = [this.#retention, this.#cleaner, this.#scrubber, logQuarantine];
+    return [...reports, ...maintenance, groups, transactions, router, schemas];
   }
 
   /** Fills the table of peer calls, the health collector and the operation table. */

@@ -17,6 +17,7 @@ import { Groups } from "./groups/groups.ts";
 import type { MayDescribe } from "./groups/member-permissions.ts";
 import { AclAuthorizer } from "./requests/acl-authorizer.ts";
 import { offsetsTopic } from "./groups/offsets-topic.ts";
+import { ClusterQuarantine } from "./health/cluster-quarantine.ts";
 import { HealthCollector } from "./health/collector.ts";
 import { costPerTickMax, offsetsDelayForReadersMsMax, offsetsDelayMsMax } from "./limits.ts";
 import { OtherReplicas } from "./maintenance/other-replicas.ts";
@@ -60,10 +61,12 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
   const paths = createRequestPaths(options, shared, state);
   shared.view.onAclsChanged(() => paths.fetch.recheckPermissions());
   const core = { ...shared, ...paths };
+  const quarantines = new ClusterQuarantine({ ...core, quarantine: options.quarantine });
   return {
     ...core,
     ...createReplication(options, shared, state),
-    health: new HealthCollector(core),
+    quarantines,
+    health: new HealthCollector({ ...core, quarantines }),
     eventCollector: new EventCollector(core),
     otherReplicas: new OtherReplicas(core),
   };

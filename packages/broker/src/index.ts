@@ -76,3 +76,7 @@ export { type BacklogQuery, readBacklogs, readGroups } from "./statistics/peer-c
 export { runInSlices } from "./statistics/run-in-slices.ts";
 export { checkRepeats } from "./coordinator/repeats.ts";
 export type { ShareOffset } from "./requests/share-group-operations.ts";
+export {
+  NodeQuarantine,
+  type QuarantineEntry,
+} from "./node-quarantine.ts";

@@ -254,3 +254,12 @@ export const registrationAttemptsMax = 8;
 export const incompatibilitiesReportedMax = 20;
 /** How long a Metadata request waits for a failover. Most take less than half of this. */
 export const fencingWaitMsMax = 200;
+
+/** How many quarantined items one node lists in a response. */
+export const quarantineItemsListedMax = 500;
+
+/** How long a node may take to list its quarantine for an operator. */
+export const quarantineListMsMax = 4_000;
+
+/** Health reports a removed replica that has waited this long for the verification of the rest. */
+export const removedReplicaOverdueMs = 300_000;

@@ -21,6 +21,7 @@ import type { BrokerOptions } from "../src/broker-options.ts";
 import { logConfigOf } from "../src/maintenance/replica-logs.ts";
 import type { RequestObserver } from "../src/requests/pipeline.ts";
 import { callerAt, TestClient } from "./client.ts";
+import { NodeQuarantine } from "../src/node-quarantine.ts";
 import { MemoryNetwork, replicationListener } from "./memory-network.ts";
 import { ScriptedController } from "./scripted-controller.ts";
 import { MemoryLog, VirtualTime } from "./virtual-time.ts";
@@ -116,6 +117,7 @@ export class TestCluster {
       matchTopics: (pattern, names) =>
         names.filter((name) => new RegExp(`^(?:${pattern})$`, "u").test(name)),
       rng: this.#rng,
+      quarantine: new NodeQuarantine(ports),
       events: new EventLog({ ...ports, nodeId: id }),
       ...ports,
       ...this.brokerOptions,

@@ -22,9 +22,7 @@ async function reporterAmong(brokerCount: number) {
     nodeId: 1,
     brokerEpoch: () => 1,
     view: { image },
-    describeDirectories: async () => [
-      { path: "/", isOnline: true, outage: null, space, logs, quarantined: [] },
-    ],
+    describeDirectories: async () => [{ path: "/", isOnline: true, outage: null, space, logs }],
     client: {
       reportDiskUsage: async (report) => {
         reports.push(report);

@@ -53,6 +53,8 @@ import { profileList } from "./commands/profile-list.ts";
 import { profileSet } from "./commands/profile-set.ts";
 import { profileShow } from "./commands/profile-show.ts";
 import { profileUse } from "./commands/profile-use.ts";
+import { quarantineDelete } from "./commands/quarantine-delete.ts";
+import { quarantineList } from "./commands/quarantine-list.ts";
 import { queueDelete } from "./commands/queue-delete.ts";
 import { queueDescribe } from "./commands/queue-describe.ts";
 import { queueList } from "./commands/queue-list.ts";
@@ -227,6 +229,10 @@ function operations(context: Context): Command[] {
       partitionMove(context),
       partitionStatus(context),
       partitionCancel(context),
+    ]),
+    noun("quarantine", "List and delete the data that nodes keep but do not serve.", [
+      quarantineList(context),
+      quarantineDelete(context),
     ]),
     noun("backup", "Create, list and verify the backups in the object store.", [
       backupCreate(context),

@@ -1,4 +1,4 @@
-import { readdirSync, rmSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { Client, type ClusterHealth } from "@sordini/client";
 import { startCluster } from "@sordini/testing";
@@ -37,6 +37,18 @@ test("health names the records that an unclean election lost, until they are rem
   const [file = ""] = readdirSync(directory);
   const { stdout } = await sordini(["log", "dump", join(directory, file), "--records"]);
   expect(JSON.parse(stdout)).toMatchObject({ value: "lost" });
-  rmSync(directory, { recursive: true });
+
+  const run = (command: string) => runAt(cluster.bootstrap, `quarantine ${command}`);
+  expect((await run("list")).stdout).toMatch(/2 +committed-records +orders +0 +\d+B /);
+  expect((await run("delete --yes")).stderr).toContain("select what to delete");
+  expect((await run("delete /data --yes")).stderr).toContain("/data is not in quarantine");
+  expect((await run("delete --all")).stderr).toContain("Nothing was changed");
+  expect((await run("delete --topic other --yes")).stderr).toContain("deleted 0 items");
+  for (const nodeId of [1, 2, 3]) {
+    const escape = client.admin().deleteQuarantined({ nodeId, path: `${directory}/../..` });
+    await expect(escape).rejects.toMatchObject({ code: "INVALID_REQUEST" });
+  }
+  expect((await run("delete --topic orders --yes")).stderr).toContain("deleted 1 item");
+  expect(existsSync(directory)).toBe(false);
   expect(await finding()).toBeUndefined();
 }, 180_000);

@@ -41,6 +41,7 @@ export type * from "./types/batch-admin.ts";
 export type * from "./types/change-options.ts";
 export type * from "./types/client.ts";
 export type * from "./types/connection-admin.ts";
+export type * from "./types/quarantine-admin.ts";
 export type * from "./types/event-admin.ts";
 export type * from "./types/consumer.ts";
 export type * from "./types/diagnostics.ts";

@@ -74,6 +74,8 @@ const methods: Record<MethodName, true> = {
   isSordini: true,
   listBackups: true,
   listConnections: true,
+  listQuarantine: true,
+  deleteQuarantined: true,
   listEvents: true,
   listGroupOffsets: true,
   listGroups: true,

@@ -17,3 +17,4 @@ export * from "./quorum-recovery/rebuilt-partitions.ts";
 export * from "./quorum-recovery/recovered-metadata.ts";
 export * from "./quorum-recovery/salvaged-state.ts";
 export * from "./quorum-recovery/write-recovered.ts";
+export { quarantinedMetadataIn } from "./raft-store/quarantined-metadata.ts";

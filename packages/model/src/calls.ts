@@ -7,6 +7,7 @@ import type { EventCursor, EventPage, EventSubject, RecordedEvent } from "./even
 import type { BrokerReport } from "./health/facts.ts";
 import type { InspectedCluster } from "./health/inspection.ts";
 import type { ObjectStoreStatus, StoredPartition } from "./object-store.ts";
+import type { QuarantineListing } from "./quarantine.ts";
 import type { Exchange, NoFields, RegistryOperations } from "./schemas/operations.ts";
 import type { HistoryQuery, HistorySeries, TrafficSample } from "./traffic.ts";
 
@@ -36,6 +37,12 @@ export interface Calls extends Omit<RegistryOperations, "findSchemaRegistry"> {
     { plaintextOnly: boolean },
     { connections: readonly ConnectionDescription[]; omittedCount: number }
   >;
+  /** Collects the quarantines of these brokers and controllers or, if there are none, of all. */
+  listQuarantine: Exchange<
+    { nodeIds: readonly NodeId[] },
+    readonly ({ readonly nodeId: NodeId } & (QuarantineListing | Failure))[]
+  >;
+  deleteQuarantined: Exchange<{ nodeId: NodeId; path: string }, { sizeBytes: number }>;
   checkAcl: Exchange<AccessQuery, AclDecision>;
   /** Only the coordinator of the id serves it. Unlike fencing, it leaves the producer usable. */
   abortTransaction: Exchange<{ transactionalId: string }, { wasOpen: boolean }>;

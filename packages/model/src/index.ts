@@ -10,6 +10,7 @@ export * from "./groups.ts";
 export type * from "./health/types.ts";
 export * from "./partitions.ts";
 export * from "./producers.ts";
+export * from "./quarantine.ts";
 export * from "./quotas.ts";
 export type * from "./object-store.ts";
 export type * from "./remote-pointer.ts";

@@ -21,8 +21,6 @@ function reporting(report: Partial<BrokerReport>): Pick<BrokerFacts, "probe"> {
   const fine = {
     directories: [disk],
     corruptReplicas: nothing,
-    quarantinedCommitted: nothing,
-    quarantinedUnconfirmed: nothing,
     offlineReplicas: nothing,
     hangingTransactions: nothing,
   };
@@ -119,7 +117,12 @@ describe("assessHealth", () => {
       withBroker3(reporting({ directories: [{ ...disk, state: "full", usableBytes: 0 }] })),
     ],
     ["disk-nearly-full", withBroker3(reporting({ directories: [{ ...disk, usableBytes: 9 }] }))],
-    ["committed-records-quarantined", withBroker3(reporting({ quarantinedCommitted: oneLog }))],
+    [
+      "committed-records-quarantined",
+      withBroker3(
+        reporting({ quarantined: [{ ...oneLog, kind: "committed-records", sizeBytes: 1 }] }),
+      ),
+    ],
     ["replicas-offline", withBroker3(reporting({ offlineReplicas: oneLog }))],
     ["replicas-corrupt", withBroker3(reporting({ corruptReplicas: oneLog }))],
     ["hanging-transactions", withBroker3(reporting({ hangingTransactions: oneLog }))],
@@ -127,10 +130,14 @@ describe("assessHealth", () => {
     expect(assess(changed)).toMatchObject({ status: "unhealthy", findings: [{ code }] });
   });
 
-  test("notes quarantined records that are not known to be committed", () => {
-    expect(assess(withBroker3(reporting({ quarantinedUnconfirmed: oneLog })))).toMatchObject({
+  test.each([
+    ["unconfirmed-records", "unconfirmed-records-quarantined"],
+    ["stray-log", "data-quarantined"],
+  ] as const)("notes the total size of quarantined %s", (kind, code) => {
+    const sample = { ...oneLog, kind, sizeBytes: 1500 };
+    expect(assess(withBroker3(reporting({ quarantined: [sample, sample] })))).toMatchObject({
       status: "healthy",
-      findings: [{ code: "unconfirmed-records-quarantined" }],
+      findings: [{ code, message: expect.stringContaining("(3 kB)") }],
     });
   });
 

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { assert, type Clock, type Failure, randomUuid, type Rng, type Uuid } from "@sordini/base";
 import type { EventLog } from "@sordini/model";
-import { Broker, type Endpoint } from "@sordini/broker";
+import { Broker, type Endpoint, type NodeQuarantine } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
 import { rackSelector } from "@sordini/configs";
 import {
@@ -65,6 +65,7 @@ export interface BrokerNodeOptions {
   readonly warnings: ConfigWarnings;
   readonly nodes: OpenNodeSecurity;
   readonly events: EventLog;
+  readonly quarantine: NodeQuarantine;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
   /** Called when no data is lost but the broker must restart before it can continue. */
@@ -289,6 +290,7 @@ function createBroker(
     openSchemaRegistry,
     log,
     events: options.events,
+    quarantine: options.quarantine,
     audit: listenerContext.audit,
     observer: options.metrics?.recorder,
     meter: options.metrics?.recorder,

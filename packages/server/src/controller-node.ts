@@ -1,6 +1,12 @@
 import { type Failure, isFailure, type LogSink, type Rng, type Uuid } from "@sordini/base";
 import type { EventLog } from "@sordini/model";
-import { createControllerApi, type Endpoint, eventCalls, PeerCallTable } from "@sordini/broker";
+import {
+  createControllerApi,
+  type Endpoint,
+  eventCalls,
+  PeerCallTable,
+  type NodeQuarantine,
+} from "@sordini/broker";
 import {
   ContradictionError,
   Controller,
@@ -9,6 +15,7 @@ import {
   type OpenedRaftStore,
   type RaftStoreOptions,
   openRaftStore,
+  quarantinedMetadataIn,
 } from "@sordini/controller";
 import {
   checkCommand,
@@ -63,6 +70,7 @@ export interface ControllerNodeOptions {
   readonly log: LogSink;
   readonly nodes: OpenNodeSecurity;
   readonly events: EventLog;
+  readonly quarantine: NodeQuarantine;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
 }
@@ -102,6 +110,7 @@ export class ControllerNode {
     const opened = await openStore(options);
     const { directoryId } = opened.store;
     logCorruption(options, opened);
+    options.quarantine.add(quarantinedMetadataIn(new NodeFiles(), options.directory));
     const { nodeId } = config;
     const transport = new GrpcRaftTransport({
       clusterId,
@@ -144,7 +153,9 @@ export class ControllerNode {
           timers: systemTimers,
         }),
       );
-      const peerCalls = new PeerCallTable().add(eventCalls(options.events));
+      const peerCalls = new PeerCallTable()
+        .add(eventCalls(options.events))
+        .add(options.quarantine.peerCalls);
       server.add(peerCallService, peerCallHandlers(peerCalls, clusterId));
       server.add(healthService, health.handlers());
       server.add(nodeService, nodeHandlers({ nodeId, clusterId, role: "controller" }));

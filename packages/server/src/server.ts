@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { assert, type Uuid } from "@sordini/base";
+import { NodeQuarantine } from "@sordini/broker";
 import { EventLog } from "@sordini/model";
 import type { Endpoint } from "@sordini/broker";
 import {
@@ -129,9 +130,11 @@ async function startRoles(
   await withFileAdvice(storeRequiredSecurity);
   const { nodeId } = config;
   const events = new EventLog({ nodeId, clock: systemClock, timers: systemTimers, log });
-  const metrics = await loadMetrics({ config, clusterId, directories, listenerContext, httpsTls });
+  const quarantine = new NodeQuarantine({ timers: systemTimers, log });
+  const node = { config, clusterId, listenerContext, quarantine };
+  const metrics = await loadMetrics({ ...node, directories, httpsTls });
   const sinks = { log, warnings, events, metrics, onFailed };
-  const shared = { ...sinks, config, clusterId, rng, listenerContext, nodes };
+  const shared = { ...sinks, ...node, rng, nodes };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })
     : null;

@@ -20,6 +20,7 @@ export { yieldToEventLoop } from "./ports/event-loop.ts";
 export { adviceFor } from "./ports/advice.ts";
 export * from "./ports/files.ts";
 export * from "./ports/key-value.ts";
+export * from "./ports/quarantined-files.ts";
 export * from "./ports/record-inspector.ts";
 export type { StoragePorts } from "./ports/storage-ports.ts";
 export * from "./types.ts";

@@ -13,6 +13,10 @@ import type { BatchHeader, HashSecret } from "@sordini/records";
 import type { CleaningScope } from "./cleaning-scope.ts";
 import type { LogIntegrity, CleanedByAll } from "./integrity-types.ts";
 import type { RetentionOptions } from "./retention-options.ts";
+import type { QuarantinedFiles } from "./ports/quarantined-files.ts";
+import type { QuarantinedLog, QuarantineReason, QuarantineRequest } from "./quarantine-types.ts";
+
+export type * from "./quarantine-types.ts";
 
 // The broker's interface to storage: one LogDirectory per data directory, and one PartitionLog per
 // replica. An append is synchronous and only queues the batches. The directory writes and syncs the
@@ -355,22 +359,6 @@ export interface RepairReport {
   readonly keptBytes: number;
 }
 
-/** The reason for a quarantine. It becomes the suffix of the directory's name. */
-export type QuarantineReason = "stray" | "damaged";
-
-export interface QuarantineRequest {
-  /** The copy starts with the batch that contains this offset, which must be below the log end. */
-  readonly from: Offset;
-  /** "committed" if some of the records are known to be, and "unconfirmed" if they may be. */
-  readonly status: "committed" | "unconfirmed";
-}
-
-/** A directory of segment files that `PartitionLog.quarantineRecords` has written. */
-export interface QuarantinedRecords extends Pick<QuarantineRequest, "status"> {
-  readonly id: LogId;
-  readonly path: string;
-}
-
 export interface LogDirectoryEvents {
   /** Called after each step of opening the directory. The calls stop if the disk hangs. */
   onRecoveryProgress?(): void;
@@ -463,8 +451,8 @@ export interface LogDirectory {
    * nothing if the log does not exist. Rejects with DirectoryOfflineError.
    */
   quarantine(id: LogId, reason: QuarantineReason): Promise<string>;
-  /** Lists the copies that an operator has not removed. It logs an error from the disk. */
-  quarantinedRecords(): Promise<readonly QuarantinedRecords[]>;
+  /** The inventory of quarantined logs and records. Do not use it once the disk has failed. */
+  readonly quarantined: QuarantinedFiles<QuarantinedLog>;
   /** Reports what a repair of the log would keep and lose, without changing anything. */
   previewRepair(id: LogId): Promise<RepairReport | Failure>;
   /**

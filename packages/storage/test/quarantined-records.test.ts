@@ -73,9 +73,12 @@ test("a copy includes queued appends, and is listed until it is removed", async 
   expect(quarantinedBytes(files)).toEqual(await readAll(log, { from: 7 }));
   await world.directory.close();
   const { directory: opened } = await openOn(files);
-  expect(await opened.quarantinedRecords()).toEqual([{ id: log.id, path, status: "committed" }]);
+  const sizeBytes = quarantinedBytes(files).length;
+  expect(await opened.quarantined.list()).toEqual([
+    { id: log.id, path, kind: "committed-records", sizeBytes },
+  ]);
   await files.remove(path);
-  expect(await opened.quarantinedRecords()).toEqual([]);
+  expect(await opened.quarantined.list()).toEqual([]);
 });
 
 test("a bad sector costs the copy one page, and leaves the log online", async () => {

@@ -1,4 +1,4 @@
-import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
+import { type Failure, isFailure, type Millis, type NodeId } from "@sordini/base";
 import {
   type EventCursor,
   type EventLog,
@@ -7,18 +7,9 @@ import {
   isEventType,
   type RecordedEvent,
 } from "@sordini/model";
-import { brokersOf } from "@sordini/metadata";
 import * as v from "valibot";
-import {
-  type CallPeer,
-  integer,
-  type PeerCallRow,
-  peerMethod,
-  quantity,
-  serving,
-} from "../peer-calls.ts";
-import type { ActiveController } from "./active-controller.ts";
-import type { ClusterView } from "./cluster-view.ts";
+import { integer, type PeerCallRow, peerMethod, quantity, serving } from "../peer-calls.ts";
+import { type ClusterNodes, roleOf, selectNodes } from "./cluster-nodes.ts";
 
 /** The size of one response, in events plus the subjects of summaries. All nodes share it. */
 export const eventEntriesPerResponseMax = 1_000;
@@ -46,30 +37,18 @@ export interface CollectedEvents {
   readonly nodes: readonly NodeProgress[];
 }
 
-export interface EventCollectorOptions {
-  readonly nodeId: NodeId;
-  readonly view: ClusterView;
-  readonly active: ActiveController;
-  readonly callPeer: CallPeer;
-}
-
 /** Reads the recent events of all nodes. It needs no active controller (docs/adr/0052). */
 export class EventCollector {
-  readonly #options: EventCollectorOptions;
+  readonly #options: ClusterNodes;
 
-  constructor(options: EventCollectorOptions) {
+  constructor(options: ClusterNodes) {
     this.#options = options;
   }
 
   /** Reads one page from each node. Returns INVALID_REQUEST if a requested node is unknown. */
   async collect({ nodeIds, after, sinceMs }: CollectRequest): Promise<CollectedEvents | Failure> {
-    const known = this.#knownNodeIds();
-    const unknown = nodeIds.find((nodeId) => !known.includes(nodeId));
-    if (unknown !== undefined) {
-      const message = `Node ${unknown} is not in this cluster, whose nodes are ${known.join(", ")}`;
-      return failure("INVALID_REQUEST", message);
-    }
-    const selected = nodeIds.length === 0 ? known : [...new Set(nodeIds)];
+    const selected = selectNodes(this.#options, nodeIds);
+    if (isFailure<readonly NodeId[]>(selected)) return selected;
     const cursors = new Map(after.map(({ nodeId, ...cursor }) => [nodeId, cursor]));
     const entriesMax = Math.ceil(eventEntriesPerResponseMax / selected.length);
     const results = await Promise.all(
@@ -87,18 +66,10 @@ export class EventCollector {
     };
   }
 
-  #knownNodeIds(): readonly NodeId[] {
-    const { nodeId, view, active } = this.#options;
-    const brokers = brokersOf(view.image).map(({ brokerId }) => brokerId);
-    const controllers = active.voters.map((voter) => voter.nodeId);
-    return [...new Set([nodeId, ...brokers, ...controllers])].sort((a, b) => a - b);
-  }
-
   /** A node with both roles has one event log, which either of its listeners serves. */
   #read(nodeId: NodeId, query: EventQuery): Promise<EventPage | Failure> {
-    const { active, callPeer } = this.#options;
-    const role = active.voters.some((each) => each.nodeId === nodeId) ? "controller" : "broker";
-    return callPeer(readEvents, query, { nodeId, role, timeoutMs: nodeTimeoutMs });
+    const role = roleOf(this.#options, nodeId);
+    return this.#options.callPeer(readEvents, query, { nodeId, role, timeoutMs: nodeTimeoutMs });
   }
 }
 

@@ -27,6 +27,7 @@ import type { ControllerClient } from "../controller/controller-client.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import { type HealthScope, sampleItems } from "../health-source.ts";
 import { controllerShortTimeoutMs, reconnectDelayMsMin } from "../limits.ts";
+import type { ClusterQuarantine } from "./cluster-quarantine.ts";
 
 export interface InspectionOptions {
   readonly clock: Clock;
@@ -34,6 +35,7 @@ export interface InspectionOptions {
   readonly view: ClusterView;
   readonly client: ControllerClient;
   readonly sync: MetadataSync;
+  readonly quarantines: ClusterQuarantine;
 }
 
 export interface ClusterInspectionRequest {
@@ -70,7 +72,17 @@ export async function inspectCluster(
   const restoring = await sampleItems(scope, core.view.topics(), ({ name }) => {
     return isRestoring(image, name) && { topic: name, text: name };
   });
-  return { isCurrent, quorum, brokers, partitions, selectedBrokerIds, sharingHosts, restoring };
+  const quarantined = quorum === null ? [] : await core.quarantines.controllerSamples(quorum);
+  return {
+    isCurrent,
+    quorum,
+    brokers,
+    partitions,
+    selectedBrokerIds,
+    sharingHosts,
+    restoring,
+    quarantined,
+  };
 }
 
 /**

@@ -26,12 +26,6 @@ export async function coreFacts(core: CoreFactsOptions, scope: HealthScope): Pro
       partitions,
       (each) => matches(each) && { topic: each.topicName, text: each.name },
     );
-  const copies = directories.flatMap((directory) => directory.quarantined);
-  const quarantined = (wanted: "committed" | "unconfirmed") =>
-    sampleItems(scope, copies, ({ id, path, status }) => {
-      const topic = view.image.topics.get(id.topicId)?.name ?? id.topicId;
-      return status === wanted && { topic, text: `${topic}-${id.partition} in ${path}` };
-    });
   return {
     wrongClocks: clock.wrongClocks,
     directories: directories.map(toDirectoryFacts),
@@ -44,8 +38,6 @@ export async function coreFacts(core: CoreFactsOptions, scope: HealthScope): Pro
       const start = hangingTransactionStart(partition, idleSinceMs);
       return start !== null && { topic, text: `${name} (start offset ${start})` };
     }),
-    quarantinedCommitted: await quarantined("committed"),
-    quarantinedUnconfirmed: await quarantined("unconfirmed"),
   };
 }
 

@@ -13,6 +13,7 @@ import {
 import {
   type QuarantineReason,
   type CorruptLog,
+  type DiskSpace,
   type LogConfig,
   type LogDirectory,
   type LogDirectoryEvents,
@@ -36,6 +37,8 @@ export type OpenLogDirectory = (
 
 /** Presents the logs in all of this broker's log directories as one collection. */
 export class ReplicaLogs {
+  /** Called after a log has been deleted or quarantined. */
+  onRemoved: ((id: LogId) => void) | undefined;
   readonly #directories: readonly LogDirectory[];
   /**
    * Orders the operations on each log across directories, since a recreated log may be in another
@@ -83,15 +86,7 @@ export class ReplicaLogs {
         if (++count % entriesPerStepMax === 0) await yieldToEventLoop(timers);
       }
       const { path, online, outage } = directory;
-      const { space = null, quarantined = [] } = disks[index] ?? {};
-      described.push({
-        path,
-        isOnline: online,
-        outage,
-        space,
-        logs,
-        quarantined,
-      });
+      described.push({ path, isOnline: online, outage, space: disks[index] ?? null, logs });
     }
     return described;
   }
@@ -118,6 +113,11 @@ export class ReplicaLogs {
   /** The directories that ran out of space or file descriptors. Their logs are still readable. */
   get exhausted(): readonly LogDirectory[] {
     return this.#directories.filter(({ outage }) => outage === "exhausted");
+  }
+
+  /** The directories whose disk has not failed. Files can be deleted even from a full one. */
+  get readable(): readonly LogDirectory[] {
+    return this.#directories.filter(({ outage }) => outage !== "failed");
   }
 
   /** The worst outage of any directory. Either kind keeps this broker from joining an ISR. */
@@ -244,6 +244,7 @@ export class ReplicaLogs {
       const directory = this.#directoryOf(id) ?? this.#directoryOfCorrupt(id);
       const isWritable = directory?.online === true || directory?.outage === "exhausted";
       if (isWritable) await directory.delete(id);
+      this.onRemoved?.(id);
     });
   }
 
@@ -251,7 +252,9 @@ export class ReplicaLogs {
   quarantine(id: LogId, reason: QuarantineReason): Promise<string | null> {
     return this.#operations.run(id, async () => {
       const directory = this.#directoryOf(id) ?? this.#directoryOfCorrupt(id);
-      return directory?.online === true ? directory.quarantine(id, reason) : null;
+      const path = directory?.online === true ? await directory.quarantine(id, reason) : null;
+      this.onRemoved?.(id);
+      return path;
     });
   }
 
@@ -260,7 +263,7 @@ export class ReplicaLogs {
   }
 
   /** Resolves to an empty list after a timeout, so that a hung disk cannot block `describe`. */
-  async #readDisks(timers: Timers): Promise<readonly DiskFacts[]> {
+  async #readDisks(timers: Timers): Promise<readonly (DiskSpace | null)[]> {
     if (this.#overdueReads > 0) return [];
     return new Promise((resolve, reject) => {
       let isOverdue = false;
@@ -269,7 +272,7 @@ export class ReplicaLogs {
         this.#overdueReads += 1;
         resolve([]);
       });
-      Promise.all(this.#directories.map(readDisk))
+      Promise.all(this.#directories.map((directory) => directory.space()))
         .finally(() => {
           timer.cancel();
           if (isOverdue) this.#overdueReads -= 1;
@@ -289,12 +292,6 @@ export class ReplicaLogs {
   #directoryOf(id: LogId): LogDirectory | undefined {
     return this.#directories.find((directory) => directory.get(id) !== undefined);
   }
-}
-
-type DiskFacts = Pick<DirectoryDescription, "space" | "quarantined">;
-
-async function readDisk(directory: LogDirectory): Promise<DiskFacts> {
-  return { space: await directory.space(), quarantined: await directory.quarantinedRecords() };
 }
 
 /** Extracts the settings of a log from its topic's configuration. */

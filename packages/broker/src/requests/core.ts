@@ -12,6 +12,7 @@ import type { FetchPath } from "../fetch/fetch.ts";
 import type { OffsetLister } from "../fetch/list-offsets.ts";
 import type { GroupsApi } from "../groups/api.ts";
 import type { MatchTopics } from "../groups/resolved-patterns.ts";
+import type { ClusterQuarantine } from "../health/cluster-quarantine.ts";
 import type { HealthCollector } from "../health/collector.ts";
 import type { TrafficSource } from "../meter.ts";
 import type { ConnectionTable } from "../ports.ts";
@@ -72,6 +73,7 @@ export interface BrokerCore extends NodeCore {
   readonly connections: ConnectionTable;
   /** Undefined unless the broker counts its traffic. */
   readonly traffic: TrafficSource | undefined;
+  readonly quarantines: ClusterQuarantine;
   readonly health: HealthCollector;
   readonly describeDirectories: () => Promise<readonly DirectoryDescription[]>;
 }

@@ -1,8 +1,8 @@
-import { clusterResource, topicResource } from "@sordini/metadata";
-import type { CallResponse } from "@sordini/model/calls";
+import { auditedCluster, clusterResource, topicResource } from "@sordini/metadata";
+import type { CallRequest, CallResponse } from "@sordini/model/calls";
 import { type ClusterInspectionRequest, inspectCluster } from "../health/cluster-inspection.ts";
 import { operation } from "./operation.ts";
-import type { Rule } from "./rules.ts";
+import { onCluster, type Rule } from "./rules.ts";
 
 // The operations that provide the facts for the rules in "@sordini/model/health" (docs/adr/0053).
 
@@ -35,6 +35,27 @@ export const describeBrokerHealth = operation<InspectionRequest, CallResponse<"i
     const report = await core.health.report({ pause, mayName });
     return { ...report, hasSession: core.sync.canCatchUp };
   },
+});
+
+/** Lists what the brokers and controllers keep in quarantine. */
+export const listQuarantine = operation<
+  CallRequest<"listQuarantine"> & InspectionRequest,
+  CallResponse<"listQuarantine">
+>({
+  authorize: namingVisibleTopics(),
+  cost: "query",
+  handle: ({ nodeIds, mayName = () => true }, { core }) => core.quarantines.list(nodeIds, mayName),
+});
+
+/** Permanently deletes one item of a node's quarantine. */
+export const deleteQuarantined = operation<
+  CallRequest<"deleteQuarantined">,
+  CallResponse<"deleteQuarantined">
+>({
+  authorize: onCluster("alter"),
+  cost: "query",
+  audit: ({ nodeId, path }) => [{ resource: auditedCluster, detail: `node ${nodeId}: ${path}` }],
+  handle: (request, { core, context }) => core.quarantines.delete(request, context.timeoutMs),
 });
 
 /** Requires Describe on the cluster, and tells the handler which topics it may name. */

@@ -33,6 +33,7 @@ import type { BackupAdmin } from "../types/backup-admin.ts";
 import type { BatchPosition, ReadBatchesOptions } from "../types/batch-admin.ts";
 import type { ChangeOptions, CreateTopicsOptions } from "../types/change-options.ts";
 import type { BrokerConnections, ConnectionFilter } from "../types/connection-admin.ts";
+import type { QuarantinedPath, QuarantineFilter } from "../types/quarantine-admin.ts";
 import type { EventFilter, EventListing } from "../types/event-admin.ts";
 import type {
   GroupDescription,
@@ -72,6 +73,7 @@ import { listEpochEnds } from "./epoch-ends.ts";
 import { listEvents } from "./events.ts";
 import { readBatches } from "./read-batches.ts";
 import { listConnections } from "./list-connections.ts";
+import { deleteQuarantined, listQuarantine } from "./quarantine.ts";
 import { describeObjectStore } from "./object-store.ts";
 import { describeHistory, describeTraffic } from "./traffic.ts";
 import { deleteGroupOffsets, isCommitted, storedOffsets } from "./group-offsets.ts";
@@ -257,6 +259,14 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin | keyof BackupA
     const { brokers } = this.#context;
     const requested = await this.#describeBrokers(nodeIds);
     return Promise.all(requested.map((each) => listConnections(brokers, each, { plaintextOnly })));
+  }
+
+  listQuarantine(filter: QuarantineFilter = {}) {
+    return listQuarantine(this.#calls, filter);
+  }
+
+  deleteQuarantined(item: QuarantinedPath) {
+    return deleteQuarantined(this.#calls, item);
   }
 
   async describeObjectStore(filter: { readonly topic?: string } = {}) {

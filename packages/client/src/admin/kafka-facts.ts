@@ -101,8 +101,6 @@ function toProbe(described: BrokerLogDirs | undefined): BrokerProbe {
     })),
     offlineReplicas: none,
     corruptReplicas: none,
-    quarantinedCommitted: none,
-    quarantinedUnconfirmed: none,
     hangingTransactions: none,
   };
 }

@@ -7,6 +7,11 @@ import type { BatchAdmin } from "./batch-admin.ts";
 import type { MoveAdmin } from "./move-admin.ts";
 import type { QuotaAdmin } from "./quota-admin.ts";
 import type { BrokerConnections, ConnectionFilter } from "./connection-admin.ts";
+import type {
+  NodeQuarantineListing,
+  QuarantinedPath,
+  QuarantineFilter,
+} from "./quarantine-admin.ts";
 import type { TopicDefinition, TopicPartition } from "./topic.ts";
 import type { StartPosition } from "./consumer.ts";
 import type {
@@ -366,6 +371,17 @@ export interface Admin
    * own `error`.
    */
   listConnections(filter?: ConnectionFilter): Promise<BrokerConnections[]>;
+  /**
+   * Lists the data that each broker and controller keeps but does not serve, such as stray and
+   * corrupt logs. It needs Describe on the cluster. Each result has its own `error`.
+   */
+  listQuarantine(filter?: QuarantineFilter): Promise<NodeQuarantineListing[]>;
+  /**
+   * Permanently deletes one quarantined item, which may be the only copy of its records, and
+   * returns its size. It needs Alter on the cluster. Rejects with INVALID_REQUEST for a path that
+   * is not in the node's quarantine.
+   */
+  deleteQuarantined(item: QuarantinedPath): Promise<{ readonly sizeBytes: number }>;
   /**
    * Returns each broker's cumulative counters of records, bytes and latency. It needs Describe on
    * the cluster. Each result has its own `error`.

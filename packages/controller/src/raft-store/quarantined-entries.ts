@@ -1,6 +1,6 @@
 import { ByteWriter, utf8Encode } from "@sordini/base";
 import type { Entry, LogId } from "@sordini/raft";
-import type { QuarantinedRecords } from "@sordini/storage";
+import type { QuarantineRequest } from "@sordini/storage";
 import { quarantinedCopiesMax } from "../limits.ts";
 import type { RaftFiles } from "./raft-files.ts";
 import { snapshotName } from "./snapshot-file.ts";
@@ -11,7 +11,7 @@ import { snapshotName } from "./snapshot-file.ts";
 // (docs/adr/0077).
 
 /** The end of a Raft log, which the leader may lack. */
-export interface EntriesAtRisk extends Pick<QuarantinedRecords, "status"> {
+export interface EntriesAtRisk extends Pick<QuarantineRequest, "status"> {
   /** The snapshot that precedes the entries, if it is at risk too. */
   readonly snapshot: LogId | null;
   readonly entries: readonly Entry[];

@@ -35,6 +35,10 @@ export const methods: { readonly [Name in CallName]: Method<Name> } = {
       });
       return encode({ ...listing, connections }, pause);
     }),
+  listQuarantine: (request, { broker, context, encode }) =>
+    broker.listQuarantine(request, context, encode),
+  deleteQuarantined: (request, { broker, context, encode }) =>
+    broker.deleteQuarantined(request, context, encode),
   checkAcl: (request, { broker, context, encode }) =>
     broker.checkAcl(request, context, ({ decision, principal, host, isEnforced }) =>
       encode({

@@ -43,7 +43,7 @@ export function assessHealth(
     ...checkRefusals(reports),
     ...checkDisks(reports, diskUsedPercentMax),
     ...checkLogs(reports),
-    ...checkQuarantines(reports),
+    ...checkQuarantines([...reports, facts].flatMap(({ quarantined = [] }) => quarantined)),
     ...checkUploads(reports),
     ...checkRestores(facts),
     ...checkBackups(reports),

@@ -1,6 +1,7 @@
 import type { Millis, NodeId, Offset } from "@sordini/base";
 import type { BrokerMode } from "../brokers.ts";
 import type { ObjectStoreStatus } from "../object-store.ts";
+import type { QuarantineKind } from "../quarantine.ts";
 
 /** What could be learned about a cluster. The rules never treat a missing fact as a good one. */
 export interface ClusterFacts {
@@ -13,6 +14,8 @@ export interface ClusterFacts {
   readonly sharingHosts?: Sample | undefined;
   /** The topics that clients cannot use yet, because their restore has not finished. */
   readonly restoring?: Sample | undefined;
+  /** The quarantines of the controllers that are not brokers too. */
+  readonly quarantined?: readonly QuarantineSample[] | undefined;
   /** The share groups that the caller may describe. */
   readonly queues?: readonly QueueFacts[];
 }
@@ -79,9 +82,7 @@ export interface BrokerReport extends ConfigReport {
    */
   readonly wrongClocks?: readonly WrongClock[];
   readonly directories: readonly DirectoryFacts[];
-  /** The copies of truncated records that were committed, and of those that may have been. */
-  readonly quarantinedCommitted: Sample;
-  readonly quarantinedUnconfirmed: Sample;
+  readonly quarantined?: readonly QuarantineSample[];
   /** The replicas whose log is corrupt or could not be opened. */
   readonly offlineReplicas: Sample;
   /** The replicas in service that have a corrupt range, which has not been repaired yet. */
@@ -114,6 +115,12 @@ export interface WrongClock {
 export interface Sample {
   readonly count: number;
   readonly examples: readonly string[];
+}
+
+/** The quarantined items of one kind on one node, without the routine ones. */
+export interface QuarantineSample extends Sample {
+  readonly kind: QuarantineKind;
+  readonly sizeBytes: number;
 }
 
 /** Partitions that are in the same state. The examples are names such as `orders-0`. */

@@ -41,6 +41,7 @@ export const severities = {
   "jobs-expired": "info",
   "queues-without-workers": "info",
   "unconfirmed-records-quarantined": "info",
+  "data-quarantined": "info",
   "brokers-in-maintenance": "info",
   "brokers-draining": "info",
   "config-warnings": "info",

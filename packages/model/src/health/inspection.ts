@@ -4,6 +4,7 @@ import type {
   BrokerProbe,
   ClusterFacts,
   PartitionGroup,
+  QuarantineSample,
   QuorumFacts,
   Sample,
 } from "./facts.ts";
@@ -24,6 +25,8 @@ export interface InspectedCluster {
   readonly sharingHosts: Sample;
   /** See `ClusterFacts.restoring`. */
   readonly restoring: Sample;
+  /** See `ClusterFacts.quarantined`. */
+  readonly quarantined?: readonly QuarantineSample[];
 }
 
 /**

@@ -1,5 +1,6 @@
 import { counted, type NodeId } from "@sordini/base";
-import type { BrokerReport, DirectoryFacts, Sample } from "./facts.ts";
+import { inBytes } from "@sordini/base/amounts";
+import type { BrokerReport, DirectoryFacts, QuarantineSample, Sample } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { listed, merged, sampleOf } from "./wording.ts";
 
@@ -77,25 +78,34 @@ export function checkLogs(reports: readonly NodeReport[]): Finding[] {
   ];
 }
 
-/** Finds the records that replicas have truncated although they may have been committed. */
-export function checkQuarantines(reports: readonly NodeReport[]): Finding[] {
-  const committed = merged(reports.map((each) => onBroker(each.quarantinedCommitted, each.nodeId)));
-  const unconfirmed = merged(
-    reports.map((each) => onBroker(each.quarantinedUnconfirmed, each.nodeId)),
-  );
+/** Finds the data that nodes keep in quarantine. Only a known loss makes the cluster unhealthy. */
+export function checkQuarantines(samples: readonly QuarantineSample[]): Finding[] {
+  const committed = samples.filter(({ kind }) => kind === "committed-records");
+  const unconfirmed = samples.filter(({ kind }) => kind === "unconfirmed-records");
+  const others = samples.filter((each) => !committed.includes(each) && !unconfirmed.includes(each));
   const advice =
-    "Read the files with `sordini log dump FILE --records`, produce the records that you need " +
-    "again, and then remove the directory.";
+    "`sordini quarantine list` shows the files, and `sordini log dump FILE --records` reads a " +
+    "segment. Save what you need, and then free the space with `sordini quarantine delete`.";
   return [
-    ...finding("committed-records-quarantined", committed, {
-      message: `A leader lacks committed records, which were quarantined: ${listed(committed)}`,
+    ...finding("committed-records-quarantined", merged(committed), {
+      message: `A leader lacks committed records, which were quarantined ${sized(committed)}`,
       advice,
     }),
-    ...finding("unconfirmed-records-quarantined", unconfirmed, {
-      message: `Records that may have been committed were quarantined: ${listed(unconfirmed)}`,
+    ...finding("unconfirmed-records-quarantined", merged(unconfirmed), {
+      message: `Records that may have been committed were quarantined ${sized(unconfirmed)}`,
       advice: `They were in flight, unless a disk lost data or an election was unclean. ${advice}`,
     }),
+    ...finding("data-quarantined", merged(others), {
+      message: `Logs or metadata files are in quarantine ${sized(others)}`,
+      advice,
+    }),
   ];
+}
+
+/** Formats `(2.3 MB): a, b and 3 more`. */
+function sized(samples: readonly QuarantineSample[]): string {
+  const totalBytes = samples.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  return `(${inBytes(totalBytes)}): ${listed(merged(samples))}`;
 }
 
 function onBroker({ count, examples }: Sample, nodeId: NodeId): Sample {

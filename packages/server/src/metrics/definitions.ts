@@ -280,6 +280,10 @@ const node = {
   ]),
   sordini_disk_free_bytes: gauge("The free space of the directory's file system.", ["directory"]),
   sordini_disk_size_bytes: gauge("The size of the directory's file system.", ["directory"]),
+  sordini_quarantined_bytes: gauge(
+    "The size of what `sordini quarantine list` shows for this node.",
+    ["kind"],
+  ),
   sordini_certificate_expiry_timestamp_seconds: gauge(
     "When this node's TLS certificate for the listener, or its CA, expires (in Unix time).",
     ["listener"],

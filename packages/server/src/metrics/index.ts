@@ -1,7 +1,7 @@
 // The server imports this module only if it has an HTTP listener (docs/adr/0054).
 
 import type { Uuid } from "@sordini/base";
-import type { GroupReport } from "@sordini/broker";
+import type { GroupReport, NodeQuarantine } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import { History } from "@sordini/model/history";
 import { systemClock, systemTimers } from "@sordini/platform/system";
@@ -14,6 +14,7 @@ import type { NodeDirectories } from "../node-directories.ts";
 import { BrokerMetrics, type MeasuredBroker } from "./broker-metrics.ts";
 import { controllerLines } from "./controller-lines.ts";
 import { DiskSpaceReader } from "./disk-space.ts";
+import { diskSpaceWaitMsMax } from "./limits.ts";
 import { nodeLines, type NodeState } from "./node-lines.ts";
 import { partitionLines } from "./partition-lines.ts";
 import { processMetricsText } from "./process-metrics.ts";
@@ -25,6 +26,7 @@ export interface NodeMetricsOptions {
   readonly clusterId: Uuid;
   readonly directories: Pick<NodeDirectories, "first" | "metadata">;
   readonly listenerContext: ListenerContext;
+  readonly quarantine: NodeQuarantine;
   readonly httpsTls: ListenerTls | null;
 }
 
@@ -88,6 +90,7 @@ export class NodeMetrics implements MetricsSource {
   async #nodeState(): Promise<NodeState> {
     const { config, clusterId, listenerContext, httpsTls } = this.#options;
     const { tls, connections, logins } = listenerContext;
+    const quarantined = this.#options.quarantine.entries(diskSpaceWaitMsMax);
     const disks = await Promise.all(
       this.#disks.map(async (disk) => ({ directory: disk.directory, space: await disk.read() })),
     );
@@ -95,6 +98,14 @@ export class NodeMetrics implements MetricsSource {
       ...tls.certificateExpiries(),
       ...(httpsTls?.certificateExpiries() ?? []),
     ]);
-    return { config, clusterId, disks, certificates, connections, failedLogins: logins.failures };
+    return {
+      config,
+      clusterId,
+      disks,
+      quarantined: await quarantined,
+      certificates,
+      connections,
+      failedLogins: logins.failures,
+    };
   }
 }

@@ -1,4 +1,6 @@
 import type { Millis, Uuid } from "@sordini/base";
+import type { QuarantineEntry } from "@sordini/broker";
+import { quarantineKinds } from "@sordini/model";
 import type { DiskSpace } from "@sordini/storage";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { ConnectionRegistry } from "../connections/connection-registry.ts";
@@ -9,6 +11,7 @@ export interface NodeState {
   readonly config: Pick<ServerConfig, "nodeId" | "isBroker" | "isController">;
   readonly clusterId: Uuid;
   readonly disks: readonly { readonly directory: string; readonly space: DiskSpace | null }[];
+  readonly quarantined: readonly QuarantineEntry[];
   /** The wall-clock time at which the certificate of each listener expires. */
   readonly certificates: ReadonlyMap<string, Millis>;
   readonly connections: Pick<ConnectionRegistry, "openConnections">;
@@ -29,6 +32,11 @@ export function* nodeLines(node: NodeState): Lines {
   }));
   yield* family("sordini_disk_free_bytes", disks, ({ space }) => space?.usableBytes ?? null);
   yield* family("sordini_disk_size_bytes", disks, ({ space }) => space?.totalBytes ?? null);
+
+  const kinds = quarantineKinds.map((kind) => ({ labels: labelsOf({ kind }), kind }));
+  yield* family("sordini_quarantined_bytes", kinds, ({ kind }) =>
+    node.quarantined.reduce((sum, entry) => sum + (entry.kind === kind ? entry.sizeBytes : 0), 0),
+  );
 
   const expiries = byListener(node.certificates);
   yield* family(

@@ -19,7 +19,6 @@ import { emptyLogState, type LogState } from "../journal/log-state.ts";
 import { lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
 import type { LogContents } from "../log/log-contents.ts";
 import { logDirectoryName } from "../log/names.ts";
-import { listQuarantinedRecords } from "../log/quarantined-records.ts";
 import {
   quarantineName,
   deletedName,
@@ -33,7 +32,6 @@ import { FileError, type FileLock } from "../ports/files.ts";
 import type { RecoveredLog } from "../recovery/log-recovery.ts";
 import { previewLogRepair, repairLog } from "../repair/repair-log.ts";
 import type {
-  QuarantinedRecords,
   QuarantineReason,
   CorruptLog,
   DiskSpace,
@@ -46,6 +44,7 @@ import type {
   RepairReport,
 } from "../types.ts";
 import { LogOperations } from "./log-operations.ts";
+import { quarantinedLogsIn } from "./quarantined-logs.ts";
 import { DirectoryEntries } from "./directory-entries.ts";
 import { DiskLatency } from "./disk-latency.ts";
 import { diskSpaceOf } from "./disk-space.ts";
@@ -68,6 +67,7 @@ export class DiskLogDirectory implements LogDirectory {
   readonly wasCleanShutdown: boolean;
   readonly latency: DiskLatency;
   readonly #marksCleanShutdown: boolean;
+  readonly quarantined: LogDirectory["quarantined"];
   readonly #shared: SharedByLogs;
   readonly #journal: Journal;
   readonly #checkpointer: Checkpointer;
@@ -134,6 +134,7 @@ export class DiskLogDirectory implements LogDirectory {
     this.#highWatermarks = new HighWatermarkFile(this.#shared, this.#logs);
     this.#meta = new MetaPropertiesWriter(this.#shared, options.meta);
     for (const log of logs) this.#adopt(log, options.config);
+    this.quarantined = quarantinedLogsIn(this.#shared.files, this.path);
   }
 
   static async start(options: StartOptions): Promise<DiskLogDirectory> {
@@ -300,10 +301,6 @@ export class DiskLogDirectory implements LogDirectory {
       await this.#journalRemoval({ kind: "quarantine", id }, rename);
     });
     return `${this.path}/${name}`;
-  }
-
-  async quarantinedRecords(): Promise<readonly QuarantinedRecords[]> {
-    return this.outage === "failed" ? [] : listQuarantinedRecords(this.#shared);
   }
 
   async previewRepair(id: LogId): Promise<RepairReport | Failure> {

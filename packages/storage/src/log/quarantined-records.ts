@@ -1,13 +1,13 @@
-import { chunkBytesMax, type LogSink, type Offset } from "@sordini/base";
+import { chunkBytesMax, type Offset } from "@sordini/base";
 import { LogClosedError, LogCorruptError } from "../errors.ts";
 import { cleaningFreeBytesMin } from "../limits.ts";
 import { FileError, type Files, isExhaustion, withFile } from "../ports/files.ts";
-import type { QuarantinedRecords, QuarantineRequest } from "../types.ts";
+import type { QuarantineRequest } from "../types.ts";
 import { readAroundErrors } from "./bad-sectors.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import type { BatchLocation, LogReader } from "./log-reader.ts";
 import type { LogView } from "./log-views.ts";
-import { parseLogDirectoryName, segmentPath } from "./names.ts";
+import { segmentPath } from "./names.ts";
 
 // Records that a truncation is about to remove are copied into a directory of segment files,
 // `quarantine/<log>.<first offset>-<last offset>.<last epoch>-<status>` (docs/adr/0080). The name
@@ -58,27 +58,6 @@ export async function quarantineRecords(
   await files.syncDirectory(parent);
   await files.syncDirectory(directory);
   return path;
-}
-
-/** See `LogDirectory.quarantinedRecords`. */
-export async function listQuarantinedRecords({
-  files,
-  directory,
-  log: sink,
-}: DataDirectory & { readonly log: LogSink }): Promise<QuarantinedRecords[]> {
-  const parent = `${directory}/${quarantineDirectoryName}`;
-  const entries = await files.list(parent).catch((error: unknown) => {
-    if (!(error instanceof FileError)) throw error;
-    sink.warn("Cannot list the quarantined records", { path: parent, reason: error.message });
-    return [];
-  });
-  const names = entries.map(({ name }) => name).sort();
-  return names.flatMap((name) => {
-    const [, log = "", status] = /^([^.]+)\..+-(committed|unconfirmed)$/.exec(name) ?? [];
-    const id = parseLogDirectoryName(log);
-    if (id === undefined) return [];
-    return { id, path: `${parent}/${name}`, status: status as QuarantinedRecords["status"] };
-  });
 }
 
 /** Removes the copies that a crash has interrupted. Their records are still in the logs. */

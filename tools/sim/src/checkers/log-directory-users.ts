@@ -21,6 +21,8 @@ export class LogDirectoryUsers {
   /** Throws InvariantViolation if `operation` removes or renames a directory that is in use. */
   check({ kind, path }: FileOperation): void {
     if (kind !== "remove" && kind !== "rename") return;
+    // A quarantined directory has nothing to do with the log that has replaced it.
+    if (kind === "remove" && /\.\d+-\w+$/.test(path)) return;
     const directory = logDirectoryPattern.exec(path)?.[1];
     if (directory === undefined) return;
     for (const other of this.#inFlight) {

@@ -177,6 +177,10 @@ export class SimCluster implements ClusterView, Listeners {
     return this.machines.get(id)?.controller ?? undefined;
   }
 
+  quarantineAt(id: NodeId) {
+    return this.machines.get(id)?.quarantine ?? undefined;
+  }
+
   brokerAt(id: NodeId): Broker | undefined {
     return this.machines.get(id)?.broker ?? undefined;
   }

@@ -11,13 +11,20 @@ import {
   type Uuid,
 } from "@sordini/base";
 import { EventLog } from "@sordini/model";
-import { Broker, type BrokerOptions, logConfigOf, type PipelineOptions } from "@sordini/broker";
+import {
+  Broker,
+  type BrokerOptions,
+  logConfigOf,
+  type PipelineOptions,
+  NodeQuarantine,
+} from "@sordini/broker";
 import {
   type BrokerProbe,
   Controller,
   DirectoryRaftFiles,
   openRaftStore,
   type OpenedRaftStore,
+  quarantinedMetadataIn,
 } from "@sordini/controller";
 import {
   type CommittedEntry,
@@ -112,6 +119,7 @@ export class SimNode implements NodeView {
   broker: Broker | null = null;
   process: SimProcess | null = null;
   logDirectory: LogDirectory | null = null;
+  quarantine: NodeQuarantine | null = null;
   /** An operator runs `sordini log repair` on this log before the next start. */
   logToSalvage: LogId | null = null;
   /** Counts the logs accessed per tick. It is only set in runs with many partitions. */
@@ -218,6 +226,7 @@ export class SimNode implements NodeView {
     this.broker = null;
     this.sessionSinceMs = Number.POSITIVE_INFINITY;
     this.logDirectory = null;
+    this.quarantine = null;
     process.kill();
     this.#host.network.ended(process, closeMode);
   }
@@ -230,7 +239,10 @@ export class SimNode implements NodeView {
     const { nodeId } = this;
     const log = this.#host.log(this);
     const events = new EventLog({ nodeId, clock: process, timers: process, log });
+    const quarantine = new NodeQuarantine({ timers: process, log });
+    this.quarantine = quarantine;
     if (this.roles.controller) {
+      quarantine.add(quarantinedMetadataIn(this.disk.files, metadataDirectory));
       const opened = await openRaftStore({
         location: this.disk.store,
         files: new DirectoryRaftFiles(this.disk.files, metadataDirectory),
@@ -244,7 +256,7 @@ export class SimNode implements NodeView {
     }
     if (this.roles.broker) {
       const { security } = this.#host;
-      const options = this.#brokerOptions(process, events);
+      const options = { ...this.#brokerOptions(process, events), quarantine };
       const broker = security ? await security.createBroker(process, options) : new Broker(options);
       const failed = await broker.start();
       if (failed !== null) throw new Error(failed.message);
@@ -289,7 +301,7 @@ export class SimNode implements NodeView {
     return controller;
   }
 
-  #brokerOptions(process: SimProcess, eventLog: EventLog): BrokerOptions {
+  #brokerOptions(process: SimProcess, eventLog: EventLog): Omit<BrokerOptions, "quarantine"> {
     const { shape, clusterId, network, listeners, log, onMetadata, objectStore } = this.#host;
     const inspector = new SimInspector(process, new Chance(this.#rng("inspector")));
     const ports = { clock: process, timers: process, crc32c, log: log(this), inspector };

@@ -105,7 +105,7 @@ export class DisasterRun {
     const { chance, process } = this.client;
     while (this.#isWriting) {
       await process.sleep(chance.within(0, 80));
-      if (this.state.leader === -1) continue;
+      if (!this.#isWriting || this.state.leader === -1) continue;
       if (this.cluster.shape.deleters > 0 && chance.isHit(0.05)) this.#deleteRecords();
       else this.#produce();
     }

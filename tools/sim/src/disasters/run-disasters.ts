@@ -10,6 +10,7 @@ import { DisasterRun } from "./disaster-run.ts";
 import { DisasterStore } from "./disaster-store.ts";
 import { type Disaster, disasters } from "./disasters.ts";
 import { loseMetadata } from "./lost-metadata.ts";
+import { checkQuarantineEnds } from "./quarantine-inventory.ts";
 
 // These runs go beyond the fault model, so a partition may lose acknowledged records, and the other
 // checkers do not apply. No process may crash, all replicas must be in sync again, and every
@@ -60,6 +61,7 @@ export async function runDisasters(cluster: SimCluster): Promise<void> {
     await consumer.checkReceives(await run.complete("the leader's log", readLeader(run, store)));
     await checkRecords(run, disaster, store);
   }
+  await checkQuarantineEnds(run);
 }
 
 /** Starts the stopped nodes on disks that accept appends, but have no space for a copy at first. */

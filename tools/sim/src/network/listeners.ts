@@ -1,5 +1,5 @@
 import type { NodeId } from "@sordini/base";
-import type { Broker } from "@sordini/broker";
+import type { Broker, NodeQuarantine } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import type { LogReport } from "@sordini/metadata";
 
@@ -10,5 +10,6 @@ export type ListenerRole = "controller" | "broker";
 export interface Listeners {
   controllerAt(node: NodeId): Controller | undefined;
   brokerAt(node: NodeId): Broker | undefined;
+  quarantineAt(node: NodeId): NodeQuarantine | undefined;
   onLogReport?(report: LogReport): void;
 }

@@ -237,7 +237,8 @@ export class NodePeers implements Peers {
       server: () => {
         if (role === "broker") return listeners.brokerAt(nodeId)?.peerCalls;
         const events = listeners.controllerAt(nodeId)?.events;
-        return events && new PeerCallTable().add(eventCalls(events));
+        const quarantineCalls = listeners.quarantineAt(nodeId)?.peerCalls ?? [];
+        return events && new PeerCallTable().add(eventCalls(events)).add(quarantineCalls);
       },
       handle: (table) => table.serve(request, "direct", timeoutMs),
     });

@@ -78,6 +78,8 @@ const methods: Record<CallName, Variant | Variant[]> = {
     sinceMs: 0,
   }),
   listConnections: describesCluster({ plaintextOnly: false }),
+  listQuarantine: describesCluster({ nodeIds: [1] }),
+  deleteQuarantined: reads([onCluster("alter")], () => ({ nodeId: 1, path: "/logs" })),
   checkAcl: [
     reads([], () => ({ ...access, principal: null })),
     { variant: "of another principal", ...describesCluster({ ...access, principal: "User:b" }) },

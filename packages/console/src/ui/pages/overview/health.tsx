@@ -47,6 +47,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "brokers-refused": brokers,
   "config-warnings": brokers,
   "committed-records-quarantined": brokers,
+  "data-quarantined": brokers,
   "unconfirmed-records-quarantined": brokers,
   "brokers-in-maintenance": brokers,
   "replicas-share-hosts": moves,

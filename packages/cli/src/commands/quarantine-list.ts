@@ -1,0 +1,26 @@
+import type { Command } from "commander";
+import { watchableCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { throwFailed } from "../output/items.ts";
+import { printListing } from "../output/listing.ts";
+import {
+  quarantineColumns,
+  type QuarantineSelection,
+  selectQuarantined,
+  withQuarantineSelection,
+} from "../quarantine-selection.ts";
+
+/** `sordini quarantine list` */
+export function quarantineList(context: Context): Command {
+  const list = watchableCommand("list", {
+    summary: "List the logs, records and metadata files that the nodes keep but do not serve.",
+    examples: ["sordini quarantine list", "sordini quarantine list --node 2 --kind stray-log"],
+  });
+  return withQuarantineSelection(list).action((options: QuarantineSelection, command: Command) =>
+    withAdmin(context, command, async (admin) => {
+      const { nodes, items } = await selectQuarantined(context, admin, options);
+      await printListing(context, options.output, { items, columns: quarantineColumns });
+      throwFailed(nodes);
+    }),
+  );
+}
