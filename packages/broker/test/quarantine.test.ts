@@ -1,6 +1,6 @@
 import { isFailure } from "@sordini/base";
 import type { AuditEvent } from "@sordini/model";
-import { FileError, logDirectoryName } from "@sordini/storage";
+import { FileError, logDirectoryName, repairDirectoryName } from "@sordini/storage";
 import { expect, test } from "vitest";
 import { removedReplicaOverdueMs } from "../src/limits.ts";
 import { callFrom } from "./client.ts";
@@ -31,7 +31,8 @@ async function start() {
   const log = logDirectoryName(ref);
   const disk = cluster.disks.get(2)!;
   const paths = [
-    ...["1-stray", "1-damaged", "mended"].map((suffix) => `/data/${log}.${suffix}`),
+    ...["1-stray", "1-damaged"].map((suffix) => `/data/${log}.${suffix}`),
+    `/data/${repairDirectoryName(ref)}`,
     ...["committed", "unconfirmed"].map((status) => `/data/quarantine/${log}.0-1.0-${status}`),
     unknownStray,
   ];
@@ -147,3 +148,23 @@ test("a removed replica that waits long is reported, and can be deleted", async 
   await mover.move(ref, [2]);
   expect(await cluster.at(2).read(ref)).toEqual(["a"]);
 });
+
+test.each(["shutdown", "crash"])(
+  "a late leader keeps its tail only after a crash (%s)",
+  async (how) => {
+    const cluster = await TestCluster.start([1, 2]);
+    const configs = { "min.insync.replicas": "2" };
+    const ref = await cluster.topic("flights", { replicas: [1, 2], configs });
+    await cluster.at(1).produce(ref, ["a"]);
+    await cluster.shutdown(2, 100);
+    await cluster.at(1).produce(ref, ["never committed"], { acks: 1 });
+    await cluster.time.advance(2_000);
+    if (how === "shutdown") await cluster.shutdown(1, 100);
+    cluster.killAndFence(1);
+    await cluster.startBroker(2);
+    await cluster.time.until(() => cluster.state(ref).leader === 2, 25_000);
+    await cluster.startBroker(1);
+    await cluster.time.until(() => cluster.state(ref).isr.length === 2);
+    expect(cluster.disks.get(1)!.paths().join().includes("-unconfirmed")).toBe(how === "crash");
+  },
+);

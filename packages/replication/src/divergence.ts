@@ -55,7 +55,7 @@ export function truncationPoint(followerLog: LogView, leaderEnd: EpochEnd): Offs
  * over to a process in the ISR, or has chosen a log in which that epoch is intact.
  */
 export function recordsAtRisk(
-  log: LogView & { readonly committedEnd: Offset },
+  log: LogView & { readonly committedEnd: Offset; readonly endedEpoch: Epoch },
   at: Offset,
   { recoveryEpoch, intactEpochs: intact }: PossibleLosses,
 ): { readonly from: Offset; readonly status: "committed" | "unconfirmed" } | null {
@@ -64,6 +64,9 @@ export function recordsAtRisk(
   if (from < log.committedEnd) return { from, status: "committed" };
   // An offset that compaction has removed may precede the first epoch.
   const epoch = Math.max(log.epochs.epochOf(from), log.epochs.entries[0]?.epoch ?? -1);
+  // This replica wrote the records as the leader, and never committed them. No other leader can
+  // have done so if only the epoch without a leader, which precedes every recovery, lies between.
+  if (epoch === log.endedEpoch && recoveryEpoch === epoch + 2) return null;
   // The last epoch counts even without records, because its leader may have committed older ones.
   if (intact !== undefined && epoch >= intact.from && log.epochs.lastEpoch < intact.to) return null;
   return epoch < recoveryEpoch ? { from, status: "unconfirmed" } : null;

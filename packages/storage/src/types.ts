@@ -125,6 +125,8 @@ export interface PartitionLog {
    * After a crash it is an earlier value, so later records may have been committed too.
    */
   readonly committedEnd: Offset;
+  /** A leader epoch of this replica that has ended with no commit beyond `committedEnd`, or -1. */
+  readonly endedEpoch: Epoch;
   readonly epochs: EpochHistory;
   readonly sizeBytes: number;
   /** The base offset of the segment that is being appended to. It rises with each roll. */
@@ -167,6 +169,8 @@ export interface PartitionLog {
   offsetOfLargestTimestamp(below: { readonly end: Offset }): Promise<TimedOffset | null | Failure>;
   /** Records the replica's high watermark. It is stored in the background. */
   noteCommitted(highWatermark: Offset): void;
+  /** Records a leader's last high watermark, and sets `endedEpoch`. A clean shutdown stores it. */
+  endEpoch(last: { readonly epoch: Epoch; readonly highWatermark: Offset }): void;
   /**
    * Durably copies the end of the log into the directory's quarantine, and returns the path of the
    * copy. The caller must not append until it resolves. Rejects with FileError. If the copy does

@@ -133,6 +133,20 @@ test("a stored high watermark does not cover the records that replace truncated 
   expect((await reopened(files.kill())).committedEnd).toBe(5);
 });
 
+test("a clean shutdown stores that a high watermark was an epoch's last", async () => {
+  const { files, world, log, due } = await withLog();
+  log.endEpoch({ epoch: 0, highWatermark: 14 });
+  due[0]?.();
+  log.noteCommitted(15);
+  expect(log.endedEpoch).toBe(-1);
+  log.endEpoch({ epoch: 0, highWatermark: 15 });
+  await world.directory.close();
+  const restarted = await reopened(files);
+  expect(restarted).toMatchObject({ committedEnd: 15, endedEpoch: 0 });
+  await restarted.truncateTo(5);
+  expect(await reopened(files.kill())).toMatchObject({ committedEnd: 5, endedEpoch: -1 });
+});
+
 test("a corrupt high watermark is ignored", async () => {
   const { files, world, log } = await withLog();
   log.noteCommitted(15);

@@ -155,6 +155,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
 
   end(error: PartitionFailure): void {
     this.#hasEnded = true;
+    this.#log.endEpoch({ epoch: this.state.leaderEpoch, highWatermark: this.highWatermark });
     this.stopAppends(error);
     for (const observer of this.#observers) observer.onEnded(error);
   }

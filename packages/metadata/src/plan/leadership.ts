@@ -59,9 +59,10 @@ export function* endProcess(
     }
     // A single replica needs no election by logs. It may return with fewer records, so a removed
     // replica that still has its log must compare it before deleting it (I80).
-    const isMarked = state.recoveryEpoch === state.leaderEpoch;
+    const recoveryEpoch = state.leaderEpoch + 1;
+    const isMarked = state.recoveryEpoch === recoveryEpoch;
     if (replicas.length === 1 && state.removals !== undefined && !isMarked) {
-      const next = { ...state, recoveryEpoch: state.leaderEpoch, intactEpochs: undefined };
+      const next = { ...state, recoveryEpoch, intactEpochs: undefined };
       return { state, next };
     }
     if (!isComplete || replicas.length === 1) return null;

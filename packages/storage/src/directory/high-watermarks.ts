@@ -8,8 +8,8 @@ import { FileError, isExhaustion, readWhole, replaceFile, withFile } from "../po
 
 export const highWatermarksFileName = "high-watermarks";
 
-/** An entry has a log id, an offset and a leader epoch. Its CRC-32C follows it. */
-const entryBytes = 26 + 8 + 4;
+/** An entry has a log id, an offset, its epoch and the `endedEpoch`. A CRC-32C follows it. */
+const entryBytes = 26 + 8 + 4 + 4;
 const entryWithCrcBytes = entryBytes + 4;
 
 /**
@@ -18,6 +18,8 @@ const entryWithCrcBytes = entryBytes + 4;
  * An entry says that a leader epoch's records below an offset were committed. That stays true
  * whatever happens to the log, so a stale entry is harmless, and a lost one only lowers a lower
  * bound. The file can therefore be overwritten in place, independently of the journal.
+ *
+ * Only the last write of a process includes the `endedEpoch`, because no later process resumes it.
  */
 export class HighWatermarkFile {
   readonly #shared: SharedByLogs;
@@ -52,9 +54,10 @@ export class HighWatermarkFile {
       const reader = new ByteReader(entry);
       const log = this.#logs.get(partitionKey(readLogId(reader)))?.contents;
       if (log === undefined) continue;
-      const [offset, epoch] = [reader.int64(), reader.int32()];
+      const [offset, epoch, endedEpoch] = [reader.int64(), reader.int32(), reader.int32()];
       const found = log.epochs.endOf({ epoch, logEnd: log.logEnd });
       if (found.epoch === epoch) log.committedEnd = Math.max(0, Math.min(offset, found.end));
+      if (log.committedEnd === offset) log.endedEpoch = endedEpoch;
     }
   }
 
@@ -76,7 +79,10 @@ export class HighWatermarkFile {
     this.#isClosed = true;
     this.#timer?.cancel();
     await this.#writing;
-    if (this.#isDirty) await this.#write();
+    const hasUncommittedTail = [...this.#logs.values()].some(
+      (log) => log.endedEpoch >= 0 && log.committedEnd < log.logEnd,
+    );
+    if (this.#isDirty || hasUncommittedTail) await this.#write();
   }
 
   async #write(): Promise<void> {
@@ -116,10 +122,14 @@ export class HighWatermarkFile {
   #entryOf(log: SegmentedLog): Uint8Array {
     const { committedEnd } = log;
     const known = this.#entries.get(log);
-    if (known?.committedEnd === committedEnd) return known.bytes;
+    const endedEpoch = this.#isClosed ? log.endedEpoch : -1;
+    if (known?.committedEnd === committedEnd && endedEpoch < 0) return known.bytes;
     const writer = new ByteWriter(entryWithCrcBytes);
     writeLogId(writer, log.id);
-    writer.int64(committedEnd).int32(log.epochs.epochOf(committedEnd - 1));
+    writer
+      .int64(committedEnd)
+      .int32(log.epochs.epochOf(committedEnd - 1))
+      .int32(endedEpoch);
     const bytes = writer.uint32(this.#shared.crc32c(writer.written)).written;
     this.#entries.set(log, { committedEnd, bytes });
     return bytes;

@@ -1,5 +1,6 @@
 import { parseLogDirectoryName } from "../log/names.ts";
 import { quarantineDirectoryName } from "../log/quarantined-records.ts";
+import { repairDirectoryName } from "../log/removed-logs.ts";
 import type { Files } from "../ports/files.ts";
 import { QuarantinedFiles } from "../ports/quarantined-files.ts";
 import type { QuarantinedLog } from "../types.ts";
@@ -10,7 +11,6 @@ type Suffixes = readonly (readonly [RegExp, QuarantinedLog["kind"]])[];
 const besideLogs: Suffixes = [
   [/^\d+-stray$/, "stray-log"],
   [/^\d+-damaged$/, "corrupt-log"],
-  [/^mended$/, "unfinished-repair"],
 ];
 
 const truncated: Suffixes = [
@@ -36,6 +36,7 @@ function parse(name: string, suffixes: Suffixes): QuarantinedLog | undefined {
   const dot = name.indexOf(".");
   if (dot < 0) return undefined;
   const id = parseLogDirectoryName(name.slice(0, dot));
+  if (id && name === repairDirectoryName(id)) return { id, kind: "unfinished-repair" };
   const kind = suffixes.find(([pattern]) => pattern.test(name.slice(dot + 1)))?.[1];
   return id && kind && { id, kind };
 }

@@ -53,6 +53,7 @@ export class LogContents implements TailedLog {
   cleanedEnd: Offset;
   cleanedByAll: Offset;
   committedEnd: Offset = 0;
+  endedEpoch = -1;
   lostRanges: readonly OffsetRange[];
   epochs: EpochHistory;
   isJournaled = true;
@@ -123,6 +124,7 @@ export class LogContents implements TailedLog {
   setEnd(offset: Offset, epochs: EpochHistory): void {
     this.#shared.tail.drop(this.tail);
     this.cleanedEnd = Math.min(this.cleanedEnd, offset);
+    if (offset < this.committedEnd) this.endedEpoch = -1;
     this.committedEnd = Math.min(this.committedEnd, offset);
     this.logEnd = offset;
     this.writtenEnd = offset;

@@ -135,6 +135,10 @@ export class SegmentedLog implements PartitionLog {
     return this.contents.committedEnd;
   }
 
+  get endedEpoch(): Epoch {
+    return this.contents.endedEpoch;
+  }
+
   get cleanedEnd(): Offset {
     return this.contents.cleanedEnd;
   }
@@ -201,7 +205,13 @@ export class SegmentedLog implements PartitionLog {
   noteCommitted(highWatermark: Offset): void {
     if (highWatermark <= this.contents.committedEnd) return;
     this.contents.committedEnd = highWatermark;
+    this.contents.endedEpoch = -1;
     this.#shared.noteCommitted();
+  }
+
+  endEpoch({ epoch, highWatermark }: { epoch: Epoch; highWatermark: Offset }): void {
+    this.noteCommitted(highWatermark);
+    this.contents.endedEpoch = epoch;
   }
 
   async quarantineRecords(request: QuarantineRequest): Promise<string> {

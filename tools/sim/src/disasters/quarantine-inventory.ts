@@ -57,7 +57,7 @@ function checkSize(node: SimNode, topicId: string, items: readonly { sizeBytes: 
   const stored = paths.reduce((sum, path) => sum + node.disk.files.bytesOf(path).length, 0);
   const listed = items.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   if (listed === stored) return;
-  const text = `node ${node.nodeId} lists ${listed} bytes, but has ${stored} in ${paths.join(", ")}`;
+  const text = `node ${node.nodeId} lists ${listed} bytes, but has ${stored} in ${paths.join()}`;
   throw new InvariantViolation("L20", text);
 }
 
