@@ -1,3 +1,4 @@
+import { quarantineKinds } from "@sordini/model";
 import type { BrokerReport } from "@sordini/model/health";
 import * as v from "valibot";
 import { integer, peerMethod, quantity } from "../peer-calls.ts";
@@ -36,8 +37,11 @@ export const readReport = peerMethod<null, BrokerReport>({
       v.array(v.looseObject({ nodeId: integer, errorMs: v.nullable(v.number()) })),
     ),
     directories: v.array(directory),
-    quarantinedCommitted: sample,
-    quarantinedUnconfirmed: sample,
+    quarantined: v.exactOptional(
+      v.array(
+        v.object({ ...sample.entries, kind: v.picklist(quarantineKinds), sizeBytes: quantity }),
+      ),
+    ),
     offlineReplicas: sample,
     corruptReplicas: sample,
     hangingTransactions: sample,
