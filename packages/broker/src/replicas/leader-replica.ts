@@ -154,8 +154,8 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 
   end(error: PartitionFailure): void {
+    this.#log.endEpoch({ epoch: this.#state.leaderEpoch, highWatermark: this.highWatermark });
     this.#hasEnded = true;
-    this.#log.endEpoch({ epoch: this.state.leaderEpoch, highWatermark: this.highWatermark });
     this.stopAppends(error);
     for (const observer of this.#observers) observer.onEnded(error);
   }
