@@ -92,7 +92,7 @@ export function inspectSidecars(
   files: MemoryFiles,
   log: PartitionLog,
 ): { readonly segmentPath: string; readonly problem: string }[] {
-  const paths = new Set(files.paths());
+  const paths = new Set(files.paths(directoryOf(log)));
   const sealed = segmentsOf(files, log).filter((each) => each.baseOffset < log.activeSegmentBase);
   return sealed.flatMap(({ path: segmentPath }) =>
     ["index", "timeindex", "checksum"]
@@ -102,10 +102,14 @@ export function inspectSidecars(
   );
 }
 
+function directoryOf({ id }: PartitionLog): string {
+  return `/logs/${logDirectoryName(id)}`;
+}
+
 function segmentsOf(files: MemoryFiles, log: PartitionLog) {
-  const prefix = `/logs/${logDirectoryName(log.id)}/`;
-  return files.paths().flatMap((path) => {
-    const name = path.startsWith(prefix) ? parseSegmentName(path.slice(prefix.length)) : undefined;
+  const directory = directoryOf(log);
+  return files.paths(directory).flatMap((path) => {
+    const name = parseSegmentName(path.slice(directory.length + 1));
     return name?.kind === "log" ? [{ path, baseOffset: name.baseOffset }] : [];
   });
 }

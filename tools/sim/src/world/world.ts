@@ -115,20 +115,24 @@ export class World {
       this.#queue.pop();
       if (next.isCancelled) continue;
       this.#nowMs = next.atMs;
-      await this.#perform(next);
+      this.#begin(next);
+      await this.#microtasks.drain();
+      this.#end();
       if (isDone()) return true;
     }
     this.#nowMs = Math.max(this.#nowMs, untilMs);
     return false;
   }
 
-  async #perform(event: WorldEvent): Promise<void> {
+  #begin(event: WorldEvent): void {
     this.#events += 1;
     this.hash.addNumber(this.#nowMs);
     this.note(event.what);
     this.#isInTick = true;
     event.run();
-    await this.#microtasks.drain();
+  }
+
+  #end(): void {
     this.#isInTick = false;
     this.#options.afterEvent?.();
     if (this.#failure !== null) throw this.#failure.error;

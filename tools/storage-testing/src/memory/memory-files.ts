@@ -93,10 +93,11 @@ export class MemoryFiles implements Files {
     parent.sync();
   }
 
-  /** Returns the sorted paths of all files. */
-  paths(): string[] {
+  /** Returns the sorted paths of all files, or of those below a directory such as `/logs`. */
+  paths(directory = ""): string[] {
     const found: string[] = [];
-    walk("", this.#root, found);
+    const node = this.#lookup(directory);
+    if (node instanceof MemoryDirectory) walk(directory, node, found);
     return found.toSorted();
   }
 
