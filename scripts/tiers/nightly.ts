@@ -15,7 +15,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
   ],
   simulator: [
     { command: "npm run sim -- --minutes 60" },
-    { command: "npm run sim -- --minutes 20 --profile log" },
+    { command: "npm run sim -- --minutes 20 --profile log --branches loss" },
     { command: "npm run sim -- --minutes 10 --profile ordinary" },
     { command: "npm run sim -- --minutes 10 --profile groups" },
     { command: "npm run sim -- --minutes 10 --profile queues" },

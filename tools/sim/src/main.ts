@@ -69,7 +69,7 @@ async function many(options: ManyOptions): Promise<RunOutcome> {
   print(`first seed ${options.from}`);
   const onProgress = (line: string): void => void process.stderr.write(`${line}\n`);
   const report = await runMany(options, { onProgress });
-  print(describeReport(report));
+  print(describeReport(report, options.profile));
   return { isClean: report.violations.length === 0, json: report };
 }
 

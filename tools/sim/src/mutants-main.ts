@@ -25,7 +25,8 @@ async function main(args: readonly string[]): Promise<number> {
       process.stdout.write(options.help ? help : listOf(chosen));
       return 0;
     }
-    const result = await run(options.focus ? chosen : chosen.map(withoutFocus), options);
+    const searched = options.focus ? chosen : chosen.map((each) => withoutFocus(each, options));
+    const result = await run(searched, options);
     process.stdout.write(`${describeSearch(result)}\n`);
     if (options.json) process.stdout.write(`${JSON.stringify(searchAsJson(result))}\n`);
     const allCaught = result.results.every(({ finding }) => finding !== null);
@@ -44,7 +45,7 @@ async function run(chosen: readonly Mutant[], options: MutantsOptions): Promise<
     return await search({
       ...options,
       mutants: chosen,
-      lastSeeds: readLastSeeds(),
+      lastSeeds: options.profile === undefined ? readLastSeeds() : new Map(),
       runWithMutant,
       runBaseline: (mutant, seed) => baseline.run(mutant, seed),
       nowMs: () => performance.now(),
@@ -59,8 +60,8 @@ async function run(chosen: readonly Mutant[], options: MutantsOptions): Promise<
   }
 }
 
-function withoutFocus({ name, what, breaks, edits }: Mutant): Mutant {
-  return { name, what, breaks, edits };
+function withoutFocus({ name, what, breaks, edits }: Mutant, { profile }: MutantsOptions): Mutant {
+  return { name, what, breaks, edits, profile };
 }
 
 function listOf(chosen: readonly Mutant[]): string {

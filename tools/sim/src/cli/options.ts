@@ -1,5 +1,6 @@
 import { parseArgs } from "node:util";
 import { type ProfileName, profileNames } from "../run/profiles.ts";
+import { decidingFiles } from "./branches.ts";
 import { parseMinutes, refuse, UsageError, wholeNumber } from "./flags.ts";
 
 /** The random streams use 32 bits of the seed. */
@@ -29,6 +30,8 @@ export interface ManyOptions {
   /** True to run each seed twice and compare the results. */
   readonly twice: boolean;
   readonly profile?: ProfileName | undefined;
+  /** Matches the URLs of the files whose branches are counted. */
+  readonly branches?: RegExp | undefined;
 }
 
 export type SimCommand = (
@@ -56,6 +59,8 @@ Many runs (prints a summary of violations and coverage):
   --minutes M       run for M minutes, starting at --seed FIRST or at a random seed
   --jobs N          number of threads (default: 2)
   --twice           run each seed in two threads and check that the runs are identical
+  --branches FILES  list the branches that few seeds or none reach. FILES is a regular expression
+                    for paths, or "loss" for the files that decide which records are kept
 
   --profile NAME    run small scenarios about one part: ${profileNames.join(", ")}
   --json            print all results as one JSON object on the last line of stdout
@@ -98,6 +103,7 @@ function parse(args: readonly string[]) {
         trace: { type: "boolean" },
         "no-shrink": { type: "boolean" },
         profile: { type: "string" },
+        branches: { type: "string" },
         twice: { type: "boolean" },
         json: { type: "boolean" },
         help: { type: "boolean", short: "h" },
@@ -110,7 +116,7 @@ function parse(args: readonly string[]) {
 }
 
 function oneOptions(values: Values): OneOptions {
-  refuse(values, { names: ["jobs", "twice"], reason: "requires --seeds or --minutes" });
+  refuse(values, { names: ["jobs", "twice", "branches"], reason: "requires --seeds or --minutes" });
   const steps = { option: "--steps", min: 1, max: Number.MAX_SAFE_INTEGER };
   return {
     source: sourceOf(values),
@@ -140,6 +146,7 @@ function manyOptions(values: Values, randomSeed: number): ManyOptions {
     jobs: wholeNumber(jobs, { option: "--jobs", min: 1, max: 256 }),
     twice: values.twice ?? false,
     profile: parseProfile(values.profile),
+    branches: values.branches === undefined ? undefined : parseFiles(values.branches),
   };
   if (values.seeds !== undefined) {
     const names = ["seed", "minutes"] as const;
@@ -156,6 +163,16 @@ export function parseProfile(text: string | undefined): ProfileName | undefined 
   const profile = profileNames.find((name) => name === text);
   if (profile !== undefined || text === undefined) return profile;
   throw new UsageError(`--profile ${text}: expected one of ${profileNames.join(", ")}`);
+}
+
+function parseFiles(text: string): RegExp {
+  if (text === "loss") return decidingFiles;
+  try {
+    return new RegExp(text);
+  } catch (error) {
+    const expected = 'expected "loss" or a regular expression, such as broker/src/share/';
+    throw new UsageError(`--branches ${text}: ${expected}`, { cause: error });
+  }
 }
 
 function parseSeeds(text: string): { readonly from: number; readonly to: number } {

@@ -2,6 +2,8 @@ import { drawProfileScenario } from "../run/profiles.ts";
 import type { SeedResult } from "../run/run-seed.ts";
 import { type PoolOptions, runSeeds } from "../threads/seed-pool.ts";
 import type { SeedThreadOptions } from "../threads/seed-thread.ts";
+import { BranchTally } from "./branches.ts";
+import { UsageError } from "./flags.ts";
 import type { ManyOptions } from "./options.ts";
 import { type SimReport, Tally } from "./tally.ts";
 
@@ -16,14 +18,23 @@ const progressEveryMs = 10_000;
 export async function runMany(options: ManyOptions, context: ManyContext): Promise<SimReport> {
   const startCpu = process.cpuUsage();
   const tally = new Tally(options.from);
+  const { branches } = options;
+  const branchTally = new BranchTally();
   const hashes = new Map<number, string>();
   const progress = new Progress(options, context);
   const draw = (seed: number) => drawProfileScenario(seed, options.profile);
   const pool = { ...context, jobs: options.jobs, draw };
   await runSeeds(seedsOf(options), {
     ...pool,
+    branches,
     onResult: (result) => {
       tally.add(result);
+      if (result.blocks !== undefined) {
+        branchTally.add(result.blocks);
+        if (branchTally.isEmpty) {
+          throw new UsageError(`--branches ${branches?.source}: the simulator loads no such file`);
+        }
+      }
       if (options.twice) hashes.set(result.seed, result.hash);
       progress.add(result);
     },
@@ -32,7 +43,8 @@ export async function runMany(options: ManyOptions, context: ManyContext): Promi
     await runAgain(hashes, { ...pool, tally, progress });
   }
   const { user, system } = process.cpuUsage(startCpu);
-  return tally.report((user + system) / 1_000);
+  const report = tally.report((user + system) / 1_000);
+  return branches ? { ...report, rareBranches: branchTally.rareBranches() } : report;
 }
 
 interface RepeatOptions extends Omit<PoolOptions, "onResult"> {

@@ -1,30 +1,44 @@
+import type { Branch } from "./branches.ts";
 import { missingFrom, type SimReport } from "./tally.ts";
 
 /** With this many seeds, every fault and activity should have occurred at least once. */
 export const manySeeds = 200;
 const violationsShownMax = 50;
 
-/** Formats the violations and the coverage of many runs. */
-export function describeReport(report: SimReport): string {
+/** Formats the violations and the coverage of many runs, which may be those of a profile. */
+export function describeReport(report: SimReport, profile?: string): string {
   const { seeds, firstSeed, violations, simulatedHours, cpuMinutes, events } = report;
-  const missing = seeds >= manySeeds ? missingFrom(report) : [];
+  const missing = seeds >= manySeeds && profile === undefined ? missingFrom(report) : [];
   const perMinute = (simulatedHours / cpuMinutes).toFixed(2);
   const shown = violations.slice(0, violationsShownMax);
   const hidden = violations.length - shown.length;
+  const repeat = profile === undefined ? "--seed" : `--profile ${profile} --seed`;
   return [
     `${seeds} seeds starting at ${firstSeed}: ${events} events`,
     `${simulatedHours.toFixed(2)} simulated hours in ${cpuMinutes.toFixed(2)} minutes of CPU: ` +
       `${perMinute} hours per minute`,
+    `${((cpuMinutes * 60) / seeds).toFixed(2)} seconds of CPU per seed`,
     "",
     ...table("faults", report.faults),
     "",
     ...table("activity", report.activity),
     ...missing.map((name) => `NEVER HAPPENED: ${name}; these runs have not tested it`),
     "",
+    ...table("rows of the replica lifecycle", report.lifecycle),
+    "",
+    ...(report.rareBranches ? [...describeBranches(report.rareBranches), ""] : []),
     violations.length === 0 ? "no violation" : `VIOLATIONS: ${violations.length}`,
-    ...shown.map(({ seed, invariant, text }) => `  --seed ${seed}  ${invariant}: ${oneLine(text)}`),
+    ...shown.map(({ seed, invariant, text }) => `  ${repeat} ${seed}  ${invariant}: ${oneLine(text)}`),
     ...(hidden > 0 ? [`  and ${hidden} more`] : []),
   ].join("\n");
+}
+
+function describeBranches(branches: readonly Branch[]): string[] {
+  const never = branches.filter(({ runs }) => runs === 0).length;
+  return [
+    `seeds that reached each rare branch (${never} branches were never reached)`,
+    ...branches.map(({ runs, location, code }) => `  ${String(runs || "NEVER").padStart(5)}  ${location}  ${code}`),
+  ];
 }
 
 function table(title: string, counts: Readonly<Record<string, number>>): string[] {

@@ -1,5 +1,8 @@
+import { lifecycleRows } from "@sordini/replication";
+import { rowPrefix } from "../cluster/counts.ts";
 import { faults } from "../faults/index.ts";
 import type { SeedResult } from "../run/run-seed.ts";
+import type { Branch } from "./branches.ts";
 
 /** A seed that broke an invariant. */
 export interface Violation {
@@ -21,8 +24,12 @@ export interface SimReport {
   readonly faults: Readonly<Record<string, number>>;
   /** How often each tracked activity occurred, including those with a count of 0. */
   readonly activity: Readonly<Record<string, number>>;
+  /** How often a broker chose each row of the replica lifecycle, including the unused rows. */
+  readonly lifecycle: Readonly<Record<string, number>>;
   /** How often the nodes logged each of the remaining messages. */
   readonly facts: Readonly<Record<string, number>>;
+  /** The branches that few runs or none have reached, if they were counted. */
+  readonly rareBranches?: readonly Branch[];
 }
 
 /** The activities that many runs must cover, each with the counter or log message that shows it. */
@@ -176,6 +183,7 @@ export class Tally {
       events: this.#events,
       faults: Object.fromEntries(faults.map(({ name }) => [name, this.#of(faultPrefix + name)])),
       activity: this.#activity(),
+      lifecycle: Object.fromEntries(lifecycleRows.map(({ label }) => [label, this.#of(rowPrefix + label)])),
       facts: this.#facts(),
     };
   }

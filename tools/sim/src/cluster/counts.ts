@@ -1,3 +1,6 @@
+/** Precedes the label of a row of the replica lifecycle in the name of its count. */
+export const rowPrefix = "lifecycle row ";
+
 /** Counts events by name, to show what a run has covered. */
 export class Counts {
   readonly #counts = new Map<string, number>();

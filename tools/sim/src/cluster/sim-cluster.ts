@@ -43,7 +43,7 @@ import type { World } from "../world/world.ts";
 import { isShareTopic } from "../checkers/share/history.ts";
 import { isAppTopic } from "../checkers/streams/app.ts";
 import { AppendedBatches } from "../checkers/appended-batches.ts";
-import { Counts } from "./counts.ts";
+import { Counts, rowPrefix } from "./counts.ts";
 import { durableRaftOf } from "./durable-raft.ts";
 import { countChanges } from "./metadata-changes.ts";
 import type { Shape } from "./shape.ts";
@@ -452,7 +452,10 @@ export class SimCluster implements ClusterView, Listeners {
       const detail = this.#options.trace ? JSON.stringify(fields ?? {}) : "";
       this.world.note(`n${node.nodeId}   ${fact}`, detail);
     };
-    return { debug: () => undefined, info: log, warn: log, error: log };
+    const debug: LogSink["debug"] = (fact, fields) => {
+      if (fact === "Decided the state of a replica") log(rowPrefix + String(fields?.row), fields);
+    };
+    return { debug, info: log, warn: log, error: log };
   }
 }
 

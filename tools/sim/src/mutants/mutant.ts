@@ -1,4 +1,5 @@
 import type { Focus } from "../run/focus.ts";
+import type { ProfileName } from "../run/profiles.ts";
 import type { SourcePatch } from "../threads/source-patch.ts";
 
 /**
@@ -12,4 +13,6 @@ export interface Mutant extends SourcePatch {
   readonly breaks: readonly string[];
   /** What a scenario needs to expose the bug. Only bugs that are rarely hit have one. */
   readonly focus?: Focus;
+  /** The profile whose scenarios are searched if there is no focus. `--profile` sets it. */
+  readonly profile?: ProfileName | undefined;
 }

@@ -1,5 +1,7 @@
 import { parseArgs } from "node:util";
 import { UsageError } from "../cli/flags.ts";
+import { parseProfile } from "../cli/options.ts";
+import type { ProfileName } from "../run/profiles.ts";
 import type { Mutant } from "./mutant.ts";
 
 export interface MutantsOptions {
@@ -9,6 +11,7 @@ export interface MutantsOptions {
   readonly jobs: number;
   /** False to ignore the focus of each bug. */
   readonly focus: boolean;
+  readonly profile: ProfileName | undefined;
   readonly json: boolean;
   readonly list: boolean;
   readonly help: boolean;
@@ -23,6 +26,7 @@ Options:
   --seeds-max N       a bug survives if seeds 1 to N do not expose it (default: 5000)
   --jobs N            number of bugs to search for in parallel (default: 2)
   --no-focus          use ordinary scenarios, even for bugs that declare a focus (much slower)
+  --profile NAME      use the scenarios of this profile, even for bugs that declare a focus
   --json              print all results as one JSON object on the last line of stdout
   --list              print the bugs and the invariants that they violate
   -h, --help          print this help
@@ -38,7 +42,8 @@ export function parseMutantsOptions(args: readonly string[]): MutantsOptions {
     only: (values.only ?? []).flatMap((names) => names.split(",")).filter((name) => name !== ""),
     seedsMax: countOf(values["seeds-max"], { option: "--seeds-max", fallback: 5000 }),
     jobs: countOf(values.jobs, { option: "--jobs", fallback: 2 }),
-    focus: values["no-focus"] !== true,
+    focus: values["no-focus"] !== true && values.profile === undefined,
+    profile: parseProfile(values.profile),
     json: values.json ?? false,
     list: values.list ?? false,
     help: values.help ?? false,
@@ -62,6 +67,7 @@ function parse(args: readonly string[]) {
         "seeds-max": { type: "string" },
         jobs: { type: "string" },
         "no-focus": { type: "boolean" },
+        profile: { type: "string" },
         json: { type: "boolean" },
         list: { type: "boolean" },
         help: { type: "boolean", short: "h" },

@@ -114,7 +114,7 @@ class MutantSearch {
     const spentMs = nowMs() - startedMs;
     const baseline = finding === null ? null : await runBaseline(mutant, finding.seed);
     if (baseline !== null) {
-      const focusOf = mutant.focus === undefined ? null : mutant.name;
+      const focusOf = (mutant.focus ?? mutant.profile) === undefined ? null : mutant.name;
       this.#onBaselineFailure({ ...baseline, focusOf });
     }
     this.result = {

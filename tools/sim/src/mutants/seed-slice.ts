@@ -1,6 +1,7 @@
 import pLimit from "p-limit";
 import { drawFocusedScenario } from "../run/focus.ts";
-import { drawScenario, type Scenario } from "../run/scenario.ts";
+import { drawProfileScenario } from "../run/profiles.ts";
+import type { Scenario } from "../run/scenario.ts";
 import { SeedThread, type SeedThreadOptions } from "../threads/seed-thread.ts";
 import type { Mutant } from "./mutant.ts";
 
@@ -63,8 +64,8 @@ export class Baseline {
 }
 
 /** Returns the scenario that a seed stands for in the search for this mutant. */
-export function scenarioOf({ focus }: Pick<Mutant, "focus">, seed: number): Scenario {
-  return focus === undefined ? drawScenario(seed) : drawFocusedScenario(seed, focus);
+export function scenarioOf({ focus, profile }: Pick<Mutant, "focus" | "profile">, seed: number): Scenario {
+  return focus === undefined ? drawProfileScenario(seed, profile) : drawFocusedScenario(seed, focus);
 }
 
 async function findingOf(thread: SeedThread, scenario: Scenario): Promise<Finding | null> {

@@ -42,7 +42,7 @@ const profiles = {
   queues: (chance) =>
     withFailovers(chance, chance.isHit(0.7) ? { shareMembers: 2 } : { scheduleWriters: 2 }),
   store: (chance) => withFailovers(chance, { hasStore: true }),
-  streams: (chance) => withFailovers(chance, { streamsHosts: chance.pick([2, 3]) }),
+  streams: drawStreams,
   ordinary: drawOrdinaryDay,
 } satisfies Record<string, (chance: Chance) => Ingredients>;
 
@@ -91,10 +91,11 @@ function drawLog(chance: Chance): Ingredients {
     shape: {
       partitions: chance.pick([1, 1, 2]),
       idempotent: 1,
+      recurs: chance.isHit(0.15),
       thinkMs: chance.pick([80, 150]),
       deleters: chance.pick([0, 0, 0, 1]),
       cleanerBackoffMs: chance.pick([0, 0, 0, 100]),
-      moveIntervalMs: chance.pick([0, 0, 300]),
+      ...(chance.isHit(0.35) && { moveIntervalMs: 300, brokers: 4, spareBrokers: 0 }),
     },
     faults: [
       "power loss",
@@ -153,6 +154,19 @@ function withFailovers(chance: Chance, workload: ShapeOverrides): Ingredients {
     intervalMs: chance.pick([300, 700]),
     faultsMs: 3_000,
   };
+}
+
+/** The app has dozens of partitions, whose replicas and checkpoints would take most of the time. */
+function drawStreams(chance: Chance): Ingredients {
+  const bytes = 256 << 10;
+  return withFailovers(chance, {
+    streamsHosts: chance.pick([2, 3]),
+    brokers: chance.pick([1, 1, 3]),
+    ioMs: instantIo,
+    segmentBytes: 4_000,
+    segmentMs: 60_000,
+    storage: { journalFileBytes: bytes, checkpointBytes: bytes, openFilesMax: 100 },
+  });
 }
 
 /** Returns the names of about this share of the faults. A few kinds interact more than many do. */

@@ -3,6 +3,7 @@ import { Chance } from "../chance.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { runDisasters } from "../disasters/run-disasters.ts";
 import { knownFaults } from "../faults/index.ts";
+import type { BlockCounts } from "../threads/block-coverage.ts";
 import { withoutRealWorld } from "../world/forbidden.ts";
 import { World } from "../world/world.ts";
 import { raiseProducerBound } from "../workload/producer-bound.ts";
@@ -26,6 +27,8 @@ export interface SeedResult {
   readonly events: number;
   /** How often each fault, log message and operation occurred. */
   readonly counts: Readonly<Record<string, number>>;
+  /** How often each block of code ran, if the thread counts branches. */
+  readonly blocks?: BlockCounts;
 }
 
 /** Runs the scenario of a seed. */

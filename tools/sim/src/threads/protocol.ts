@@ -13,6 +13,8 @@ export interface ThreadOptions {
   readonly runnerUrl: string;
   /** The bug to plant before the runner is loaded. */
   readonly mutant: SourcePatch | null;
+  /** The files whose branches are counted. */
+  readonly branches: RegExp | undefined;
   /** One shared number: the whole seconds of virtual time that the current run has reached. */
   readonly progress: Int32Array;
 }

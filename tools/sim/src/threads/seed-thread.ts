@@ -13,6 +13,8 @@ export interface SeedThreadOptions {
   readonly stallMsMax?: number;
   /** A bug to plant before the code is loaded, or null to run the unmodified code. */
   readonly mutant?: SourcePatch | null;
+  /** Matches the URLs of the files whose branches are counted in `SeedResult.blocks`. */
+  readonly branches?: RegExp | undefined;
 }
 
 /** A thread is hung if its progress does not change within `msMax` of real time. */
@@ -42,7 +44,7 @@ export class SeedThread {
   constructor(options: SeedThreadOptions = {}) {
     const { runnerUrl = simulatorUrl, stallMsMax = 120_000, mutant = null } = options;
     const progress = new Int32Array(new SharedArrayBuffer(4));
-    this.#options = { runnerUrl: runnerUrl.href, mutant, progress };
+    this.#options = { runnerUrl: runnerUrl.href, mutant, branches: options.branches, progress };
     this.#stallMsMax = stallMsMax;
   }
 
@@ -71,7 +73,9 @@ export class SeedThread {
 
   async #start(): Promise<Worker> {
     const url = new URL("./seed-worker.ts", import.meta.url);
-    const worker = new Worker(url, { workerData: this.#options, execArgv: [] });
+    // Code from the compile cache has no counters for its branches.
+    const env = { ...process.env, ...(this.#options.branches && { NODE_DISABLE_COMPILE_CACHE: "1" }) };
+    const worker = new Worker(url, { workerData: this.#options, env, execArgv: [] });
     try {
       await next(worker, this.#limitOf(startMsMax));
       return worker;

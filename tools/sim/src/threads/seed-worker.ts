@@ -4,12 +4,14 @@
 import { enableCompileCache, flushCompileCache } from "node:module";
 import { setImmediate } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
+import { startBlockCoverage } from "./block-coverage.ts";
 import { plant } from "./plant.ts";
 import type { RunRequest, RunScenario, ThreadMessage, ThreadOptions } from "./protocol.ts";
 
 // Every planted bug needs a new thread, whose start is mostly type stripping and compilation.
 enableCompileCache();
-const { runnerUrl, mutant, progress } = workerData as ThreadOptions;
+const { runnerUrl, mutant, branches, progress } = workerData as ThreadOptions;
+const takeBlocks = branches && (await startBlockCoverage(branches));
 const planted = mutant === null ? null : plant(mutant);
 const { runScenario } = (await import(runnerUrl)) as { readonly runScenario: RunScenario };
 if (planted !== null && planted.unloaded.size > 0) {
@@ -26,7 +28,7 @@ async function run({ scenario }: RunRequest): Promise<void> {
   });
   // Lets leftover callbacks run, so that their failures are attributed to this seed.
   await setImmediate();
-  post({ kind: "ran", result });
+  post({ kind: "ran", result: takeBlocks ? { ...result, blocks: await takeBlocks() } : result });
 }
 
 function post(message: ThreadMessage): void {

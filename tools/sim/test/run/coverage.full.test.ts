@@ -3,8 +3,9 @@ import { runMany } from "../../src/cli/run-many.ts";
 import { missingFrom, Tally } from "../../src/cli/tally.ts";
 import { hasMoves } from "../../src/cluster/move-shape.ts";
 import type { Shape } from "../../src/cluster/shape.ts";
+import { drawProfileScenario, profileNames } from "../../src/run/profiles.ts";
 import { drawScenario, type Scenario } from "../../src/run/scenario.ts";
-import { runSeeds } from "../../src/threads/seed-pool.ts";
+import { SeedThread } from "../../src/threads/seed-thread.ts";
 
 /** The quick tier runs earlier seeds. */
 const firstSeed = inject("seed") + 100;
@@ -47,13 +48,19 @@ const preconditions: readonly (readonly [name: RegExp, isMet: (shape: Shape) => 
 // Each seed has its own check for hangs, so this timeout need not be tight. A retry would repeat
 // exactly the same runs.
 describe("the simulated cluster", { timeout: 60 * 60_000, retry: 0 }, () => {
-  test("keeps its invariants in seeds that cover every fault and activity", async () => {
+  test("keeps its invariants in seeds that cover every fault and activity", async (context) => {
     const tally = new Tally(firstSeed);
     // With one thread, the choice of each seed depends only on the results before it.
-    await runSeeds(coveringSeeds(tally), { jobs: 1, onResult: (result) => tally.add(result) });
+    const thread = new SeedThread();
+    context.onTestFinished(() => thread.close());
+    for (const scenario of coveringScenarios(tally)) {
+      const result = await thread.run(scenario);
+      const name = `seed ${scenario.seed}, profile ${scenario.profile ?? "none"}`;
+      expect.soft(result.violation, name).toBeNull();
+      tally.add(result);
+    }
     const report = tally.report(0);
     process.stdout.write(`The simulator's coverage test ran ${report.seeds} seeds.\n`);
-    expect(report.violations).toEqual([]);
     expect(missingFrom(report)).toEqual([]);
   });
 
@@ -66,6 +73,15 @@ describe("the simulated cluster", { timeout: 60 * 60_000, retry: 0 }, () => {
     expect(await differingRuns(1, { runnerUrl })).toHaveLength(1);
   });
 });
+
+/** The profiles come first, because they reach most activities far more cheaply. */
+function* coveringScenarios(tally: Tally): Generator<Scenario> {
+  for (const profile of profileNames) {
+    const count = profile === "log" ? 100 : 4;
+    for (let i = 0; i < count; i++) yield drawProfileScenario(firstSeed + i, profile);
+  }
+  for (const seed of coveringSeeds(tally)) yield drawScenario(seed);
+}
 
 /**
  * Yields ascending seeds, and passes over those that cannot reach what is still missing. A fixed

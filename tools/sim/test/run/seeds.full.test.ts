@@ -3,8 +3,8 @@ import { runScenario, type SeedResult } from "../../src/run/run-seed.ts";
 import { drawFaultScenario } from "../../src/run/scenario.ts";
 import { runSeeds } from "../../src/threads/seed-pool.ts";
 
-/** The quick tier runs the two seeds before these. */
-const seeds = Array.from({ length: 10 }, (_, index) => inject("seed") + 2 + index);
+/** The quick tier runs the seed before these. */
+const seeds = Array.from({ length: 10 }, (_, index) => inject("seed") + 1 + index);
 
 test("more seeds keep every invariant", { timeout: 30 * 60_000, retry: 0 }, async () => {
   const results: SeedResult[] = [];

@@ -1,20 +1,22 @@
 import { expect, inject, test } from "vitest";
-import { runSeed, type SeedResult } from "../../src/run/run-seed.ts";
-import { runSeeds } from "../../src/threads/seed-pool.ts";
+import { drawProfileScenario } from "../../src/run/profiles.ts";
+import { runScenario } from "../../src/run/run-seed.ts";
+import { drawScenario } from "../../src/run/scenario.ts";
+import { SeedThread } from "../../src/threads/seed-thread.ts";
 
-const from = inject("seed");
-const seeds = Array.from({ length: 2 }, (_, index) => from + index);
+const seed = inject("seed");
 
 // Each seed has its own check for hangs, so this timeout need not be tight.
 const timeout = 30 * 60_000;
 
-test(`seeds ${from}..${seeds.at(-1)} keep every invariant, and repeat`, { timeout }, async () => {
-  const results: SeedResult[] = [];
+test(`seeds from ${seed} on keep every invariant, and repeat`, { timeout }, async (context) => {
   // A second thread would have to load and optimize all code again.
-  await runSeeds(seeds, { jobs: 1, onResult: (result) => results.push(result) });
-  expect(results.map(({ seed, violation }) => ({ seed, violation }))).toEqual(
-    seeds.map((seed) => ({ seed, violation: null })),
-  );
-  const shortest = results.reduce((a, b) => (a.events <= b.events ? a : b));
-  expect((await runSeed(shortest.seed)).hash).toBe(shortest.hash);
+  const thread = new SeedThread();
+  context.onTestFinished(() => thread.close());
+  const small = Array.from({ length: 10 }, (_, i) => drawProfileScenario(seed + i, "log"));
+  for (const scenario of [...small, drawScenario(seed)]) {
+    const { violation, hash } = await thread.run(scenario);
+    expect(violation, `seed ${scenario.seed}, profile ${scenario.profile ?? "none"}`).toBeNull();
+    if (scenario === small.at(-1)) expect((await runScenario(scenario)).hash).toBe(hash);
+  }
 });
