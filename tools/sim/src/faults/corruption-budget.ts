@@ -1,4 +1,4 @@
-import type { NodeId } from "@sordini/base";
+import { type NodeId, partitionKey } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
 import type { Voter } from "@sordini/raft";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
@@ -31,11 +31,14 @@ export class CorruptionBudget {
   readonly #controllers = new Set<NodeId>();
   /** The flipped bytes of each broker. A broker stays in sync until it reads one of them. */
   readonly #flips = new Map<NodeId, FlippedByte[]>();
+  /** The replicas that have lost their log to a flipped byte, until they are in sync again. */
+  readonly #discarded = new Set<string>();
   /** The broker whose disk has lost records undetectably. */
   #staleNodeId: NodeId | null = null;
 
   constructor(cluster: SimCluster) {
     this.#cluster = cluster;
+    cluster.onImage(() => this.#updateDiscarded());
   }
 
   allowsRaft(node: SimNode): boolean {
@@ -117,10 +120,22 @@ export class CorruptionBudget {
     const wasCorrupted = (id: NodeId) => this.#brokers.has(id) || this.#flips.has(id);
     if (!awaited.every(wasCorrupted) || this.#hasLeader(state)) return false;
     const isLost = (id: NodeId) =>
-      (this.#brokers.has(id) && !this.#hasRecovered(id)) || this.#hasDetectedCorruption(id, state);
+      (this.#brokers.has(id) && !this.#hasRecovered(id)) ||
+      this.#hasDetectedCorruption(id, state) ||
+      this.#discarded.has(replicaKey(id, state));
     const copies = Math.min(this.#cluster.shape.minInsync, originalReplicas(state).length);
     if (state.replicas.filter(isLost).length < copies) return false;
     return awaited.every(isLost);
+  }
+
+  /** A broker quarantines a corrupt log, and with it the flipped byte, before it has a new copy. */
+  #updateDiscarded(): void {
+    for (const id of this.#flips.keys()) {
+      for (const state of replicasOn(this.#cluster.image, id)) {
+        if (completeReplicas(state).includes(id)) this.#discarded.delete(replicaKey(id, state));
+        else if (this.#hasDetectedCorruption(id, state)) this.#discarded.add(replicaKey(id, state));
+      }
+    }
   }
 
   #hasLeader({ leader, topicId, partition }: PartitionState): boolean {
@@ -192,4 +207,8 @@ export class CorruptionBudget {
       return corruptLogs.some(({ id }) => path.includes(`/${id.topicId}-${id.partition}/`));
     });
   }
+}
+
+function replicaKey(nodeId: NodeId, state: PartitionState): string {
+  return `${nodeId} ${partitionKey(state)}`;
 }

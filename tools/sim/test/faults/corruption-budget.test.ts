@@ -1,4 +1,5 @@
-import { topicByName } from "@sordini/metadata";
+import { type PartitionState, topicByName } from "@sordini/metadata";
+import { logDirectoryName } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
 import { CorruptionBudget } from "../../src/faults/corruption-budget.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
@@ -96,6 +97,26 @@ describe("corrupting logs", () => {
 
     const pageCache = await begin({ durability: "page-cache" });
     expect(pageCache.brokers.some((node) => pageCache.budget.allowsLogs(node))).toBe(false);
+  });
+
+  test("counts a discarded log as a faulty disk until its replica is in sync again", async () => {
+    const { small, cluster, budget } = await begin({ controllers: 1, minInsync: 2 });
+    const state = topicByName(cluster.image, permanentTopic)?.partitions.get(0) as PartitionState;
+    const followers = state.replicas.filter((id) => id !== state.leader);
+    const [corrupt, lost] = followers.map((id) => cluster.node(id)) as [Node, Node];
+    await small.until(() => corrupt.logDirectory?.get(state) !== undefined);
+    const leaderless = { ...state, leader: -1, isr: [lost.nodeId] };
+    budget.spendLogs(lost);
+    expect(budget.isUnavailable(leaderless)).toBe(false);
+
+    budget.spendByte(corrupt, { path: `/logs/${logDirectoryName(state)}/0.log`, at: 0, wrong: 1 });
+    corrupt.process?.run(() => corrupt.logDirectory?.get(state)?.integrity.markCorrupt("a test"));
+    await small.until(() => !small.isr().includes(corrupt.nodeId));
+    await small.until(() => corrupt.logDirectory?.corruptLogs().length === 0);
+    expect(budget.isUnavailable(leaderless)).toBe(true);
+
+    await small.until(() => small.isr().includes(corrupt.nodeId));
+    expect(budget.isUnavailable(leaderless)).toBe(false);
   });
 
   test("exempts a partition whose last in-sync replica was lost", async () => {
