@@ -28,7 +28,9 @@ export function describeReport(report: SimReport, profile?: string): string {
     "",
     ...(report.rareBranches ? [...describeBranches(report.rareBranches), ""] : []),
     violations.length === 0 ? "no violation" : `VIOLATIONS: ${violations.length}`,
-    ...shown.map(({ seed, invariant, text }) => `  ${repeat} ${seed}  ${invariant}: ${oneLine(text)}`),
+    ...shown.map(
+      ({ seed, invariant, text }) => `  ${repeat} ${seed}  ${invariant}: ${oneLine(text)}`,
+    ),
     ...(hidden > 0 ? [`  and ${hidden} more`] : []),
   ].join("\n");
 }
@@ -37,7 +39,10 @@ function describeBranches(branches: readonly Branch[]): string[] {
   const never = branches.filter(({ runs }) => runs === 0).length;
   return [
     `seeds that reached each rare branch (${never} branches were never reached)`,
-    ...branches.map(({ runs, location, code }) => `  ${String(runs || "NEVER").padStart(5)}  ${location}  ${code}`),
+    ...branches.map(
+      ({ runs, location, code }) =>
+        `  ${String(runs || "NEVER").padStart(5)}  ${location}  ${code}`,
+    ),
   ];
 }
 

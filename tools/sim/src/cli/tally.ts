@@ -183,7 +183,9 @@ export class Tally {
       events: this.#events,
       faults: Object.fromEntries(faults.map(({ name }) => [name, this.#of(faultPrefix + name)])),
       activity: this.#activity(),
-      lifecycle: Object.fromEntries(lifecycleRows.map(({ label }) => [label, this.#of(rowPrefix + label)])),
+      lifecycle: Object.fromEntries(
+        lifecycleRows.map(({ label }) => [label, this.#of(rowPrefix + label)]),
+      ),
       facts: this.#facts(),
     };
   }
@@ -197,6 +199,7 @@ export class Tally {
     const shown = new Set([
       ...Object.values(activities),
       ...faults.map(({ name }) => faultPrefix + name),
+      ...lifecycleRows.map(({ label }) => rowPrefix + label),
     ]);
     const rest = [...this.#counts].filter(([kind]) => !shown.has(kind));
     return Object.fromEntries(rest.toSorted(([a], [b]) => (a < b ? -1 : 1)));

@@ -64,8 +64,13 @@ export class Baseline {
 }
 
 /** Returns the scenario that a seed stands for in the search for this mutant. */
-export function scenarioOf({ focus, profile }: Pick<Mutant, "focus" | "profile">, seed: number): Scenario {
-  return focus === undefined ? drawProfileScenario(seed, profile) : drawFocusedScenario(seed, focus);
+export function scenarioOf(
+  { focus, profile }: Pick<Mutant, "focus" | "profile">,
+  seed: number,
+): Scenario {
+  return focus === undefined
+    ? drawProfileScenario(seed, profile)
+    : drawFocusedScenario(seed, focus);
 }
 
 async function findingOf(thread: SeedThread, scenario: Scenario): Promise<Finding | null> {

@@ -85,17 +85,32 @@ function drawSmallCluster(chance: Chance): ShapeOverrides {
   };
 }
 
-/** Power failures and bad disks, while replicas move and records and topics are deleted. */
+/** Power failures and bad disks. Two kinds of run get their own share, since a mix hides them. */
 function drawLog(chance: Chance): Ingredients {
+  if (chance.isHit(0.7)) return drawMixedDiskFaults(chance);
+  const shape = { idempotent: 1, thinkMs: 40 };
+  const timing = { intervalMs: 300, faultsMs: 2_000 };
+  if (chance.isHit(0.5)) {
+    // A disk may lose records silently only while no other disk is faulty.
+    return { ...timing, shape, faults: staleDiskFaults.map(({ name }) => name) };
+  }
+  // The journal wraps around while slow checkpoints are still running.
+  const storage = { journalFileCount: 2, journalFileBytes: 4 << 10 };
+  const syncMs = { min: 0.1, max: chance.pick([5, 40]), spike: 400, spikeProbability: 0.1 };
+  return { ...timing, shape: { ...shape, storage, syncMs }, faults: ["power loss", "blackout"] };
+}
+
+/** Several kinds of faults, while replicas move and records and topics are deleted. */
+function drawMixedDiskFaults(chance: Chance): Ingredients {
   return {
     shape: {
       partitions: chance.pick([1, 1, 2]),
       idempotent: 1,
-      recurs: chance.isHit(0.15),
+      recurs: chance.isHit(0.2),
       thinkMs: chance.pick([80, 150]),
       deleters: chance.pick([0, 0, 0, 1]),
       cleanerBackoffMs: chance.pick([0, 0, 0, 100]),
-      ...(chance.isHit(0.35) && { moveIntervalMs: 300, brokers: 4, spareBrokers: 0 }),
+      ...(chance.isHit(0.45) && { moveIntervalMs: 300, brokers: 4, spareBrokers: 0 }),
     },
     faults: [
       "power loss",

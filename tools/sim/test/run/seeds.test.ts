@@ -14,9 +14,12 @@ test(`seeds from ${seed} on keep every invariant, and repeat`, { timeout }, asyn
   const thread = new SeedThread();
   context.onTestFinished(() => thread.close());
   const small = Array.from({ length: 10 }, (_, i) => drawProfileScenario(seed + i, "log"));
+  const hashes: string[] = [];
   for (const scenario of [...small, drawScenario(seed)]) {
     const { violation, hash } = await thread.run(scenario);
     expect(violation, `seed ${scenario.seed}, profile ${scenario.profile ?? "none"}`).toBeNull();
-    if (scenario === small.at(-1)) expect((await runScenario(scenario)).hash).toBe(hash);
+    hashes.push(hash);
   }
+  const repeated = await runScenario(drawProfileScenario(seed + 9, "log"));
+  expect(repeated.hash).toBe(hashes[9]);
 });
