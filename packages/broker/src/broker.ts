@@ -75,7 +75,7 @@ export class Broker {
       hasSession,
       logs: () => this.#logs,
     });
-    const { partitions, view, clock } = core;
+    const { view } = core;
     const queues = createQueues(options, core);
     const objectStorage = createObjectStorage(options, core);
     this.#components = { ...core, ...objectStorage.parts };
@@ -91,6 +91,7 @@ export class Broker {
     });
     this.#freeSpace = new FreeSpaceMonitor({
       exhausted: () => this.#logs?.exhausted ?? [],
+      deleteRecords: () => this.#retention.freeFullDisks(),
       timers,
       onSpaceFreed: () =>
         options.onSpaceFreed?.("A log directory that was full has free space again"),
@@ -102,13 +103,10 @@ export class Broker {
       log,
     });
     this.#retention = new RetentionManager({
-      partitions,
-      view,
-      timers,
+      ...this.#components,
+      nodeId: config.nodeId,
       log,
       events,
-      clock,
-      tiering: this.#components.tiering,
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
     });
@@ -246,7 +244,8 @@ export class Broker {
       log,
       offlineDirectoryIds: () => manager.offlineDirectoryIds,
       progress: () => this.#progress.report,
-      wantsLeadershipMoved: () => logs.exhausted.length > 0,
+      // A fenced broker first takes back what only it can lead, because only leaders delete.
+      wantsLeadershipMoved: () => logs.exhausted.length > 0 && !this.isFenced,
       recordedBrokerEpoch: () => logs.brokerEpoch,
       onNewBrokerEpoch: (brokerEpoch) => {
         logs.recordBrokerEpoch(brokerEpoch);

@@ -68,7 +68,6 @@ export function createComponents(options: BrokerOptions, state: StartedState) {
     quarantines,
     health: new HealthCollector({ ...core, quarantines }),
     eventCollector: new EventCollector(core),
-    otherReplicas: new OtherReplicas(core),
   };
 }
 
@@ -165,13 +164,15 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
   const { rack, selectsByRack } = options.config;
   const { view, sync } = shared;
   const coordinators = createCoordinators(options, shared, state);
-  const { groups, transactions } = coordinators;
+  const { groups, transactions, callPeer } = coordinators;
+  const otherReplicas = new OtherReplicas({ ...shared, callPeer });
   return {
     ...coordinators,
     fetch: new FetchPath({ ...shared, rack, selectsByRack }),
     offsets: new OffsetLister(shared),
     backlogs: new BacklogReader(shared),
-    deleter: new RecordDeleter(shared),
+    otherReplicas,
+    deleter: new RecordDeleter({ ...shared, otherReplicas }),
     matchTopics: options.matchTopics,
     aclSettings: options.aclSettings,
     topicCreator: new TopicCreator({ view, sync, groups, transactions, audit: options.audit }),

@@ -1,6 +1,10 @@
 import { FileError } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
+import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
+import { TieredTopic } from "./tiered-topic.ts";
+
+const keepsAll = { "retention.ms": "-1" };
 
 /** Makes the broker's disk full. */
 function fill(cluster: TestCluster, broker = 1): void {
@@ -19,7 +23,7 @@ function free(cluster: TestCluster): void {
 
 async function fullOn(brokers: readonly number[]) {
   const cluster = await TestCluster.start(brokers);
-  const flights = await cluster.topic("flights", { replicas: brokers });
+  const flights = await cluster.topic("flights", { replicas: brokers, configs: keepsAll });
   await cluster.at(1).produce(flights, ["a"]);
   fill(cluster);
   const refused = cluster.at(1).send(flights, ["b"]);
@@ -52,7 +56,7 @@ describe("a broker whose disk is full", () => {
   test("serves reads as a new leader when all disks are full", async () => {
     const brokers = [1, 2, 3];
     const cluster = await TestCluster.start(brokers);
-    const flights = await cluster.topic("flights", { replicas: brokers });
+    const flights = await cluster.topic("flights", { replicas: brokers, configs: keepsAll });
     await cluster.at(1).produce(flights, ["a"]);
     await cluster.time.advance(50);
     for (const broker of brokers) fill(cluster, broker);
@@ -104,4 +108,99 @@ describe("a broker whose disk is full", () => {
     await cluster.time.advance(10_000);
     expect(tries()).toHaveLength(before);
   });
+});
+
+/** Limits the disk to its present contents, so that only deletions free space. */
+function limit(cluster: TestCluster, broker: number): void {
+  const disk = cluster.disks.get(broker)!;
+  const used = () => disk.paths().reduce((sum, path) => sum + disk.bytesOf(path).length, 0);
+  const capacity = used();
+  disk.onOperation = ({ kind, path }) => {
+    if (kind === "write" || kind === "freeBytes") disk.free = Math.max(0, capacity - used());
+    if (kind === "write" && disk.free === 0) throw new FileError("ENOSPC", path);
+  };
+}
+
+/** Fills the disks of `full` with a topic that has one segment, and ten committed records. */
+async function filledByTopic(brokers: readonly number[], full: readonly number[]) {
+  const cluster = new TestCluster();
+  cluster.retentionCheckMs = 1_000;
+  for (const broker of brokers) await cluster.startBroker(broker);
+  const configs = { "min.insync.replicas": "2", ...keepsAll };
+  const flights = await cluster.topic("flights", { replicas: brokers, configs });
+  for (let i = 0; i < 10; i++) await cluster.at(1).produce(flights, ["a".repeat(5_000)]);
+  await cluster.time.advance(1_500);
+  for (const broker of full) limit(cluster, broker);
+  cluster.at(1).send(flights, ["b"]);
+  await cluster.time.advance(2_500);
+  expect(cluster.withFreeSpace).toEqual([]);
+
+  const leader = () => cluster.at(cluster.state(flights).leader);
+  const retention = async () => {
+    const resource = { type: "topic", name: "flights" } as const;
+    const changes = [{ resource, key: "retention.ms", value: "1000" }] as const;
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  };
+  const deleteRecords = async () => {
+    const request = { ...flights, leaderEpoch: -1, beforeOffset: 10 };
+    const deleted = leader().deleteRecords([request], callFrom("test"));
+    await cluster.time.advance(2_500);
+    expect(await deleted).toEqual([{ lowWatermark: 10 }]);
+  };
+  const expectRecovery = async () => {
+    await cluster.time.until(() => cluster.withFreeSpace.length === full.length, 20_000);
+    for (const broker of full) await cluster.shutdown(broker, 100);
+    for (const broker of full) await cluster.startBroker(broker);
+    await cluster.time.until(() => cluster.state(flights).isr.length === brokers.length, 10_000);
+    await cluster.time.advance(50);
+    expect(await leader().produce(flights, ["c"])).not.toHaveProperty("error");
+    expect(await leader().fetch(flights)).toMatchObject({ error: "OFFSET_OUT_OF_RANGE" });
+  };
+  return { cluster, flights, retention, deleteRecords, expectRecovery };
+}
+
+describe.each(["retention", "deleteRecords"] as const)("%s frees", (means) => {
+  test.each([
+    ["a single broker", [1], [1]],
+    ["a follower", [1, 2, 3], [3]],
+    ["both followers, without which nothing is committed", [1, 2, 3], [2, 3]],
+    ["all three brokers", [1, 2, 3], [1, 2, 3]],
+  ])("%s", async (_, brokers, full) => {
+    const filled = await filledByTopic(brokers, full);
+    await filled[means]();
+    await filled.expectRecovery();
+  });
+
+  test("the followers of a leader that has restarted since", async () => {
+    const filled = await filledByTopic([1, 2, 3], [2, 3]);
+    const { cluster, flights } = filled;
+    await cluster.shutdown(1, 100);
+    await cluster.startBroker(1);
+    await cluster.time.until(() => cluster.state(flights).leader === 1, 20_000);
+    await cluster.time.advance(50);
+    await filled[means]();
+    await filled.expectRecovery();
+  });
+
+  test("a broker that was fenced while it was full", async () => {
+    const filled = await filledByTopic([1], [1]);
+    const { cluster } = filled;
+    const { brokerEpoch } = cluster.broker(1);
+    cluster.controller.run({ kind: "fenceBroker", brokerId: 1, brokerEpoch });
+    await cluster.time.advance(3_000);
+    await filled[means]();
+    await filled.expectRecovery();
+  });
+});
+
+test("tiering frees a full disk, and the records stay readable", async () => {
+  const topic = await TieredTopic.create([1]);
+  const { cluster, ref } = topic;
+  const values = ["a".repeat(30_000)];
+  await cluster.at(1).produce(ref, values);
+  limit(cluster, 1);
+  expect(await cluster.at(1).produce(ref, ["b"])).toMatchObject({ error: "KAFKA_STORAGE_ERROR" });
+  topic.configure({ "local.retention.ms": "1" });
+  await cluster.time.until(() => cluster.withFreeSpace.length > 0, 20_000);
+  expect(await cluster.at(1).read(ref)).toEqual(values);
 });

@@ -4,6 +4,7 @@ import { leaderOutput, updateMembership, sorted } from "./isr.ts";
 import { markCaughtUp, newProgress } from "./follower-progress.ts";
 import { noTombstoneBounds, withCleanedByAll } from "./tombstone-bounds.ts";
 import type {
+  FollowerProgress,
   Leader,
   LeaderOutput,
   PartitionAssignment,
@@ -104,8 +105,31 @@ export function logStartRaised(leader: Leader, logStart: Offset): boolean {
 export function lowWatermark(leader: Leader): Offset {
   let start = leader.logStart;
   for (const follower of leader.followers) {
-    const isElectable = follower.inMaximalIsr || leader.elr.includes(follower.nodeId);
-    if (isElectable && follower.logStart < start) start = follower.logStart;
+    if (isElectable(leader, follower) && follower.logStart < start) start = follower.logStart;
   }
   return start;
+}
+
+/** Returns the followers that hold the low watermark back, and have no stream to report on. */
+export function detachedBelowLogStart(leader: Leader): FollowerProgress[] {
+  return leader.followers.filter(
+    (each) => !each.attached && isElectable(leader, each) && each.logStart < leader.logStart,
+  );
+}
+
+/** Records a log start offset that the leader has polled. A position on a stream is more recent. */
+export function logStartPolled(follower: FollowerProgress, logStart: Offset): void {
+  if (!follower.attached) follower.logStart = logStart;
+}
+
+/** Raises the high watermark to an offset that was committed before this broker restarted. */
+export function highWatermarkRestored(leader: Leader, offset: Offset): LeaderOutput {
+  assert(offset <= leader.durableEnd, "I15: the high watermark must be within the log");
+  if (offset <= leader.highWatermark) return leaderOutput(false);
+  leader.highWatermark = offset;
+  return leaderOutput(true);
+}
+
+function isElectable(leader: Leader, follower: FollowerProgress): boolean {
+  return follower.inMaximalIsr || leader.elr.includes(follower.nodeId);
 }

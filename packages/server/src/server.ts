@@ -9,6 +9,7 @@ import {
   findKafkaLogs,
   kafkaLogsMessage,
   checkLogDirectory,
+  releaseReserveIfFull,
 } from "@sordini/storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import { type OpenAuditLog, openAuditLog } from "./audit/open-audit-log.ts";
@@ -208,6 +209,10 @@ async function acquireDirectories(config: ServerConfig): Promise<NodeDirectories
     if (kafkaLogs !== null) throw new ServerError(kafkaLogsMessage(resolve(directory), kafkaLogs));
   }
   await checkStoredFormats(config);
+  // The locks and the metadata log are written before the log directory opens.
+  if (config.isBroker) {
+    await releaseReserveIfFull({ files: new NodeFiles(), directory: resolve(config.logDirectory) });
+  }
   return lockNodeDirectories(config);
 }
 

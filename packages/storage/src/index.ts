@@ -5,6 +5,7 @@ export { findKafkaLogs, kafkaLogsMessage } from "./directory/kafka-logs.ts";
 export { LogOperations } from "./directory/log-operations.ts";
 export { type MetaProperties, readMetaProperties } from "./directory/meta-properties.ts";
 export * from "./directory/open-log-directory.ts";
+export { releaseReserveIfFull } from "./directory/reserve.ts";
 export {
   DirectoryOfflineError,
   LogClosedError,

@@ -3,6 +3,11 @@ import type { Millis } from "@sordini/base";
 /** The options that decide which segments have expired. */
 export interface RetentionOptions {
   readonly ignoresAge: boolean;
+  /**
+   * True if the high watermark cannot advance. A segment that has expired by age then loses its
+   * committed records, although it also has uncommitted ones.
+   */
+  readonly isEndStalled?: boolean;
   /** Replaces the limits of the log's configuration. */
   readonly limits?: { readonly retentionMs: Millis; readonly retentionBytes: number };
 }

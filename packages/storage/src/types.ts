@@ -133,6 +133,8 @@ export interface PartitionLog {
   readonly activeSegmentBase: Offset;
   /** False once the log is corrupt or closing, or its directory is offline (I26). */
   readonly online: boolean;
+  /** True if `raiseLogStart` and `storeSnapshot` work. A full disk does not prevent them. */
+  readonly acceptsDeletions: boolean;
   readonly integrity: LogIntegrity;
 
   /**
@@ -145,10 +147,7 @@ export interface PartitionLog {
    * the record set must start at the log end.
    */
   append(recordSet: RecordSet): void;
-  /**
-   * Starts `epoch` at the log end. It becomes durable like an append, even if no record follows
-   * (B29).
-   */
+  /** Starts `epoch` at the log end. It becomes durable even if no record follows (B29). */
   beginEpoch(epoch: number): void;
   /**
    * Reads batches, synchronously if they are in the tail cache and otherwise from the segment
@@ -474,6 +473,8 @@ export interface LogDirectory {
   readonly requiredFreeBytes: number;
   /** Returns true if an exhausted directory can be reopened, and logs a warning while it cannot. */
   hasFreeSpace(): Promise<boolean>;
+  /** Frees the partly deleted segments of an exhausted directory. Storage errors are logged. */
+  reclaimSpace(): Promise<void>;
   /**
    * Records the broker's registration epoch in meta.properties, so that the broker later distrusts
    * a controller that lacks this registration (B25). The write happens in the background, and its

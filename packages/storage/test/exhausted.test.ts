@@ -258,13 +258,13 @@ describe("a directory whose disk is full", () => {
     expect(world.directory.outage).toBe("exhausted");
   });
 
-  test("fails to open with advice, and changes nothing", async () => {
+  test("fails to open with advice, and removes only its reserve", async () => {
     const files = new MemoryFiles();
     const world = await openOn(files);
     appendMany(await createLog(world, logId(0)), 3);
     await world.directory.flush();
     const left = files.kill();
-    const before = left.paths();
+    const before = left.paths().filter((path) => !path.endsWith("/reserve"));
     fill(left);
     await expect(openOn(left)).rejects.toThrow(
       /^Cannot open \/data: .*ENOSPC; .*free some disk space/,

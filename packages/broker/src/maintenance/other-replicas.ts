@@ -7,7 +7,7 @@ import {
   sleep,
   type Timers,
 } from "@sordini/base";
-import { partitionOf, type PartitionState } from "@sordini/metadata";
+import { partitionOf, type PartitionRef, type PartitionState } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
 import type { PossibleLosses } from "@sordini/replication";
 import type { PartitionLog, RangeCopy } from "@sordini/storage";
@@ -50,6 +50,12 @@ export class OtherReplicas {
   async readRange(nodeId: NodeId, request: ReadRangeRequest): Promise<RangeCopy | null> {
     const response = await this.#options.callPeer(readRange, request, { nodeId, timeoutMs });
     return "error" in response ? null : response;
+  }
+
+  /** Resolves to the durable local start of the broker's log, or to null like `readRange`. */
+  async logStartOf(nodeId: NodeId, { topicId, partition }: PartitionRef): Promise<Offset | null> {
+    const noRecords = { from: 0, to: 0, epoch: 0, cleanedEndMin: 0 };
+    return (await this.readRange(nodeId, { topicId, partition, ...noRecords }))?.logStart ?? null;
   }
 
   /**

@@ -2,21 +2,24 @@ import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
 import type { EventSink } from "@sordini/model";
 import {
   asStorageError,
+  FileError,
+  isExhaustion,
   LogClosedError,
   type PartitionLog,
   yieldToEventLoop,
 } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
-import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
 import { recordRetention } from "../remote/expired-records.ts";
 import type { Tiering } from "../remote/tiering.ts";
+import { prepareDeletion } from "../replicas/deletable-end.ts";
+import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import { FullFollowers, type FullFollowersOptions } from "./full-followers.ts";
 
-export interface RetentionManagerOptions {
+export interface RetentionManagerOptions extends FullFollowersOptions {
   readonly partitions: PartitionTable;
-  readonly view: ClusterView;
   readonly clock: ClusterClock;
   readonly tiering: Tiering | undefined;
   readonly checkMs: Millis;
@@ -53,22 +56,41 @@ export class RetentionManager {
     this.#timer?.cancel();
   }
 
-  async #check(): Promise<void> {
-    const { partitions, view, timers } = this.#options;
-    const idleMs = view.setting("producer.id.expiration.ms");
+  /** Deletes what may be deleted from the logs on a full disk, without waiting for a check. */
+  freeFullDisks(): Promise<void> {
+    const followers = new FullFollowers(this.#options);
+    return this.#forEachLog(async (partition, log) => {
+      if (log.online || !log.acceptsDeletions) return;
+      if (partition.replica.role === "leader") await this.#applyRetention(partition, log);
+      else await followers.followLogStart(partition, log);
+    });
+  }
+
+  #check(): Promise<void> {
+    const idleMs = this.#options.view.setting("producer.id.expiration.ms");
+    return this.#forEachLog(async (partition, log) => {
+      if (!log.online) return this.#options.onOffline(partition);
+      await this.#applyRetention(partition, log);
+      await this.#expireProducers(partition, idleMs);
+    });
+  }
+
+  async #forEachLog(
+    run: (partition: Partition, log: PartitionLog) => Promise<void>,
+  ): Promise<void> {
+    const { partitions, timers } = this.#options;
     for (const [index, partition] of [...partitions].entries()) {
       // Most logs have nothing to delete and need no I/O, so the loop has to yield explicitly.
       const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
       if (shouldYield) await yieldToEventLoop(timers);
       const { log } = partition;
       if (this.#stopped || log === null || partition.isBusy) continue;
-      if (!log.online) this.#options.onOffline(partition);
-      if (!log.online) continue;
       try {
-        await this.#applyRetention(partition, log);
-        await this.#expireProducers(partition, idleMs);
+        await run(partition, log);
       } catch (error) {
         if (error instanceof LogClosedError) continue;
+        // The directory reports the lack of space itself, and this pass is repeated every second.
+        if (error instanceof FileError && isExhaustion(error) && !log.online) continue;
         const fields = { partition: partition.name, error: String(asStorageError(error)) };
         this.#options.log.error("Failed to apply retention to a log", fields);
       }
@@ -76,13 +98,16 @@ export class RetentionManager {
   }
 
   async #applyRetention(partition: Partition, log: PartitionLog): Promise<void> {
-    if (partition.replica.role !== "leader") return;
-    const { tiering } = this.#options;
+    const leader = leaderReplicaOf(partition);
+    if (leader === null) return;
+    const { end, isEndStalled } = prepareDeletion(leader, log);
+    const { tiering, clock } = this.#options;
     if (tiering?.controls(partition) === true) return tiering.scheduleRetention(partition);
     // A broker without the store cannot raise the log start of a tiered partition.
     if (partition.tieredPointer !== null) return;
     const { logStart: from } = log;
-    await partition.applyRetention({ ignoresAge: this.#options.clock.isSuspect });
+    const start = log.sealExpired(end, { ignoresAge: clock.isSuspect, isEndStalled });
+    await partition.raiseLogStart(start);
     if (log.logStart <= from) return;
     recordRetention(this.#options.events, partition, { from, to: log.logStart });
   }

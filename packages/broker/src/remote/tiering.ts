@@ -4,6 +4,7 @@ import type { EventSink, RemotePointer } from "@sordini/model";
 import type { PartitionLog, RecordInspector } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
+import { isEndStalled } from "../replicas/deletable-end.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition, TieringHost } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -99,7 +100,7 @@ export class Tiering implements TieringHost {
         const mustRaise = current?.isTiered === true && current.logStart < start;
         return mustRaise ? { ...current, logStart: start } : current;
       });
-      if (error === null && isWritable(copy)) await partition.raiseLogStart(start);
+      if (error === null && acceptsDeletions(copy)) await partition.raiseLogStart(start);
       return error;
     } finally {
       partition.runningDeletions -= 1;
@@ -170,10 +171,10 @@ export class Tiering implements TieringHost {
     if (copy === undefined) return;
     await copy.change((current) => current && this.#switched(copy, current));
     const { leader } = copy;
-    if (!isWritable(copy)) return;
+    if (!acceptsDeletions(copy)) return;
     // An earlier leader may have raised only the pointer.
     await partition.raiseLogStart(Math.min(leader.logStart, leader.highWatermark));
-    if (!appliesRetention || !isWritable(copy)) return;
+    if (!appliesRetention || !acceptsDeletions(copy)) return;
     const log = partition.log as PartitionLog;
     await this.#applyLocalRetention(copy, log);
     this.#expiryDue.add(partition);
@@ -186,7 +187,7 @@ export class Tiering implements TieringHost {
       if (this.#expiring.has(partition)) continue;
       this.#expiryDue.delete(partition);
       const copy = this.#options.remote.logOf(partition.ref);
-      if (copy?.partition !== partition || !isWritable(copy)) continue;
+      if (copy?.partition !== partition || !acceptsDeletions(copy)) continue;
       this.#expiring.add(partition);
       void this.#applyTotalRetention(copy, partition.log as PartitionLog)
         .catch((error: unknown) => partition.failed(error))
@@ -219,7 +220,8 @@ export class Tiering implements TieringHost {
     if (pointer === null || limits === undefined || log.config.compaction !== null) return;
     if (!this.#isEnabled(partition) || !remote.mayDeleteUploaded(partition.ref)) return;
     const end = Math.min(pointer.end, leader.highWatermark);
-    await partition.raiseLogStart(log.sealExpired(end, { limits, ignoresAge: clock.isSuspect }));
+    const options = { limits, ignoresAge: clock.isSuspect, isEndStalled: isEndStalled(leader) };
+    await partition.raiseLogStart(log.sealExpired(end, options));
   }
 
   async #applyTotalRetention(copy: RemoteLog, log: PartitionLog): Promise<void> {
@@ -245,10 +247,13 @@ export class Tiering implements TieringHost {
       for await (const end of expiredEnds(objects, pointer, limits)) start = Math.max(start, end);
     });
     // An operator may have raised the retention while the store was slow.
-    if (!isWritable(copy) || log.config !== config) return;
+    if (!acceptsDeletions(copy) || log.config !== config) return;
     // Remote records can have later timestamps than local ones, but they only add to the size.
     const ignoresAge = clock.isSuspect || start < log.logStart;
-    const localEnd = log.sealExpired(leader.highWatermark, { ignoresAge });
+    const localEnd = log.sealExpired(leader.highWatermark, {
+      ignoresAge,
+      isEndStalled: isEndStalled(leader),
+    });
     if (localEnd > log.logStart) start = Math.max(start, localEnd);
     start = Math.min(start, leader.highWatermark);
     if (start <= leader.logStart || (await this.deleteBelow(partition, start)) !== null) return;
@@ -256,6 +261,6 @@ export class Tiering implements TieringHost {
   }
 }
 
-function isWritable({ isCurrent, leader, partition }: RemoteLog): boolean {
-  return isCurrent && leader.isWritable && !partition.isBusy;
+function acceptsDeletions({ isCurrent, partition }: RemoteLog): boolean {
+  return isCurrent && partition.log?.acceptsDeletions === true && !partition.isBusy;
 }

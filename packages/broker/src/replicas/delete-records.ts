@@ -1,13 +1,28 @@
-import { Budget, type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
+import {
+  Budget,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type NodeId,
+  type Offset,
+  sleep,
+  type Timers,
+} from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
+import { detachedBelowLogStart, logStartPolled } from "@sordini/replication";
 import type { DeletedRecords, DeleteRecordsPartition, PartitionFailure } from "../api.ts";
 import { type Call, type CallerId, callerIdOf, principalOf } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import { clientShare, pendingEntriesMax, requestTimeoutMsMax } from "../limits.ts";
+import { clientShare, pendingEntriesMax, requestTimeoutMsMax, slowRetryMs } from "../limits.ts";
+import { type DeletableEnd, prepareDeletion } from "./deletable-end.ts";
 import { findLeaderReplica, type ReplicaLookup } from "./find-leader.ts";
 import type { PendingDeletion, LeaderReplica } from "./leader-replica.ts";
 
 export interface RecordDeleterOptions extends ReplicaLookup {
   readonly wheel: DeadlineWheel;
+  readonly timers: Timers;
+  readonly otherReplicas: { logStartOf(nodeId: NodeId, ref: PartitionRef): Promise<Offset | null> };
 }
 
 /** In a DeleteRecords request, this offset stands for the high watermark. */
@@ -19,17 +34,17 @@ const highWatermarkSentinel = -1;
  * deleted records back.
  */
 export class RecordDeleter {
-  readonly #lookup: ReplicaLookup;
-  readonly #wheel: DeadlineWheel;
+  readonly #options: RecordDeleterOptions;
+  /** The leaders whose detached followers are being polled. */
+  readonly #polled = new Set<LeaderReplica>();
   readonly #pending = new Budget({
     total: pendingEntriesMax,
     perClient: pendingEntriesMax * clientShare,
     principalOf,
   });
 
-  constructor({ partitions, view, wheel }: RecordDeleterOptions) {
-    this.#lookup = { partitions, view };
-    this.#wheel = wheel;
+  constructor(options: RecordDeleterOptions) {
+    this.#options = options;
   }
 
   /** Resolves to one result per partition, in request order. Never rejects. */
@@ -48,13 +63,14 @@ export class RecordDeleter {
     requested: DeleteRecordsPartition,
     { caller, waitMs }: { readonly caller: CallerId; readonly waitMs: number },
   ): Promise<DeletedRecords> {
-    const leader = findLeaderReplica(this.#lookup, requested);
+    const leader = findLeaderReplica(this.#options, requested);
     if (isFailure<LeaderReplica>(leader)) return leader;
     const refusal = leader.checkClientWritable() ?? leader.checkDeletable();
     if (refusal !== null) return refusal;
     // An operator may want to repair a corrupt log, so its files must not be removed.
-    if (!leader.isWritable) return leader.logOfflineError();
-    const start = startFor(leader, requested.beforeOffset);
+    const log = this.#options.partitions.get(leader.ref)?.log;
+    if (log?.acceptsDeletions !== true) return leader.logOfflineError();
+    const start = startFor(leader, requested.beforeOffset, prepareDeletion(leader, log));
     if (typeof start !== "number") return start;
     if (!this.#pending.hasCapacity(caller)) return tooMany;
     this.#pending.acquire(caller, 1);
@@ -69,12 +85,29 @@ export class RecordDeleter {
   deleteBelow(start: Offset, leader: LeaderReplica, waitMs: Millis): Promise<DeletedRecords> {
     return new Promise((resolve) => {
       const deletion = new Deletion(leader, start, (result) => {
-        this.#wheel.remove(deletion);
+        this.#options.wheel.remove(deletion);
         resolve(result);
       });
-      this.#wheel.add(deletion, waitMs);
+      this.#options.wheel.add(deletion, waitMs);
       leader.deleteBelow(start, deletion);
+      if (!this.#polled.has(leader)) void this.#pollDetachedFollowers(leader);
     });
+  }
+
+  /** A follower with a full disk deletes records too, but has no stream on which to report that. */
+  async #pollDetachedFollowers(leader: LeaderReplica): Promise<void> {
+    const { timers, otherReplicas } = this.#options;
+    this.#polled.add(leader);
+    while (leader.hasPendingDeletions) {
+      for (const follower of detachedBelowLogStart(leader.state)) {
+        const logStart = await otherReplicas.logStartOf(follower.nodeId, leader.ref);
+        if (logStart === null || !leader.hasPendingDeletions) continue;
+        logStartPolled(follower, logStart);
+        leader.onLogStartRaised();
+      }
+      await sleep(timers, slowRetryMs / 4);
+    }
+    this.#polled.delete(leader);
   }
 }
 
@@ -84,14 +117,19 @@ const tooMany = failure(
 );
 
 /** Returns the new log start offset. Only committed records may be deleted (I43). */
-function startFor(leader: LeaderReplica, requested: Offset): Offset | Failure {
+function startFor(
+  leader: LeaderReplica,
+  requested: Offset,
+  { end, isEndStalled }: DeletableEnd,
+): Offset | Failure {
+  if (requested >= 0 && requested <= end) return requested;
+  if (requested === highWatermarkSentinel && isEndStalled) return end;
   const highWatermark = leader.visibleHighWatermark;
   if (highWatermark === undefined) {
     const message = `The new leader of ${leader.name} does not know its high watermark yet`;
     return failure("OFFSET_NOT_AVAILABLE", message);
   }
   if (requested === highWatermarkSentinel) return highWatermark;
-  if (requested >= 0 && requested <= highWatermark) return requested;
   return failure(
     "OFFSET_OUT_OF_RANGE",
     `Cannot delete records of ${leader.name} before offset ${requested}: ` +

@@ -419,7 +419,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     const { tiering } = this.#host;
     let failed: Failure | null = null;
     try {
-      while (this.#wantedStart !== null && !this.#hasEnded && this.isWritable) {
+      while (this.#wantedStart !== null && !this.#hasEnded && this.#log.acceptsDeletions) {
         const start = this.#wantedStart;
         if (tiering?.controls(this.#partition) !== true) await this.#partition.raiseLogStart(start);
         else failed = await tiering.deleteBelow(this.#partition, start);
@@ -430,6 +430,10 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     }
     if (failed !== null) for (const each of [...this.#deletions]) each.fail(failed);
     this.#wantedStart = null;
+  }
+
+  get hasPendingDeletions(): boolean {
+    return this.#deletions.size > 0;
   }
 
   /** Stops tracking a deletion. Returns false if it had already ended. */

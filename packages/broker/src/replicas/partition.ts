@@ -266,12 +266,6 @@ export class Partition implements ReplicaView {
     this.#host.failed(this, asStorageError(error));
   }
 
-  /** Deletes the records that have exceeded retention. Rejects on a storage error. */
-  async applyRetention(options: { readonly ignoresAge: boolean }): Promise<void> {
-    if (this.log === null) return;
-    await this.raiseLogStart(this.log.sealExpired(this.replica.highWatermark, options));
-  }
-
   /**
    * Deletes the records below `start`, which must be committed. It first stores a producer
    * snapshot, so that the producers of those records are still known afterwards.
@@ -281,6 +275,9 @@ export class Partition implements ReplicaView {
     if (log === null || producers === null || start <= log.logStart) return;
     this.runningDeletions += 1;
     try {
+      // On a full disk, deleting what the last snapshot covers frees the space for the next one.
+      const stored = log.online ? null : await log.loadSnapshot();
+      if (stored !== null && stored.end < start) await log.raiseLogStart(stored.end);
       const snapshot = await producers.snapshotCovering(start);
       if (snapshot !== null) await log.raiseLogStart(start);
     } finally {

@@ -271,7 +271,9 @@ export class ProducerStateManager {
     const decoded = stored && decodeProducers(stored, this.#context.clock.monotonicMs());
     if (decoded !== null && decoded.end >= offset) return decoded;
     await this.load({ asLeader });
-    const snapshot = await this.#committedState();
+    // On a full disk, a follower's high watermark has stopped, and may be beyond its durable end.
+    const end = this.#log.online ? this.#owner.replica.highWatermark : offset;
+    const snapshot = await this.#committedState(end);
     if (snapshot === null || snapshot.end < offset || this.#generation !== generation) return null;
     const isEmpty = snapshot.size === 0 && !snapshot.hasTransactions;
     if (!isEmpty || stored !== null) await this.#store(snapshot);
@@ -282,17 +284,16 @@ export class ProducerStateManager {
     this.#context.budget.update(this, this.#table?.size ?? 0);
   }
 
-  /** The state at the high watermark, which no truncation can invalidate. */
-  async #committedState(): Promise<ProducerSnapshot | null> {
+  /** The state at a committed offset, which no truncation can invalidate. */
+  async #committedState(end: Offset): Promise<ProducerSnapshot | null> {
     const table = this.#table;
     if (table === null) return null;
-    const { highWatermark } = this.#owner.replica;
-    if (highWatermark >= table.end) return table.snapshot();
+    if (end >= table.end) return table.snapshot();
     let snapshot: ProducerSnapshot | null = null;
     const onReplayed = (replay: Replay): void => {
       snapshot = withIdleTimesOf(table, replay.table.snapshot());
     };
-    await this.#replay({ asLeader: true, end: () => highWatermark, onReplayed });
+    await this.#replay({ asLeader: true, end: () => end, onReplayed });
     return snapshot;
   }
 

@@ -102,7 +102,11 @@ function recordsToQuarantine(planned: PlannedDiscard): ReturnType<typeof records
  * known to agree. Offsets below a tiered leader's local start are not deleted, and the store may
  * have other records there.
  */
-function unprovenTieredStart({ log, pointer, losses }: PlannedDiscard): Offset {
+export function unprovenTieredStart({
+  log,
+  pointer,
+  losses,
+}: Pick<PlannedDiscard, "log" | "pointer" | "losses">): Offset {
   if (pointer?.isTiered !== true || log.epochs.lastEpoch >= losses.recoveryEpoch) return Infinity;
   const last = Math.min(pointer.end, log.logEnd) - 1;
   const agrees = last < log.logStart || log.epochs.epochOf(last) === pointer.lastEpoch;

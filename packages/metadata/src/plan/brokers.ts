@@ -163,14 +163,16 @@ export function* planUnfenceBroker(
   const broker = registeredBroker(image, command);
   if (isFailure(broker)) return broker;
   const { brokerId } = broker;
-  if (broker.inControlledShutdown) {
+  if (broker.inControlledShutdown && !broker.fenced) {
     return failure("INVALID_REQUEST", `Broker ${brokerId} is shutting down: restart it`);
   }
   const draft = new Draft(image);
   if (broker.fenced) {
     const remaining = yield* removeFromIsrs(draft, brokerId, context);
     if (remaining > 0) return draft.plan({ kind: "unfenceBroker", remaining });
-    draft.add(brokerChanged(broker, { fenced: false }));
+    // A broker with a full disk hands over its leaderships as in a shutdown, but keeps running.
+    const resumed = broker.inControlledShutdown ? { inControlledShutdown: false } : {};
+    draft.add(brokerChanged(broker, { fenced: false, ...resumed }));
   }
   return draft.plan({
     kind: "unfenceBroker",

@@ -89,7 +89,8 @@ export class HighWatermarkFile {
     const { files, directory, commits } = this.#shared;
     this.#isDirty = false;
     const bytes = await this.#encode();
-    if (!commits.online) return;
+    // After a restart on a full disk, these values tell a leader which records it may delete.
+    if (commits.outage === "failed") return;
     try {
       if (bytes.length === this.#sizeBytes) await this.#overwrite(bytes);
       else await replaceFile(files, { directory, name: highWatermarksFileName, bytes });

@@ -8,7 +8,6 @@ import {
   isUuid,
   type PartitionKey,
   partitionKey,
-  PersistentProblemLogger,
 } from "@sordini/base";
 import { DirectoryOfflineError, storageFailure } from "../errors.ts";
 import { Checkpointer } from "../journal/checkpointer.ts";
@@ -48,6 +47,7 @@ import { quarantinedLogsIn } from "./quarantined-logs.ts";
 import { DirectoryEntries } from "./directory-entries.ts";
 import { DiskLatency } from "./disk-latency.ts";
 import { diskSpaceOf } from "./disk-space.ts";
+import { FullDisk } from "./full-disk.ts";
 import { HighWatermarkFile } from "./high-watermarks.ts";
 import { formatVoters, MetaPropertiesWriter } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
@@ -73,7 +73,7 @@ export class DiskLogDirectory implements LogDirectory {
   readonly #checkpointer: Checkpointer;
   readonly #lock: FileLock;
   readonly #reserve: Reserve;
-  readonly #diskFullLogger: PersistentProblemLogger;
+  readonly #fullDisk: FullDisk;
   readonly #onProgress: LogDirectoryEvents["onProgress"];
   /** The default for logs that have not been configured yet. */
   readonly #config: LogConfig;
@@ -102,10 +102,7 @@ export class DiskLogDirectory implements LogDirectory {
     this.#marksCleanShutdown = options.marksCleanShutdown;
     this.#lock = options.lock;
     this.#reserve = options.reserve;
-    this.#diskFullLogger = new PersistentProblemLogger({
-      ...ports,
-      resolvedMessage: "The disk has enough free space again",
-    });
+    this.#fullDisk = new FullDisk(options);
     this.#config = options.config;
     this.#journal = journal;
     const onFailed = (error: FileError) => commits.goOffline(error);
@@ -149,7 +146,8 @@ export class DiskLogDirectory implements LogDirectory {
         else report();
       },
     };
-    const commits = new GroupCommit<LogContents>({ ports, events, tail, limits });
+    const { isFull } = options;
+    const commits = new GroupCommit<LogContents>({ ports, events, tail, limits, isFull });
     const journal = await Journal.open({
       files: ports.files,
       directory,
@@ -179,16 +177,12 @@ export class DiskLogDirectory implements LogDirectory {
     return this.#reserve.wantedBytes;
   }
 
-  async hasFreeSpace(): Promise<boolean> {
-    const space = await this.#reserve.checkFreeSpace();
-    if (space === undefined) return false;
-    const { isEnough, freeBytes } = space;
-    const { directory } = this.#shared;
-    const fields = { directory, freeBytes, wantedBytes: this.requiredFreeBytes };
-    this.#diskFullLogger.update(
-      isEnough ? null : { logMessage: "Waiting for free disk space", fields },
-    );
-    return isEnough;
+  hasFreeSpace(): Promise<boolean> {
+    return this.#fullDisk.hasFreeSpace();
+  }
+
+  async reclaimSpace(): Promise<void> {
+    if (this.outage === "exhausted") await this.#fullDisk.reclaimSpace([...this.#logs.values()]);
   }
 
   get brokerEpoch(): BrokerEpoch {

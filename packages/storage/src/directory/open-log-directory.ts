@@ -3,9 +3,10 @@ import { checkpointFileName, readCheckpoint, writeCheckpoint } from "../journal/
 import { inParallel } from "../journal/concurrency.ts";
 import { createJournalFiles, isJournalFileName } from "../journal/journal.ts";
 import type { Salt } from "../journal/journal-format.ts";
-import { scanJournal, syncLastGroup } from "../journal/journal-scan.ts";
+import { emptyUnusedFiles, scanJournal, syncLastGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, encodeLogState, type LogState } from "../journal/log-state.ts";
 import { defaultLimits, concurrentLogJobsMax, type StorageLimits } from "../limits.ts";
+import { readDeletionMarkers, removeDeletionMarkers } from "../log/deletion-markers.ts";
 import {
   logDirectoryName,
   parseCleanedByAll,
@@ -37,7 +38,7 @@ import {
   fullySynced,
 } from "../recovery/log-recovery.ts";
 import { observedFiles } from "../recovery/observed-files.ts";
-import { planRecovery } from "../recovery/recovery-plan.ts";
+import { planRecovery, withMarkedDeletion } from "../recovery/recovery-plan.ts";
 import { journalUnsyncedTails, removeOldTailJournals } from "../recovery/unsynced-tails.ts";
 import type { LogConfig, LogDirectory, LogDirectoryEvents, LogId } from "../types.ts";
 import { highWatermarksFileName } from "./high-watermarks.ts";
@@ -50,7 +51,7 @@ import {
   readMetaProperties,
   writeMetaProperties,
 } from "./meta-properties.ts";
-import { Reserve } from "./reserve.ts";
+import { releaseReserveIfFull, Reserve } from "./reserve.ts";
 
 export interface LogDirectoryOptions {
   readonly ports: StoragePorts;
@@ -150,6 +151,7 @@ async function openLocked(
   const entries = await ports.files.list(directory);
   const owner = await identify(options, entries);
   if (isFailure(owner)) return owner;
+  await releaseReserveIfFull({ ...ports, directory }, limits);
 
   const cache = new FileCache(options.ports.files, limits.openFilesMax);
   const fileCount = limits.journalFileCount;
@@ -181,13 +183,8 @@ async function openLocked(
   await writeCheckpoint({ ...ports, directory }, found);
   if (!wasClean) await createJournalFiles(journalFiles);
   await removeOldTailJournals(journalFiles, tailJournalName);
-
-  const known = new Set(logs.map(({ state }) => logDirectoryName(state.id)));
-  const remaining = logIdsOf(await ports.files.list(directory));
-  const unknownLogs = remaining.filter((id) => !known.has(logDirectoryName(id)));
-  await clearLeftovers({ ...ports, directory }, unknownLogs, leftoversOf(ports));
-  if (subdirectories.has(quarantineDirectoryName)) await removeIncompleteCopies(context);
-  const reserve = await allocateReserve(options, limits);
+  await removeObsoleteFiles(context, logs);
+  const { reserve, isFull } = await allocateReserve(options, limits);
   return DiskLogDirectory.start({
     ports: options.ports,
     directory,
@@ -204,7 +201,21 @@ async function openLocked(
     config: options.config,
     events: options.events,
     reserve,
+    isFull,
   });
+}
+
+/** Removes or quarantines what the new checkpoint, which lists `logs`, does not need. */
+async function removeObsoleteFiles(
+  context: RecoveryContext,
+  logs: readonly RecoveredLog[],
+): Promise<void> {
+  const entries = await context.files.list(context.directory);
+  await removeDeletionMarkers(context, entries);
+  const known = new Set(logs.map(({ state }) => logDirectoryName(state.id)));
+  const unknownLogs = logIdsOf(entries).filter((id) => !known.has(logDirectoryName(id)));
+  await clearLeftovers(context, unknownLogs, leftoversOf(context));
+  if (context.subdirectories.has(quarantineDirectoryName)) await removeIncompleteCopies(context);
 }
 
 function leftoversOf({ clock, log }: Pick<StoragePorts, "clock" | "log">): Leftovers {
@@ -215,11 +226,11 @@ function leftoversOf({ clock, log }: Pick<StoragePorts, "clock" | "log">): Lefto
   };
 }
 
-/** Allocates the reserve if possible. The directory also works without one. */
+/** Allocates the reserve if possible. The directory also opens without one. */
 async function allocateReserve(
   { ports, directory }: LogDirectoryOptions,
   { reserveBytes, reopenFreeBytesMin }: StorageLimits,
-): Promise<Reserve> {
+): Promise<{ readonly reserve: Reserve; readonly isFull: boolean }> {
   const { files, log } = ports;
   const reserve = new Reserve({ files, directory, sizeBytes: reserveBytes, reopenFreeBytesMin });
   try {
@@ -228,8 +239,9 @@ async function allocateReserve(
     if (!(error instanceof FileError)) throw error;
     log.warn("Cannot allocate the disk space reserve", { directory, reason: error.message });
     await reserve.release();
+    return { reserve, isFull: error.code === "ENOSPC" };
   }
-  return reserve;
+  return { reserve, isFull: false };
 }
 
 function newSalt(rng: Rng): Salt {
@@ -297,7 +309,10 @@ async function recoverLogs(
   const journalFiles = { files, directory, fileCount: limits.journalFileCount };
   const { groups, corruption } = await scanJournal(journalFiles, checkpoint);
   const planned = planRecovery(checkpoint, groups);
-  const plans = planned.logs.filter(({ id }) => !removed.has(logDirectoryName(id)));
+  const markers = await readDeletionMarkers(context, entries);
+  const plans = planned.logs
+    .filter(({ id }) => !removed.has(logDirectoryName(id)))
+    .map((plan) => withMarkedDeletion(plan, markers.get(logDirectoryName(plan.id))));
   log.info("Recovering logs", { logs: plans.length, groups: groups.length });
   if (corruption !== null) {
     return { logs: allLogsCorrupt(entries, corruption), wasClean: false, corruption };
@@ -309,7 +324,10 @@ async function recoverLogs(
   await finishRemovals(context, unfinished, leftoversOf(context));
   const logs: RecoveredLog[] = [];
   // On a nearly full disk, logs are synced instead of journaled again, which needs no extra space.
-  const spareBytes = (await files.freeBytes(directory)) / 4;
+  const freeBytes = await files.freeBytes(directory);
+  const spareBytes = freeBytes / 4;
+  // The last group may have reached only the journal, so replaying it can need that much space.
+  if (freeBytes < limits.groupBytesMax) await emptyUnusedFiles(journalFiles, groups);
   const budget = { bytesLeft: Math.min(limits.unsyncedTailsTotalBytesMax, spareBytes) };
   await inParallel(plans.values(), concurrentLogJobsMax, async (plan) => {
     logs.push(await recoverLog(context, plan, budget));

@@ -1,3 +1,4 @@
+import { defaultLimits } from "../limits.ts";
 import { FileError, type Files, isExhaustion, type OpenMode, withFile } from "../ports/files.ts";
 
 const fileName = "reserve";
@@ -9,6 +10,19 @@ export interface FreeSpace {
   readonly isEnough: boolean;
   /** The free bytes that the file system reports, or null if it reports an error. */
   readonly freeBytes: number | null;
+}
+
+/**
+ * Deletes the reserve of a log directory if less than its size is free, because a start has to
+ * write. The directory need not exist. Rejects with FileError.
+ */
+export async function releaseReserveIfFull(
+  { files, directory }: { readonly files: Files; readonly directory: string },
+  { reserveBytes } = defaultLimits,
+): Promise<void> {
+  if (!(await files.list(directory)).some(({ name }) => name === fileName)) return;
+  if ((await files.freeBytes(directory)) >= reserveBytes) return;
+  await files.remove(`${directory}/${fileName}`);
 }
 
 /**
@@ -43,12 +57,19 @@ export class Reserve {
     return this.#reopenFreeBytesMin + this.#sizeBytes;
   }
 
-  /** Creates the file, or extends it to its full size. Rejects with FileError. */
+  /**
+   * Creates the file, or extends it to its full size. Rejects with FileError, and with ENOSPC if
+   * that would leave less than its size free.
+   */
   async allocate({ isSynced = false } = {}): Promise<void> {
     const path = `${this.#directory}/${fileName}`;
     const entries = await this.#files.list(this.#directory);
     const sizeBytes = entries.find(({ name }) => name === fileName)?.sizeBytes;
     if (this.#sizeBytes === 0 || (sizeBytes ?? 0) >= this.#sizeBytes) return;
+    const freeBytes = await this.#files.freeBytes(this.#directory);
+    if (freeBytes < Math.min(2 * this.#sizeBytes, this.wantedBytes)) {
+      throw new FileError("ENOSPC", `${this.#directory} has only ${freeBytes} free bytes`);
+    }
     const mode: OpenMode = sizeBytes === undefined ? "create" : "write";
     await withFile(this.#files, { path, mode }, async (file) => {
       const zeros = new Uint8Array(fillBytesMax);

@@ -28,4 +28,6 @@ export interface StartOptions {
   readonly config: LogConfig;
   readonly events: LogDirectoryEvents;
   readonly reserve: Reserve;
+  /** True if the reserve did not fit. The first append then exhausts the directory. */
+  readonly isFull: boolean;
 }

@@ -54,6 +54,7 @@ export class GroupCommit<Log extends CommittedLog> {
   readonly #events: CommitEvents<Log>;
   readonly #tail: Evictable;
   readonly #rules: GroupRules;
+  readonly #isFull: boolean;
   readonly #checkpointBytes: number;
   readonly #checkpointBytesPerLog: number;
   readonly #queue = new Fifo<Operation<Log>>();
@@ -74,7 +75,10 @@ export class GroupCommit<Log extends CommittedLog> {
     readonly events: CommitEvents<Log>;
     readonly tail: Evictable;
     readonly limits: StorageLimits;
+    /** Makes appends fail with ENOSPC, because deletions need the space that is left. */
+    readonly isFull?: boolean;
   }) {
+    this.#isFull = options.isFull === true;
     this.#ports = options.ports;
     this.#events = options.events;
     this.#tail = options.tail;
@@ -223,6 +227,9 @@ export class GroupCommit<Log extends CommittedLog> {
 
   async #commit(group: Group<Log>): Promise<void> {
     const { entries, controls, journaled, direct } = group;
+    if (this.#isFull && group.logs.length > 0) {
+      throw new FileError("ENOSPC", "the disk was already full when the server started");
+    }
     if (!this.#hasCapacityFor(entries)) await this.#reserve(entries);
     const journaling = this.#writeJournal(entries);
     let writing: Promise<void> | undefined;

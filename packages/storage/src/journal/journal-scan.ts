@@ -92,6 +92,18 @@ export async function syncLastGroup(files: Files, groups: JournalScan["groups"])
   });
 }
 
+/** Frees the space of the ring's files that hold none of `groups`. Rejects with FileError. */
+export async function emptyUnusedFiles(
+  { files, directory, fileCount }: { files: Files; directory: string; fileCount: number },
+  groups: JournalScan["groups"],
+): Promise<void> {
+  await files.syncDirectory(directory); // An older checkpoint, which needs them, must not return.
+  const used = new Set(groups.map(({ path }) => path));
+  for (const path of journalFileNames(fileCount).map((name) => `${directory}/${name}`)) {
+    if (!used.has(path)) await withFile(files, { path, mode: "write" }, (file) => file.truncate(0));
+  }
+}
+
 function chainOf(found: readonly ScannedGroup[], bounds: JournalBounds): JournalScan {
   let expected = bounds.firstGroup;
   for (const group of found) {

@@ -59,6 +59,11 @@ export class LogContents implements TailedLog {
   isJournaled = true;
   /** A truncation that the journal has announced and that is not finished yet. */
   pendingTruncation: PendingTruncation | null = null;
+  /**
+   * True while a truncation or a reclaimed segment is being recorded. It stays set if that fails,
+   * because only recovery can then tell which files the log needs.
+   */
+  isChangeUnfinished = false;
 
   constructor(shared: SharedByWriters, options: LogContentsOptions) {
     const { path, state, synced } = options;

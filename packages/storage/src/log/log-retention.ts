@@ -1,6 +1,7 @@
 import { assert, type Offset } from "@sordini/base";
 import type { RetentionOptions } from "../retention-options.ts";
 import type { PartitionLog } from "../types.ts";
+import { markLogStart } from "./deletion-markers.ts";
 import type { LogContents, SharedByWriters } from "./log-contents.ts";
 import type { LogLifecycle } from "./log-lifecycle.ts";
 import { retentionStart } from "./retention.ts";
@@ -8,6 +9,7 @@ import type { Segment } from "./segment.ts";
 
 /** The parts of the log directory that retention uses. */
 export interface SharedByRetention extends SharedByWriters {
+  readonly directory: string;
   /** Reports that the log start has durably advanced, before any file below it is removed. */
   noteLogStart(log: PartitionLog): void;
 }
@@ -28,13 +30,15 @@ export class LogRetention {
   }
 
   /** See `PartitionLog.sealExpired`. */
-  sealExpired(highWatermark: Offset, { ignoresAge, limits }: RetentionOptions): Offset {
+  sealExpired(highWatermark: Offset, options: RetentionOptions): Offset {
+    const { ignoresAge, limits, isEndStalled } = options;
     const { segments, logStart, logEnd, writtenEnd } = this.#contents;
     const config = limits ?? this.#contents.config;
     const start = retentionStart(segments.all, {
       config: ignoresAge ? { ...config, retentionMs: -1 } : config,
       logEnd,
       end: Math.min(highWatermark, writtenEnd),
+      isEndStalled,
       nowMs: this.#shared.clock.wallMs(),
     });
     if (start <= logStart) return logStart;
@@ -50,11 +54,25 @@ export class LogRetention {
     const apply = async () => {
       // An earlier change may have raised the start further, or truncated the log.
       if (offset <= contents.logStart || offset > contents.logEnd) return;
+      if (!this.#shared.commits.online && contents.owner.acceptsDeletions) {
+        removed = await this.#raiseOnFullDisk(offset);
+        return;
+      }
       await this.#shared.commits.commit({ kind: "log-start", id: contents.id, offset }, () => {
         removed = this.#raise(offset);
       });
     };
     return this.#lifecycle.change({ apply, cleanUp: () => contents.segments.unlink(removed) });
+  }
+
+  /** Records the start in the name of an empty file, because the journal cannot be written. */
+  async #raiseOnFullDisk(wanted: Offset): Promise<readonly Segment[]> {
+    await this.#shared.commits.drain(); // The last group or checkpoint may still use the segments.
+    const { id, durableEnd, logStart: previous } = this.#contents;
+    const offset = Math.min(wanted, durableEnd);
+    if (offset <= previous) return [];
+    await markLogStart(this.#shared, { id, offset, previous });
+    return this.#raise(offset);
   }
 
   /** Moves the start in memory and returns the segments that are no longer part of the log. */

@@ -132,10 +132,11 @@ export class LogSegments {
     return taken;
   }
 
-  /** Takes out all segments and starts an empty one at the log's end. */
-  takeAll(): readonly Segment[] {
+  /** Takes out all segments and starts an empty one at the log's end, after `copy` if given. */
+  takeAll(copy: WrittenSegment | null = null): readonly Segment[] {
     const taken = this.#all;
-    this.#all = [];
+    this.#all = copy === null ? [] : [this.#segmentOf(copy, { exists: true })];
+    for (const segment of this.#all) segment.isSealed = true;
     this.#add();
     return taken;
   }

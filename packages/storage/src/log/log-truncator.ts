@@ -91,6 +91,7 @@ export class LogTruncator {
     this.#shared.noteDirty(contents); // The last checkpoint may have the truncation as pending.
     await commits.commit(contents.syncedEntry());
     contents.isJournaled = true;
+    contents.isChangeUnfinished = false;
   }
 
   async #removeFrom(offset: Offset): Promise<void> {
@@ -128,6 +129,7 @@ export class LogTruncator {
   async #announce(kind: "truncate" | "reset", offset: Offset): Promise<void> {
     const { contents, cleanedByAll } = this.#log;
     await cleanedByAll.lower(offset);
+    contents.isChangeUnfinished = true;
     return this.#shared.commits.commit({ kind, id: contents.id, offset }, () => {
       contents.pendingTruncation = { offset, isReset: kind === "reset" };
       this.#shared.noteDirty(contents);

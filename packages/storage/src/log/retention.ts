@@ -26,6 +26,8 @@ export function retentionStart(
     readonly logEnd: Offset;
     /** No record at or above this offset may be deleted. */
     readonly end: Offset;
+    /** See `RetentionOptions.isEndStalled`. */
+    readonly isEndStalled?: boolean | undefined;
     readonly nowMs: Millis;
   },
 ): Offset {
@@ -35,10 +37,13 @@ export function retentionStart(
   for (const [index, segment] of segments.entries()) {
     const next = segments[index + 1];
     const segmentEnd = next?.baseOffset ?? limits.logEnd;
-    if (segment.sizeBytes === 0 || segmentEnd > limits.end) break;
+    if (segment.sizeBytes === 0) break;
     const { maxTimestamp } = segment;
     const newestMs = maxTimestamp >= 0 ? maxTimestamp : (next?.createdMs ?? segment.appendedMs);
     const isTooOld = retentionMs >= 0 && limits.nowMs - newestMs > retentionMs;
+    if (segmentEnd > limits.end) {
+      return isTooOld && limits.isEndStalled === true ? Math.max(start, limits.end) : start;
+    }
     const isOverSize = retentionBytes >= 0 && rest - segment.sizeBytes >= retentionBytes;
     if (!isTooOld && !isOverSize) break;
     rest -= segment.sizeBytes;

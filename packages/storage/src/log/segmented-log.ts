@@ -40,11 +40,11 @@ import { LogTruncator } from "./log-truncator.ts";
 import { type LogView, LogViews } from "./log-views.ts";
 import { logDirectoryName } from "./names.ts";
 import { quarantineRecords } from "./quarantined-records.ts";
+import { SegmentReclaimer } from "./segment-reclaimer.ts";
 import { TimeLookup } from "./time-lookup.ts";
 
 /** The resources that all logs of a directory share. */
 export interface SharedByLogs extends StoragePorts, SharedByRetention {
-  readonly directory: string;
   /** Reports that the `committedEnd` of a log has advanced. */
   noteCommitted(): void;
   readonly limits: Pick<StorageLimits, "segmentBytesMax" | "indexedBytesMin">;
@@ -64,6 +64,7 @@ export class SegmentedLog implements PartitionLog {
   readonly integrity: LogIntegrity;
   readonly aborted: AbortedStore;
   readonly cleanedByAll: CleanedByAllFile;
+  readonly reclaimer: SegmentReclaimer;
   readonly #shared: SharedByLogs;
   readonly #lifecycle: LogLifecycle;
   readonly #views: LogViews;
@@ -96,6 +97,7 @@ export class SegmentedLog implements PartitionLog {
     this.contents = contents;
     this.aborted = aborted;
     this.cleanedByAll = new CleanedByAllFile(shared, parts);
+    this.reclaimer = new SegmentReclaimer(shared, parts);
     this.#shared = shared;
     this.#lifecycle = lifecycle;
     this.#views = views;
@@ -161,6 +163,11 @@ export class SegmentedLog implements PartitionLog {
 
   get online(): boolean {
     return this.#shared.commits.online && this.#lifecycle.phase === "open";
+  }
+
+  get acceptsDeletions(): boolean {
+    if (this.#shared.commits.outage !== "exhausted") return this.online;
+    return this.#lifecycle.phase === "open" && !this.contents.isChangeUnfinished;
   }
 
   reconfigure(config: LogConfig): void {
@@ -272,8 +279,9 @@ export class SegmentedLog implements PartitionLog {
   storeSnapshot(end: Offset, content: Iterable<Uint8Array>): Promise<void> {
     const { commits } = this.#shared;
     const apply = async () => {
-      // An offline directory rejects the commit, so that nothing is written to it (I26).
-      if (end > this.durableEnd || !commits.online) await commits.commit(null);
+      // A failed directory rejects the commit, so that nothing is written to it (I26).
+      const isWritable = commits.online || this.acceptsDeletions;
+      if (end > this.durableEnd || !isWritable) await commits.commit(null);
       await this.#snapshots.store(end, content);
     };
     return this.#lifecycle.change({ apply });

@@ -4,6 +4,7 @@ import type { Checkpoint } from "../journal/checkpoint.ts";
 import type { ReadEntry } from "../journal/journal-format.ts";
 import type { ScannedGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, type PendingTruncation, type LogState } from "../journal/log-state.ts";
+import type { MarkedDeletion } from "../log/deletion-markers.ts";
 import type { JournaledRemoval } from "../log/removed-logs.ts";
 import type { LogId, QuarantineReason } from "../types.ts";
 
@@ -70,6 +71,17 @@ export function planRecovery(
   }
   for (const key of drafts.keys()) removals.delete(key);
   return { logs: [...drafts.values()], removals: [...removals.values()] };
+}
+
+/** Adds what was deleted from a log after a full disk had stopped the journal. */
+export function withMarkedDeletion(plan: LogPlan, marked: MarkedDeletion | undefined): LogPlan {
+  if (marked === undefined || plan.state.corruption !== null) return plan;
+  const { state } = marked;
+  if (state === "corrupt") {
+    return draftFrom({ ...plan.state, corruption: "its .state file has a wrong checksum" });
+  }
+  const latest = state === null ? plan : draftFrom(state);
+  return { ...latest, logStart: Math.max(plan.logStart, latest.logStart, marked.logStart) };
 }
 
 /** The journal does not record why a log was quarantined, but it does record corruption. */

@@ -58,6 +58,9 @@ export interface Hold {
   readonly onHeld: (operation: FileOperation) => void;
 }
 
+const releasedBytes = 4_000;
+const appendedFiles = /\/(journal-\d+|\d{20}\.log)$/;
+
 const io: ReadonlySet<FileOperation["kind"]> = new Set([
   "open",
   "read",
@@ -89,6 +92,7 @@ export class SimDisk {
   #errors: DiskError[] = [];
   #errorAfterSync: { readonly synced: RegExp; readonly error: DiskError } | null = null;
   #isFull = false;
+  #isFullOfRecords = false;
   #refusal: StoreRefusal | null = null;
   #openRefusal: FileErrorCode | null = null;
   #stalledUntilMs: Millis = 0;
@@ -154,7 +158,14 @@ export class SimDisk {
 
   set isFull(full: boolean) {
     this.#isFull = full;
-    this.files.free = full ? 0 : Number.MAX_SAFE_INTEGER;
+    const otherwise = this.#isFullOfRecords ? releasedBytes : Number.MAX_SAFE_INTEGER;
+    this.files.free = full ? 0 : otherwise;
+  }
+
+  /** Makes appends fail, but leaves the space of the released reserve for other files. */
+  set isFullOfRecords(full: boolean) {
+    this.#isFullOfRecords = full;
+    this.isFull = this.#isFull;
   }
 
   /** Makes the intact key-value store fail to open with this code. Null ends the fault. */
@@ -199,6 +210,7 @@ export class SimDisk {
     this.recover();
     this.#errorAfterSync = null;
     this.#errors = [];
+    this.#isFullOfRecords = false;
     this.isFull = false;
     this.#refusal = null;
     this.#openRefusal = null;
@@ -245,7 +257,8 @@ export class SimDisk {
   }
 
   #checkErrors(kind: FileOperation["kind"], path: string): void {
-    if (this.#isFull && kind === "write" && this.#chance.isHit(0.5)) {
+    const isFull = this.#isFull || (this.#isFullOfRecords && appendedFiles.test(path));
+    if (isFull && kind === "write" && this.#chance.isHit(0.5)) {
       this.injectedErrors += 1;
       throw new FileError("ENOSPC", `${path}: no space left on device`);
     }

@@ -62,6 +62,32 @@ const full: Fault = {
   },
 };
 
+/**
+ * Fills one disk or all of them, for long enough that the brokers delete records from full disks.
+ * Sometimes one loses power meanwhile (F11).
+ */
+const fullOfRecords: Fault = {
+  name: "records fill disks",
+  weight: 1,
+  inject(nemesis, chance) {
+    const first = pickRunning(nemesis, chance);
+    if (first === null) return null;
+    const targets = chance.isHit(0.4) ? nemesis.cluster.nodes() : [first];
+    for (const { nodeId, disk } of targets) {
+      disk.isFullOfRecords = true;
+      nemesis.later(chance.pick([1_500, 3_500]), `n${nodeId} has space`, () => {
+        disk.isFullOfRecords = false;
+      });
+    }
+    if (nemesis.cluster.shape.durability === "fsync" && chance.isHit(0.4)) {
+      nemesis.later(chance.between(1_000, 1_400), `n${first.nodeId} loses power`, () => {
+        if (first.isRunning) losePower(nemesis, first, chance);
+      });
+    }
+    return targets.map(({ nodeId }) => `n${nodeId}`).join(" ");
+  },
+};
+
 /** Makes opens fail for a while, for lack of file descriptors or of permissions. */
 function refusedOpens(name: string, code: "EMFILE" | "EACCES"): Fault {
   return {
@@ -284,6 +310,7 @@ export const diskFaults: readonly Fault[] = [
   deviceError,
   errorAtSwap,
   full,
+  fullOfRecords,
   refusedOpens("no descriptors", "EMFILE"),
   refusedOpens("no permission", "EACCES"),
   stall,

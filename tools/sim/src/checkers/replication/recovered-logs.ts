@@ -16,6 +16,8 @@ interface DurableLog {
   readonly name: string;
   readonly id: LogId;
   readonly start: Offset;
+  /** The start on a full disk. Only a file name records it, which a corrupt disk can lose. */
+  offlineStart?: Offset;
   readonly end: Offset;
   readonly epochs: EpochHistory;
 }
@@ -45,7 +47,10 @@ export class RecoveredLogs implements ReplicaRule {
   check({ model, nodeId, log, now }: ReplicaObservation): void {
     const logs = this.#left.get(nodeId)?.logs;
     const key = partitionKey(log.id);
-    if (now.isBusy || log.config.durability !== "fsync") logs?.delete(key);
+    const known = logs?.get(key);
+    // A full disk begins no truncation, but it still deletes records.
+    if (!now.online && known !== undefined) known.offlineStart = now.logStart;
+    else if (now.isBusy || log.config.durability !== "fsync") logs?.delete(key);
     else if (now.online) {
       const { logStart: start, durableEnd: end, epochs } = now;
       logs?.set(key, { name: model.name, id: log.id, start, end, epochs });
@@ -78,7 +83,7 @@ export class RecoveredLogs implements ReplicaRule {
 }
 
 function checkRecovered(
-  { name, id, start, end, epochs }: DurableLog,
+  { name, id, start, offlineStart = start, end, epochs }: DurableLog,
   at: {
     readonly nodeId: NodeId;
     readonly directory: LogDirectory;
@@ -102,8 +107,8 @@ function checkRecovered(
   if (found.logEnd < end) {
     throw new InvariantViolation("I13", `${text} it ends at ${found.logEnd}`);
   }
-  if (found.logStart < start) {
-    const before = `${name} on ${nodeId} started at ${start}`;
+  if (found.logStart < (isCorrupted ? start : offlineStart)) {
+    const before = `${name} on ${nodeId} started at ${offlineStart}`;
     throw new InvariantViolation("I43", `${before}, but after the next start at ${found.logStart}`);
   }
   const offset = firstDifference(epochs, found.epochs, { from: found.logStart, to: end });

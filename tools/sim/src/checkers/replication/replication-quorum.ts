@@ -1,5 +1,6 @@
 import type { NodeId, Offset } from "@sordini/base";
 import { type Leader, progressOf } from "@sordini/replication";
+import type { PartitionLog } from "@sordini/storage";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { PartitionModel, RunningReplica } from "./partition-model.ts";
 import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
@@ -16,13 +17,20 @@ import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-ob
  * `min.insync.replicas` (B36). Finally, it records the commit in the model for the other rules.
  */
 export class ReplicationQuorum implements ReplicaRule {
+  /** The stored high watermark of each log at its previous observation. */
+  readonly #stored = new WeakMap<PartitionLog, Offset>();
+
   check(observation: ReplicaObservation): void {
     const { model, nodeId, replica, log, now, before } = observation;
+    const stored = this.#stored.get(log) ?? 0;
+    this.#stored.set(log, log.committedEnd);
     if (replica.role === "follower") model.hold(nodeId, now);
     if (replica.role !== "leader") return;
     const isSameLeadership = before?.role === "leader" && before.leaderEpoch === now.leaderEpoch;
     const earlier = isSameLeadership ? before : now;
-    if (now.highWatermark > Math.min(earlier.highWatermark, model.highWatermark)) {
+    // A leader that returns to its stored high watermark commits nothing, if the model agrees.
+    const known = Math.max(earlier.highWatermark, stored);
+    if (now.highWatermark > Math.min(known, model.highWatermark)) {
       this.#checkAdvance(observation, { leader: replica, earlier });
     }
     if (now.highWatermark <= model.highWatermark) return;

@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/replication/src/leader.ts",
-      fragment: "isElectable && follower.logStart < start",
+      fragment: "isElectable(leader, follower) && follower.logStart < start",
       replacement: "follower.logStart < -1",
     },
   ],

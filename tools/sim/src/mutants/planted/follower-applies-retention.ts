@@ -12,8 +12,10 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/retention-manager.ts",
-      fragment: 'if (partition.replica.role !== "leader") return;',
-      replacement: "",
+      fragment: "if (leader === null) return;",
+      replacement:
+        "if (leader === null) return partition.raiseLogStart(" +
+        "log.sealExpired(partition.replica.highWatermark));",
     },
   ],
 } satisfies Mutant;
