@@ -117,10 +117,14 @@ export const pushMessagesPerTickMax = 4;
 export const pushOverheadBytes = 64;
 /** The credit that a follower grants to one leader: the bytes that it may have to buffer. */
 export const replicationWindowBytesMax = 16 * 1024 * 1024;
+/** The size of one partition's push, which leaves most of a message to other partitions. */
+export const partitionPushBytesMax = 256 * 1024;
 /** The size of one throttled push. It is small, because live pushes may have to wait behind it. */
 export const catchUpChunkBytes = 128 * 1024;
 /** The throttled bytes that one stream may send beyond the follower's last reported positions. */
 export const catchUpWindowBytes = 4 * catchUpChunkBytes;
+/** How much delay the backlog of a follower may add to its stream before less of it is sent. */
+export const backlogDelayMs = 50;
 /** After a pause, throttled replication may use the rate of this much time at once. */
 export const catchUpBurstMs = 10;
 /** The longest delay before followers learn of a high watermark that moved without new records. */

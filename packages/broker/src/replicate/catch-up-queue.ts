@@ -1,7 +1,8 @@
-import { type Clock, Fifo, type Millis, type NodeId, type Offset } from "@sordini/base";
+import { type Clock, type Millis, type NodeId, type Offset } from "@sordini/base";
 import { catchUpWindowBytes, slowRetryMs } from "../limits.ts";
 import type { Followers } from "../replicas/followers.ts";
 import { RateMeter } from "../replicas/rate-meter.ts";
+import { PushWindow, type SentPush } from "./push-window.ts";
 import type { ReplicationThrottle } from "./replication-throttle.ts";
 
 export interface CatchUpQueueOptions {
@@ -10,11 +11,6 @@ export interface CatchUpQueueOptions {
   readonly clock: Clock;
   /** Called when `next` may return a partition after it has been refused by the throttle. */
   readonly wake: () => void;
-}
-
-interface UnacknowledgedPush {
-  readonly end: Offset;
-  readonly bytes: number;
 }
 
 /**
@@ -31,13 +27,13 @@ export class CatchUpQueue {
   /** The members with the next one last. It may also hold partitions that have left since. */
   #order: Followers[] = [];
   #sortedAtMs: Millis = Number.NEGATIVE_INFINITY;
-  readonly #unacknowledged = new Map<Followers, Fifo<UnacknowledgedPush>>();
-  #unacknowledgedBytes = 0;
+  readonly #window: PushWindow<Followers>;
   /** Measures the throttled pushes since the queue was last empty. */
   #sent: RateMeter | null = null;
 
   constructor(options: CatchUpQueueOptions) {
     this.#options = options;
+    this.#window = new PushWindow(options.clock, catchUpWindowBytes);
   }
 
   get isEmpty(): boolean {
@@ -80,13 +76,13 @@ export class CatchUpQueue {
   /** Forgets a partition that has been detached, together with its unacknowledged pushes. */
   remove(followers: Followers): void {
     this.#members.delete(followers);
-    this.onAcknowledged(followers, Number.POSITIVE_INFINITY);
+    this.#window.remove(followers);
     if (this.isEmpty) this.#options.throttle.sending.cancel(this.#options.wake);
   }
 
   /** Returns the partition that may send a chunk now, or null if there is none. */
   next(): Followers | null {
-    if (this.isEmpty || this.#unacknowledgedBytes >= catchUpWindowBytes) return null;
+    if (this.isEmpty || this.#window.freeBytes <= 0) return null;
     const followers = this.#current();
     if (followers === undefined) return null;
     const { throttle, wake } = this.#options;
@@ -94,25 +90,15 @@ export class CatchUpQueue {
   }
 
   /** Records a push of the partition that `next` returned. */
-  onSent(followers: Followers, push: UnacknowledgedPush): void {
-    const pushes = this.#unacknowledged.get(followers) ?? new Fifo<UnacknowledgedPush>();
-    pushes.push(push);
-    this.#unacknowledged.set(followers, pushes);
-    this.#unacknowledgedBytes += push.bytes;
+  onSent(followers: Followers, push: SentPush): void {
+    this.#window.onSent(followers, push);
     this.#sent?.record(push.bytes, this.#options.clock.monotonicMs());
     if (this.#isCharged(followers)) this.#options.throttle.sending.take(push.bytes);
   }
 
   /** Frees the part of the window that the partition's records below `durableEnd` have used. */
   onAcknowledged(followers: Followers, durableEnd: Offset): void {
-    const pushes = this.#unacknowledged.get(followers);
-    if (pushes === undefined) return;
-    for (let push = pushes.first; push !== undefined; push = pushes.first) {
-      if (push.end > durableEnd) return;
-      pushes.shift();
-      this.#unacknowledgedBytes -= push.bytes;
-    }
-    this.#unacknowledged.delete(followers);
+    this.#window.onAcknowledged(followers, durableEnd);
   }
 
   #isCharged({ ref }: Followers): boolean {

@@ -14,9 +14,9 @@ import type { FollowerPosition } from "@sordini/replication";
 import { asStorageError, type Outage } from "@sordini/storage";
 import {
   catchUpChunkBytes,
-  clientShare,
   diskReadsMax,
   entriesPerStepMax,
+  partitionPushBytesMax,
   partitionsPerReaderMax,
   pushedSnapshotBytesMax,
   pushMessagesPerTickMax,
@@ -33,6 +33,7 @@ import {
 } from "../replication-stream.ts";
 import { type AttachKey, attachPush, snapshotTooLarge } from "../replicas/attach-responses.ts";
 import type { DiskRead, AttachState, Followers, PushSender } from "../replicas/followers.ts";
+import { BacklogQueue } from "./backlog-queue.ts";
 import { CatchUpQueue } from "./catch-up-queue.ts";
 import type { ReplicationThrottle } from "./replication-throttle.ts";
 
@@ -71,7 +72,8 @@ interface AttachedPartition extends AttachState {
  * sender simply stops reading from the logs, so nothing accumulates in memory.
  *
  * A throttled partition moves from that queue to `catchUps`, which is served only when no other
- * partition has anything to push.
+ * partition has anything to push. Any other partition that is catching up waits in `#backlog` while
+ * its pushes would delay those for which commits wait.
  */
 export class ReplicationSender implements SenderEvents, PushSender {
   readonly followerId: NodeId;
@@ -87,6 +89,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
    */
   readonly #earlyAttaches = new Map<PartitionKey, ReplicaPosition>();
   readonly #queue = new Fifo<AttachedPartition>();
+  readonly #backlog: BacklogQueue<AttachedPartition>;
   readonly #waitingForRead = new Fifo<AttachedPartition>();
   readonly #responses = new Fifo<ReplicaPush>();
   #creditBytes = 0;
@@ -102,6 +105,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
     this.followerId = options.followerId;
     this.brokerEpoch = options.brokerEpoch;
     this.#options = options;
+    this.#backlog = new BacklogQueue(options.clock);
     this.catchUps = new CatchUpQueue({ ...options, wake: () => this.#flushSoon() });
   }
 
@@ -235,8 +239,9 @@ export class ReplicationSender implements SenderEvents, PushSender {
     if (refusal !== null) this.drop(followers, refusal);
     else followers.probes.receive(this.followerId, reported.probeId ?? 0);
     this.catchUps.onAcknowledged(followers, reported.durableEnd);
+    this.#backlog.window.onAcknowledged(attached, reported.durableEnd);
     // Commits may now be waiting for the follower, in which case it is no longer throttled.
-    if (this.catchUps.has(followers)) this.#enqueue(attached);
+    if (this.catchUps.has(followers) || this.#backlog.isWaiting(attached)) this.#enqueue(attached);
   }
 
   #positionOf(reported: ReplicaPosition, attachId: number): FollowerPosition {
@@ -259,6 +264,10 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   #forget(followers: Followers): void {
+    const attached = this.#attached.get(followers);
+    if (attached === undefined) return;
+    this.#backlog.release(attached);
+    this.#backlog.window.remove(attached);
     this.#attached.delete(followers);
     this.catchUps.remove(followers);
   }
@@ -274,7 +283,8 @@ export class ReplicationSender implements SenderEvents, PushSender {
 
   #flushSoon(): void {
     if (this.#isFlushing || this.#isClosed || this.#isBlocked) return;
-    if (this.#responses.length === 0 && this.#queue.length === 0 && this.catchUps.isEmpty) return;
+    const hasQueued = this.#queue.length > 0 || this.#backlog.hasNext;
+    if (this.#responses.length === 0 && !hasQueued && this.catchUps.isEmpty) return;
     this.#isFlushing = true;
     this.#options.timers.soon(() => this.#flush());
   }
@@ -303,18 +313,41 @@ export class ReplicationSender implements SenderEvents, PushSender {
       remainingBytes -= this.#charge(response);
     }
     while (remainingBytes > 0 && this.#creditBytes > 0 && message.length < entriesPerStepMax) {
-      const attached = this.#queue.shift();
+      const attached = this.#backlog.shift() ?? this.#dequeue();
       if (attached === undefined) break;
-      attached.isQueued = false;
       // The partition may have been detached or attached again while it was queued.
       if (this.#attached.get(attached.followers) !== attached) continue;
-      if (this.catchUps.update(attached.followers)) continue;
-      const push = this.#next(attached, Math.min(remainingBytes, chunkBytesMax * clientShare));
+      const push = this.#nextUnthrottled(attached, Math.min(remainingBytes, partitionPushBytesMax));
       if (push === null) continue;
       message.push(push);
       remainingBytes -= this.#charge(push);
     }
     return message.length > 0 ? message : this.#buildCatchUpMessage();
+  }
+
+  #dequeue(): AttachedPartition | undefined {
+    const attached = this.#queue.shift();
+    if (attached !== undefined) attached.isQueued = false;
+    return attached;
+  }
+
+  /** Returns the partition's next push, unless it must wait for the throttle or the window. */
+  #nextUnthrottled(attached: AttachedPartition, bytesMax: number): ReplicaPush | null {
+    // A partition can be in both queues, so its read may have started since it was queued.
+    if (attached.isReading) return null;
+    const { followers } = attached;
+    const isThrottled = this.catchUps.update(followers);
+    if (isThrottled || !followers.isCatchingUp(this.followerId)) {
+      this.#backlog.release(attached);
+      return isThrottled ? null : this.#next(attached, bytesMax);
+    }
+    if (!this.#backlog.admit(attached)) return null;
+    const push = this.#next(attached, bytesMax);
+    if (attached.isReading) this.#backlog.reserve(attached);
+    if (push === null || push.recordSets.length === 0) return push;
+    const end = followers.cursorOf(this.followerId);
+    this.#backlog.window.onSent(attached, { end, bytes: pushSizeBytes(push) });
+    return push;
   }
 
   /** A throttled push is a message of its own, so that no live push waits for it to arrive. */

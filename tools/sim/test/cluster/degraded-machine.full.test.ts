@@ -1,5 +1,5 @@
 import { defaultControllerConfig } from "@sordini/controller";
-import { brokersOf } from "@sordini/metadata";
+import { brokersOf, topicByName } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import type { Shape } from "../../src/cluster/shape.ts";
 import { endDegradation, degradationNames } from "../../src/faults/degradation-faults.ts";
@@ -265,11 +265,11 @@ test("no broker is degraded when all replicas of a topic are slow in a large clu
 test("a load that follows the leader does not keep moving it, but a hung disk does", async () => {
   const { cluster, writes, writeFor } = await start();
   const leader = () => writes.partitions[0]?.leader ?? -1;
-  for (let second = 0; second < 60; second++) {
+  for (let step = 0; step < 50; step++) {
     for (const id of [1, 2, 3]) cluster.node(id).disk.slowDown(id === leader() ? 400 : 0);
-    await writeFor(1_000);
+    await writeFor(600);
   }
-  expect(writes.partitions[0]?.leaderEpoch).toBeLessThan(10);
+  expect(writes.partitions[0]?.leaderEpoch).toBeLessThan(5);
   const ms = await writes.withDegradation("hung disk", { nodeId: leader(), peerId: -1 });
   expect(ms).toBeLessThan(5_000);
 });
@@ -277,4 +277,33 @@ test("a load that follows the leader does not keep moving it, but a hung disk do
 test("slow syncs do not delay writes that need no sync (L16)", async () => {
   const { writes } = await start({ durability: "page-cache" });
   expect(await writes.withDegradation("slow disk", victim)).toBeLessThan(5_000);
+});
+
+test("catching up over a slow link neither degrades a broker nor delays other writes", async () => {
+  const { small, cluster, writes, degraded } = await start({ pushesInFlightMax: 1_000 });
+  const assignments = [{ partition: 0, replicas: [1, 3] }];
+  const config = {
+    "min.insync.replicas": "1",
+    "max.message.bytes": "200000",
+    "segment.bytes": "20000000",
+  };
+  await writes.complete(writes.sdk.admin().createTopics([{ name: "bulk", assignments, config }]));
+  const isr = () => topicByName(cluster.image, "bulk")?.partitions.get(0)?.isr.join();
+  cluster.kill(cluster.node(3));
+  await small.until(() => isr() === "1");
+  const producer = writes.sdk.producer({ compression: "none" });
+  const value = "x".repeat(100_000);
+  for (let i = 0; i < 120; i++) await writes.complete(producer.send("bulk", { value }));
+
+  cluster.network.config = { ...cluster.network.config, replicationBytesPerMs: 2_000 };
+  cluster.node(3).start();
+  await writes.awaitRecovery();
+  expect(isr()).toBe("1");
+  while (isr() === "1") {
+    const startMs = cluster.nowMs;
+    await writes.complete(writes.write());
+    expect(cluster.nowMs - startMs).toBeLessThan(1_000);
+    expect(degraded()).toEqual([]);
+    await small.pass(100);
+  }
 });

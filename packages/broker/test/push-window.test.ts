@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { partitionPushBytesMax as bytes, replicationWindowBytesMax } from "../src/limits.ts";
+import { PushWindow } from "../src/replicate/push-window.ts";
+
+test.each([
+  { bytesPerMs: 4_000, roundTripMs: 1 },
+  { bytesPerMs: 12_500, roundTripMs: 80 },
+  { bytesPerMs: 100_000, roundTripMs: 80 },
+  { bytesPerMs: 1_000_000, roundTripMs: 5 },
+])("a backlog fills a link without a long queue: %o", ({ bytesPerMs, roundTripMs }) => {
+  let nowMs = 0;
+  const window = new PushWindow({ monotonicMs: () => nowMs }, replicationWindowBytesMax);
+  const acknowledgeAtMs: number[] = [];
+  let linkFreeAtMs = 0;
+  let longestQueueMs = 0;
+  const pushCount = 5_000;
+  for (let index = 0; index < pushCount; index++) {
+    while (window.freeBytes > 0) {
+      linkFreeAtMs = Math.max(linkFreeAtMs, nowMs) + bytes / bytesPerMs;
+      longestQueueMs = Math.max(longestQueueMs, linkFreeAtMs - nowMs);
+      acknowledgeAtMs.push(linkFreeAtMs + roundTripMs);
+      window.onSent("orders-0", { end: acknowledgeAtMs.length, bytes });
+    }
+    nowMs = acknowledgeAtMs[index] as number;
+    window.onAcknowledged("orders-0", index + 1);
+  }
+  expect((pushCount * bytes) / nowMs).toBeGreaterThan(0.9 * bytesPerMs);
+  expect(longestQueueMs).toBeLessThan(600);
+});
+
+test("a detached partition frees its part of the window", () => {
+  const window = new PushWindow({ monotonicMs: () => 0 }, replicationWindowBytesMax);
+  const { freeBytes } = window;
+  window.onSent("orders-0", { end: 1, bytes });
+  window.remove("orders-0");
+  expect(window.freeBytes).toBe(freeBytes);
+});
