@@ -21,6 +21,7 @@ export * from "./nearest-names.ts";
 export * from "./ports.ts";
 export * from "./prng.ts";
 export * from "./progress.ts";
+export * from "./timeouts.ts";
 export * from "./quoted.ts";
 export * from "./rate-limited-logger.ts";
 export * from "./steps.ts";

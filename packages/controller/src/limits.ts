@@ -84,8 +84,6 @@ export const gatedMessagesMax = 1_000;
 export const leaseExtensionsMax = 12;
 /** The least time between two resignations of a controller that hears from no broker. */
 export const isolatedResignationIntervalMs = 60_000;
-/** The round trips that a broker may need to find a new active controller and register. */
-export const reconnectRoundTrips = 3;
 
 /** The copies of Raft entries kept per status. Each holds at most one log and its snapshot. */
 export const quarantinedCopiesMax = 16;

@@ -1,3 +1,4 @@
+import { allowanceMs } from "@sordini/base";
 import { requestVotes, countVote, hasWon, limitDiskWait } from "./elections.ts";
 import { voteWaitFactorMax } from "./limits.ts";
 import type { Candidate, Transition } from "./roles.ts";
@@ -31,7 +32,7 @@ export function awaitSlowVotes(context: StepContext, role: Candidate): void {
   const { state, now } = context;
   const syncMs = now - role.startedAt;
   if (syncMs < state.options.campaignStaggerMs) return;
-  role.votesDueAt = now + limitDiskWait(context, 2 * syncMs, voteWaitFactorMax);
+  role.votesDueAt = now + limitDiskWait(context, allowanceMs("votes", syncMs), voteWaitFactorMax);
   role.electionAt = Math.max(role.electionAt, role.votesDueAt);
 }
 

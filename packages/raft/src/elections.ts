@@ -1,4 +1,4 @@
-import { assert, type Millis } from "@sordini/base";
+import { backedOffMs, assert, type Millis } from "@sordini/base";
 import { becomeFollower } from "./follower.ts";
 import { electionBackoffMax } from "./limits.ts";
 import { maySupport } from "./restart.ts";
@@ -98,8 +98,9 @@ export function handleVote(context: StepContext, from: Peer, message: VoteMessag
  * preceding term that had no leader, until an election is no longer interrupted (I76).
  */
 function backoffMs({ state }: StepContext, { term, last }: PreVoteMessage | VoteMessage): Millis {
-  const failedTerms = Math.max(0, term - last.term - 1);
-  return (Math.min(2 ** failedTerms, electionBackoffMax) - 1) * state.options.electionTimeoutMs.min;
+  const failures = Math.max(0, term - last.term - 1);
+  const { min } = state.options.electionTimeoutMs;
+  return backedOffMs(min, { failures, maxMs: electionBackoffMax * min }) - min;
 }
 
 /**
@@ -108,8 +109,8 @@ function backoffMs({ state }: StepContext, { term, last }: PreVoteMessage | Vote
  * each preceding term that had no leader, so that it eventually suffices for any disk (I76).
  */
 export function limitDiskWait({ state }: StepContext, waitMs: Millis, timeouts: number): Millis {
-  const failedTerms = Math.max(0, currentTerm(state) - state.log.last.term - 1);
-  return Math.min(waitMs, 2 ** failedTerms * timeouts * state.options.electionTimeoutMs.min);
+  const failures = Math.max(0, currentTerm(state) - state.log.last.term - 1);
+  return backedOffMs(timeouts * state.options.electionTimeoutMs.min, { failures, maxMs: waitMs });
 }
 
 /**

@@ -1,4 +1,4 @@
-import { type Millis, type NodeId, unreachable } from "@sordini/base";
+import { allowanceMs, type Millis, type NodeId, unreachable } from "@sordini/base";
 import { awaitSlowVotes, becomeCandidate, candidateOutcome, candidateTick } from "./candidate.ts";
 import { limitDiskWait } from "./elections.ts";
 import { becomeFollower, followerLostPeer, followerPersisted, followerTick } from "./follower.ts";
@@ -147,7 +147,7 @@ function persisted(context: StepContext, sequence: number): Transition | null {
   if (state.role.kind === "follower" && isSyncingElection(state)) {
     // The other voters may need as long for their votes as this node did.
     const writeMs = now - (state.disk.oldestPending?.issuedAt ?? now);
-    const waitMs = limitDiskWait(context, writeMs, electionBackoffMax);
+    const waitMs = limitDiskWait(context, allowanceMs("otherVoters", writeMs), electionBackoffMax);
     state.role.electionAt = Math.max(state.role.electionAt, now + waitMs);
   }
   if (state.role.kind === "candidate" && isSyncingElection(state))

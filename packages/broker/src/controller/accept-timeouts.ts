@@ -1,4 +1,4 @@
-import { type Endpoint, formatEndpoint, type Millis } from "@sordini/base";
+import { backedOffMs, type Endpoint, formatEndpoint, type Millis } from "@sordini/base";
 import { sessionAcceptMs } from "../limits.ts";
 
 /**
@@ -12,7 +12,8 @@ export class AcceptTimeouts {
 
   of(controller: Endpoint, { isLeader }: { readonly isLeader: boolean }): Millis {
     const { first, max, leaderMax } = sessionAcceptMs;
-    return Math.min(first * 4 ** this.#countOf(controller), isLeader ? leaderMax : max);
+    const maxMs = isLeader ? leaderMax : max;
+    return backedOffMs(first, { failures: this.#countOf(controller), maxMs, factor: 4 });
   }
 
   onTimeout(controller: Endpoint): void {

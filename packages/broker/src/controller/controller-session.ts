@@ -10,7 +10,7 @@ import {
   type Millis,
   type Offset,
   type Rng,
-  stallToleratedMs,
+  stallMs,
   type Timer,
   type Timers,
   problemCheckIntervalMs,
@@ -451,9 +451,8 @@ class Attempt {
     const { heartbeatIntervalMs, sessionTimeoutMs } = this.#accepted;
     const now = this.#options.clock.monotonicMs();
     // Time during which this process was stalled does not count as silence from the controller.
-    const lateMs = now - (this.#tickDueMs ?? now);
-    if (lateMs > stallToleratedMs)
-      this.#lastReceivedMs = Math.min(now, this.#lastReceivedMs + lateMs);
+    const lateMs = stallMs({ now, dueAt: this.#tickDueMs });
+    this.#lastReceivedMs = Math.min(now, this.#lastReceivedMs + lateMs);
     const silentMs = now - this.#lastReceivedMs;
     // Rounding to the nearest tick leaves time to reach a new controller before the lease expires.
     if (silentMs >= sessionTimeoutMs - heartbeatIntervalMs / 2) {

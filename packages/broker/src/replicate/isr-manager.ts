@@ -69,7 +69,7 @@ export class IsrManager {
     this.#startTicking();
   }
 
-  /** Returns the brokers for which a commit has waited from one check to the next, and resets them. */
+  /** Returns and clears the brokers for which a commit has waited from one check to the next. */
   takeWaitedFor(): NodeId[] {
     const brokerIds = [...this.#waitedFor];
     this.#waitedFor.clear();

@@ -1,4 +1,4 @@
-import { type Clock, type Millis, stallToleratedMs, type Timer, type Timers } from "@sordini/base";
+import { type Clock, type Millis, stallMs, type Timer, type Timers } from "@sordini/base";
 
 export interface AlarmOptions {
   readonly clock: Clock;
@@ -33,8 +33,8 @@ export class Alarm {
   /** Returns the current time, excluding stalls. It never decreases. */
   now(): Millis {
     const now = this.#awakeMs();
-    const late = this.#pending === null ? 0 : now - this.#pending.at;
-    if (late <= stallToleratedMs) return now;
+    const late = stallMs({ now, dueAt: this.#pending?.at });
+    if (late === 0) return now;
     this.#stalledMs += late;
     const at = now - late;
     this.#stall = { at, forMs: late, isRepeated: at < this.#stall.at + this.#stall.forMs };

@@ -1,4 +1,5 @@
 import {
+  allowanceMs,
   assert,
   type Clock,
   type DirectoryId,
@@ -297,7 +298,8 @@ export class RaftNode {
   }
 
   #step(input: Input, { proposals, change }: Waiting): void {
-    this.#core.overloadMs = Math.min(this.#alarm.starvedMs / 2, raftOverloadMsMax);
+    const overloadMs = allowanceMs("starvedPeers", this.#alarm.starvedMs);
+    this.#core.overloadMs = Math.min(overloadMs, raftOverloadMsMax);
     const output = step(this.#core, input, this.#alarm.now());
     this.#quarantine.beforeOutput(output);
     if (output.persist !== null) {

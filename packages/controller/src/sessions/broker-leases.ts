@@ -4,7 +4,7 @@ import {
   livenessCheckMs,
   type Millis,
   type NodeId,
-  stallToleratedMs,
+  stallMs,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -163,7 +163,7 @@ export class BrokerLeases {
   #isOverloaded(): boolean {
     const { clock, sessionTimeoutMs } = this.#options;
     const now = clock.monotonicMs();
-    const lateMs = now - (this.#wake?.at ?? now);
+    const lateMs = stallMs({ now, dueAt: this.#wake?.at });
     if (lateMs > sessionTimeoutMs / 10) this.#overloadedUntil = now + sessionTimeoutMs;
     return now < this.#overloadedUntil;
   }
@@ -188,7 +188,7 @@ export class BrokerLeases {
     const isOverloaded = this.#isOverloaded();
     this.#wake = null;
     const now = this.#options.clock.monotonicMs();
-    if (now - at > stallToleratedMs) {
+    if (stallMs({ now, dueAt: at }) > 0) {
       // The stall may have started at any time since the timer was set, so the leases from before
       // the stall are extended by that whole interval.
       const before = [...this.#leases.values()].filter((lease) => lease.setAt <= at);

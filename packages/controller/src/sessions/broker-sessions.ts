@@ -1,4 +1,5 @@
 import {
+  allowanceMs,
   type BrokerEpoch,
   type ControllerAddress,
   failure,
@@ -32,7 +33,6 @@ import {
 } from "./broker-session.ts";
 import { ClockSurvey } from "./clock-survey.ts";
 import type { ControllerConfig } from "../config.ts";
-import { reconnectRoundTrips } from "../limits.ts";
 import { DegradedBrokers } from "./degraded-brokers.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
 import { MoveConfirmations } from "./move-confirmations.ts";
@@ -125,7 +125,7 @@ export class BrokerSessions implements SessionHost {
     for (const { brokerId, brokerEpoch, fenced } of brokersOf(this.committed().image)) {
       if (fenced) this.#fence(brokerId, brokerEpoch);
       else {
-        this.#leases.inherit({ brokerId, brokerEpoch }, reconnectRoundTrips * electionMs);
+        this.#leases.inherit({ brokerId, brokerEpoch }, allowanceMs("registration", electionMs));
         this.#absent.watch(brokerId);
       }
     }

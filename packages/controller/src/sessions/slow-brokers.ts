@@ -146,8 +146,8 @@ function findSlowEnd(cluster: ClusterProgress, brokers: ReadonlySet<NodeId>) {
     return ids.length < 2 ? [] : peaksOf(within, ids.length);
   };
   if (isSharedLoad(worst.sustainedMs, replicaSetsOf(brokerId).map(peaksWithin))) return null;
-  const { peakMs } = worst;
-  const reason = `broker ${worst.from} got no response from broker ${worst.brokerId} for ${peakMs} ms`;
+  const { from, peakMs } = worst;
+  const reason = `broker ${from} got no response from broker ${worst.brokerId} for ${peakMs} ms`;
   // A follower connects to its leader, so the target of the link is the leader that would wait.
   const delaysCommits = ownLinks.some(
     (link) =>

@@ -185,7 +185,7 @@ test("a slow follower stays in an ISR of two, and takes over when the leader die
   await writes.complete(writes.write());
 });
 
-test("a hung follower leaves an ISR of two after the lag time, and rejoins while slow", async () => {
+test("a hung follower leaves an ISR of two by its lag, and rejoins while slow", async () => {
   const { small, cluster, writes, degraded } = await start({ replicaLagMs: 10_000 }, 1, [2, 3]);
   const { disk } = cluster.node(3);
   const startMs = cluster.nowMs;
