@@ -295,7 +295,7 @@ test("catching up over a slow link neither degrades a broker nor delays other wr
   const value = "x".repeat(100_000);
   for (let i = 0; i < 120; i++) await writes.complete(producer.send("bulk", { value }));
 
-  cluster.network.config = { ...cluster.network.config, replicationBytesPerMs: 2_000 };
+  cluster.network.limitBandwidth(1, 3, 2_000_000);
   cluster.node(3).start();
   await writes.awaitRecovery();
   expect(isr()).toBe("1");
