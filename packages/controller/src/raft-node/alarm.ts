@@ -1,4 +1,11 @@
-import { type Clock, type Millis, stallMs, type Timer, type Timers } from "@sordini/base";
+import {
+  allowanceMs,
+  type Clock,
+  type Millis,
+  stallMs,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
 
 export interface AlarmOptions {
   readonly clock: Clock;
@@ -41,11 +48,11 @@ export class Alarm {
     return at;
   }
 
-  /** The length of the stalls while this process is stalled most of the time, and otherwise 0. */
-  get starvedMs(): Millis {
+  /** The extra time for peers while this process is stalled most of the time, and otherwise 0. */
+  get overloadMs(): Millis {
     const now = this.now();
     const { at, forMs, isRepeated } = this.#stall;
-    return isRepeated && now < at + forMs ? forMs : 0;
+    return isRepeated && now < at + forMs ? allowanceMs("starvedPeers", forMs) : 0;
   }
 
   /** Schedules one call of `ring` at `at`, replacing the previous schedule. */

@@ -1,5 +1,4 @@
 import {
-  allowanceMs,
   assert,
   type Clock,
   type DirectoryId,
@@ -298,8 +297,7 @@ export class RaftNode {
   }
 
   #step(input: Input, { proposals, change }: Waiting): void {
-    const overloadMs = allowanceMs("starvedPeers", this.#alarm.starvedMs);
-    this.#core.overloadMs = Math.min(overloadMs, raftOverloadMsMax);
+    this.#core.overloadMs = Math.min(this.#alarm.overloadMs, raftOverloadMsMax);
     const output = step(this.#core, input, this.#alarm.now());
     this.#quarantine.beforeOutput(output);
     if (output.persist !== null) {
