@@ -140,7 +140,7 @@ export class Broker {
     const { router, health, authorizer } = this.#components;
     for (const feature of this.#features) {
       router.table.add(feature.peerCalls ?? []);
-      if (feature.healthFacts !== undefined) health.add(feature.healthFacts.bind(feature));
+      health.add(feature);
     }
     const operations = this.#features.flatMap((feature) => feature.operations ?? []);
     return createBrokerApi(this.#components, { ...this.#options, authorizer }, operations);

@@ -1,5 +1,5 @@
 import type { MetadataChange } from "./controller/metadata-feed.ts";
-import type { HealthSource } from "./health-source.ts";
+import type { ClusterHealthSource, HealthSource } from "./health-source.ts";
 import type { PeerCallRow } from "./peer-calls.ts";
 import type { LeaderReplica } from "./replicas/leader-replica.ts";
 import type { OperationSet } from "./requests/operation.ts";
@@ -14,6 +14,7 @@ export interface BrokerFeature {
   /** The calls that it serves to other brokers. They may arrive before `start`. */
   readonly peerCalls?: readonly PeerCallRow[];
   readonly healthFacts?: HealthSource | undefined;
+  readonly clusterHealthFacts?: ClusterHealthSource;
   /** Called once the log directories are open, before any metadata has arrived. */
   start?(): void;
   /** Called when this broker starts a leader epoch in a partition of any topic. */

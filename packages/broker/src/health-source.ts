@@ -1,4 +1,9 @@
-import { type BrokerReport, examplesMax, type Sample } from "@sordini/model/health";
+import {
+  type BrokerReport,
+  examplesMax,
+  type FeatureFacts,
+  type Sample,
+} from "@sordini/model/health";
 import type { Pause } from "./admission/large-requests.ts";
 
 /**
@@ -11,11 +16,15 @@ export type HealthSource = (
   scope: HealthScope,
 ) => Partial<BrokerReport> | Promise<Partial<BrokerReport>>;
 
+/** Contributes facts about the whole cluster. It may call other brokers, for 3 s in total. */
+export type ClusterHealthSource = (scope: HealthScope) => Promise<FeatureFacts>;
+
 /** What a source knows about the caller that collects the facts. */
 export interface HealthScope {
   readonly pause: Pause;
   /** Whether the caller may see the name of a topic. */
   readonly mayName: (topic: string) => boolean;
+  readonly mayNameGroup: (groupId: string) => boolean;
 }
 
 /**

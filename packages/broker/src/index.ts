@@ -71,6 +71,7 @@ export type {
 export { eventCalls, eventEntriesPerResponseMax } from "./controller/event-collector.ts";
 export * from "./statistics/broker-statistics.ts";
 export type * from "./statistics/group-progress.ts";
+export { coordinatorsOf } from "./statistics/group-progress.ts";
 export * from "./statistics/queue-progress.ts";
 export { type BacklogQuery, readBacklogs, readGroups } from "./statistics/peer-calls.ts";
 export { runInSlices } from "./statistics/run-in-slices.ts";

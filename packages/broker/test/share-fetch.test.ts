@@ -326,3 +326,25 @@ test("a failed record that is deleted meanwhile still gets a dead letter", async
   const letters = recordsIn(((await cluster.at(1).fetch(failed)) as FetchedPartition).recordSets);
   expect(letters.map(({ value }) => value && utf8Decode(value))).toEqual([null, "kept"]);
 });
+
+test("health describes a queue only to callers who may describe its group and topics", async () => {
+  let hiddenType = "";
+  const given = await TestCluster.start([]);
+  given.brokerOptions = {
+    authorizer: {
+      authorize: (_, { resource }) => resource.type !== hiddenType,
+      authorizeAny: () => true,
+    },
+  };
+  for (const id of [1, 2, 3]) await given.startBroker(id);
+  const { cluster, add } = await start({}, { given });
+  await add("a", "b");
+  const inspect = () =>
+    settled(
+      cluster,
+      cluster.broker(2).api.describeClusterHealth({ brokerId: null }, callFrom("test")),
+    );
+  const queue = { group: groupId, workers: 0, waiting: 2, isPartial: false };
+  expect(await inspect()).toMatchObject({ queues: [queue] });
+  for (hiddenType of ["group", "topic"]) expect(await inspect()).toMatchObject({ queues: [] });
+});

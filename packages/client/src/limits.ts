@@ -64,8 +64,8 @@ export const concurrentGroupsMax = 16;
 export const surveyCallMs = 2_000;
 /** How long a summary retries a leader or coordinator. This is enough for a failover. */
 export const surveyRetryMs = 1_500;
-/** The timeout of InspectCluster, in which the broker waits up to 2 s for a controller. */
-export const inspectionCallMs = 5_000;
+/** The timeout of InspectCluster, which waits up to 2 s for a controller and 3 s for the queues. */
+export const inspectionCallMs = 8_000;
 /** How long a leader may read its logs to find the ages of one request's backlogs. */
 export const backlogLookupMs = 2_000;
 /** How long `readBatches` waits for a leader. */

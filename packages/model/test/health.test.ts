@@ -243,7 +243,7 @@ describe("assessStop", () => {
 });
 
 describe("queues", () => {
-  const topic = { name: "emails", oldestAgeMs: 600_000, retentionMs: Infinity, messageBytesMax: 9 };
+  const topic = { name: "emails", oldestAgeMs: 600_000, retentionMs: -1, messageBytesMax: 9 };
   const queue = {
     group: "mailer",
     workers: 1,
@@ -253,6 +253,16 @@ describe("queues", () => {
     isDeadLetteringStuck: false,
     deadLetterTopic: null,
   };
+
+  test("queues that were not checked are listed, but do not change the status", () => {
+    const facts = { ...healthy, ...withBroker3(reporting({ queueCount: 3 })) };
+    expect(
+      assessHealth({ ...facts, queues: [queue, { ...queue, isPartial: true }] }),
+    ).toMatchObject({
+      status: "healthy",
+      skipped: [{ checks: ["queues"], reason: expect.stringContaining("1 of 3 queues") }],
+    });
+  });
 
   test("a backlog alone is no finding, and a missing worker is only a note", () => {
     expect(assessHealth({ ...healthy, queues: [queue] }).findings).toEqual([]);

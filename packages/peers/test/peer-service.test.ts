@@ -1,6 +1,6 @@
 import { type Failure, failure, type Timers } from "@sordini/base";
 import type { CalleeEvents, CalleeStream, PeerCall, PeerResult, PeerHello } from "@sordini/broker";
-import { PeerCallTable, readGroups } from "@sordini/broker";
+import { encodeBody, PeerCallTable, readGroups } from "@sordini/broker";
 import { peerCallService, peerStreamService } from "../src/rpc/index.ts";
 import { expect, test } from "vitest";
 import { createGrpcPeers } from "../src/outgoing/grpc-peers.ts";
@@ -104,7 +104,7 @@ test("a direct call reaches the table only from the same cluster, and until the 
   server.add(peerCallService, peerCallHandlers(table, uuid));
   using listener = await serving(server);
   const node = { host: "127.0.0.1", port: listener.port, nodeId: 2, role: "broker" } as const;
-  const call = { brokerId: 1, method: readGroups.name, body: Buffer.from("null\n") };
+  const call = { brokerId: 1, method: readGroups.name, body: encodeBody({ onlyQueues: true }) };
   const [own, foreign] = [createGrpcPeers(uuid), createGrpcPeers("another")];
   const results = await Promise.all([own, foreign].map((peers) => peers.call(node, call, 30_000)));
   own.close();

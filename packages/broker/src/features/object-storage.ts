@@ -1,8 +1,10 @@
+import { isRestoring } from "@sordini/metadata";
 import { Backups } from "../backup/backups.ts";
 import { backupCalls } from "../backup/peer-calls.ts";
 import type { BrokerOptions } from "../broker-options.ts";
 import type { Components } from "../components.ts";
 import type { BrokerFeature } from "../feature.ts";
+import { sampleItems } from "../health-source.ts";
 import { defaultRemoteLimits } from "../remote/context.ts";
 import { objectStoreStatusOf } from "../remote/object-store-status.ts";
 import { RemoteStorage } from "../remote/remote-storage.ts";
@@ -34,6 +36,11 @@ export function createObjectStorage(
     operations: operationSet(objectStorageOperations, own),
     peerCalls: backupCalls(backups?.context),
     healthFacts: () => ({ objectStore: objectStoreStatusOf(own) }),
+    clusterHealthFacts: async (scope) => ({
+      restoring: await sampleItems(scope, core.view.topics(), ({ name }) => {
+        return isRestoring(core.view.image, name) && { topic: name, text: name };
+      }),
+    }),
     start() {
       remote?.start();
       backups?.start();

@@ -6,7 +6,7 @@ import { operationSet } from "../requests/operation.ts";
 import { Scheduler } from "../scheduler/scheduler.ts";
 import { QueueCalls } from "../share/queue-calls.ts";
 import { SharePath } from "../share/share-path.ts";
-import { queueFacts } from "./queue-facts.ts";
+import { inspectQueues, queueFacts } from "./queue-facts.ts";
 
 /** Creates the feature with share groups and delayed records. The metrics read its `scheduler`. */
 export function createQueues(
@@ -22,6 +22,7 @@ export function createQueues(
     operations: operationSet(queueOperations, { ...core, share, scheduler, queueCalls }),
     peerCalls: queueCalls.peerCalls,
     healthFacts: (scope) => queueFacts({ ...core, scheduler }, scope),
+    clusterHealthFacts: async (scope) => ({ queues: await inspectQueues(core, scope) }),
     onLeader: (leader) => scheduler.onLeader(leader),
     onMetadata: () => scheduler.onMetadata(),
     stop: () => scheduler.stop(),

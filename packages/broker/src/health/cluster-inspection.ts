@@ -14,7 +14,6 @@ import {
   hostOf,
   type Image,
   isLive,
-  isRestoring,
   awaitedReplicas,
   isUnderReplicated,
   originalReplicas,
@@ -46,7 +45,7 @@ export interface ClusterInspectionRequest {
 }
 
 /**
- * Describes what is wrong in the metadata, and lists the brokers with their endpoints on `listener`.
+ * Describes what is wrong in the metadata, and lists the brokers' endpoints on `listener`.
  * Without an active controller it resolves after 2 s.
  */
 export async function inspectCluster(
@@ -69,20 +68,8 @@ export async function inspectCluster(
   const selectedBrokerIds = selectBrokers(image, request);
   const partitions = await groupPartitions(core.view, selectedBrokerIds, scope);
   const sharingHosts = await findSharingHosts(core.view, scope);
-  const restoring = await sampleItems(scope, core.view.topics(), ({ name }) => {
-    return isRestoring(image, name) && { topic: name, text: name };
-  });
   const quarantined = quorum === null ? [] : await core.quarantines.controllerSamples(quorum);
-  return {
-    isCurrent,
-    quorum,
-    brokers,
-    partitions,
-    selectedBrokerIds,
-    sharingHosts,
-    restoring,
-    quarantined,
-  };
+  return { isCurrent, quorum, brokers, partitions, selectedBrokerIds, sharingHosts, quarantined };
 }
 
 /**

@@ -6,12 +6,17 @@ import {
   type BrokerReport,
   clusterFactsOf,
   type Finding,
+  type InspectedCluster,
 } from "@sordini/model/health";
 import { yieldToEventLoop } from "@sordini/storage";
-import type { HealthScope, HealthSource } from "../health-source.ts";
+import type { ClusterHealthSource, HealthScope, HealthSource } from "../health-source.ts";
 import { entriesPerStepMax, healthReportersMax, internalTimeoutMs } from "../limits.ts";
 import { type CallPeer, serving } from "../peer-calls.ts";
-import { inspectCluster, type InspectionOptions } from "./cluster-inspection.ts";
+import {
+  type ClusterInspectionRequest,
+  inspectCluster,
+  type InspectionOptions,
+} from "./cluster-inspection.ts";
 import { coreFacts, type CoreFactsOptions } from "./core-facts.ts";
 import { readReport } from "./read-report.ts";
 
@@ -20,26 +25,45 @@ export interface HealthCollectorOptions extends CoreFactsOptions, Omit<Inspectio
   readonly callPeer: CallPeer;
 }
 
+/** The part of a `BrokerFeature` that the collector calls. */
+interface Sources {
+  readonly healthFacts?: HealthSource | undefined;
+  readonly clusterHealthFacts?: ClusterHealthSource;
+}
+
 /** Collects a broker's health facts for all of their readers (docs/design/broker-features.md). */
 export class HealthCollector {
   readonly peerCalls = [serving(readReport, () => this.report())];
   readonly #options: HealthCollectorOptions;
-  readonly #sources: HealthSource[] = [];
+  readonly #sources: Sources[] = [];
 
   constructor(options: HealthCollectorOptions) {
     this.#options = options;
   }
 
   /** Adds the facts of a component to every later report. No two sources may set the same field. */
-  add(source: HealthSource): void {
+  add(source: Sources): void {
     this.#sources.push(source);
   }
 
   /** Returns this broker's facts, and calls no other node. By default it names every topic. */
   async report(scope: HealthScope = this.#ownScope()): Promise<BrokerReport> {
     const report = await coreFacts(this.#options, scope);
-    for (const source of this.#sources) Object.assign(report, await source(scope));
+    for (const source of this.#sources) Object.assign(report, await source.healthFacts?.(scope));
     return report;
+  }
+
+  /** Returns the facts about the whole cluster. `listener` selects the brokers' endpoints. */
+  async inspect(
+    request: ClusterInspectionRequest & { readonly listener: string },
+    scope: HealthScope,
+  ): Promise<InspectedCluster> {
+    // Whether a broker can stop does not depend on the features, so that check skips them.
+    const sources = request.brokerId === null ? this.#sources : [];
+    const inspection = await inspectCluster(this.#options, request, scope);
+    for (const source of sources)
+      Object.assign(inspection, await source.clusterHealthFacts?.(scope));
+    return inspection;
   }
 
   /**
@@ -56,7 +80,7 @@ export class HealthCollector {
       }).findings;
     }
     const request = { brokerId: null, listener: "" };
-    const cluster = await inspectCluster(this.#options, request, this.#ownScope());
+    const cluster = await this.inspect(request, this.#ownScope());
     const probes = cluster.brokers.map((broker) => this.#probe(broker.nodeId));
     return assessHealth(clusterFactsOf(cluster, await Promise.all(probes))).findings;
   }
@@ -82,6 +106,7 @@ export class HealthCollector {
     return {
       pause: () => (++steps % entriesPerStepMax === 0 ? yieldToEventLoop(timers) : undefined),
       mayName: () => true,
+      mayNameGroup: () => true,
     };
   }
 }

@@ -1,6 +1,7 @@
-import { auditedCluster, clusterResource, topicResource } from "@sordini/metadata";
+import { auditedCluster, clusterResource, groupResource, topicResource } from "@sordini/metadata";
 import type { CallRequest, CallResponse } from "@sordini/model/calls";
-import { type ClusterInspectionRequest, inspectCluster } from "../health/cluster-inspection.ts";
+import type { HealthScope } from "../health-source.ts";
+import type { ClusterInspectionRequest } from "../health/cluster-inspection.ts";
 import { operation } from "./operation.ts";
 import { onCluster, type Rule } from "./rules.ts";
 
@@ -8,8 +9,10 @@ import { onCluster, type Rule } from "./rules.ts";
 
 interface InspectionRequest {
   /** Set by authorization. The partitions of other topics are counted, but not named. */
-  readonly mayName?: (topic: string) => boolean;
+  readonly visible?: Omit<HealthScope, "pause">;
 }
+
+const everything = { mayName: () => true, mayNameGroup: () => true };
 
 /** Describes what is wrong in the metadata. Without an active controller it responds after 2 s. */
 export const describeClusterHealth = operation<
@@ -18,10 +21,10 @@ export const describeClusterHealth = operation<
 >({
   authorize: namingVisibleTopics(),
   cost: (_, { view }) => view.topics().reduce((sum, { partitions }) => sum + partitions.size, 0),
-  handle({ mayName = () => true, ...selection }, { core, context, pause, releaseSlot }) {
+  handle({ visible = everything, ...selection }, { core, context, pause, releaseSlot }) {
     releaseSlot();
     const { listener } = context.caller;
-    return inspectCluster(core, { ...selection, listener }, { pause, mayName });
+    return core.health.inspect({ ...selection, listener }, { pause, ...visible });
   },
 });
 
@@ -29,10 +32,10 @@ export const describeClusterHealth = operation<
 export const describeBrokerHealth = operation<InspectionRequest, CallResponse<"inspectBroker">>({
   authorize: namingVisibleTopics(),
   cost: (_, { partitions }) => [...partitions].length,
-  async handle({ mayName = () => true }, { core, pause, releaseSlot }) {
+  async handle({ visible = everything }, { core, pause, releaseSlot }) {
     // A disk that hangs must not block the large requests of other clients.
     releaseSlot();
-    const report = await core.health.report({ pause, mayName });
+    const report = await core.health.report({ pause, ...visible });
     return { ...report, hasSession: core.sync.canCatchUp };
   },
 });
@@ -44,7 +47,8 @@ export const listQuarantine = operation<
 >({
   authorize: namingVisibleTopics(),
   cost: "query",
-  handle: ({ nodeIds, mayName = () => true }, { core }) => core.quarantines.list(nodeIds, mayName),
+  handle: ({ nodeIds, visible = everything }, { core }) =>
+    core.quarantines.list(nodeIds, visible.mayName),
 });
 
 /** Permanently deletes one item of a node's quarantine. */
@@ -58,13 +62,16 @@ export const deleteQuarantined = operation<
   handle: (request, { core, context }) => core.quarantines.delete(request, context.timeoutMs),
 });
 
-/** Requires Describe on the cluster, and tells the handler which topics it may name. */
+/** Requires Describe on the cluster, and tells the handler which topics and groups it may name. */
 function namingVisibleTopics<Request extends InspectionRequest, Response>(): Rule<
   Request,
   Response
 > {
   return (request, permissions) => {
-    const mayName = (topic: string) => permissions.allows("describe", topicResource(topic));
-    return permissions.check("describe", clusterResource) ?? { request: { ...request, mayName } };
+    const visible = {
+      mayName: (topic: string) => permissions.allows("describe", topicResource(topic)),
+      mayNameGroup: (groupId: string) => permissions.allows("describe", groupResource(groupId)),
+    };
+    return permissions.check("describe", clusterResource) ?? { request: { ...request, visible } };
   };
 }

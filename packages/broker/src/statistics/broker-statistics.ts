@@ -71,7 +71,7 @@ export const endOfLog: Offset = Number.MAX_SAFE_INTEGER;
  */
 export class BrokerStatistics {
   readonly peerCalls = [
-    serving(readGroups, () => this.reportGroups()),
+    serving(readGroups, (request) => this.reportGroups(request)),
     serving(readBacklogs, ({ queries, searchMs }) => this.describeBacklogs(queries, searchMs)),
   ];
   readonly #options: BrokerStatisticsOptions;
@@ -147,9 +147,9 @@ export class BrokerStatistics {
   }
 
   /** Reports the groups that this broker coordinates, except those that it is still loading. */
-  reportGroups(): Promise<GroupReport> {
+  reportGroups({ onlyQueues } = { onlyQueues: false }): Promise<GroupReport> {
     const { groups, view, clock, timers } = this.#options;
-    const context = { cluster: view.image, wallMs: clock.wallMs() };
+    const context = { cluster: view.image, wallMs: clock.wallMs(), onlyQueues };
     return runInSlices(reportGroups(groups.committedStates(), context), timers);
   }
 

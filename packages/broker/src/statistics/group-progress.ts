@@ -1,4 +1,4 @@
-import type { Millis, Offset, Steps, TopicId } from "@sordini/base";
+import type { Millis, NodeId, Offset, Steps, TopicId } from "@sordini/base";
 import {
   consumerGroupOf,
   type CoordinatorState,
@@ -8,6 +8,7 @@ import {
   type TopicOffsets,
 } from "@sordini/coordinators";
 import { type Image, topicByName, type TopicImage } from "@sordini/metadata";
+import { offsetsTopic } from "../groups/offsets-topic.ts";
 import { groupReportCostMax } from "../limits.ts";
 import { type QueueProgress, queueTopicsOf } from "./queue-progress.ts";
 
@@ -44,6 +45,7 @@ export interface TopicProgress {
 export interface ReportContext {
   readonly cluster: Image;
   readonly wallMs: Millis;
+  readonly onlyQueues?: boolean;
 }
 
 /**
@@ -60,8 +62,10 @@ export function* reportGroups(
   let remainingCost = groupReportCostMax;
   for (const state of states) {
     for (const groupId of groupIdsOf(state.image)) {
-      const topics = consumedTopicsOf(state, groupId, context.cluster);
+      yield;
       const queue = shareGroupOf(state.image, groupId);
+      if (queue === undefined && context.onlyQueues === true) continue;
+      const topics = consumedTopicsOf(state, groupId, context.cluster);
       const queueTopics = queue?.topics
         .keys()
         .flatMap((id) => context.cluster.topics.get(id) ?? []);
@@ -83,10 +87,15 @@ export function* reportGroups(
         const commits = yield* commitsIn(topics, context.wallMs);
         groups.push({ groupId, memberCount: memberCountOf(state, groupId), ...commits });
       }
-      yield;
     }
   }
   return { groups, queues, omittedCount };
+}
+
+/** Returns the brokers that lead a partition of `__consumer_offsets`. */
+export function coordinatorsOf(image: Image): ReadonlySet<NodeId> {
+  const partitions = topicByName(image, offsetsTopic)?.partitions.values() ?? [];
+  return new Set(partitions.map(({ leader }) => leader).filter((leader) => leader !== -1));
 }
 
 interface ConsumedTopic {

@@ -28,10 +28,10 @@ const queueSchema = v.object({
 });
 
 /** See `BrokerStatistics.reportGroups`. */
-export const readGroups = peerMethod<null, GroupReport>({
+export const readGroups = peerMethod<{ readonly onlyQueues: boolean }, GroupReport>({
   name: "readGroups",
   route: "direct",
-  request: v.null(),
+  request: v.object({ onlyQueues: v.boolean() }),
   response: v.object({
     groups: v.array(groupSchema),
     queues: v.array(queueSchema),

@@ -10,7 +10,6 @@ import type {
 } from "../types/health-admin.ts";
 import { Inspector } from "./inspector.ts";
 import type { InspectionContext } from "./kafka-facts.ts";
-import { inspectQueues } from "./queues/facts.ts";
 
 /** See `Admin.checkHealth`. */
 export async function checkHealth(
@@ -22,28 +21,11 @@ export async function checkHealth(
     fields: { diskUsedPercentMax: is.int32, voters: is.int32 },
   });
   const facts = await new Inspector(context).inspect({ brokerId: null, wholeHost: false });
-  const health = await assessWithQueues(context, facts, options);
+  const health = assessHealth(facts, options);
   if (context.brokers.connections.latestCapabilities?.isSordini !== false) return health;
   // The status stays as it is, because a Kafka cluster could otherwise never be healthy.
   const reason = "Only Sordini reports corrupt logs and hanging transactions.";
   return { ...health, skipped: [...health.skipped, { checks: ["logs", "transactions"], reason }] };
-}
-
-/** Assesses the cluster's health. The queues are inspected only if a broker has reported any. */
-async function assessWithQueues(
-  context: InspectionContext,
-  facts: ClusterFacts,
-  options: HealthOptions,
-): Promise<ClusterHealth> {
-  const reports = facts.brokers.flatMap(({ probe }) => (probe.kind === "report" ? [probe] : []));
-  const queueCount = reports.reduce((sum, report) => sum + (report.queueCount ?? 0), 0);
-  if (queueCount === 0) return assessHealth(facts, options);
-  const { queues, gaps } = await inspectQueues(context, queueCount);
-  const health = assessHealth({ ...facts, queues }, options);
-  // The status stays as it is, because an application's new queue must not fail the check of an
-  // operator who may describe only the cluster.
-  const skipped = gaps.map((reason) => ({ checks: ["queues" as const], reason }));
-  return { ...health, skipped: [...health.skipped, ...skipped] };
 }
 
 /** See `Admin.checkStop`. */

@@ -65,7 +65,7 @@ export async function inspectKafka(
 }
 
 /** Awaits a call only briefly, so that a health check also finishes soon during an outage. */
-export async function withShortTimeout<Value>(
+async function withShortTimeout<Value>(
   { runtime }: LeadersContext,
   name: string,
   call: Promise<Value>,

@@ -6,7 +6,7 @@ import { checkConfigs, checkRefusals } from "./config-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
 import { checkBackups, checkRestores, checkUploads } from "./object-store-rules.ts";
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
-import { checkQueues, checkSchedules } from "./queue-rules.ts";
+import { checkQueues, checkSchedules, skippedQueues } from "./queue-rules.ts";
 import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
 import { nodes, sentence } from "./wording.ts";
 
@@ -51,10 +51,14 @@ export function assessHealth(
     ...checkQueues(facts.queues ?? []),
   ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));
   const skipped = [...skippedForSource(source), ...skippedOnBrokers(brokers)];
+  // Skipped queues leave the status as it is, because an application's new queue must not fail the
+  // check of an operator who may describe only the cluster.
+  const isKnown = skipped.length === 0;
+  skipped.push(...skippedQueues(facts.queues ?? [], reports));
   if (findings.some(({ severity }) => severity !== "info")) {
     return { status: "unhealthy", findings, skipped };
   }
-  return { status: skipped.length === 0 ? "healthy" : "unknown", findings, skipped };
+  return { status: isKnown ? "healthy" : "unknown", findings, skipped };
 }
 
 function skippedForSource(source: MetadataSource): SkippedHealthChecks[] {

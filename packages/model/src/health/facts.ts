@@ -4,7 +4,7 @@ import type { ObjectStoreStatus } from "../object-store.ts";
 import type { QuarantineKind } from "../quarantine.ts";
 
 /** What could be learned about a cluster. The rules never treat a missing fact as a good one. */
-export interface ClusterFacts {
+export interface ClusterFacts extends FeatureFacts {
   readonly source: MetadataSource;
   /** The registered brokers, sorted by id. */
   readonly brokers: readonly BrokerFacts[];
@@ -12,10 +12,14 @@ export interface ClusterFacts {
   readonly partitions: readonly PartitionGroup[];
   /** The partitions whose replicas share a host although another host could take one of them. */
   readonly sharingHosts?: Sample | undefined;
-  /** The topics that clients cannot use yet, because their restore has not finished. */
-  readonly restoring?: Sample | undefined;
   /** The quarantines of the controllers that are not brokers too. */
   readonly quarantined?: readonly QuarantineSample[] | undefined;
+}
+
+/** What a broker's features know about the whole cluster. */
+export interface FeatureFacts {
+  /** The topics that clients cannot use yet, because their restore has not finished. */
+  readonly restoring?: Sample | undefined;
   /** The share groups that the caller may describe. */
   readonly queues?: readonly QueueFacts[];
 }
@@ -134,9 +138,11 @@ export interface PartitionGroup extends Sample {
   readonly minIsr: number | null;
 }
 
-/** A share group. The collector reports a value that it could not read as a skipped check. */
+/** A share group. */
 export interface QueueFacts {
   readonly group: string;
+  /** True if a broker did not provide some of the values. */
+  readonly isPartial?: boolean;
   readonly workers: number;
   /** The number of unfinished jobs. */
   readonly waiting: number;
@@ -144,7 +150,7 @@ export interface QueueFacts {
   readonly topics: readonly {
     readonly name: string;
     readonly oldestAgeMs: Millis;
-    /** Infinity unless the topic is known to delete records by age. */
+    /** It is negative unless the topic deletes records by age. */
     readonly retentionMs: Millis;
     readonly messageBytesMax: number;
   }[];

@@ -6,6 +6,6 @@ export * from "./assess-stop.ts";
 export type * from "./facts.ts";
 export { type Finding, type FindingCode, severities, type Severity } from "./findings.ts";
 export * from "./inspection.ts";
-export { queueFindingCodes, scheduleOverdueMs } from "./queue-rules.ts";
+export { scheduleOverdueMs } from "./queue-rules.ts";
 export * from "./voters.ts";
 export { examplesMax } from "./wording.ts";

@@ -3,6 +3,7 @@ import type {
   BrokerFacts,
   BrokerProbe,
   ClusterFacts,
+  FeatureFacts,
   PartitionGroup,
   QuarantineSample,
   QuorumFacts,
@@ -10,7 +11,7 @@ import type {
 } from "./facts.ts";
 
 /** What one broker reports about the metadata. */
-export interface InspectedCluster {
+export interface InspectedCluster extends FeatureFacts {
   /** True if the metadata includes everything that was committed before the request. */
   readonly isCurrent: boolean;
   /** Null if no active controller responded. */
@@ -23,8 +24,6 @@ export interface InspectedCluster {
   readonly selectedBrokerIds: readonly NodeId[];
   /** See `ClusterFacts.sharingHosts`. */
   readonly sharingHosts: Sample;
-  /** See `ClusterFacts.restoring`. */
-  readonly restoring: Sample;
   /** See `ClusterFacts.quarantined`. */
   readonly quarantined?: readonly QuarantineSample[];
 }

@@ -1,6 +1,7 @@
 import { type Millis, quoted } from "@sordini/base";
 import type { BrokerReport, QueueFacts } from "./facts.ts";
-import { type Finding, finding, type FindingCode } from "./findings.ts";
+import { type Finding, finding } from "./findings.ts";
+import type { SkippedHealthChecks } from "./types.ts";
 import { listed, merged, sampleOf } from "./wording.ts";
 
 /** A scheduled record counts as overdue this long after its time, which outlasts a failover. */
@@ -12,13 +13,17 @@ const unattendedMs: Millis = 5 * 60_000;
 /** A job is about to expire once it has reached this share of its topic's `retention.ms`. */
 const expiringShare = 0.8;
 
-/** The findings that need `ClusterFacts.queues`, which only a client collects. */
-export const queueFindingCodes: readonly FindingCode[] = [
-  "dead-letters-blocked",
-  "jobs-expiring",
-  "jobs-expired",
-  "queues-without-workers",
-];
+/** Says so if the facts cover fewer queues than the brokers coordinate. */
+export function skippedQueues(
+  queues: readonly QueueFacts[],
+  reports: readonly BrokerReport[],
+): SkippedHealthChecks[] {
+  const total = reports.reduce((sum, { queueCount = 0 }) => sum + queueCount, 0);
+  const checked = queues.filter(({ isPartial }) => isPartial !== true).length;
+  if (checked >= total) return [];
+  const cause = "You may not describe the others, or their brokers did not respond in time.";
+  return [{ checks: ["queues"], reason: `${checked} of ${total} queues were checked. ${cause}` }];
+}
 
 /** Finds the queues that lose jobs or make no progress. */
 export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
@@ -31,7 +36,10 @@ export function checkQueues(queues: readonly QueueFacts[]): Finding[] {
     );
   const blocked = sample((queue) => (queue.isDeadLetteringStuck ? likelyCause(queue) : null));
   const expiring = sample(({ topics }) => {
-    const topic = topics.find((each) => each.oldestAgeMs > expiringShare * each.retentionMs);
+    const topic = topics.find(
+      ({ oldestAgeMs, retentionMs }) =>
+        retentionMs >= 0 && oldestAgeMs > expiringShare * retentionMs,
+    );
     return topic === undefined ? null : `topic ${topic.name}`;
   });
   const expired = sample((queue) => (queue.expired > 0 ? `${queue.expired} removed` : null));

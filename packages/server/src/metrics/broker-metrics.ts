@@ -136,7 +136,8 @@ export class BrokerMetrics {
     const { callPeer } = this.#options.broker;
     return {
       async reportGroups(nodeId) {
-        const report = await callPeer(readGroups, null, { nodeId, timeoutMs: peerTimeoutMs });
+        const target = { nodeId, timeoutMs: peerTimeoutMs };
+        const report = await callPeer(readGroups, { onlyQueues: false }, target);
         return isFailure(report) ? null : report;
       },
       async describeBacklogs(nodeId, queries, searchMs) {

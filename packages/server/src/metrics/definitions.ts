@@ -156,8 +156,7 @@ const replication = {
   kafka_cluster_partition_replicascount: gauge("The number of assigned replicas.", ofPartition),
   sordini_health_finding: gauge(
     "How many nodes, disks or partitions a finding of `sordini cluster health` affects, or 0. " +
-      "The first three brokers report the whole cluster, and the others only themselves. " +
-      "The findings about a queue are left out, because queues have their own metrics.",
+      "The first three brokers report the whole cluster, and the others only themselves.",
     ["code", "severity"],
   ),
   sordini_broker_fenced: gauge("1 if this broker may not lead partitions, and otherwise 0."),

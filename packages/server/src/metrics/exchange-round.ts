@@ -3,15 +3,15 @@ import {
   type Backlog,
   type BacklogQuery,
   chunksOf,
+  coordinatorsOf,
   currentShareCounts,
   endOfLog,
   entriesPerStepMax,
   type GroupReport,
-  offsetsTopic,
   type PartitionOffsets,
   runInSlices,
 } from "@sordini/broker";
-import { type Image, partitionOf, type PartitionRef, topicByName } from "@sordini/metadata";
+import { type Image, partitionOf, type PartitionRef } from "@sordini/metadata";
 import type { ShareCounts } from "@sordini/model";
 import { yieldToEventLoop } from "@sordini/storage";
 import { ageSearchMsMax } from "./limits.ts";
@@ -73,12 +73,6 @@ export class ByPartition<T> {
     const partitions = this.#topics.get(topicId) ?? new Map<number, T>();
     this.#topics.set(topicId, partitions.set(partition, value));
   }
-}
-
-/** Returns the brokers that lead a partition of `__consumer_offsets`. */
-export function coordinatorsOf(image: Image): ReadonlySet<NodeId> {
-  const partitions = topicByName(image, offsetsTopic)?.partitions.values() ?? [];
-  return new Set(partitions.map(({ leader }) => leader).filter((leader) => leader !== -1));
 }
 
 /** A consumer can commit any offset, even one beyond the end, but its lag is never negative. */

@@ -1,10 +1,5 @@
 import type { Clock, Timer, Timers } from "@sordini/base";
-import {
-  type Finding,
-  type FindingCode,
-  queueFindingCodes,
-  severities,
-} from "@sordini/model/health";
+import { type Finding, severities } from "@sordini/model/health";
 import { collectedAgeMsMax, healthPauseMs, scrapeIntervalMsMax } from "./limits.ts";
 import { family, labelsOf, type Lines } from "./text.ts";
 
@@ -14,12 +9,9 @@ export interface HealthMetricsOptions {
   readonly check: () => Promise<readonly Finding[]>;
 }
 
-// A broker does not check queues. They have metrics of their own, with the group as a label.
-const rows = Object.entries(severities)
-  .filter(([code]) => !queueFindingCodes.includes(code as FindingCode))
-  .map(([code, severity]) => {
-    return { code, labels: labelsOf({ code, severity }) };
-  });
+const rows = Object.entries(severities).map(([code, severity]) => {
+  return { code, labels: labelsOf({ code, severity }) };
+});
 
 /**
  * Exports one series for each kind of health finding. A check can take seconds during an outage, so

@@ -5,15 +5,10 @@ import {
   type GroupReport,
   type PartitionOffsets,
   type QueuePartitionProgress,
+  coordinatorsOf,
 } from "@sordini/broker";
 import { type Image, partitionOf, type PartitionRef } from "@sordini/metadata";
-import {
-  type Collected,
-  coordinatorsOf,
-  type Lag,
-  lagBehind,
-  type QueueBacklog,
-} from "./exchange-round.ts";
+import { type Collected, type Lag, lagBehind, type QueueBacklog } from "./exchange-round.ts";
 
 export interface KnownOffsetsOptions {
   readonly nodeId: NodeId;

@@ -1,4 +1,4 @@
-import { queueFindingCodes, severities } from "@sordini/model/health";
+import { severities } from "@sordini/model/health";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import {
   collectedAgeMsMax,
@@ -136,9 +136,7 @@ test("no round starts after the broker has closed its metrics", async () => {
 test("each of a broker's findings has a series, which follows the background checks", async () => {
   using broker = coordinator();
   const counts = () => broker.scrape().values("sordini_health_finding");
-  const codes = Object.keys(severities).filter(
-    (code) => !queueFindingCodes.some((each) => each === code),
-  );
+  const codes = Object.keys(severities);
   expect(counts()).toEqual([]);
   await finishRound();
   expect(counts()).toEqual(codes.map(() => 0));
