@@ -1,5 +1,5 @@
 import { failure, utf8Encode } from "@sordini/base";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as v from "valibot";
 import { expect, test, vi } from "vitest";
 import { bytes, PeerCallTable, peerMethod, quantity, serving } from "../src/peer-calls.ts";
