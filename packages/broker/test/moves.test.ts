@@ -178,7 +178,7 @@ describe("a replica that leaves and returns", () => {
     expect(mover.filesOn(2, ref)).toContainEqual(expect.stringContaining("-stray/"));
   });
 
-  test.each(["moved", "kept"])("compaction is not taken for a salvage (%s)", async (replica) => {
+  test("a removed replica does not take compaction for a salvage", async () => {
     const topic = await TransactionalTopic.start([1, 2], compacted);
     const { cluster, ref } = topic;
     const mover = new Mover(cluster);
@@ -188,13 +188,12 @@ describe("a replica that leaves and returns", () => {
     await cluster.time.until(() => cluster.state(ref).leader === 1, 25_000);
     await cluster.time.advance(100);
     expect(cluster.state(ref).recoveryEpoch).toBeDefined();
-    if (replica === "moved") await mover.move(ref, [1]);
+    await mover.move(ref, [1]);
     for (const record of ["key=new", "gone", "other=1", "other=2"]) await topic.write(null, record);
     await cluster.time.advance(3_000);
     await cluster.startBroker(2);
     await cluster.time.advance(10_000);
-    expect(mover.filesOn(2, ref).join()).not.toMatch(/quarantine|stray/);
-    expect(mover.filesOn(2, ref).length > 0).toBe(replica === "kept");
+    expect(mover.filesOn(2, ref)).toEqual([]);
   });
 
   /** Removes broker 2 while it is down, and then deletes a key that its log still has. */

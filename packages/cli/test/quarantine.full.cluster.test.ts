@@ -10,7 +10,7 @@ const patiently = { timeout: 60_000 };
 
 test("health names the records that an unclean election lost, until they are removed", async () => {
   const settings = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
-  const cluster = await startCluster({ brokers: 3, settings });
+  const cluster = await startCluster({ brokers: 3, settings, http: true });
   const client = new Client({ bootstrap: cluster.bootstrap });
   onTestFinished(async () => {
     await client.close();
@@ -37,6 +37,9 @@ test("health names the records that an unclean election lost, until they are rem
   const [file = ""] = readdirSync(directory);
   const { stdout } = await sordini(["log", "dump", join(directory, file), "--records"]);
   expect(JSON.parse(stdout)).toMatchObject({ value: "lost" });
+
+  const metrics = await (await fetch(`${cluster.node(2).httpUrl}/metrics`)).text();
+  expect(metrics).toMatch(/sordini_quarantined_bytes\{kind="committed-records"\} [1-9]/);
 
   const run = (command: string) => runAt(cluster.bootstrap, `quarantine ${command}`);
   expect((await run("list")).stdout).toMatch(/2 +committed-records +orders +0 +\d+B /);
