@@ -13,6 +13,7 @@ import {
 import {
   automaticElection,
   changesPerPlanMax,
+  type DueElection,
   type ElectByLogs,
   type Image,
   isLive,
@@ -42,6 +43,8 @@ interface PendingElection {
   readonly logs: Map<NodeId, ReportedLog>;
   /** Since when the reports have allowed an election, or null if they do not. */
   possibleSinceMs: Millis | null;
+  /** The replicas whose reports counted at the previous check. */
+  reporters: readonly NodeId[];
 }
 
 /** How often the pending elections are checked during one wait. */
@@ -56,7 +59,7 @@ export class LogElections {
   readonly #options: LogElectionsOptions;
   readonly #pending = new Map<PartitionKey, PendingElection>();
   readonly #due = new Set<PartitionKey>();
-  /** When each broker last reported progress in its log recovery. */
+  /** When each broker last reported progress in its log recovery, or stopped after a report. */
   readonly #recoveringAtMs = new Map<NodeId, Millis>();
   #brokers: Image["brokers"] | null = null;
   #timer: Timer | null = null;
@@ -92,7 +95,7 @@ export class LogElections {
       let logs = this.reportedLogs(partition);
       if (logs === undefined) {
         logs = new Map();
-        this.#pending.set(key, { partition, logs, possibleSinceMs: null });
+        this.#pending.set(key, { partition, logs, possibleSinceMs: null, reporters: [] });
       }
       logs.set(brokerId, { brokerEpoch, log: log && { ...log, brokerId } });
       this.#due.add(key);
@@ -159,8 +162,8 @@ export class LogElections {
     });
   }
 
-  /** Returns the partition if its election should start now. */
-  #check(key: PartitionKey): LeaderlessPartition | null {
+  /** Returns the election if it should start now. */
+  #check(key: PartitionKey): DueElection | null {
     this.#due.delete(key);
     const image = this.#options.image();
     const pending = this.#pending.get(key) as PendingElection;
@@ -177,11 +180,15 @@ export class LogElections {
     const now = this.#options.clock.monotonicMs();
     pending.possibleSinceMs ??= now;
     const missing = unreportedReplicas(image, state, this.#context);
-    if (missing.length === 0) return partition;
-    if (now - pending.possibleSinceMs >= logRecoveryWaitMsMax) return partition;
+    // In a rolling restart, the broker with the longest log may stop just before the wait ends.
+    for (const id of pending.reporters) if (missing.includes(id)) this.#recoveringAtMs.set(id, now);
+    pending.reporters = state.replicas.filter((id) => !missing.includes(id));
+    const due = { ...partition, reporters: pending.reporters };
+    if (missing.length === 0) return due;
+    if (now - pending.possibleSinceMs >= logRecoveryWaitMsMax) return due;
     // A recovering broker may have the only intact copy, so its progress restarts the wait.
     const progressMs = missing.flatMap((id) => this.#recoveringAtMs.get(id) ?? []);
     const sinceMs = Math.max(pending.possibleSinceMs, ...progressMs);
-    return now - sinceMs >= this.#options.waitMs ? partition : null;
+    return now - sinceMs >= this.#options.waitMs ? due : null;
   }
 }

@@ -206,7 +206,15 @@ export interface ShutDownBrokerReply extends Progress {
 /** Elects leaders from the logs that the replicas have reported. The controller submits it. */
 export interface ElectByLogs {
   readonly kind: "electByLogs";
-  readonly partitions: readonly LeaderlessPartition[];
+  readonly partitions: readonly DueElection[];
+}
+
+export interface DueElection extends LeaderlessPartition {
+  /**
+   * The replicas whose reports ended the wait. If one of them shuts down or is fenced before the
+   * command is planned, the election is not held, because that log may be the most complete one.
+   */
+  readonly reporters?: readonly NodeId[];
 }
 
 export interface ElectByLogsReply {

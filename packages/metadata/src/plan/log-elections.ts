@@ -25,9 +25,10 @@ export function* planElectByLogs(
   { partitions }: ElectByLogs,
   context: PlanContext,
 ): Steps<Plan<ElectByLogsReply>> {
-  const records = partitions.flatMap(({ leaderEpoch, ...ref }) => {
+  const records = partitions.flatMap(({ leaderEpoch, reporters = [], ...ref }) => {
     const state = partitionOf(image, ref);
     if (state?.leaderEpoch !== leaderEpoch || state.leader !== -1) return [];
+    if (unreportedReplicas(image, state, context).some((id) => reporters.includes(id))) return [];
     const change = automaticElection(image, state, context);
     return change === null ? [] : updatePartition(image, change, context);
   });
