@@ -92,7 +92,7 @@ test("the objects of a topic that a quorum recovery has lost are kept", async ()
   expect(files()).toHaveLength(2);
 });
 
-test("a pointer that a quorum recovery has set back frees nothing until it is rebuilt", async () => {
+test("a pointer that a quorum recovery has set back frees nothing until its rebuild", async () => {
   const { cluster, time, store, prefix, leader, upload, copy, files, status } =
     await startUploading();
   await upload("a=1");

@@ -2,11 +2,17 @@ import type { Millis, NodeId } from "@sordini/base";
 import type { Image } from "@sordini/metadata";
 import { InvariantViolation } from "./cluster-view.ts";
 
-/** A verdict uses the last two seconds of reports, and takes a moment to commit. */
+/** A verdict uses the last 2.5 seconds of reports, and takes a moment to commit. */
 const verdictDelayMsMax = 4_000;
 
 /** Matches a quarantined file of a broker or a controller, and any file of a renamed log. */
 const quarantinedPattern = /quarantine|-stray\b|-damaged\b/;
+
+/**
+ * I80 requires these copies, because a controller cannot prove that the Raft entries that it gives
+ * up were uncommitted. They need no operator: it keeps only the latest, and health ignores them.
+ */
+const unconfirmedEntriesPattern = /^\/metadata\/quarantine-.*-unconfirmed\./;
 
 /** Checks that a change of the metadata degrades only brokers whose disk was just slow (I100). */
 export function checkDegradations(
@@ -28,6 +34,7 @@ export function checkDegradations(
 /** Describes a file that is quarantined or belongs to a deleted topic, or returns null (I100). */
 export function findLeftover(image: Image, paths: readonly string[]): string | null {
   for (const path of paths) {
+    if (unconfirmedEntriesPattern.test(path)) continue;
     if (quarantinedPattern.test(path)) return `${path} is quarantined`;
     const [, topicId] = /^\/logs\/([\w-]{22})-\d+/.exec(path) ?? [];
     if (topicId !== undefined && !image.topics.has(topicId)) return `${path} outlives its topic`;

@@ -125,10 +125,23 @@ function drawMixedDiskFaults(chance: Chance): Ingredients {
 
 /** Healthy machines with the default timeouts, and only events that need no defence (I100). */
 function drawOrdinaryDay(chance: Chance): Ingredients {
-  const everyday = ["kill", "clean restart", "rolling restart", "slow links", "administration"];
+  const everyday = [
+    "kill",
+    "kill all",
+    "clean restart",
+    "rolling restart",
+    "slow links",
+    "administration",
+  ];
+  const workloads: ShapeOverrides[] = [
+    { groups: 1 },
+    { transactionalWriters: 1 },
+    { scheduleWriters: 1 },
+    { deleters: 1 },
+  ];
   return {
     shape: {
-      ...chance.pick([{}, {}, {}, { groups: 1 }, { scheduleWriters: 1 }, { deleters: 1 }]),
+      ...(chance.isHit(0.5) && chance.pick(workloads)),
       brokers: chance.pick([2, 3, 3, 3, 4]),
       replicationFactor: chance.pick([2, 3, 3]),
       minInsync: chance.pick([1, 2]),
