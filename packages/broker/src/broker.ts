@@ -126,11 +126,11 @@ export class Broker {
   /** The parts of the core use the interface of features too, so there is only one list. */
   #coreFeatures(): BrokerFeature[] {
     const { events, configReport, quarantine, log } = this.#options;
-    const { groups, transactions, router, schemas, health, quarantines } = this.#components;
+    const { groups, transactions, router, schemas, health, quarantines, pauses } = this.#components;
     const node = { peerCalls: eventCalls(events), healthFacts: configReport };
     const logs = () => this.#logs;
     const logQuarantine = new LogQuarantine({ ...this.#components, quarantine, logs, log });
-    const reports = [node, health, this.statistics, quarantine, quarantines];
+    const reports = [node, health, this.statistics, quarantine, quarantines, pauses];
     const maintenance = [this.#retention, this.#cleaner, this.#scrubber, logQuarantine];
     return [...reports, ...maintenance, groups, transactions, router, schemas];
   }

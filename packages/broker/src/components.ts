@@ -29,6 +29,7 @@ import { ClientQuotas } from "./quotas/client-quotas.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
 import { LeaderWaits } from "./replicas/leader-waits.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
+import { PausedWork } from "./replicas/paused-work.ts";
 import { ProducerBudget } from "./replicas/producer-budget.ts";
 import { IsrManager } from "./replicate/isr-manager.ts";
 import { MoveReporter } from "./replicate/move-progress.ts";
@@ -94,6 +95,7 @@ function createShared(options: BrokerOptions, { hasSession, brokerEpoch }: Start
     wheel,
     client,
     sync,
+    pauses: new PausedWork({ clock, partitions }),
     credentials: new CredentialStore(view),
     authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),

@@ -90,6 +90,26 @@ test("a tombstone stays while a replica is absent, and the leader logs which one
   for (const id of [1, 2, 3]) expect(await contents(id)).toEqual(["other=1"]);
 });
 
+test("health reports paused compaction and tombstones until they resume", async () => {
+  const { cluster, write, rejoin } = await startWithAbsentReplica();
+  const paused = async () => {
+    const findings = cluster.broker(1).checkHealth();
+    await cluster.time.advance(10_000);
+    return (await findings).find(({ code }) => code === "work-paused")?.message;
+  };
+  cluster.disks.get(2)!.free = 1 << 20;
+  for (const value of ["2", "3"]) await write("other", value);
+  expect(await paused()).toBeUndefined();
+  await cluster.time.advance(60_000);
+  expect(await paused()).toMatch(
+    /^Compaction fails on broker 2: flights-0 .* Tombstones .*flights-0 \(waiting for broker 3\)/,
+  );
+  cluster.disks.get(2)!.free = 1 << 30;
+  await rejoin(3);
+  await cluster.time.advance(removalMs);
+  expect(await paused()).toBeUndefined();
+});
+
 test("a new leader, and a restarted one, also wait for the absent replica", async () => {
   const { cluster, ref, contents, rejoin } = await startWithAbsentReplica();
   for (const id of [1, 2]) {

@@ -24,5 +24,6 @@ export * from "./ports/key-value.ts";
 export * from "./ports/quarantined-files.ts";
 export * from "./ports/record-inspector.ts";
 export type { StoragePorts } from "./ports/storage-ports.ts";
+export type { StoredTime } from "./stored-time.ts";
 export * from "./types.ts";
 export { runWithin } from "./ports/run-within.ts";

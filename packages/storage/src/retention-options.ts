@@ -2,7 +2,8 @@ import type { Millis } from "@sordini/base";
 
 /** The options that decide which segments have expired. */
 export interface RetentionOptions {
-  readonly ignoresAge: boolean;
+  /** The Unix time that ages are measured at. With -Infinity, only `retention.bytes` applies. */
+  readonly nowMs?: Millis;
   /**
    * True if the high watermark cannot advance. A segment that has expired by age then loses its
    * committed records, although it also has uncommitted ones.

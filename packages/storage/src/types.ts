@@ -13,6 +13,7 @@ import type { BatchHeader, HashSecret } from "@sordini/records";
 import type { CleaningScope } from "./cleaning-scope.ts";
 import type { LogIntegrity, CleanedByAll } from "./integrity-types.ts";
 import type { RetentionOptions } from "./retention-options.ts";
+import type { StoredTime } from "./stored-time.ts";
 import type { QuarantinedFiles } from "./ports/quarantined-files.ts";
 import type { QuarantinedLog, QuarantineReason, QuarantineRequest } from "./quarantine-types.ts";
 
@@ -194,7 +195,6 @@ export interface PartitionLog {
   /**
    * Returns the log start that retention allows, which is at most `highWatermark` (I43). If the
    * active segment has expired, it is rolled. The caller then passes the result to `raiseLogStart`.
-   * With `ignoresAge`, only `retention.bytes` applies.
    */
   sealExpired(highWatermark: Offset, options?: RetentionOptions): Offset;
   reconfigure(config: LogConfig): void;
@@ -410,10 +410,9 @@ export interface LogDirectory {
   readonly voters: readonly ControllerAddress[];
   /** Stores the voters in the background, so that the broker finds them after a restart. */
   recordVoters(voters: readonly ControllerAddress[]): void;
-  /** The last recorded Unix time of the cluster, or 0 if there is none (docs/adr/0081). */
-  readonly clusterTimeMs: Millis;
+  readonly clusterTime: StoredTime;
   /** Stores the cluster's time in the background, if it has changed by a minute or more. */
-  recordClusterTime(wallMs: Millis): void;
+  recordClusterTime(time: StoredTime): void;
   readonly online: boolean;
   /** Null while the directory is online, and after a normal close. */
   readonly outage: Outage | null;

@@ -1,5 +1,5 @@
 import type { Clock, LogSink, Millis, NodeId } from "@sordini/base";
-import type { WrongClock } from "@sordini/model/health";
+import type { PauseFacts, WrongClock } from "@sordini/model/health";
 import { clockErrorMsMax, type ClusterTime } from "@sordini/metadata";
 import type { LogDirectory } from "@sordini/storage";
 
@@ -13,7 +13,12 @@ export interface ClusterClockOptions {
 /** Delayed heartbeats make the cluster's time less precise than a synchronized local clock. */
 const estimateErrorMs = 1_000;
 
-type TimeStore = Pick<LogDirectory, "clusterTimeMs" | "recordClusterTime">;
+/** A starting broker waits this long for a second clock, before it works without one. */
+const secondClockWaitMs = 5_000;
+/** A single clock that shows a longer downtime than this is not used for scheduling. */
+const plausibleDowntimeMsMax = 86_400_000;
+
+type TimeStore = Pick<LogDirectory, "clusterTime" | "recordClusterTime">;
 
 /** What the local wall clock is compared with. */
 type Reference =
@@ -39,6 +44,9 @@ export class ClusterClock implements Clock {
   #store: TimeStore | null = null;
   /** The offset of the last time that came from several clocks. One clock cannot lower it. */
   #knownOffsetMs = Number.NEGATIVE_INFINITY;
+  /** Whether a majority agreed on that time. Of two disputed clocks it may be the wrong one. */
+  #isKnownConfirmed = false;
+  #firstResponseAtMs = Infinity;
 
   constructor(options: ClusterClockOptions) {
     this.local = options.local;
@@ -48,7 +56,8 @@ export class ClusterClock implements Clock {
   /** Takes the time that an earlier process stored as a lower bound, and stores later times. */
   restore(store: TimeStore): void {
     this.#store = store;
-    this.#knownOffsetMs = store.clusterTimeMs - this.monotonicMs();
+    this.#knownOffsetMs = store.clusterTime.wallMs - this.monotonicMs();
+    this.#isKnownConfirmed = store.clusterTime.isConfirmed;
   }
 
   monotonicMs(): Millis {
@@ -61,7 +70,7 @@ export class ClusterClock implements Clock {
     return localMs - this.#errorOf(localMs);
   }
 
-  /** True unless other nodes have confirmed the local clock. Nothing may then expire by age. */
+  /** True unless other nodes have confirmed the local clock. Nothing may then expire by it. */
   get isSuspect(): boolean {
     const { agreement } = this.#reference;
     if (agreement === "standalone") return false;
@@ -84,6 +93,37 @@ export class ClusterClock implements Clock {
     };
   }
 
+  /**
+   * The time by which records may expire, or -Infinity. A broker without a second clock uses the
+   * proven time, so its retention is late by its downtime (docs/design/pauses.md).
+   */
+  get retentionTimeMs(): Millis {
+    return this.isSuspect ? this.#provenMs : this.wallMs();
+  }
+
+  /**
+   * Like `confirmedTime`, but a broker without a second clock uses its own if that is plausible.
+   * Nothing may be deleted by this time.
+   */
+  schedulingTime(): ReturnType<ClusterClock["confirmedTime"]> {
+    const confirmed = this.confirmedTime();
+    if (confirmed !== null || !this.#hasWaited) return confirmed;
+    const localMs = this.local.wallMs();
+    if (this.#errorOf(localMs) !== 0 || localMs - this.#provenMs > plausibleDowntimeMsMax)
+      return null;
+    return { earliestMs: Math.floor(localMs), latestMs: Math.ceil(localMs) };
+  }
+
+  /** The work that waits for another clock. `wrongClocks` covers the expiry by a wrong one. */
+  get pauses(): PauseFacts[] {
+    if (!this.#hasWaited) return [];
+    const reason = { count: 1, examples: ["no other machine has confirmed its clock"] };
+    const pauses: PauseFacts[] = [];
+    if (this.#reference.agreement === "unverified") pauses.push({ kind: "expiry", ...reason });
+    if (this.schedulingTime() === null) pauses.push({ kind: "scheduler", ...reason });
+    return pauses;
+  }
+
   /** The clocks of this broker and of the active controller, if they are wrong or disputed. */
   get wrongClocks(): WrongClock[] {
     return [this.#checkLocal(), this.#wrongController].filter((each) => each !== null);
@@ -91,22 +131,37 @@ export class ClusterClock implements Clock {
 
   /** Called with each heartbeat response. */
   onClusterTime(time: ClusterTime | undefined): void {
+    this.#firstResponseAtMs = Math.min(this.#firstResponseAtMs, this.monotonicMs());
     // The time of an earlier majority stays valid, and decides between two clocks that disagree.
     if (time === undefined) this.#reference = { agreement: "standalone" };
     else if (time.agreement === "majority" || this.#reference.agreement !== "majority") {
       const offsetMs = time.wallMs - this.monotonicMs();
       const { agreement } = time;
-      if (agreement !== "unverified") this.#knownOffsetMs = offsetMs;
+      if (agreement !== "unverified") {
+        this.#knownOffsetMs = offsetMs;
+        this.#isKnownConfirmed = agreement === "majority";
+      }
       this.#reference = { agreement, offsetMs: Math.max(offsetMs, this.#knownOffsetMs) };
     }
     if (time !== undefined) {
-      this.#store?.recordClusterTime(Math.floor(this.monotonicMs() + this.#knownOffsetMs));
+      const wallMs = Math.floor(this.monotonicMs() + this.#knownOffsetMs);
+      this.#store?.recordClusterTime({ wallMs, isConfirmed: this.#isKnownConfirmed });
     }
     this.#wrongController =
       time === undefined
         ? null
         : this.#check({ nodeId: time.controllerId, wallMs: time.controllerWallMs });
     this.#logChange();
+  }
+
+  /** Without a second clock, the last confirmed time plus the uptime since. Otherwise -Infinity. */
+  get #provenMs(): Millis {
+    const isProven = this.#reference.agreement === "unverified" && this.#isKnownConfirmed;
+    return isProven ? this.monotonicMs() + this.#knownOffsetMs : -Infinity;
+  }
+
+  get #hasWaited(): boolean {
+    return this.monotonicMs() - this.#firstResponseAtMs >= secondClockWaitMs;
   }
 
   #logChange(): void {

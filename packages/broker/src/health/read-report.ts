@@ -1,5 +1,5 @@
 import { quarantineKinds } from "@sordini/model";
-import type { BrokerReport } from "@sordini/model/health";
+import { type BrokerReport, pauseKinds } from "@sordini/model/health";
 import * as v from "valibot";
 import { integer, peerMethod, quantity } from "../peer-calls.ts";
 
@@ -36,6 +36,7 @@ export const readReport = peerMethod<null, BrokerReport>({
     wrongClocks: v.exactOptional(
       v.array(v.looseObject({ nodeId: integer, errorMs: v.nullable(v.number()) })),
     ),
+    pauses: v.exactOptional(v.array(v.object({ ...sample.entries, kind: v.picklist(pauseKinds) }))),
     directories: v.array(directory),
     quarantined: v.exactOptional(
       v.array(

@@ -22,6 +22,7 @@ import { entriesPerStepMax } from "../limits.ts";
 import type { RemoteStorage } from "../remote/remote-storage.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { PausedWork } from "../replicas/paused-work.ts";
 import { retainedProducersOf } from "./retained-producers.ts";
 import { Throttler } from "./throttler.ts";
 import { TombstoneScheduler } from "./tombstone-scheduler.ts";
@@ -30,6 +31,7 @@ export interface LogCleanerOptions {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;
   readonly clock: ClusterClock;
+  readonly pauses: PausedWork;
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
@@ -125,7 +127,7 @@ export class LogCleaner {
   }
 
   async #dirtiest(except: ReadonlySet<Partition>): Promise<Candidate | null> {
-    const { partitions, timers, view } = this.#options;
+    const { partitions, timers, view, pauses } = this.#options;
     let best: Candidate | null = null;
     for (const [index, partition] of [...partitions].entries()) {
       const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
@@ -136,11 +138,15 @@ export class LogCleaner {
       if (except.has(partition)) continue;
       const repair = repairOf(partition);
       if (repair !== null) return repair;
-      if (!isEnabled) continue;
+      if (!isEnabled) {
+        pauses.note(partition, "compaction", null);
+        pauses.note(partition, "tombstones", null);
+        continue;
+      }
       const requested = partBelow(partition, this.#requested.get(partition) ?? 0);
       const part = requested ?? partWorthCleaning(partition) ?? forTombstones;
-      if (part === null) continue;
-      if (best === null || urgencyOf(part) > urgencyOf(best.part)) best = { partition, part };
+      if (part === null) pauses.note(partition, "compaction", null);
+      else if (best === null || urgencyOf(part) > urgencyOf(best.part)) best = { partition, part };
     }
     return best;
   }
@@ -157,7 +163,7 @@ export class LogCleaner {
 
   /** Runs one pass over a log. Resolves to false if it made no progress. */
   async #clean({ partition, part, repairEnd }: Candidate): Promise<boolean> {
-    const { log: sink, view, rng, clock, timers } = this.#options;
+    const { log: sink, view, rng, clock, timers, pauses } = this.#options;
     const { log, producers } = partition;
     // The partition may have changed since it was chosen.
     if (log === null || producers === null || partition.isBusy) return false;
@@ -186,6 +192,7 @@ export class LogCleaner {
         pace: (bytes) => this.#throttler.take(bytes),
       });
       if (report === null) return false;
+      pauses.note(partition, "compaction", null);
       this.#tombstones.onCleaned(log);
       partition.role.onCleaned?.();
       this.#logReport(partition, report, clock.monotonicMs() - startedMs);
@@ -194,6 +201,7 @@ export class LogCleaner {
       if (error instanceof LogClosedError) return false;
       const fields = { partition: partition.name, error: String(asStorageError(error)) };
       sink.error("Failed to clean a log", fields);
+      pauses.note(partition, "compaction", fields.error);
       return false;
     } finally {
       this.#throttler.cancel(); // A stopped pass may still have a throttle timer running.

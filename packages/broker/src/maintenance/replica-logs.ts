@@ -22,6 +22,7 @@ import {
   type Outage,
   type PartitionLog,
   runWithin,
+  type StoredTime,
   yieldToEventLoop,
 } from "@sordini/storage";
 import type { TopicConfig } from "@sordini/metadata";
@@ -145,14 +146,15 @@ export class ReplicaLogs {
     for (const directory of this.#directories) directory.recordVoters(voters);
   }
 
-  /** The latest Unix time of the cluster that any directory has recorded, or 0. */
-  get clusterTimeMs(): number {
-    return Math.max(...this.#directories.map((each) => each.clusterTimeMs));
+  /** The latest time of the cluster that any directory has recorded. */
+  get clusterTime(): StoredTime {
+    const times = this.#directories.map((each) => each.clusterTime);
+    return times.reduce((latest, each) => (each.wallMs > latest.wallMs ? each : latest));
   }
 
   /** Stores the cluster's time in every log directory, in the background. */
-  recordClusterTime(wallMs: number): void {
-    for (const directory of this.#directories) directory.recordClusterTime(wallMs);
+  recordClusterTime(time: StoredTime): void {
+    for (const directory of this.#directories) directory.recordClusterTime(time);
   }
 
   /** Returns undefined if the log does not exist or is being created, deleted or quarantined. */

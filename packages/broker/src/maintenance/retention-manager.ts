@@ -16,11 +16,13 @@ import { prepareDeletion } from "../replicas/deletable-end.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { PausedWork } from "../replicas/paused-work.ts";
 import { FullFollowers, type FullFollowersOptions } from "./full-followers.ts";
 
 export interface RetentionManagerOptions extends FullFollowersOptions {
   readonly partitions: PartitionTable;
   readonly clock: ClusterClock;
+  readonly pauses: PausedWork;
   readonly tiering: Tiering | undefined;
   readonly checkMs: Millis;
   readonly timers: Timers;
@@ -72,6 +74,9 @@ export class RetentionManager {
       if (!log.online) return this.#options.onOffline(partition);
       await this.#applyRetention(partition, log);
       await this.#expireProducers(partition, idleMs);
+      // The retention of a tiered partition ends later, and `Tiering` notes its outcome.
+      const isDone = partition.tieredPointer === null || partition.replica.role !== "leader";
+      if (isDone) this.#options.pauses.note(partition, "retention", null);
     });
   }
 
@@ -93,6 +98,7 @@ export class RetentionManager {
         if (error instanceof FileError && isExhaustion(error) && !log.online) continue;
         const fields = { partition: partition.name, error: String(asStorageError(error)) };
         this.#options.log.error("Failed to apply retention to a log", fields);
+        this.#options.pauses.note(partition, "retention", fields.error);
       }
     }
   }
@@ -106,7 +112,7 @@ export class RetentionManager {
     // A broker without the store cannot raise the log start of a tiered partition.
     if (partition.tieredPointer !== null) return;
     const { logStart: from } = log;
-    const start = log.sealExpired(end, { ignoresAge: clock.isSuspect, isEndStalled });
+    const start = log.sealExpired(end, { nowMs: clock.retentionTimeMs, isEndStalled });
     await partition.raiseLogStart(start);
     if (log.logStart <= from) return;
     recordRetention(this.#options.events, partition, { from, to: log.logStart });

@@ -6,10 +6,12 @@ import type { RemoteStorage } from "../remote/remote-storage.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
+import type { PausedWork } from "../replicas/paused-work.ts";
 
 export interface TombstoneSchedulerOptions {
   readonly clock: Clock;
   readonly log: LogSink;
+  readonly pauses: PausedWork;
   readonly remote?: RemoteStorage | undefined;
   /** The pause between two rounds of the cleaner. */
   readonly backoffMs: () => Millis;
@@ -43,6 +45,7 @@ export class TombstoneScheduler {
   poll(partition: Partition): DirtyPart | null {
     const { log, replica } = partition;
     const compaction = log?.config.compaction ?? null;
+    if (compaction === null) this.#options.pauses.note(partition, "tombstones", null);
     if (log === null || compaction === null || partition.isBusy) return null;
     if (replica.role === "offline") return null;
     const state = this.#stateOf(log);
@@ -56,7 +59,7 @@ export class TombstoneScheduler {
       const uploadedEnd = this.#options.remote?.tombstonesNeededFrom(partition) ?? Infinity;
       const storedCleanedByAll = Math.min(own.storedCleanedByAll, uploadedEnd);
       leader.followers.advanceTombstoneBounds({ ...own, storedCleanedByAll });
-      this.#logLag(leader, { partition, state, retentionMs });
+      this.#reportLag(leader, { partition, state, retentionMs });
     }
     partition.producers?.forgetRemovedTransactions();
 
@@ -99,8 +102,8 @@ export class TombstoneScheduler {
     return state;
   }
 
-  /** Logs the replicas that delay tombstone removal. A connected one first gets time to clean. */
-  #logLag(
+  /** Reports the replicas that delay tombstone removal. A connected one gets time to clean. */
+  #reportLag(
     leader: LeaderReplica,
     options: {
       readonly partition: Partition;
@@ -109,24 +112,30 @@ export class TombstoneScheduler {
     },
   ): void {
     const { partition, state, retentionMs } = options;
-    const { clock, log, backoffMs } = this.#options;
+    const { clock, log, backoffMs, pauses } = this.#options;
     const lagging = laggingCleaners(leader.state, partition.cleaningProgress);
     const disconnected = lagging.filter(({ isConnected }) => !isConnected);
     const named = disconnected.length > 0 ? disconnected : lagging;
     const { removalEnd, cleaningTarget } = leader.state.tombstoneBounds;
     if (named.length === 0) {
       state.lag = null;
+      pauses.note(partition, "tombstones", null);
       return;
     }
     const key = JSON.stringify(named);
     const nowMs = clock.monotonicMs();
     if (state.lag?.key !== key) state.lag = { key, sinceMs: nowMs, isLogged: false };
-    const graceMs = disconnected.length > 0 ? backoffMs() : 2 * retentionMs + 4 * backoffMs();
+    const waitingFor = named.map(({ nodeId }) => nodeId);
+    const cleaningMsMax = 2 * retentionMs + 4 * backoffMs();
+    const isOverdue = nowMs - state.lag.sinceMs >= cleaningMsMax;
+    const reason = `waiting for broker ${waitingFor.join(" and ")}`;
+    pauses.note(partition, "tombstones", isOverdue ? reason : null);
+    const graceMs = disconnected.length > 0 ? backoffMs() : cleaningMsMax;
     if (state.lag.isLogged || nowMs - state.lag.sinceMs < graceMs) return;
     state.lag.isLogged = true;
     log.warn("Tombstones are kept until every replica has compacted past them", {
       partition: partition.name,
-      waitingFor: named.map(({ nodeId }) => nodeId),
+      waitingFor,
       isConnected: disconnected.length === 0,
       removalEnd,
       cleaningTarget,

@@ -8,6 +8,7 @@ import { isEndStalled } from "../replicas/deletable-end.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition, TieringHost } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { PausedWork } from "../replicas/paused-work.ts";
 import { expiredEnds, recordRetention } from "./expired-records.ts";
 import type { RemoteLog } from "./remote-log.ts";
 import { RemoteReader } from "../downloads/remote-reader.ts";
@@ -17,6 +18,7 @@ export interface TieringOptions {
   readonly remote: RemoteStorage;
   readonly partitions: PartitionTable;
   readonly clock: ClusterClock;
+  readonly pauses: PausedWork;
   readonly inspector: RecordInspector;
   readonly events: EventSink;
 }
@@ -135,7 +137,15 @@ export class Tiering implements TieringHost {
   }
 
   #check(partition: Partition | undefined): void {
-    if (partition === undefined || this.#due.has(partition) || !this.#needsJob(partition)) return;
+    if (partition === undefined) return;
+    const { pauses } = this.#options;
+    const needsJob = this.#needsJob(partition);
+    const isTiered = partition.tieredPointer !== null;
+    const isSwitching = needsJob && isTiered !== this.#shouldBeTiered(partition);
+    const awaited = isTiered ? "waiting for its replicas" : "waiting for a usable copy";
+    pauses.note(partition, "tieringChange", isSwitching ? awaited : null);
+    if (!isTiered) pauses.note(partition, "localRetention", null);
+    if (!needsJob || this.#due.has(partition)) return;
     this.#due.set(partition, false);
     this.#startJobs();
   }
@@ -214,44 +224,55 @@ export class Tiering implements TieringHost {
   }
 
   async #applyLocalRetention({ partition, leader }: RemoteLog, log: PartitionLog): Promise<void> {
-    const { remote, clock } = this.#options;
+    const { clock, pauses } = this.#options;
     const { tieredPointer: pointer, config } = partition;
     const limits = config.localRetention;
+    const obstacle = pointer === null ? null : this.#checkLocalDeletion(partition);
+    pauses.note(partition, "localRetention", obstacle);
     if (pointer === null || limits === undefined || log.config.compaction !== null) return;
-    if (!this.#isEnabled(partition) || !remote.mayDeleteUploaded(partition.ref)) return;
+    if (obstacle !== null) return;
     const end = Math.min(pointer.end, leader.highWatermark);
-    const options = { limits, ignoresAge: clock.isSuspect, isEndStalled: isEndStalled(leader) };
+    const options = { limits, nowMs: clock.retentionTimeMs, isEndStalled: isEndStalled(leader) };
     await partition.raiseLogStart(log.sealExpired(end, options));
   }
 
+  /** Returns why the uploaded records of a tiered partition must stay on disk, or null. */
+  #checkLocalDeletion(partition: Partition): string | null {
+    if (!this.#isEnabled(partition)) return "remote.storage.enable is not set";
+    if (!this.#options.remote.mayDeleteUploaded(partition.ref)) return "its copy is not confirmed";
+    return null;
+  }
+
   async #applyTotalRetention(copy: RemoteLog, log: PartitionLog): Promise<void> {
-    const { clock, events } = this.#options;
+    const { clock, events, pauses } = this.#options;
     const { partition, leader } = copy;
     const { config } = log;
-    if (config.retentionMs < 0 && config.retentionBytes < 0) return;
+    if (config.retentionMs < 0 && config.retentionBytes < 0) {
+      return pauses.note(partition, "retention", null);
+    }
     const from = leader.logStart;
     let start = from;
     // After an error of the store, `start` keeps the progress so far.
-    await this.reader.run(leader, async (objects, pointer) => {
+    const failed = await this.reader.run(leader, async (objects, pointer) => {
       const uploadedEnd = Math.min(Math.max(pointer.end, log.logStart), log.logEnd);
       const limits = {
         expiredBeforeMs:
-          config.retentionMs < 0 || clock.isSuspect
-            ? -Infinity
-            : clock.wallMs() - config.retentionMs,
+          config.retentionMs < 0 ? -Infinity : clock.retentionTimeMs - config.retentionMs,
         bytesMax:
           config.retentionBytes < 0
             ? Infinity
             : config.retentionBytes - log.sizeBytesFrom(uploadedEnd),
       };
       for await (const end of expiredEnds(objects, pointer, limits)) start = Math.max(start, end);
+      return null;
     });
+    pauses.note(partition, "retention", failed ? failed.message : null);
     // An operator may have raised the retention while the store was slow.
     if (!acceptsDeletions(copy) || log.config !== config) return;
     // Remote records can have later timestamps than local ones, but they only add to the size.
-    const ignoresAge = clock.isSuspect || start < log.logStart;
+    const nowMs = start < log.logStart ? -Infinity : clock.retentionTimeMs;
     const localEnd = log.sealExpired(leader.highWatermark, {
-      ignoresAge,
+      nowMs,
       isEndStalled: isEndStalled(leader),
     });
     if (localEnd > log.logStart) start = Math.max(start, localEnd);

@@ -101,7 +101,7 @@ export class Scheduler {
     if (isRestore !== isRestoring(view.image, topic.name)) {
       return isRestore ? notBeingRestored(topic.name) : awaitsRestore(topic.name);
     }
-    const time = clock.confirmedTime();
+    const time = clock.schedulingTime();
     if (time === null && request.changes.some(({ isCancel }) => !isCancel)) return clockUnconfirmed;
     const rules = new RecordRules(view, topic);
     const nowMs = time?.latestMs ?? 0;

@@ -90,9 +90,9 @@ export class TopicDelivery {
     return this.#options.shard.committedImage.get(this.#topicId) ?? emptySchedule;
   }
 
-  /** A time that has certainly been reached, even if one clock is wrong. */
+  /** A time that has been reached, even if one of several clocks is wrong. */
   get #reachedMs(): Millis {
-    return this.#options.clock.confirmedTime()?.earliestMs ?? -Infinity;
+    return this.#options.clock.schedulingTime()?.earliestMs ?? -Infinity;
   }
 
   /** Returns the time until a round has something to do. */

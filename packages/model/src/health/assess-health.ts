@@ -6,6 +6,7 @@ import { checkConfigs, checkRefusals } from "./config-rules.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
 import { checkBackups, checkRestores, checkUploads } from "./object-store-rules.ts";
 import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
+import { checkPauses } from "./pause-rules.ts";
 import { checkQueues, checkSchedules, skippedQueues } from "./queue-rules.ts";
 import { checkDisks, checkLogs, checkQuarantines } from "./storage-rules.ts";
 import { nodes, sentence } from "./wording.ts";
@@ -39,6 +40,7 @@ export function assessHealth(
     ...(source.kind === "public" ? [] : checkAssignments(facts)),
     ...checkHosts(facts),
     ...checkClocks(reports),
+    ...checkPauses(reports),
     ...checkConfigs(reports),
     ...checkRefusals(reports),
     ...checkDisks(reports, diskUsedPercentMax),

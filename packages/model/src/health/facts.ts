@@ -85,6 +85,7 @@ export interface BrokerReport extends ConfigReport {
    * nodes.
    */
   readonly wrongClocks?: readonly WrongClock[];
+  readonly pauses?: readonly PauseFacts[];
   readonly directories: readonly DirectoryFacts[];
   readonly quarantined?: readonly QuarantineSample[];
   /** The replicas whose log is corrupt or could not be opened. */
@@ -107,6 +108,24 @@ export interface DirectoryFacts {
   /** The size of the file system, or 0 if it is unknown. */
   readonly totalBytes: number;
   readonly usableBytes: number;
+}
+
+/** The kinds of background work that a broker can hold back (docs/design/pauses.md). */
+export const pauseKinds = [
+  "expiry",
+  "scheduler",
+  "retention",
+  "compaction",
+  "tombstones",
+  "localRetention",
+  "tieringChange",
+] as const;
+
+export type PauseKind = (typeof pauseKinds)[number];
+
+/** Work that has been paused for longer than is ordinary. The examples give the reasons. */
+export interface PauseFacts extends Sample {
+  readonly kind: PauseKind;
 }
 
 export interface WrongClock {

@@ -29,6 +29,7 @@ export const severities = {
   "replicas-share-hosts": "warning",
   "disk-nearly-full": "warning",
   "clocks-wrong": "warning",
+  "work-paused": "warning",
   "committed-records-quarantined": "warning",
   "object-store-failing": "warning",
   "uploads-behind": "warning",

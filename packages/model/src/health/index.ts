@@ -3,7 +3,7 @@
 
 export * from "./assess-health.ts";
 export * from "./assess-stop.ts";
-export type * from "./facts.ts";
+export * from "./facts.ts";
 export { type Finding, type FindingCode, severities, type Severity } from "./findings.ts";
 export * from "./inspection.ts";
 export { scheduleOverdueMs } from "./queue-rules.ts";

@@ -30,6 +30,7 @@ import { TailCache } from "../log/tail-cache.ts";
 import { FileError, type FileLock } from "../ports/files.ts";
 import type { RecoveredLog } from "../recovery/log-recovery.ts";
 import { previewLogRepair, repairLog } from "../repair/repair-log.ts";
+import type { StoredTime } from "../stored-time.ts";
 import type {
   QuarantineReason,
   CorruptLog,
@@ -202,12 +203,12 @@ export class DiskLogDirectory implements LogDirectory {
     if (formatVoters(voters) !== formatVoters(this.voters)) this.#meta.change({ voters });
   }
 
-  get clusterTimeMs(): number {
-    return this.#meta.current.clusterTimeMs ?? 0;
+  get clusterTime(): StoredTime {
+    return this.#meta.current.clusterTime ?? { wallMs: 0, isConfirmed: false };
   }
 
-  recordClusterTime(wallMs: number): void {
-    this.#meta.recordClusterTime(wallMs);
+  recordClusterTime(time: StoredTime): void {
+    this.#meta.recordClusterTime(time);
   }
 
   get queuedBytes(): number {

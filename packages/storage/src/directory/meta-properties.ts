@@ -5,7 +5,6 @@ import {
   failure,
   formatEndpoint,
   isUuid,
-  type Millis,
   type NodeId,
   parseEndpoint,
   type Rng,
@@ -15,6 +14,7 @@ import {
   utf8Encode,
 } from "@sordini/base";
 import { FileError, type Files, isExhaustion, readWhole, replaceFile } from "../ports/files.ts";
+import type { StoredTime } from "../stored-time.ts";
 
 /** The contents of meta.properties: Kafka's version 1 fields and a few of Sordini's own. */
 export interface MetaProperties {
@@ -28,8 +28,7 @@ export interface MetaProperties {
   readonly inventoryLoss: string | null;
   /** The latest voters that the broker has received. Its settings may list older ones. */
   readonly voters: readonly ControllerAddress[];
-  /** See `LogDirectory.clusterTimeMs`. */
-  readonly clusterTimeMs?: Millis | undefined;
+  readonly clusterTime?: StoredTime | undefined;
 }
 
 const fileName = "meta.properties";
@@ -95,7 +94,8 @@ export async function writeMetaProperties(
     `broker.epoch=${brokerEpoch}`,
     ...(inventoryLoss === null ? [] : [`lost.track=${inventoryLoss}`]),
     ...(voters.length === 0 ? [] : [`quorum.voters=${formatVoters(voters)}`]),
-    ...(meta.clusterTimeMs === undefined ? [] : [`cluster.time.ms=${meta.clusterTimeMs}`]),
+    ...(meta.clusterTime === undefined ? [] : [`cluster.time.ms=${meta.clusterTime.wallMs}`]),
+    ...(meta.clusterTime?.isConfirmed === true ? ["cluster.time.confirmed=true"] : []),
   ];
   const bytes = utf8Encode(`${lines.join("\n")}\n`);
   await replaceFile(files, { directory, name: fileName, bytes });
@@ -136,9 +136,11 @@ export class MetaPropertiesWriter {
   }
 
   /** Stores the time about once a minute. A lack of space or descriptors only skips one write. */
-  recordClusterTime(clusterTimeMs: Millis): void {
-    if (Math.abs(clusterTimeMs - (this.#current.clusterTimeMs ?? 0)) < clusterTimeStepMs) return;
-    const meta = { ...this.#current, clusterTimeMs };
+  recordClusterTime(clusterTime: StoredTime): void {
+    const { wallMs = 0, isConfirmed = false } = this.#current.clusterTime ?? {};
+    const isClose = Math.abs(clusterTime.wallMs - wallMs) < clusterTimeStepMs;
+    if (isClose && isConfirmed === clusterTime.isConfirmed) return;
+    const meta = { ...this.#current, clusterTime };
     this.#current = meta;
     this.#written = this.#written.then(() => this.#write(meta, { isRequired: false }));
   }
@@ -193,8 +195,9 @@ function parse(text: string): MetaProperties | undefined {
   const owner = { clusterId, nodeId: Number(nodeId), directoryId };
   const voters = parseVoters(values.get("quorum.voters") ?? "");
   const time = values.get("cluster.time.ms") ?? "";
-  const clusterTimeMs = /^\d{1,15}$/.test(time) ? Number(time) : undefined;
-  return { ...owner, brokerEpoch: Number(brokerEpoch), inventoryLoss, voters, clusterTimeMs };
+  const isConfirmed = values.get("cluster.time.confirmed") === "true";
+  const clusterTime = /^\d{1,15}$/.test(time) ? { wallMs: Number(time), isConfirmed } : undefined;
+  return { ...owner, brokerEpoch: Number(brokerEpoch), inventoryLoss, voters, clusterTime };
 }
 
 /** Formats voters as `id@host:port,...`, as in `controller.quorum.voters`. */

@@ -31,15 +31,15 @@ export class LogRetention {
 
   /** See `PartitionLog.sealExpired`. */
   sealExpired(highWatermark: Offset, options: RetentionOptions): Offset {
-    const { ignoresAge, limits, isEndStalled } = options;
+    const { nowMs = this.#shared.clock.wallMs(), limits, isEndStalled } = options;
     const { segments, logStart, logEnd, writtenEnd } = this.#contents;
     const config = limits ?? this.#contents.config;
     const start = retentionStart(segments.all, {
-      config: ignoresAge ? { ...config, retentionMs: -1 } : config,
+      config,
       logEnd,
       end: Math.min(highWatermark, writtenEnd),
       isEndStalled,
-      nowMs: this.#shared.clock.wallMs(),
+      nowMs,
     });
     if (start <= logStart) return logStart;
     if (start > segments.active.baseOffset) segments.roll();

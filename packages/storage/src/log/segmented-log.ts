@@ -251,7 +251,7 @@ export class SegmentedLog implements PartitionLog {
     return this.#retention.raiseLogStart(offset).then(() => this.aborted.removeObsolete());
   }
 
-  sealExpired(highWatermark: Offset, options = { ignoresAge: false }): Offset {
+  sealExpired(highWatermark: Offset, options = {}): Offset {
     if (this.#truncator.isTruncating) return this.logStart;
     return this.#retention.sealExpired(highWatermark, options);
   }

@@ -152,6 +152,28 @@ test.each([
     ),
 );
 
+test("a broker that restarts alone applies retention, delays jobs, and reports its clock", () =>
+  run(
+    async (fixture) => {
+      const { cluster } = fixture.small;
+      const codes = async () =>
+        (await fixture.sdk.admin().checkHealth()).findings.map(({ code }) => code);
+      await fixture.createOn(cluster.node(1), { "retention.ms": "500" });
+      const queue = fixture.sdk.queue(orders.name, { group: "workers" });
+      await queue.add({ value: "before" }, { delayMs: 8_000 });
+      cluster.kill(cluster.node(2));
+      await fixture.process.sleep(checksMs);
+      await fixture.restartAsLeader(cluster.node(1), 0);
+      await queue.add({ value: "after" }, { delayMs: 100 });
+      await fixture.until(() => fixture.logs[0]?.logStart === 2);
+      expect(await codes()).toContain("work-paused");
+      cluster.node(2).start();
+      await fixture.process.sleep(checksMs);
+      expect(await codes()).not.toContain("work-paused");
+    },
+    { brokers: 2, controllers: 1, replicationFactor: 2, minInsync: 1 },
+  ));
+
 test("a follower with a wrong clock deletes nothing, and health names it", () =>
   run(async (fixture) => {
     const { controller, others } = fixture;

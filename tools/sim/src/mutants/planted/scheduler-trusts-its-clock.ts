@@ -9,7 +9,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/scheduler/topic-delivery.ts",
-      fragment: "clock.confirmedTime()?.earliestMs",
+      fragment: "clock.schedulingTime()?.earliestMs",
       replacement: "clock.local.wallMs()",
     },
   ],

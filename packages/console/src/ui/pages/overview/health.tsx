@@ -44,6 +44,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "replicas-on-unregistered-brokers": moves,
   "disk-nearly-full": brokers,
   "clocks-wrong": brokers,
+  "work-paused": brokers,
   "brokers-refused": brokers,
   "config-warnings": brokers,
   "committed-records-quarantined": brokers,
