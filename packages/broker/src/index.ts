@@ -68,7 +68,7 @@ export type {
   PipelineOptions,
   RequestObserver,
 } from "./requests/pipeline.ts";
-export { eventCalls, eventEntriesPerResponseMax } from "./controller/event-collector.ts";
+export { eventCalls } from "./controller/event-collector.ts";
 export * from "./statistics/broker-statistics.ts";
 export type * from "./statistics/group-progress.ts";
 export { coordinatorsOf } from "./statistics/group-progress.ts";

@@ -12,7 +12,7 @@ import { integer, type PeerCallRow, peerMethod, quantity, serving } from "../pee
 import { type ClusterNodes, roleOf, selectNodes } from "./cluster-nodes.ts";
 
 /** The size of one response, in events plus the subjects of summaries. All nodes share it. */
-export const eventEntriesPerResponseMax = 1_000;
+const eventEntriesPerResponseMax = 1_000;
 /** A node that hangs delays the events of the others by this long. */
 const nodeTimeoutMs = 2_000;
 
