@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
-import type { BlockCounts } from "../threads/block-coverage.ts";
+import { join, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { BlockCounts } from "../block-coverage.ts";
 
-const repositoryUrl = new URL("../../../../", import.meta.url).href;
+const repository = join(import.meta.dirname, "../../../..");
 
 /** Parts of the paths of the files that decide which replica leads and which records are kept. */
 const decidingPaths = [
@@ -69,11 +71,12 @@ export class BranchTally {
   rareBranches(): Branch[] {
     return [...this.#files.keys()].toSorted().flatMap((url) => {
       const { source, runs, starts } = this.#countsOf(url);
+      const path = relative(repository, fileURLToPath(url));
       return [...starts]
         .filter((at) => (runs[at] ?? 0) <= this.#runs * rareShare)
         .toSorted((a, b) => a - b)
         .map((at) => ({
-          location: `${url.replace(repositoryUrl, "")}:${source.slice(0, at).split("\n").length}`,
+          location: `${path}:${source.slice(0, at).split("\n").length}`,
           code: source.slice(at, at + 60).replace(/\n.*/s, ""),
           runs: runs[at] ?? 0,
         }));

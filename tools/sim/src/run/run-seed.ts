@@ -3,7 +3,7 @@ import { Chance } from "../chance.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { runDisasters } from "../disasters/run-disasters.ts";
 import { knownFaults } from "../faults/index.ts";
-import type { BlockCounts } from "../threads/block-coverage.ts";
+import type { BlockCounts } from "../block-coverage.ts";
 import { withoutRealWorld } from "../world/forbidden.ts";
 import { World } from "../world/world.ts";
 import { raiseProducerBound } from "../workload/producer-bound.ts";

@@ -74,11 +74,8 @@ export class SeedThread {
   async #start(): Promise<Worker> {
     const url = new URL("./seed-worker.ts", import.meta.url);
     // Code from the compile cache has no counters for its branches.
-    const env = {
-      ...process.env,
-      ...(this.#options.branches && { NODE_DISABLE_COMPILE_CACHE: "1" }),
-    };
-    const worker = new Worker(url, { workerData: this.#options, env, execArgv: [] });
+    const uncached = this.#options.branches && { env: { NODE_DISABLE_COMPILE_CACHE: "1" } };
+    const worker = new Worker(url, { workerData: this.#options, execArgv: [], ...uncached });
     try {
       await next(worker, this.#limitOf(startMsMax));
       return worker;

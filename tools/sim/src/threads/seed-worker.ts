@@ -4,7 +4,7 @@
 import { enableCompileCache, flushCompileCache } from "node:module";
 import { setImmediate } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
-import { startBlockCoverage } from "./block-coverage.ts";
+import { startBlockCoverage } from "../block-coverage.ts";
 import { plant } from "./plant.ts";
 import type { RunRequest, RunScenario, ThreadMessage, ThreadOptions } from "./protocol.ts";
 
