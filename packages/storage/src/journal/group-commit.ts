@@ -228,7 +228,7 @@ export class GroupCommit<Log extends CommittedLog> {
   async #commit(group: Group<Log>): Promise<void> {
     const { entries, controls, journaled, direct } = group;
     if (this.#isFull && group.logs.length > 0) {
-      throw new FileError("ENOSPC", "the disk was already full when the server started");
+      throw new FileError("ENOSPC", "ENOSPC: the disk was already full when the server started");
     }
     if (!this.#hasCapacityFor(entries)) await this.#reserve(entries);
     const journaling = this.#writeJournal(entries);
