@@ -174,7 +174,7 @@ describe.skipIf(!canMount)("file system errors at startup", () => {
     spawnSync("sh", ["-c", `dd if=/dev/zero of=${join(disk, "filler")} bs=1M 2>/dev/null`]);
   const freeSpace = () => rmSync(join(disk, "filler"));
 
-  test("a start on a full disk can be retried, for a new and an existing node", async () => {
+  test("on a full disk, a new node can retry its start, and an existing one starts", async () => {
     fill();
     for (let start = 0; start < 3; start++) {
       expect(errorLineOf(run({}))).toMatch(/no space left on device.*free some disk space/i);
@@ -184,9 +184,9 @@ describe.skipIf(!canMount)("file system errors at startup", () => {
     await createTopicWith("one");
     await node().kill();
     fill();
-    for (let start = 0; start < 3; start++) {
-      expect(errorLineOf(run({}))).toMatch(/no space left on device.*free some disk space/i);
-    }
+    await node().start();
+    expect(await readAll()).toEqual(["one"]);
+    await node().kill();
     freeSpace();
     await node().start();
     expect(await readAll()).toEqual(["one"]);

@@ -101,6 +101,8 @@ export class SimDisk {
   #hung: (() => void)[] | null = null;
   /** The number of errors injected into the current process. After one, the process may exit. */
   injectedErrors = 0;
+  /** True if the disk has ever been full. */
+  wasFull = false;
 
   constructor(chance: Chance, syncMs: SyncMs, ioMs: IoMs = instantIo) {
     this.#chance = chance;
@@ -158,6 +160,7 @@ export class SimDisk {
 
   set isFull(full: boolean) {
     this.#isFull = full;
+    this.wasFull ||= full || this.#isFullOfRecords;
     const otherwise = this.#isFullOfRecords ? releasedBytes : Number.MAX_SAFE_INTEGER;
     this.files.free = full ? 0 : otherwise;
   }

@@ -27,6 +27,7 @@ import type { MoveOperator } from "../workload/moves/move-operator.ts";
 import { type Deadline, deadlines, type Simulation } from "./simulation.ts";
 import { replicasOn, targetReplicas } from "../checkers/definitions.ts";
 
+const diskReportMsMax = 7_000;
 const pollMs = 50;
 
 /** The steps of the recovery that end the moves of a run, and check their liveness properties. */
@@ -83,6 +84,11 @@ export class MoveRecovery {
 
   async #checkBalancingRun(): Promise<void> {
     const { cluster } = this.#simulation;
+    // The balancer rightly avoids a disk that was full, until the next report shows free space.
+    if (cluster.nodes().some(({ disk }) => disk.wasFull)) {
+      const reported = this.#client.process.sleep(diskReportMsMax);
+      await this.#simulation.complete(reported, () => "the wait for disk reports does not end");
+    }
     const partitionsBefore = describePartitions(cluster.image);
     await this.#simulation.complete(this.#startBalancing(), () => "no balancing run can start");
     await this.#awaitNone(deadlines.balancing, () => this.#findBalancing());
