@@ -210,7 +210,7 @@ export const directoryCyclesAllowed: readonly string[] = ["chaos"];
 export const directoryLayers: Readonly<Record<string, readonly (readonly string[])[]>> = {
   storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
-    ["features"],
+    ["features", "partition"],
     ["requests", "maintenance", "statistics"],
     ["share", "scheduler", "backup", "health"],
     ["remote"],

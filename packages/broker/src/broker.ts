@@ -34,13 +34,13 @@ import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
 import { LogQuarantine } from "./maintenance/log-quarantine.ts";
 import { LogScrubber } from "./maintenance/log-scrubber.ts";
-import { PartitionManager } from "./maintenance/partition-manager.ts";
+import { PartitionManager } from "./partition/partition-manager.ts";
 import { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { RetentionManager } from "./maintenance/retention-manager.ts";
 import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
 import type { RemoteStorage } from "./remote/remote-storage.ts";
 import type { CallPeer, PeerCallTable } from "./peer-calls.ts";
-import type { ReplicaHosts } from "./replicas/change-role.ts";
+import type { ReplicaHosts } from "./partition/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
@@ -108,7 +108,7 @@ export class Broker {
       log,
       events,
       checkMs: config.retentionCheckMs,
-      onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
+      onOffline: (partition) => this.#manager?.decideAgain(partition),
     });
     this.#cleaner = new LogCleaner({ ...this.#components, log, events, rng });
     this.#scrubber = new LogScrubber({
@@ -311,7 +311,7 @@ export class Broker {
     for (const feature of this.#features) feature.stop?.();
     const reason = failure("NOT_LEADER_OR_FOLLOWER", "This broker is shutting down");
     this.#components.senders.closeAll(reason);
-    for (const partition of this.#components.partitions) partition.goOffline(reason);
+    this.#manager?.endRoles(reason);
   }
 
   /** Accepts the stream that a follower has opened. Only the inter-broker listener calls this. */
@@ -368,7 +368,7 @@ export class Broker {
   /** The reaction is deferred, so that the read which found the corruption can finish first. */
   #onCorrupt(partition: Partition): void {
     this.#options.timers.soon(() => {
-      this.#manager?.onPartitionIdle(partition);
+      this.#manager?.decideAgain(partition);
       this.#session?.heartbeatNow();
     });
   }
@@ -412,7 +412,7 @@ export class Broker {
         },
         hasObjectStore: this.remote !== undefined,
         remotePointerOf: (ref) => remotePointerOf(this.#components.view.image, ref),
-        onIdle: (partition) => this.#manager?.onPartitionIdle(partition),
+        decideAgain: (partition) => this.#manager?.decideAgain(partition),
         onCleaningNeeded: (partition) => this.#cleaner.onFetchWaiting(partition),
         onSuspect: (opened) => this.#scrubber.onCorruptRead(opened),
         onCorrupt: (partition) => this.#onCorrupt(partition),

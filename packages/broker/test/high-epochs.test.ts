@@ -1,6 +1,6 @@
 import { emptyImage, remotePointerOf } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
-import { assignmentOf } from "../src/replicas/change-role.ts";
+import { assignmentOf } from "../src/partition/change-role.ts";
 import { TestCluster } from "./cluster.ts";
 import { afterElections } from "./epoch-jumps.ts";
 import { Mover } from "./moving-cluster.ts";

@@ -4,7 +4,7 @@ import { encodeProducers } from "@sordini/replication";
 import { FileError } from "@sordini/storage";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { partitionUpdatesPerTickMax } from "../src/limits.ts";
-import { PartitionManager } from "../src/maintenance/partition-manager.ts";
+import { PartitionManager } from "../src/partition/partition-manager.ts";
 import { ReplicaLogs } from "../src/maintenance/replica-logs.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -58,7 +58,7 @@ describe("topic creation and deletion", () => {
     const nextOffset = cluster.controller.entries.length + 1;
     for (const records of [oneReplicaOn(1), [{ kind: "topicRemoved", v: 1, topicId } as const]]) {
       const applied = applyBatch(image, records);
-      manager.apply({ isSnapshot: false, ...applied, nextOffset });
+      manager.apply({ ...applied, nextOffset });
       image = applied.image;
     }
     await cluster.time.advance(50);
@@ -102,7 +102,7 @@ describe("topic creation and deletion", () => {
     expect(await cluster.at(1).read(after)).toEqual(["new"]);
   });
 
-  test("the log of a topic deleted during downtime is quarantined, not deleted (B25)", async () => {
+  test("the log of a topic that the metadata has forgotten is quarantined (B25)", async () => {
     const cluster = await TestCluster.start([1]);
     const gone = await cluster.topic("gone");
     const kept = await cluster.topic("kept");
@@ -110,6 +110,7 @@ describe("topic creation and deletion", () => {
     await cluster.at(1).produce(kept, ["a"]);
     cluster.kill(1);
     cluster.controller.run({ kind: "deleteTopics", names: ["gone"], topicIds: [] });
+    cluster.controller.commit([{ kind: "deletedTopicsSet", v: 1, topicIds: [] }]);
     await cluster.startBroker(1);
     await cluster.time.advance(50);
     const left = dataFiles(cluster, 1, gone.topicId);
@@ -146,7 +147,7 @@ describe("topic creation and deletion", () => {
     expect(await cluster.at(1).read(flights)).toEqual(["a"]);
   });
 
-  test("stray logs are quarantined even if no topic is left", async () => {
+  test("a topic that is deleted while its broker is down leaves no files", async () => {
     const cluster = await TestCluster.start([1]);
     const flights = await cluster.topic("flights");
     await cluster.at(1).produce(flights, ["a"]);
@@ -154,9 +155,7 @@ describe("topic creation and deletion", () => {
     cluster.controller.run({ kind: "deleteTopics", names: ["flights"], topicIds: [] });
     await cluster.startBroker(1);
     await cluster.time.advance(50);
-    const [path, ...others] = dataFiles(cluster, 1, flights.topicId);
-    expect(path).toMatch(/-stray\/0+\.log$/);
-    expect(others).toEqual([]);
+    expect(dataFiles(cluster, 1, flights.topicId)).toEqual([]);
   });
 
   test("added partitions get a leader, and config changes apply immediately", async () => {

@@ -15,8 +15,6 @@ export interface MetadataChange {
   readonly image: Image;
   /** The offset of the first entry that is not in the image. */
   readonly nextOffset: Offset;
-  /** True if the delta compares two images, so that no record explains what is missing. */
-  readonly isSnapshot: boolean;
 }
 
 export interface MetadataFeedOptions {
@@ -88,7 +86,7 @@ export class MetadataFeed {
     this.#image = snapshot.image;
     this.#nextOffset = snapshot.nextOffset;
     this.#leadershipId = part.leadershipId;
-    this.#publish(deltaBetween({ before, after: this.#image }), { isSnapshot: true });
+    this.#publish(deltaBetween({ before, after: this.#image }));
     this.#onReplayed(this.#nextOffset);
   }
 
@@ -110,13 +108,13 @@ export class MetadataFeed {
     if (newEntries.length > 0) this.#leadershipId = newEntries.at(-1)?.leadershipId;
     if (applied !== null) {
       this.#image = applied.image;
-      this.#publish(applied.delta, { isSnapshot: false });
+      this.#publish(applied.delta);
     }
     this.#onReplayed(nextOffset);
   }
 
-  #publish(delta: MetadataDelta, { isSnapshot }: Pick<MetadataChange, "isSnapshot">): void {
-    this.#onChange({ delta, image: this.#image, nextOffset: this.#nextOffset, isSnapshot });
+  #publish(delta: MetadataDelta): void {
+    this.#onChange({ delta, image: this.#image, nextOffset: this.#nextOffset });
   }
 }
 

@@ -1,4 +1,5 @@
 import {
+  assert,
   type BrokerEpoch,
   Budget,
   type Clock,
@@ -175,6 +176,16 @@ export class ReplicaLogs {
     return undefined;
   }
 
+  /** Returns true if the log is corrupt. Unlike `corruptionOf`, it searches offline directories. */
+  isCorrupt(id: LogId): boolean {
+    return !this.#operations.has(id) && this.#directoryOfCorrupt(id) !== undefined;
+  }
+
+  /** True if a directory has lost its list of logs, so that a missing log may have been there. */
+  get hasLostInventory(): boolean {
+    return this.#directories.some(({ inventoryLoss }) => inventoryLoss !== null);
+  }
+
   /** Returns why the log is offline, or undefined if it is healthy or does not exist. */
   logOutageOf(id: LogId): LogOutage | undefined {
     const corruption = this.corruptionOf(id);
@@ -217,14 +228,10 @@ export class ReplicaLogs {
     return failure("KAFKA_STORAGE_ERROR", "No log directory of this broker is online");
   }
 
-  /**
-   * Handles a log that should exist according to the metadata but was not found. If a directory has
-   * lost its list of logs, the log may have been there, so it is recorded as corrupt. Otherwise the
-   * log was never created, and the result is null.
-   */
-  markMissing(id: LogId): Promise<Failure | null> | null {
+  /** Records a missing log as corrupt in a directory that has lost its list of logs. */
+  markMissing(id: LogId): Promise<Failure | null> {
     const directory = this.#directories.find(({ inventoryLoss }) => inventoryLoss !== null);
-    if (directory === undefined) return null;
+    assert(directory !== undefined, "a directory must have lost its list of logs");
     const marking = this.#operations.run(id, () => directory.markMissing(id));
     this.#markings.push(marking);
     return marking;

@@ -49,19 +49,19 @@ export class TieredStateRebuilder {
     this.#isStopped = true;
   }
 
-  /**
-   * Returns true if the replica may lead. Otherwise starts the downloads, after which the partition
-   * manager assigns the role again.
-   */
-  prepare(partition: Partition): boolean {
-    if (this.#running.has(partition)) return false;
-    if (!this.#isWaiting(partition)) return true;
-    this.#queued.add(partition);
-    this.#startQueued();
-    return false;
+  /** Returns true if the elected leader has to wait for a download. */
+  isPending(partition: Partition): boolean {
+    return this.#running.has(partition) || this.#isWaiting(partition);
   }
 
-  /** Returns the producer state with which a diverged log restarts, once `prepare` allows that. */
+  /** Starts the next download, after which the replica's state is decided again. */
+  start(partition: Partition): void {
+    if (this.#running.has(partition)) return;
+    this.#queued.add(partition);
+    this.#startQueued();
+  }
+
+  /** Returns the producer state with which a diverged log restarts, once nothing is pending. */
   takeProducers(partition: Partition): LogSnapshot | null {
     const downloaded = this.#producers.get(partition);
     this.#producers.delete(partition);
@@ -116,8 +116,8 @@ export class TieredStateRebuilder {
     this.#running.delete(partition);
     const isOver = this.#running.size === 0 && !this.#isWaiting(partition);
     if (isOver) this.error = null;
-    // The end of exclusive work makes the manager assign the role, which retries a failure.
-    partition.exclusively(() => Promise.resolve());
+    // If the download has failed, the lifecycle starts it again.
+    partition.decideAgain();
     this.#startQueued();
   }
 

@@ -170,7 +170,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     const isReady = !this.#partition.isBusy && this.#log.online;
     if (!isReady || follower.phase === "truncating") return null;
     const position = beginAttach(follower, { log: this.#log, brokerEpoch });
-    this.#partition.attachedEpoch = follower.leaderEpoch;
+    this.#partition.onAttach(follower.leaderEpoch);
     this.#probeId = 0;
     return this.#report(position, position.attachId);
   }
@@ -354,7 +354,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#truncate(action, options);
   }
 
-  /** Truncates the log. When the partition is idle again, `PartitionManager` calls `follow`. */
+  /** Truncates the log. When the partition is idle again, `ReplicaLifecycle` calls `follow`. */
   #truncate(action: Truncation, { producers, fill, isOutdated = false }: TruncationOptions): void {
     this.releaseCredit();
     const log = this.#log;
@@ -377,7 +377,7 @@ export class FollowerReplica implements Role, ReadableReplica {
         await log.truncateTo(at).catch((error: unknown) => this.#partition.awaitRepair(error));
       });
       if (!isPrepared) return truncated(follower, log);
-      if (action.kind === "restart") this.#partition.mayBeRolledBack = false;
+      if (action.kind === "restart") this.#partition.onLogRestarted();
       this.#partition.retainCleanedByAll();
       if (log.online) fill?.(); // A truncation also completes on a log that is being closed.
       truncated(follower, log);

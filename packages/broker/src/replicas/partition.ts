@@ -1,13 +1,7 @@
-import { assert, type Failure, type Offset, sleep } from "@sordini/base";
+import { type Epoch, type Failure, type Offset, sleep } from "@sordini/base";
 import { isInternalTopic, type PartitionRef, type TopicConfig } from "@sordini/metadata";
 import type { RemotePointer } from "@sordini/model";
-import {
-  type CleaningProgress,
-  newReplica,
-  noCleaningProgress,
-  type Replica,
-  takeOffline,
-} from "@sordini/replication";
+import { type CleaningProgress, noCleaningProgress, type Replica } from "@sordini/replication";
 import {
   LogClosedError,
   LogCorruptError,
@@ -17,15 +11,15 @@ import {
 import type { PartitionFailure } from "../api.ts";
 import type { RemoteReader } from "../downloads/remote-reader.ts";
 import { slowRetryMs } from "../limits.ts";
-import { type ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
+import type { ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
 /** The services that a partition needs from the broker. */
 export interface PartitionHost {
   readonly producerState: ProducerStateContext;
   remotePointerOf(ref: PartitionRef): RemotePointer | undefined;
   readonly hasObjectStore: boolean;
-  /** Called when all exclusive work has finished, so that metadata can be applied again. */
-  onIdle(partition: Partition): void;
+  /** Called when exclusive work or a download has finished, so that the lifecycle continues. */
+  decideAgain(partition: Partition): void;
   /** Called when the log has gone offline and no error has been recorded for it yet. */
   onCorrupt(partition: Partition): void;
   /** Called when a log has been opened with segments that need a repair. */
@@ -72,40 +66,35 @@ export interface ReplicaView {
 
 /**
  * This broker's replica of one partition. It holds what outlasts a role: the configuration, the
- * log, the producer state and the queue of exclusive work. `PartitionManager` assigns its roles.
+ * log, the producer state and the queue of exclusive work. Only the code in `partition/` changes
+ * its abstract fields, as the lifecycle decides (docs/design/replica-lifecycle.md).
  */
-export class Partition implements ReplicaView {
+export abstract class Partition implements ReplicaView {
   readonly ref: PartitionRef;
   readonly topicName: string;
   /** True for an internal topic, which clients may only read. */
   readonly isInternal: boolean;
-  readonly #host: PartitionHost;
-  log: PartitionLog | null = null;
+  protected readonly host: PartitionHost;
+  abstract readonly log: PartitionLog | null;
   /** The producer state of `log`. It is null exactly when `log` is. */
-  producers: ProducerStateManager | null = null;
-  role: Role = new IdleRole(newReplica(0));
+  abstract readonly producers: ProducerStateManager | null;
+  abstract readonly role: Role;
   /** The error for clients if the log is offline or could not be opened. */
-  logError: Failure | null = null;
-  config: TopicConfig;
+  abstract readonly logError: Failure | null;
+  abstract readonly config: TopicConfig;
   /** The pointer in the latest metadata, even if this broker has no object store. */
   remotePointer: RemotePointer | undefined;
   /** How far the cleaner's passes in this process may have read, including a running one. */
   cleanerReadEnd: Offset = 0;
-  /** The last leader epoch in which this replica sent an attach request, or -1. */
-  attachedEpoch = -1;
-  /** The partition epoch in which this replica proposed to leave the ISR, or -1. */
-  leaveProposedEpoch = -1;
-  /** The latest leader epoch in which this broker has seen that it is one of the replicas. */
-  assignedEpoch = -1;
   /**
    * True if the log has records from an earlier process or leader epoch, and has not been in the
    * ISR since. They may come from a disk that was rolled back, either this one or a leader's.
    */
-  mayBeRolledBack = false;
+  abstract readonly mayBeRolledBack: boolean;
   /** The number of unfinished operations that raise the log start or the local start. */
   runningDeletions = 0;
   /** The `cleanedByAll` offset of earlier leader epochs, which may not be stored yet. */
-  #inheritedCleanedByAll: Offset = 0;
+  protected inheritedCleanedByAll: Offset = 0;
   /** True while a follower loads its producer state, or waits to retry a failed load. */
   #isFollowerLoadPending = false;
   #workCount = 0;
@@ -113,15 +102,13 @@ export class Partition implements ReplicaView {
 
   constructor(
     { ref, topicName }: { readonly ref: PartitionRef; readonly topicName: string },
-    config: TopicConfig,
     host: PartitionHost,
   ) {
     this.ref = ref;
     this.topicName = topicName;
     this.isInternal = isInternalTopic(topicName);
-    this.config = config;
     this.remotePointer = host.remotePointerOf(ref);
-    this.#host = host;
+    this.host = host;
   }
 
   get name(): string {
@@ -144,7 +131,7 @@ export class Partition implements ReplicaView {
   lowestLogStartOf(log: PartitionLog): Offset {
     const pointer = this.remotePointer;
     if (pointer?.isTiered === true) return pointer.logStart;
-    if (!this.#host.hasObjectStore || this.isInternal) return log.logStart;
+    if (!this.host.hasObjectStore || this.isInternal) return log.logStart;
     return Math.min(pointer?.logStart ?? 0, log.logStart);
   }
 
@@ -163,14 +150,14 @@ export class Partition implements ReplicaView {
   get cleanedByAll(): Offset {
     const { replica, log } = this;
     const current = replica.role === "offline" ? 0 : replica.tombstoneBounds.cleanedByAll;
-    return Math.max(current, this.#inheritedCleanedByAll, log?.cleanedByAll.offset ?? 0);
+    return Math.max(current, this.inheritedCleanedByAll, log?.cleanedByAll.offset ?? 0);
   }
 
   /** Returns `cleanedByAll` within the log. Call it before a role change and after a truncation. */
   retainCleanedByAll(): Offset {
     const logEnd = this.log?.logEnd ?? 0;
-    this.#inheritedCleanedByAll = Math.min(this.cleanedByAll, logEnd);
-    return this.#inheritedCleanedByAll;
+    this.inheritedCleanedByAll = Math.min(this.cleanedByAll, logEnd);
+    return this.inheritedCleanedByAll;
   }
 
   /**
@@ -185,7 +172,7 @@ export class Partition implements ReplicaView {
 
   /** Tells the cleaner that a fetch is waiting for it. */
   requestCleaning(): void {
-    this.#host.onCleaningNeeded(this);
+    this.host.onCleaningNeeded(this);
   }
 
   /** How far the log is compacted. Records below the log start offset count as compacted. */
@@ -197,35 +184,15 @@ export class Partition implements ReplicaView {
     return { cleanedEnd, heldTombstoneEnd, storedCleanedByAll: log.cleanedByAll.offset };
   }
 
-  /** Installs the log after it has been opened or created. */
-  open(log: PartitionLog): void {
-    assert(this.log === null, "the replica already has a log");
-    this.log = log;
-    this.logError = null;
-    this.#inheritedCleanedByAll = 0;
-    this.role = new IdleRole(newReplica(log.logStart));
-    this.producers = new ProducerStateManager(log, this, this.#host.producerState);
-    if (log.integrity.hasSuspects) this.#host.onSuspect(log);
-  }
+  /** Called when the follower sends an attach request in `leaderEpoch`. */
+  abstract onAttach(leaderEpoch: Epoch): void;
 
-  /** Releases the log, so that it can be replaced. */
-  close(): void {
-    this.log = null;
-    this.producers?.unload();
-    this.producers = null;
-  }
+  /** Called when the follower has emptied its log, to copy the leader's. */
+  abstract onLogRestarted(): void;
 
-  /** Switches to another role. Requests waiting on the previous role fail with `error`. */
-  setRole(role: Role, error: PartitionFailure): void {
-    const before = this.role;
-    this.role = role;
-    before.end(error);
-  }
-
-  /** Ends the current role. The replica stays idle until the next leader epoch. */
-  goOffline(error: PartitionFailure): void {
-    this.setRole(new IdleRole(takeOffline(this.replica).replica), error);
-    this.producers?.unload();
+  /** Makes the lifecycle consult its table again, because a fact has changed. */
+  decideAgain(): void {
+    this.host.decideAgain(this);
   }
 
   /** True while exclusive work is queued or running. The role must not change during that time. */
@@ -241,7 +208,7 @@ export class Partition implements ReplicaView {
       .catch((error: unknown) => this.failed(error))
       .then(() => {
         this.#workCount -= 1;
-        if (this.#workCount === 0) this.#host.onIdle(this);
+        if (this.#workCount === 0) this.decideAgain();
       });
   }
 
@@ -251,7 +218,7 @@ export class Partition implements ReplicaView {
    */
   async awaitRepair(error: unknown): Promise<void> {
     if (!(error instanceof LogCorruptError) || this.log?.online !== true) throw error;
-    await sleep(this.#host.producerState.timers, slowRetryMs);
+    await sleep(this.host.producerState.timers, slowRetryMs);
   }
 
   /** Reports failed work on the log. Rethrows anything but a storage error, since that is a bug. */
@@ -263,7 +230,7 @@ export class Partition implements ReplicaView {
       const { hasSuspects, corruptRanges } = this.log.integrity;
       if (hasSuspects || corruptRanges.length > 0) return;
     }
-    this.#host.failed(this, asStorageError(error));
+    this.host.failed(this, asStorageError(error));
   }
 
   /**
@@ -289,7 +256,7 @@ export class Partition implements ReplicaView {
   onProgress(): void {
     const { log } = this;
     if (log === null) return;
-    if (!log.online && this.logError === null) this.#host.onCorrupt(this);
+    if (!log.online && this.logError === null) this.host.onCorrupt(this);
     this.role.onProgress();
     this.loadProducersAsFollower();
     this.producers?.onProgress()?.catch((error: unknown) => this.failed(error));
@@ -304,34 +271,6 @@ export class Partition implements ReplicaView {
   /** Stores the producer state if that shortens the next start. Errors are logged. */
   async beforeShutdown(): Promise<void> {
     await this.producers?.snapshotBeforeShutdown()?.catch((error: unknown) => this.failed(error));
-  }
-
-  /**
-   * Returns true if the replica can lead. Otherwise the partition is busy until it has loaded its
-   * producer state and deleted the records below `start`, which must be committed. A leader that
-   * cannot write needs the producer state too, because it holds the last stable offset.
-   */
-  prepareToLead(start: Offset): boolean {
-    const { log, replica } = this;
-    const wasOnline = log?.online === true;
-    const mustDelete = wasOnline && replica.role === "offline" && log.logStart < start;
-    if (!mustDelete && this.producers?.table !== null) return true;
-    if (mustDelete && replica.highWatermark < start) {
-      this.role = new IdleRole({ ...replica, highWatermark: start });
-    }
-    this.exclusively(async () => {
-      try {
-        await this.producers?.load({ asLeader: true });
-        if (mustDelete) await this.raiseLogStart(start);
-      } catch (error) {
-        this.failed(error);
-        // A log that has just gone offline must be handled now. Any other load will be retried.
-        if (wasOnline && this.log?.online !== true) return;
-        const { timers } = this.#host.producerState;
-        await sleep(timers, slowRetryMs);
-      }
-    });
-    return false;
   }
 
   /**
@@ -350,20 +289,7 @@ export class Partition implements ReplicaView {
     };
     producers.load({ asLeader: false }).then(loadAgainIfNeeded, (error: unknown) => {
       this.failed(error);
-      this.#host.producerState.timers.after(slowRetryMs, loadAgainIfNeeded);
+      this.host.producerState.timers.after(slowRetryMs, loadAgainIfNeeded);
     });
   }
-}
-
-/** The role of a replica that has no leader or is waiting for a new leader epoch. */
-export class IdleRole implements Role {
-  readonly state: Replica;
-
-  constructor(state: Replica) {
-    this.state = state;
-  }
-
-  onProgress(): void {}
-
-  end(): void {}
 }

@@ -6,9 +6,11 @@ export default {
   breaks: ["I16", "B41"],
   edits: [
     {
-      file: "packages/broker/src/maintenance/partition-manager.ts",
-      fragment: "if (isMember || partition.attachedEpoch === leaderEpoch) {",
-      replacement: "if (leaderEpoch < 0) {",
+      file: "packages/broker/src/partition/replica-lifecycle.ts",
+      fragment: "return this.#leaveIsr(partition, state);",
+      replacement:
+        "partition.goOffline(this.#notLeaderError(partition));\n" +
+        "return this.#quarantine(partition, { ...state, isr: [], elr: [] });",
     },
   ],
 } satisfies Mutant;

@@ -21,9 +21,9 @@ export default {
   breaks: ["I16", "I17", "I18"],
   edits: [
     {
-      file: "packages/broker/src/maintenance/partition-manager.ts",
-      fragment: "if (isMember || partition.attachedEpoch === leaderEpoch) {",
-      replacement: "if (isMember) {",
+      file: "packages/broker/src/partition/facts.ts",
+      fragment: 'attachedEpoch === state.leaderEpoch ? "attached" : "outside"',
+      replacement: '"outside"',
     },
   ],
 } satisfies Mutant;

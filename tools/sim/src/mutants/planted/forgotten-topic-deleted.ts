@@ -7,9 +7,9 @@ export default {
   breaks: ["I80"],
   edits: [
     {
-      file: "packages/broker/src/maintenance/partition-manager.ts",
-      fragment: "if (isSnapshot) this.#remover.onSnapshot();",
-      replacement: "",
+      file: "packages/broker/src/partition/facts.ts",
+      fragment: "isTopicDeleted(view.image, id.topicId)",
+      replacement: "true",
     },
   ],
 } satisfies Mutant;

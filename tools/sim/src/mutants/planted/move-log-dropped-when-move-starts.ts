@@ -20,12 +20,17 @@ export default {
   breaks: ["I59"],
   edits: [
     {
-      file: "packages/broker/src/maintenance/partition-manager.ts",
+      file: "packages/broker/src/partition/partition-manager.ts",
       fragment: "const isAssigned = state?.replicas.includes(nodeId) === true;",
       replacement:
         "const leaves = state?.leader !== nodeId && " +
         "state?.reassignment?.removing.includes(nodeId);\n" +
         "const isAssigned = state?.replicas.includes(nodeId) === true && !leaves;",
+    },
+    {
+      file: "packages/broker/src/partition/facts.ts",
+      fragment: 'if (completeReplicas(state).includes(nodeId)) return "complete";',
+      replacement: "",
     },
   ],
 } satisfies Mutant;

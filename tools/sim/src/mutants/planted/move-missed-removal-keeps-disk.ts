@@ -20,7 +20,7 @@ export default {
   breaks: ["L11"],
   edits: [
     {
-      file: "packages/broker/src/maintenance/log-remover.ts",
+      file: "packages/broker/src/partition/log-remover.ts",
       fragment: "if (partitions.get(id) !== undefined) continue;",
       replacement: "if (partitionOf(this.#options.view.image, id) !== undefined) continue;",
     },

@@ -20,14 +20,19 @@ export default {
   breaks: ["I59"],
   edits: [
     {
-      file: "packages/broker/src/maintenance/log-remover.ts",
+      file: "packages/broker/src/partition/facts.ts",
       fragment: "if (!isJoining || completeReplicas(state).includes(nodeId)) return false;",
       replacement: "",
     },
     {
-      file: "packages/broker/src/maintenance/log-remover.ts",
+      file: "packages/broker/src/partition/facts.ts",
       fragment: "found.epochs.lastEpoch < possibleRemovalEpochOf(",
       replacement: "-1 < possibleRemovalEpochOf(",
+    },
+    {
+      file: "packages/broker/src/partition/facts.ts",
+      fragment: 'if (completeReplicas(state).includes(nodeId)) return "complete";',
+      replacement: "",
     },
   ],
 } satisfies Mutant;

@@ -18,8 +18,8 @@ export default {
   breaks: ["I44", "I59"],
   edits: [
     {
-      file: "packages/broker/src/maintenance/partition-manager.ts",
-      fragment: "if (this.#remover.isLeftOver(state)) this.#removeLog(partition);",
+      file: "packages/broker/src/partition/partition-manager.ts",
+      fragment: "if (hasOldLog) this.#removeLog(partition);",
       replacement: "",
     },
   ],

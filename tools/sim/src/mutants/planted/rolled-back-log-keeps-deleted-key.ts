@@ -23,8 +23,8 @@ export default {
   breaks: ["I44", "I20"],
   edits: [
     {
-      file: "packages/broker/src/maintenance/partition-manager.ts",
-      fragment: "if (isNewEpoch) partition.mayBeRolledBack = log.logEnd > log.logStart;",
+      file: "packages/broker/src/partition/managed-partition.ts",
+      fragment: "if (isNewEpoch) this.mayBeRolledBack = log.logEnd > log.logStart;",
       replacement: "",
     },
   ],

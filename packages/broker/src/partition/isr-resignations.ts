@@ -7,6 +7,7 @@ import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { IsrManager } from "../replicate/isr-manager.ts";
+import type { ManagedPartition } from "./managed-partition.ts";
 
 export interface IsrResignationsOptions {
   readonly nodeId: NodeId;
@@ -30,13 +31,8 @@ export class IsrResignations {
     this.#stopped = true;
   }
 
-  /** Returns true if another replica could lead instead, possibly after a comparison of logs. */
-  canResign({ replicas }: PartitionState): boolean {
-    return replicas.length > 1;
-  }
-
   /** Proposes the ISR without this broker, at most once in each partition epoch. */
-  resign(partition: Partition, { leaderEpoch, partitionEpoch, isr }: PartitionState): void {
+  resign(partition: ManagedPartition, { leaderEpoch, partitionEpoch, isr }: PartitionState): void {
     if (partition.leaveProposedEpoch === partitionEpoch) return;
     partition.leaveProposedEpoch = partitionEpoch;
     const { log, nodeId } = this.#options;

@@ -2,10 +2,15 @@ import { unreachable } from "@sordini/base";
 import { originalReplicas, type PartitionState } from "@sordini/metadata";
 import type { PartitionAssignment, RoleChange } from "@sordini/replication";
 import type { PartitionFailure } from "../api.ts";
-import { FollowerReplica, type FollowerHost, followerReplicaOf } from "./follower-replica.ts";
-import { LeaderReplica, type LeaderHost, leaderReplicaOf } from "./leader-replica.ts";
-import { IdleRole, type Partition, type PartitionHost } from "./partition.ts";
-import { possibleLossesOf } from "./quarantine.ts";
+import {
+  FollowerReplica,
+  type FollowerHost,
+  followerReplicaOf,
+} from "../replicas/follower-replica.ts";
+import { LeaderReplica, type LeaderHost, leaderReplicaOf } from "../replicas/leader-replica.ts";
+import type { PartitionHost } from "../replicas/partition.ts";
+import { possibleLossesOf } from "../replicas/quarantine.ts";
+import { IdleRole, type ManagedPartition } from "./managed-partition.ts";
 
 /** The services that partitions and their roles need from the broker. */
 export interface ReplicaHosts {
@@ -20,7 +25,7 @@ export interface ReplicaHosts {
  * on it fail with `error`.
  */
 export function switchRole(
-  partition: Partition,
+  partition: ManagedPartition,
   { replica: state, output }: RoleChange,
   { hosts, error }: { readonly hosts: ReplicaHosts; readonly error: PartitionFailure },
 ): void {

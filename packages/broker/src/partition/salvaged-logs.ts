@@ -1,13 +1,39 @@
-import { retryBackoffMs, sleep, type Timers } from "@sordini/base";
+import { type NodeId, retryBackoffMs, sleep, type Timers } from "@sordini/base";
 import { partitionOf, type PartitionState } from "@sordini/metadata";
-import type { PartitionLog } from "@sordini/storage";
+import type { PartitionLog, RangeSource } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import type { OtherReplicas } from "../maintenance/other-replicas.ts";
 import type { IsrManager } from "../replicate/isr-manager.ts";
 
-export interface RecordSalvageOptions {
+export interface SalvageOptions {
   readonly view: ClusterView;
+  readonly otherReplicas: OtherReplicas;
   readonly isr: Pick<IsrManager, "propose">;
   readonly timers: Timers;
+}
+
+/** Marks the log as corrupt if it is a salvaged one, so that it is replaced. */
+export function giveUpSalvagedLog(log: PartitionLog | undefined): void {
+  if (log?.integrity.isSalvaged !== true) return;
+  log.integrity.markCorrupt("`sordini log repair` dropped records that the leader may have");
+}
+
+/** Copies what the other replicas have, and resolves to the brokers that did not respond. */
+export async function fillHoles(log: PartitionLog, options: SalvageOptions): Promise<NodeId[]> {
+  const { otherReplicas, view } = options;
+  const unreachable = new Set<NodeId>();
+  const sourceOf = (id: NodeId): RangeSource => ({
+    read: async (range) => {
+      if (unreachable.has(id)) return null;
+      const copy = await otherReplicas.readRange(id, { ...log.id, ...range, cleanedEndMin: 0 });
+      if (copy === null) unreachable.add(id);
+      return copy;
+    },
+    needsCleaning: () => undefined,
+  });
+  const sources = otherReplicas.sourcesOf(partitionOf(view.image, log.id));
+  await log.integrity.fillHoles(sources.map(sourceOf));
+  return [...unreachable];
 }
 
 /**
@@ -21,7 +47,7 @@ export interface RecordSalvageOptions {
 export async function recordSalvage(
   log: PartitionLog,
   { leader, leaderEpoch }: Pick<PartitionState, "leader" | "leaderEpoch">,
-  { view, isr, timers }: RecordSalvageOptions,
+  { view, isr, timers }: SalvageOptions,
 ): Promise<boolean> {
   let proposedEpoch = -1;
   const onProposalEnded = () => {
