@@ -94,6 +94,15 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Rotate certificates and passwords": "security/rotate",
     Troubleshooting: "security/troubleshooting",
   },
+  Design: {
+    "A replica's lifecycle": "design/replica-lifecycle",
+    "Slow and dead nodes": "design/slow-and-dead-nodes",
+    "Full disks": "design/full-disks",
+    "Paused work": "design/pauses",
+    "The quarantine": "design/quarantine",
+    "Quorum recovery": "design/quorum-recovery",
+    "Features of the broker": "design/broker-features",
+  },
   Reference: {
     "Command line": "reference/cli",
     "SDK API": "reference/sdk",

@@ -33,7 +33,8 @@ interface Removal extends RemovalEvidence {
 
 /**
  * Runs the actions that the table in `replication/src/lifecycle.ts` chooses for the logs that
- * belong to no replica (docs/design/replica-lifecycle.md). No other code deletes a whole log.
+ * belong to no replica (docs/design/replica-lifecycle.md). Only an operator can delete a log in
+ * another way, through `LogQuarantine`.
  */
 export class LogRemover {
   readonly #options: LogRemoverOptions;
