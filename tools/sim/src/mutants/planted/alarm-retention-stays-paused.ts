@@ -8,8 +8,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/retention-manager.ts",
-      fragment: "clock.isSuspect",
-      replacement: "clock.isSuspect || true",
+      fragment: "nowMs: clock.retentionTimeMs",
+      replacement: "nowMs: 0",
     },
   ],
 } satisfies Mutant;
