@@ -107,6 +107,7 @@ export class JobSender {
       } else if (jobs.length > 1) {
         // Sending the records singly keeps one that is refused from blocking the others.
         countMax = 1;
+        rest = rest.filter(({ job }) => isWanted(job));
         continue;
       } else for (const job of jobs.filter(isWanted)) this.#refuse(topic, job, error);
       rest = rest.slice(jobs.length).filter(({ job }) => isWanted(job));
