@@ -51,12 +51,22 @@ export function automaticElection(
   const awaited = awaitedReplicas(state);
   const missing = unreportedReplicas(image, state, context);
   const hasEnough =
-    completeReplicas(state).length > 0 || !awaited.some((id) => missing.includes(id));
+    completeReplicas(state).length > 0 ||
+    !(awaited.some((id) => missing.includes(id)) || mayHaveMovedAway(image, state, context));
   const clean = hasEnough ? elect(state, logs, awaited) : null;
   if (clean !== null || !uncleanAllowed(image, state, context)) return clean;
   const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));
   // A replica that a move is adding may still be empty, so it cannot decide an election alone.
   return elect(state, candidates, originalReplicas(state));
+}
+
+/**
+ * Returns true if the live replicas may be empty because of a move that a quorum recovery has
+ * forgotten. A replica that is away may then have the only copy.
+ */
+function mayHaveMovedAway(image: Image, state: PartitionState, context: ElectionContext): boolean {
+  if (state.quorumRecoveryEpoch === undefined) return false;
+  return checkOnlyEmptyLogs(image, state, context) !== null;
 }
 
 /** Returns the election of the most complete live log, eligible or not, or null. */
