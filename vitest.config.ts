@@ -113,7 +113,8 @@ function kafkaConfig(): ViteUserConfig {
   return { test: { ...settingsOf("nightly", 1), ...timeouts, include, maxWorkers: 1, reporters } };
 }
 
-function settingsOf(tier: Tier, seed: number) {
+/** Returns the settings that all projects of a tier share. */
+export function settingsOf(tier: Tier, seed: number) {
   return {
     provide: { tier, seed, runsFactor: tier === "nightly" ? 10 : 1 },
     // Node runs the sources itself, as in production, and each worker loads them only once. Tests

@@ -323,6 +323,7 @@ const plantedBugs = "tools/sim/src/mutants/planted/";
 const toolEntries = [
   "deploy/helm/sordini/scripts/discover.mjs",
   "vitest.config.ts",
+  "scripts/mutation/suites.ts",
   "scripts/tiers/setup.ts",
   "scripts/slowest-files-reporter.ts",
   "scripts/passed-failed-reporter.ts",

@@ -22,7 +22,10 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npm run sim -- --minutes 10 --profile store" },
     { command: "npm run sim -- --minutes 10 --profile streams" },
   ],
-  "planted-bugs": [{ command: "npm run task sim:mutants" }],
+  "planted-bugs": [
+    { command: "npm run task test:mutation" },
+    { command: "npm run task sim:mutants" },
+  ],
   chaos: [
     { command: "npm run chaos -- --minutes 30 --faults all" },
     { command: "npm run chaos -- --minutes 10 --secure" },

@@ -39,6 +39,7 @@ describe.each([10, 10_000])("after %i elections and broker registrations", (coun
     await cluster.startBroker(1);
     await cluster.time.advance(50);
     expect(await cluster.at(1).produce(ref, ["a"])).not.toHaveProperty("error");
+    expect(cluster.log.lines.filter(({ level }) => level === "warn")).toEqual([]);
   });
 
   test("a replica that was removed while its broker was down is deleted", async () => {

@@ -37,15 +37,27 @@ describe("a quorum recovery that forgets a move", () => {
     expect(await cluster.at(2).read(ref)).toEqual(["a"]);
   });
 
+  test("waits for the replica that has the records, and then completes the move", async () => {
+    const { cluster, ref } = await forgetMove([3]);
+    for (const id of [1, 2, 3]) {
+      await cluster.startBroker(id);
+      await cluster.time.advance(500);
+    }
+    expect(await cluster.at(3).read(ref)).toEqual(["a"]);
+  });
+
   test("keeps the only copy if the operator cancels the move that is now stuck", async () => {
     const { cluster, mover, ref, controller } = await forgetMove([3]);
-    for (const id of [1, 2, 3]) await cluster.startBroker(id);
+    for (const id of [1, 2]) await cluster.startBroker(id);
     controller.run({
       kind: "alterReassignments",
       partitions: [{ topic: "flights", partition: 0, replicas: null }],
       allowReplicationFactorChange: true,
       validateOnly: false,
     });
+    cluster.kill(2);
+    controller.fence(2);
+    await cluster.startBroker(3);
     await cluster.time.advance(500);
     expect(mover.filesOn(3, ref)).toEqual([expect.stringContaining("-stray/")]);
   });

@@ -1,7 +1,7 @@
 import { EpochHistory, type Epoch } from "@sordini/base";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { compareLogs, truncationPoint } from "../src/divergence.ts";
+import { compareLogs, epochEndForConsumer, truncationPoint } from "../src/divergence.ts";
 import type { LogView, Position } from "../src/index.ts";
 import { SimulatedLog } from "./simulated-log.ts";
 
@@ -112,4 +112,20 @@ test("property: the follower keeps exactly the longest common prefix of the two 
     }),
     { numRuns: 500 },
   );
+});
+
+test("a follower that lacks the leader's epoch keeps its earlier one for the next round", () => {
+  expect(truncationPoint(logOf("aaaacc"), { epoch: 2, end: 3 })).toBe(4);
+});
+
+test.each([
+  { log: "bbd", epoch: 2, expected: { epoch: 2, end: 2 } },
+  { log: "bbd", epoch: 3, expected: { epoch: 2, end: 2 } },
+  { log: "bbd", epoch: 4, expected: { epoch: 4, end: 3 } },
+  { log: "bbd", epoch: 5, expected: { epoch: -1, end: -1 } },
+  { log: "bbd", epoch: -1, expected: { epoch: -1, end: -1 } },
+  { log: "aabbd", logStart: 3, epoch: 1, expected: { epoch: 1, end: 3 } },
+  { log: "", epoch: 1, expected: { epoch: 1, end: 0 } },
+])("a consumer learns where epoch $epoch ends in $log", ({ log, logStart, epoch, expected }) => {
+  expect(epochEndForConsumer(logOf(log, logStart), { epoch, leaderEpoch: 4 })).toEqual(expected);
 });

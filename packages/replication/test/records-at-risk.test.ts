@@ -27,3 +27,23 @@ test.each([
 ])("the tail of %j is kept as %s (I80)", (log, status) => {
   expect(recordsAtRisk(logOf(log), 5, losses)?.status).toBe(status);
 });
+
+test("a truncation at the log end puts no record at risk", () => {
+  expect(recordsAtRisk(logOf({}), 10, losses)).toBeNull();
+});
+
+test.each([
+  [
+    "a later epoch",
+    [
+      { epoch: 0, start: 0 },
+      { epoch: 1, start: 5 },
+    ],
+    null,
+  ],
+  ["a gap before the first epoch", [{ epoch: 1, start: 7 }], null],
+  ["an earlier epoch", [{ epoch: 0, start: 0 }], { from: 5, status: "unconfirmed" }],
+])("the first truncated offset decides, if it is in %s", (_, entries, expected) => {
+  const log = { ...logOf({}), epochs: new EpochHistory(entries) };
+  expect(recordsAtRisk(log, 5, { recoveryEpoch: 1, salvageEpoch: 0 })).toEqual(expected);
+});

@@ -1,0 +1,67 @@
+/** A source file that is mutated. Paths are relative to `packages/`. */
+export interface Target {
+  readonly file: string;
+  /** These tests run for each mutant, so they should take a fraction of a second. */
+  readonly tests: readonly string[];
+  /** The share of mutants that must be killed. Some cannot be, because they change no behaviour. */
+  readonly percentMin: number;
+}
+
+/** The files that decide about elections, truncation, deletion, checkpoints and scheduled jobs. */
+export const targets: readonly Target[] = [
+  {
+    file: "metadata/src/plan/elections.ts",
+    tests: ["metadata/test/elections.test.ts"],
+    percentMin: 90,
+  },
+  {
+    file: "metadata/src/plan/log-elections.ts",
+    tests: ["metadata/test/elections.test.ts"],
+    percentMin: 95,
+  },
+  {
+    file: "metadata/src/eligibility.ts",
+    tests: ["metadata/test/elections.test.ts"],
+    percentMin: 95,
+  },
+  {
+    file: "metadata/src/log-comparison.ts",
+    tests: ["metadata/test/log-comparison.test.ts"],
+    percentMin: 90,
+  },
+  {
+    file: "replication/src/divergence.ts",
+    tests: ["replication/test/records-at-risk.test.ts", "replication/test/divergence.test.ts"],
+    percentMin: 95,
+  },
+  {
+    file: "broker/src/replicas/quarantine.ts",
+    tests: ["broker/test/prepare-discard.test.ts"],
+    percentMin: 95,
+  },
+  {
+    file: "storage/src/log/log-truncator.ts",
+    tests: ["storage/test/truncation.test.ts"],
+    percentMin: 80,
+  },
+  {
+    file: "replication/src/lifecycle.ts",
+    tests: ["replication/test/lifecycle.test.ts"],
+    percentMin: 98,
+  },
+  {
+    file: "storage/src/journal/checkpointer.ts",
+    tests: ["storage/test/checkpointer.test.ts"],
+    percentMin: 90,
+  },
+  {
+    file: "storage/src/recovery/recovery-plan.ts",
+    tests: ["storage/test/recovery-plan.test.ts"],
+    percentMin: 95,
+  },
+  {
+    file: "broker/src/scheduler/job-sender.ts",
+    tests: ["broker/test/job-sender.test.ts"],
+    percentMin: 90,
+  },
+];
