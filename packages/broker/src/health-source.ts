@@ -1,3 +1,4 @@
+import type { Resource } from "@sordini/metadata";
 import {
   type BrokerReport,
   examplesMax,
@@ -25,7 +26,16 @@ export interface HealthScope {
   /** Whether the caller may see the name of a topic. */
   readonly mayName: (topic: string) => boolean;
   readonly mayNameGroup: (groupId: string) => boolean;
+  /** Whether the caller may see the configs of a topic or a group. */
+  readonly mayDescribeConfigs: (resource: Resource) => boolean;
 }
+
+/** The permissions of a caller to which no ACL applies. */
+export const everythingVisible: Omit<HealthScope, "pause"> = {
+  mayName: () => true,
+  mayNameGroup: () => true,
+  mayDescribeConfigs: () => true,
+};
 
 /**
  * Counts the items that `describe` selects, in time slices. It keeps the `text` of the first few

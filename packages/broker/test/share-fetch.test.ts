@@ -327,24 +327,33 @@ test("a failed record that is deleted meanwhile still gets a dead letter", async
   expect(letters.map(({ value }) => value && utf8Decode(value))).toEqual([null, "kept"]);
 });
 
-test("health describes a queue only to callers who may describe its group and topics", async () => {
-  let hiddenType = "";
+test("health shows a queue and its configs only to callers who may describe them", async () => {
+  let denied = "";
   const given = await TestCluster.start([]);
   given.brokerOptions = {
     authorizer: {
-      authorize: (_, { resource }) => resource.type !== hiddenType,
+      authorize: (_, { resource, operation }) => resource.type !== denied && operation !== denied,
       authorizeAny: () => true,
     },
   };
   for (const id of [1, 2, 3]) await given.startBroker(id);
-  const { cluster, add } = await start({}, { given });
+  const { cluster, add } = await start(
+    { "errors.deadletterqueue.topic.name": "dlq.jobs" },
+    { given },
+  );
   await add("a", "b");
   const inspect = () =>
     settled(
       cluster,
       cluster.broker(2).api.describeClusterHealth({ brokerId: null }, callFrom("test")),
     );
-  const queue = { group: groupId, workers: 0, waiting: 2, isPartial: false };
+  const deadLetterTopic = { name: "dlq.jobs" };
+  const queue = { group: groupId, workers: 0, waiting: 2, isPartial: false, deadLetterTopic };
   expect(await inspect()).toMatchObject({ queues: [queue] });
-  for (hiddenType of ["group", "topic"]) expect(await inspect()).toMatchObject({ queues: [] });
+  denied = "describeConfigs";
+  const topics = [{ name: "jobs", retentionMs: -1, messageBytesMax: 0 }];
+  expect(await inspect()).toMatchObject({
+    queues: [{ ...queue, isPartial: true, topics, deadLetterTopic: null }],
+  });
+  for (denied of ["group", "topic"]) expect(await inspect()).toMatchObject({ queues: [] });
 });

@@ -1,5 +1,5 @@
 import { type Clock, isFailure, type Millis, type NodeId, sleep } from "@sordini/base";
-import { partitionOf, topicByName } from "@sordini/metadata";
+import { groupResource, partitionOf, topicByName, topicResource } from "@sordini/metadata";
 import { type QueueFacts, scheduleOverdueMs } from "@sordini/model/health";
 import type { Components } from "../components.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -21,6 +21,8 @@ import {
 const deadLetterWaitMs = 1_500;
 /** How long a broker may take to respond. The queues of a slower one count as not checked. */
 const responseMs = 750;
+/** These values raise no finding. They replace the configs that the caller may not describe. */
+const noConfig = { retentionMs: -1, messageBytesMax: 0 };
 
 type Backlogs = Map<QueuePartitionProgress, Backlog>;
 
@@ -64,12 +66,18 @@ export async function inspectQueues(core: Components, scope: HealthScope): Promi
     const partitions = queue.topics.flatMap((topic) => topic.partitions);
     const isUnknown = (each: QueuePartitionProgress) =>
       (backlogs.get(each)?.ageMs ?? null) === null;
-    const target = view.shareGroupSettings(queue.groupId).deadLetterTopic;
+    const facts = backlogFacts(view, queue, backlogs);
+    const hidden = facts.topics.filter(
+      ({ name }) => !scope.mayDescribeConfigs(topicResource(name)),
+    );
+    const lacksRetention = hidden.length > 0 && facts.waiting > 0;
     return {
-      ...backlogFacts(view, queue, backlogs),
-      isPartial: partitions.some(isUnknown) || (later !== null && again === undefined),
+      ...facts,
+      topics: facts.topics.map((each) => (hidden.includes(each) ? { ...each, ...noConfig } : each)),
+      isPartial:
+        lacksRetention || partitions.some(isUnknown) || (later !== null && again === undefined),
       isDeadLetteringStuck: again !== undefined && isStuck(queue, again),
-      deadLetterTopic: target && scope.mayName(target) ? targetFacts(view, target) : null,
+      deadLetterTopic: deadLetterFacts(view, queue.groupId, scope),
     };
   });
 }
@@ -148,7 +156,14 @@ function backlogFacts(view: ClusterView, queue: QueueProgress, backlogs: Backlog
   return { group: queue.groupId, workers: queue.memberCount, waiting, expired, topics };
 }
 
-function targetFacts(view: ClusterView, name: string): QueueFacts["deadLetterTopic"] {
+function deadLetterFacts(
+  view: ClusterView,
+  groupId: string,
+  { mayDescribeConfigs }: HealthScope,
+): QueueFacts["deadLetterTopic"] {
+  const name = view.shareGroupSettings(groupId).deadLetterTopic;
+  if (!name || ![groupResource(groupId), topicResource(name)].every(mayDescribeConfigs))
+    return null;
   if (topicByName(view.image, name) === undefined) return { name, config: null };
   const config = {
     acceptsDeadLetters: view.topicSetting(name, "errors.deadletterqueue.group.enable"),

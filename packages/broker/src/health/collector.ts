@@ -9,7 +9,12 @@ import {
   type InspectedCluster,
 } from "@sordini/model/health";
 import { yieldToEventLoop } from "@sordini/storage";
-import type { ClusterHealthSource, HealthScope, HealthSource } from "../health-source.ts";
+import {
+  type ClusterHealthSource,
+  everythingVisible,
+  type HealthScope,
+  type HealthSource,
+} from "../health-source.ts";
 import { entriesPerStepMax, healthReportersMax, internalTimeoutMs } from "../limits.ts";
 import { type CallPeer, serving } from "../peer-calls.ts";
 import {
@@ -105,8 +110,7 @@ export class HealthCollector {
     let steps = 0;
     return {
       pause: () => (++steps % entriesPerStepMax === 0 ? yieldToEventLoop(timers) : undefined),
-      mayName: () => true,
-      mayNameGroup: () => true,
+      ...everythingVisible,
     };
   }
 }

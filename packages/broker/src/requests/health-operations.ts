@@ -1,6 +1,6 @@
 import { auditedCluster, clusterResource, groupResource, topicResource } from "@sordini/metadata";
 import type { CallRequest, CallResponse } from "@sordini/model/calls";
-import type { HealthScope } from "../health-source.ts";
+import { everythingVisible, type HealthScope } from "../health-source.ts";
 import type { ClusterInspectionRequest } from "../health/cluster-inspection.ts";
 import { operation } from "./operation.ts";
 import { onCluster, type Rule } from "./rules.ts";
@@ -12,8 +12,6 @@ interface InspectionRequest {
   readonly visible?: Omit<HealthScope, "pause">;
 }
 
-const everything = { mayName: () => true, mayNameGroup: () => true };
-
 /** Describes what is wrong in the metadata. Without an active controller it responds after 2 s. */
 export const describeClusterHealth = operation<
   ClusterInspectionRequest & InspectionRequest,
@@ -21,7 +19,7 @@ export const describeClusterHealth = operation<
 >({
   authorize: namingVisibleTopics(),
   cost: (_, { view }) => view.topics().reduce((sum, { partitions }) => sum + partitions.size, 0),
-  handle({ visible = everything, ...selection }, { core, context, pause, releaseSlot }) {
+  handle({ visible = everythingVisible, ...selection }, { core, context, pause, releaseSlot }) {
     releaseSlot();
     const { listener } = context.caller;
     return core.health.inspect({ ...selection, listener }, { pause, ...visible });
@@ -32,7 +30,7 @@ export const describeClusterHealth = operation<
 export const describeBrokerHealth = operation<InspectionRequest, CallResponse<"inspectBroker">>({
   authorize: namingVisibleTopics(),
   cost: (_, { partitions }) => [...partitions].length,
-  async handle({ visible = everything }, { core, pause, releaseSlot }) {
+  async handle({ visible = everythingVisible }, { core, pause, releaseSlot }) {
     // A disk that hangs must not block the large requests of other clients.
     releaseSlot();
     const report = await core.health.report({ pause, ...visible });
@@ -47,7 +45,7 @@ export const listQuarantine = operation<
 >({
   authorize: namingVisibleTopics(),
   cost: "query",
-  handle: ({ nodeIds, visible = everything }, { core }) =>
+  handle: ({ nodeIds, visible = everythingVisible }, { core }) =>
     core.quarantines.list(nodeIds, visible.mayName),
 });
 
@@ -62,15 +60,16 @@ export const deleteQuarantined = operation<
   handle: (request, { core, context }) => core.quarantines.delete(request, context.timeoutMs),
 });
 
-/** Requires Describe on the cluster, and tells the handler which topics and groups it may name. */
+/** Requires Describe on the cluster, and tells the handler what else the caller may see. */
 function namingVisibleTopics<Request extends InspectionRequest, Response>(): Rule<
   Request,
   Response
 > {
   return (request, permissions) => {
-    const visible = {
-      mayName: (topic: string) => permissions.allows("describe", topicResource(topic)),
-      mayNameGroup: (groupId: string) => permissions.allows("describe", groupResource(groupId)),
+    const visible: Omit<HealthScope, "pause"> = {
+      mayName: (topic) => permissions.allows("describe", topicResource(topic)),
+      mayNameGroup: (groupId) => permissions.allows("describe", groupResource(groupId)),
+      mayDescribeConfigs: (resource) => permissions.allows("describeConfigs", resource),
     };
     return permissions.check("describe", clusterResource) ?? { request: { ...request, visible } };
   };

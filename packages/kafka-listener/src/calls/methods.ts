@@ -151,5 +151,3 @@ function ofRegistry<Name extends RegistryLeaderOperation>(name: Name): Method<Na
     return operation(request, context, encode);
   };
 }
-
-/** Omits the directory ids, which would let the caller impersonate a controller (docs/adr/0021). */

@@ -160,7 +160,7 @@ export interface PartitionGroup extends Sample {
 /** A share group. */
 export interface QueueFacts {
   readonly group: string;
-  /** True if a broker did not provide some of the values. */
+  /** True if a broker did not provide some of the values, or the caller may not see them. */
   readonly isPartial?: boolean;
   readonly workers: number;
   /** The number of unfinished jobs. */

@@ -21,7 +21,8 @@ export function skippedQueues(
   const total = reports.reduce((sum, { queueCount = 0 }) => sum + queueCount, 0);
   const checked = queues.filter(({ isPartial }) => isPartial !== true).length;
   if (checked >= total) return [];
-  const cause = "You may not describe the others, or their brokers did not respond in time.";
+  const cause =
+    "You may not describe the others or their configs, or their brokers did not respond in time.";
   return [{ checks: ["queues"], reason: `${checked} of ${total} queues were checked. ${cause}` }];
 }
 
