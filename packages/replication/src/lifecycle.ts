@@ -17,7 +17,7 @@ export interface ReplicaFacts {
    * - "salvaged": `sordini log repair` has dropped corrupt records, which left holes.
    * - "corrupt": The log is corrupt or lost, and cannot be repaired in place.
    * - "full": The disk has no space for appends, but can be read.
-   * - "failed": The disk has failed.
+   * - "failed": The disk has failed, or it is full and the log is corrupt or salvaged.
    * - "intact": The log can be read and written.
    */
   readonly log:
@@ -70,7 +70,7 @@ export interface UnassignedLogFacts {
    * - "nothing": None of these is recorded.
    */
   readonly metadata: "topicDeleted" | "removed" | "complete" | "nothing";
-  /** A log is "empty" if it has never had a record. */
+  /** A log is "empty" if it has never had a record, or no longer exists. */
   readonly log: "empty" | "records" | "corrupt";
   /** True if the log predates a quorum recovery, and the ISR has at most one member. */
   readonly mayBeOnlyCopy: boolean;

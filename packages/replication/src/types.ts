@@ -188,7 +188,7 @@ export interface FollowerProgress {
 
 export interface Follower {
   readonly role: "follower";
-  /** They change only with the leader epoch. */
+  /** The committed records that the leader may lack. This changes only with the leader epoch. */
   readonly losses: PossibleLosses;
   readonly nodeId: NodeId;
   readonly leader: NodeId;

@@ -176,9 +176,12 @@ export class ReplicaLogs {
     return undefined;
   }
 
-  /** Returns true if the log is corrupt. Unlike `corruptionOf`, it searches offline directories. */
+  /**
+   * Returns true if the log is corrupt. Unlike `corruptionOf`, it includes offline directories, and
+   * a log that is being quarantined, because that may still fail.
+   */
   isCorrupt(id: LogId): boolean {
-    return !this.#operations.has(id) && this.#directoryOfCorrupt(id) !== undefined;
+    return this.#directoryOfCorrupt(id) !== undefined;
   }
 
   /** True if a directory has lost its list of logs, so that a missing log may have been there. */
@@ -190,7 +193,7 @@ export class ReplicaLogs {
   logOutageOf(id: LogId): LogOutage | undefined {
     const corruption = this.corruptionOf(id);
     if (corruption !== undefined) return { kind: "corrupt", reason: corruption };
-    const directory = this.#directoryOf(id) ?? this.#directories[0];
+    const directory = this.#directoryOf(id) ?? this.#directoryOfCorrupt(id) ?? this.#directories[0];
     const kind = directory?.outage ?? null;
     if (directory === undefined || kind === null) return undefined;
     const wanted = `${Math.ceil(directory.requiredFreeBytes / 2 ** 20)} MiB`;

@@ -139,7 +139,7 @@ function unopenedLogFactOf(
     return hasBetterCopy ? "superseded" : "unopened";
   }
   // A corrupt log in an offline directory can be neither opened nor quarantined.
-  if (logs.isCorrupt(state)) return "failed";
+  if (logs.isCorrupt(state) && logs.logOutageOf(state) !== undefined) return "failed";
   const isNewPartition = state.partitionEpoch === 0 && state.leaderEpoch === 0;
   return logs.hasLostInventory && !isNewPartition ? "unlisted" : "absent";
 }
@@ -148,8 +148,9 @@ function openLogFactOf(log: PartitionLog, logs: ReplicaLogs): ReplicaFacts["log"
   if (log.online) return log.integrity.isSalvaged ? "salvaged" : "intact";
   const kind = logs.logOutageOf(log.id)?.kind ?? "failed";
   if (kind !== "exhausted") return kind;
-  // The holes of a salvaged log cannot be filled on a full disk, and consumers would skip them.
-  return log.integrity.isSalvaged ? "failed" : "full";
+  // A full disk can neither replace a corrupt log nor fill the holes of a salvaged one, which
+  // consumers would skip. Such a log must not become a read-only leader.
+  return log.integrity.isSalvaged || logs.isCorrupt(log.id) ? "failed" : "full";
 }
 
 function membershipOf(

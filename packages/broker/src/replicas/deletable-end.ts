@@ -7,6 +7,7 @@ import type { LeaderReplica } from "./leader-replica.ts";
 export interface DeletableEnd {
   /** The high watermark. Only committed records may be deleted (I43). */
   readonly end: Offset;
+  /** True if `end` cannot advance, so that a deletion must not wait for it. */
   readonly isEndStalled: boolean;
 }
 
