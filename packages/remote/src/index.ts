@@ -5,3 +5,4 @@ export * from "./documents.ts";
 export * from "./manifest.ts";
 export * from "./names.ts";
 export * from "./object-store.ts";
+export * from "./retries.ts";

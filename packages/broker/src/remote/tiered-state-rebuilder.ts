@@ -122,10 +122,14 @@ export class TieredStateRebuilder {
   }
 
   async #downloadProducers(partition: Partition): Promise<void> {
-    const { view, clock, log } = this.#context;
+    const { view, clock, timers, log } = this.#context;
     const pointer = partition.tieredPointer as RemotePointer;
     const options = { clock, log, expirationMs: view.setting("producer.id.expiration.ms") };
-    const state = await downloadProducers(this.#targetOf(partition), pointer, options);
+    const state = await downloadProducers(
+      { ...this.#targetOf(partition), timers },
+      pointer,
+      options,
+    );
     const content = joinBytes([...encodeProducers(state, clock.monotonicMs())]);
     const snapshot = { end: state.end, epoch: pointer.lastEpoch, content };
     this.#producers.set(partition, { pointer, snapshot });

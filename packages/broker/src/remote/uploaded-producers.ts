@@ -6,7 +6,9 @@ import {
   getManifest,
   getPage,
   type PartitionSource,
+  type RetryPorts,
   walkExtents,
+  withRetries,
 } from "@sordini/remote";
 import { type ProducerSnapshot, ProducerTable } from "@sordini/replication";
 import { asStoreError } from "./context.ts";
@@ -27,9 +29,12 @@ const footerReadsMax = 10;
  * except those that are older than `expirationMs`. Uploads stop at the last stable offset, so every
  * uploaded transaction has ended, even if its marker is not in the copy. Rejects with an
  * ObjectStoreError.
+ *
+ * Each read is retried by itself. If one failure restarted the download, a store that fails one
+ * read in a hundred would keep a partition of a thousand objects without a leader.
  */
 export async function downloadProducers(
-  source: PartitionSource,
+  source: PartitionSource & RetryPorts,
   pointer: RemotePointer,
   { clock, log, expirationMs }: DownloadOptions,
 ): Promise<ProducerSnapshot> {
@@ -39,7 +44,8 @@ export async function downloadProducers(
   // Once an object is recent, all later ones are too, whatever their uploader's clock showed.
   let hasRecent = false;
   const isRecent = (extent: Extent) => hasRecent || extent.uploadedAtMs >= nowMs - expirationMs;
-  const readPage = async (page: Extent) => (isRecent(page) ? getPage(source, page) : []);
+  const readPage = async (page: Extent) =>
+    isRecent(page) ? withRetries(source, () => getPage(source, page)) : [];
   const table = new ProducerTable();
   const waiting: Extent[] = [];
   const replayWaiting = async (): Promise<void> => {
@@ -62,10 +68,14 @@ export async function downloadProducers(
  * Returns the batches that an object's footer lists, or none if the store has lost that footer. No
  * consumer can read such an object, and the operator needs a leader to delete its offsets.
  */
-async function producerBatchesOf(source: PartitionSource, extent: Extent, log: LogSink) {
+async function producerBatchesOf(
+  source: PartitionSource & RetryPorts,
+  extent: Extent,
+  log: LogSink,
+) {
   for (let attempt = 1; ; attempt++) {
     try {
-      return (await getFooter(source, extent)).producerBatches;
+      return (await withRetries(source, () => getFooter(source, extent))).producerBatches;
     } catch (error) {
       const { kind, message: reason } = asStoreError(error);
       if (kind !== "missing" && kind !== "corrupt") throw error;

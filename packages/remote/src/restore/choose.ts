@@ -4,7 +4,8 @@ import { type BackupEntry, getBackup, listBackupEntries } from "../backup-store.
 import type { ReadPorts } from "../documents.ts";
 import { markersPrefix } from "../names.ts";
 import { listAll, ObjectStoreError } from "../object-store.ts";
-import { RestoreError, type SourcePorts, withRetries } from "./ports.ts";
+import { withRetries } from "../retries.ts";
+import { RestoreError, type SourcePorts } from "./ports.ts";
 
 export interface BackupChoice {
   readonly backupId?: string | undefined;

@@ -1,4 +1,4 @@
-import { type AbortSignalLike, type Clock, type Offset, sleep, type Timers } from "@sordini/base";
+import type { Clock, Offset } from "@sordini/base";
 import type {
   Acl,
   ConfigChange,
@@ -10,12 +10,9 @@ import type {
 } from "@sordini/model";
 import type { Compression } from "@sordini/records";
 import type { ReadPorts } from "../documents.ts";
-import { ObjectStoreError } from "../object-store.ts";
+import type { RetryPorts } from "../retries.ts";
 
-export interface SourcePorts extends ReadPorts {
-  readonly timers: Pick<Timers, "after">;
-  readonly signal?: AbortSignalLike | undefined;
-}
+export interface SourcePorts extends ReadPorts, RetryPorts {}
 
 export interface RestorePorts extends SourcePorts {
   readonly target: RestoreTarget;
@@ -82,20 +79,6 @@ export function hasCode(error: unknown, code: string): error is Error {
   return error instanceof Error && "code" in error && error.code === code;
 }
 
-/** Repeats a read while the store is unavailable, or may have corrupted an object in transit. */
-export async function withRetries<T>(ports: SourcePorts, read: () => Promise<T>): Promise<T> {
-  for (let attempt = 1; ; attempt++) {
-    ports.signal?.throwIfAborted();
-    try {
-      return await read();
-    } catch (error) {
-      if (!(error instanceof ObjectStoreError) || attempt >= attemptsMax[error.kind]) throw error;
-    }
-    await sleep(ports.timers, 25 * 2 ** attempt, ports.signal);
-  }
-}
-
-const attemptsMax = { missing: 1, misconfigured: 1, corrupt: 3, unavailable: 8 };
 const concurrency = 8;
 
 /** Runs a few items at a time. After an error, it starts no more and awaits the running ones. */

@@ -5,7 +5,8 @@ import { getBlock, getFooter } from "../data-object.ts";
 import { corruptObject } from "../documents.ts";
 import { type Extent, getManifest, getPage, walkExtents } from "../manifest.ts";
 import { partitionPrefixOf } from "../names.ts";
-import { type SourcePorts, withRetries } from "./ports.ts";
+import { withRetries } from "../retries.ts";
+import type { SourcePorts } from "./ports.ts";
 
 /** One partition of a backup, with the ports to read it. */
 export interface StoredPartition extends SourcePorts, BackupPartition {

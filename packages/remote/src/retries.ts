@@ -1,0 +1,22 @@
+import { type AbortSignalLike, sleep, type Timers } from "@sordini/base";
+import { ObjectStoreError } from "./object-store.ts";
+
+export interface RetryPorts {
+  readonly timers: Pick<Timers, "after">;
+  readonly signal?: AbortSignalLike | undefined;
+}
+
+/** Repeats a read while the store is unavailable, or may have corrupted an object in transit. */
+export async function withRetries<T>(ports: RetryPorts, read: () => Promise<T>): Promise<T> {
+  for (let attempt = 1; ; attempt++) {
+    ports.signal?.throwIfAborted();
+    try {
+      return await read();
+    } catch (error) {
+      if (!(error instanceof ObjectStoreError) || attempt >= attemptsMax[error.kind]) throw error;
+    }
+    await sleep(ports.timers, 25 * 2 ** attempt, ports.signal);
+  }
+}
+
+const attemptsMax = { missing: 1, misconfigured: 1, corrupt: 3, unavailable: 8 };
