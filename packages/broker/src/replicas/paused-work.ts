@@ -5,7 +5,7 @@ import { type HealthScope, sampleItems } from "../health-source.ts";
 import type { Partition, Role } from "./partition.ts";
 
 /** Restarts and single errors pause work for less than this on an ordinary day. */
-export const ordinaryPauseMsMax = 60_000;
+const ordinaryPauseMsMax = 60_000;
 
 interface Pause {
   readonly reason: string;
