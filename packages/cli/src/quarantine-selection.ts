@@ -3,6 +3,7 @@ import type { Admin, QuarantinedItem, QuarantineKind } from "@sordini/client";
 import { quarantineKinds } from "@sordini/model";
 import { collected, parseNodeId } from "./arguments.ts";
 import type { Context } from "./context.ts";
+import { UserError } from "./errors.ts";
 import { counted, sizeCell } from "./output/amounts.ts";
 import { type OutputFormat, outputOption } from "./output/listing.ts";
 import type { Column } from "./output/table.ts";
@@ -52,4 +53,19 @@ export async function selectQuarantined(
     .filter((item) => kind === undefined || item.kind === kind)
     .filter((item) => topic === undefined || item.topic === topic || item.topicId === topic);
   return { nodes, items };
+}
+
+/**
+ * Throws UserError if several nodes have one of the paths. Replicas often give their copies the
+ * same path, and an operator who names one copy must not lose the others.
+ */
+export function checkUnambiguous(
+  paths: readonly string[],
+  items: readonly { readonly nodeId: number; readonly path: string }[],
+): void {
+  for (const path of paths) {
+    const nodeIds = items.filter((item) => item.path === path).map(({ nodeId }) => nodeId);
+    if (nodeIds.length <= 1) continue;
+    throw new UserError(`${path} is on nodes ${nodeIds.join(", ")}: add --node, or --all`);
+  }
 }

@@ -8,6 +8,7 @@ import { counted } from "../output/amounts.ts";
 import { throwFailed } from "../output/items.ts";
 import { printListing } from "../output/listing.ts";
 import {
+  checkUnambiguous,
   quarantineColumns,
   type QuarantineSelection,
   selectQuarantined,
@@ -53,6 +54,7 @@ export function quarantineDelete(context: Context): Command {
             ? paths.includes(item.path)
             : item.kind !== "removed-replica" || kind === item.kind,
         );
+        if (node === undefined && all !== true) checkUnambiguous(paths, items);
         await printListing(context, output, { items, columns: quarantineColumns });
         if (options.yes === true) {
           for (const { nodeId, path } of items) await admin.deleteQuarantined({ nodeId, path });
