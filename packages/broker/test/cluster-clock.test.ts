@@ -46,7 +46,7 @@ test.each([720, -720])("I81: no wait makes it trust a clock that is %i hours off
   const { clock, now, heartbeat, paused } = restartAlone("majority", hours * hourMs);
   now.elapsedMs = 100 * hourMs;
   heartbeat(clock, "unverified");
-  expect(clock.retentionTimeMs).toBe(stoppedAtMs + now.elapsedMs);
+  expect(clock.retentionTimeMs).toBe(Math.min(stoppedAtMs, now.startMs) + now.elapsedMs);
   expect([clock.schedulingTime(), paused()]).toEqual([null, ["expiry", "scheduler"]]);
 });
 

@@ -95,10 +95,11 @@ export class ClusterClock implements Clock {
 
   /**
    * The time by which records may expire, or -Infinity. A broker without a second clock uses the
-   * proven time, so its retention is late by its downtime (docs/design/pauses.md).
+   * proven time, so its retention is late by its downtime (docs/design/pauses.md). Its own clock
+   * must have reached that time too, because all clocks may have been ahead and been corrected.
    */
   get retentionTimeMs(): Millis {
-    return this.isSuspect ? this.#provenMs : this.wallMs();
+    return this.isSuspect ? Math.min(this.#provenMs, this.local.wallMs()) : this.wallMs();
   }
 
   /**
