@@ -1,6 +1,6 @@
 import { FileError } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
-import { callFrom } from "./client.ts";
+import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 import { TieredTopic } from "./tiered-topic.ts";
 
@@ -128,7 +128,9 @@ async function filledByTopic(brokers: readonly number[], full: readonly number[]
   for (const broker of brokers) await cluster.startBroker(broker);
   const configs = { "min.insync.replicas": "2", ...keepsAll };
   const flights = await cluster.topic("flights", { replicas: brokers, configs });
-  for (let i = 0; i < 10; i++) await cluster.at(1).produce(flights, ["a".repeat(5_000)]);
+  for (let i = 0; i < 9; i++) await cluster.at(1).produce(flights, ["a".repeat(5_500)]);
+  // A follower may have to copy the last batch, which fits into the reserve, as it does by default.
+  await cluster.at(1).produce(flights, ["a".repeat(1_000)]);
   await cluster.time.advance(1_500);
   for (const broker of full) limit(cluster, broker);
   cluster.at(1).send(flights, ["b"]);
@@ -203,4 +205,53 @@ test("tiering frees a full disk, and the records stay readable", async () => {
   topic.configure({ "local.retention.ms": "1" });
   await cluster.time.until(() => cluster.withFreeSpace.length > 0, 20_000);
   expect(await cluster.at(1).read(ref)).toEqual(values);
+});
+
+test("a full follower does not hide that an election has replaced its records", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const { time } = cluster;
+  const configs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
+  const ref = await cluster.topic("flights", { replicas: [1, 2], configs });
+  const send = async (broker: number) => {
+    const batch = batchOf(["once"], { id: 7, epoch: 0, baseSequence: 0 });
+    const { responses } = cluster.at(broker).sendBatches(ref, batch);
+    await time.until(() => responses.length > 0);
+    return responses[0];
+  };
+  await cluster.at(1).produce(ref, ["a"]);
+  await cluster.shutdown(2, 100);
+  await cluster.at(1).produce(ref, ["replaced"]);
+  await cluster.shutdown(1, 100);
+  cluster.killAndFence(1);
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).leader === 2, 25_000);
+  await time.advance(50);
+  expect(await send(2)).toMatchObject({ baseOffset: 1 });
+  void cluster.at(2).deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset: 2 }], callFrom("a"));
+
+  cluster.network.cut(1, 2);
+  await cluster.startBroker(1);
+  fill(cluster);
+  await cluster.topic("trains", { replicas: [1] });
+  cluster.network.heal();
+  await time.advance(3_000);
+  free(cluster);
+  await cluster.shutdown(1, 100);
+  await cluster.startBroker(1);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  await cluster.shutdown(2, 100);
+  await time.advance(50);
+  expect(await send(1)).toMatchObject({ baseOffset: 1 });
+});
+
+test("a full leader adopts the log start of its election (I43)", async () => {
+  const { cluster, flights } = await fullOn([1]);
+  cluster.controller.fence(1);
+  const { isr, leader, leaderEpoch, partitionEpoch } = cluster.state(flights);
+  const next = { isr, leader, leaderEpoch, partitionEpoch: partitionEpoch + 1 };
+  cluster.controller.commit([
+    { kind: "partitionChanged", v: 1, ...flights, ...next, recoveryLogStart: 1 },
+  ]);
+  await cluster.time.advance(3_000);
+  expect(await cluster.at(1).fetch(flights)).toMatchObject({ error: "OFFSET_OUT_OF_RANGE" });
 });

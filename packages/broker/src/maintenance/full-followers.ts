@@ -36,10 +36,14 @@ export class FullFollowers {
     if (log.logStart >= log.durableEnd) return;
     let start = Math.min(await this.#logStartOf(state.leader, state), log.durableEnd);
     if (start <= log.logStart) return;
-    if (start > log.committedEnd && !(await this.#mayDeleteUnconfirmed(state, log))) {
-      start = log.committedEnd;
-    }
     const losses = possibleLossesOf(state);
+    // A recovery may have replaced even committed records. An empty log would attach as if it
+    // agreed with the leader's, and keep the wrong producer state, so its last record stays.
+    const keptCount = log.epochs.lastEpoch < losses.recoveryEpoch ? 1 : 0;
+    const confirmedEnd = Math.min(log.committedEnd, log.durableEnd - keptCount);
+    if (start > confirmedEnd && !(await this.#mayDeleteUnconfirmed(state, log))) {
+      start = confirmedEnd;
+    }
     const pointer = partition.remotePointer;
     start = Math.min(start, unprovenTieredStart({ log, pointer, losses }));
     const isUnchanged = partitionOf(view.image, partition.ref) === state && partition.log === log;

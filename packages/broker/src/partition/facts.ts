@@ -68,8 +68,8 @@ export function missedLogStartOf(
   { log, replica }: Partition,
   state: PartitionState,
 ): Offset | null {
-  if (log?.online !== true || replica.role !== "offline") return null;
-  const start = Math.min(state.recoveryLogStart ?? 0, log.logEnd);
+  if (log?.acceptsDeletions !== true || replica.role !== "offline") return null;
+  const start = Math.min(state.recoveryLogStart ?? 0, log.online ? log.logEnd : log.durableEnd);
   return log.logStart < start ? start : null;
 }
 
