@@ -1,6 +1,7 @@
 import { isFailure } from "@sordini/base";
 import type { AuditEvent } from "@sordini/model";
 import { FileError, logDirectoryName, repairDirectoryName } from "@sordini/storage";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { removedReplicaOverdueMs } from "../src/limits.ts";
 import { callFrom } from "./client.ts";
@@ -168,3 +169,57 @@ test.each(["shutdown", "crash"])(
     expect(cluster.disks.get(1)!.paths().join().includes("-unconfirmed")).toBe(how === "crash");
   },
 );
+
+test("a disk that is rolled back to the middle of a failover proves nothing (I80)", async () => {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const { network, time, disks } = cluster;
+  const configs = { "min.insync.replicas": "2" };
+  const ref = await cluster.topic("flights", { replicas: [1, 2, 3], configs });
+  await cluster.at(1).produce(ref, ["a"]);
+  for (const other of [1, 3]) network.cut(2, other);
+  cluster.at(1).send(ref, ["b"]);
+  // Broker 2 begins an epoch without "b", and broker 3 then commits "b" in the next one.
+  for (const leader of [1, 2]) {
+    await time.advance(50);
+    cluster.killAndFence(leader);
+  }
+  const backup = new MemoryFiles();
+  for (const path of disks.get(2)!.paths()) {
+    await backup.makeDirectory(path.slice(0, path.lastIndexOf("/")));
+    backup.plant(path, disks.get(2)!.bytesOf(path).slice());
+  }
+  network.heal();
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  await time.advance(50);
+  expect(await cluster.at(3).read(ref)).toEqual(["a", "b"]);
+  for (const id of [3, 2]) cluster.killAndFence(id);
+  disks.set(2, backup);
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).leader === 2, 25_000);
+  await cluster.startBroker(1);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  await time.advance(50);
+  expect(await cluster.at(2).read(ref)).toEqual(["a"]);
+  expect(disks.get(1)!.paths().join()).toContain("-unconfirmed");
+});
+
+test("a committed record of a later epoch proves that a tail was replaced", async () => {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const { network, time } = cluster;
+  const configs = { "min.insync.replicas": "2" };
+  const ref = await cluster.topic("flights", { replicas: [1, 2, 3], configs });
+  for (const other of [2, 3]) network.cut(1, other);
+  await cluster.at(1).produce(ref, ["never committed"], { acks: 1 });
+  cluster.killAndFence(1);
+  network.heal();
+  await time.advance(50);
+  await cluster.at(2).produce(ref, ["a"]);
+  await cluster.shutdown(2, 100);
+  cluster.killAndFence(3);
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).leader === 2, 25_000);
+  await cluster.startBroker(1);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  expect(cluster.disks.get(1)!.paths().join()).not.toContain("-unconfirmed");
+});

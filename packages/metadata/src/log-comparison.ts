@@ -14,6 +14,8 @@ export interface LogSummary {
    * that the replica knows to be committed, except the last of them.
    */
   readonly epochs: readonly EpochStart[];
+  /** The epoch of the last record that is known to be committed. It is -1 or absent if none is. */
+  readonly committedEpoch?: Epoch;
 }
 
 /** A partition, and the leader epoch in which it has no leader. */

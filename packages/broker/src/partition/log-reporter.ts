@@ -104,6 +104,7 @@ export class LogReporter {
     // A replica that copied a compacted log does not know the epochs of the removed offsets.
     const committedEnd = Math.min(logEnd, Math.max(replica.highWatermark, log.cleanedEnd));
     const epochs = log.epochs.startFrom(committedEnd - 1).entries.slice(-epochsPerLogMax);
-    return { ...ref, leaderEpoch, log: { logStart, logEnd, epochs } };
+    const committedEpoch = log.epochs.epochOf(log.committedEnd - 1);
+    return { ...ref, leaderEpoch, log: { logStart, logEnd, epochs, committedEpoch } };
   }
 }

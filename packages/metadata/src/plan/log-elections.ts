@@ -156,11 +156,18 @@ function elect(
  * disk has lost later writes. Since the previous recovery, each leader began with every committed
  * record. For example, after a recovery at epoch 3, a log that ends in epoch 6 has all committed
  * records of epochs 3, 4 and 5.
+ *
+ * A leader of epoch 7 could still have committed a record of epoch 5 that the log lacks (figure 8
+ * of the Raft paper). So epoch 6 counts only if it was the last with a leader, or if one of its own
+ * records was committed.
  */
 function intactEpochsOf(
-  { recoveryEpoch: from = 0 }: PartitionState,
+  { recoveryEpoch: from = 0, leaderEpoch }: PartitionState,
   logs: readonly LogSummary[],
 ): PartitionState["intactEpochs"] {
-  const to = Math.max(...logs.map(({ epochs }) => epochs.at(-1)?.epoch ?? -1));
+  const reached = logs.map(({ epochs, committedEpoch = -1 }) =>
+    epochs.at(-1)?.epoch === leaderEpoch - 1 ? leaderEpoch - 1 : committedEpoch,
+  );
+  const to = Math.max(...reached);
   return from < to ? { from, to } : undefined;
 }

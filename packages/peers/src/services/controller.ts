@@ -70,7 +70,12 @@ export function controllerHandlers(
         topicId,
         partition,
         leaderEpoch,
-        log: log && { logStart: log.logStart, logEnd: log.logEnd, epochs: log.epochs },
+        log: log && {
+          logStart: log.logStart,
+          logEnd: log.logEnd,
+          epochs: log.epochs,
+          committedEpoch: log.committedEpoch,
+        },
       }));
       const report = { brokerId, brokerEpoch, incarnationId, partitions };
       return orThrow(controller.reportLogs(report) ?? {});

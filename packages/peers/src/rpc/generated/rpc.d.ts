@@ -3921,6 +3921,9 @@ export namespace sordini {
                 /** LogSummary epochs. */
                 epochs: sordini.peer.v1.LeaderEpochStart.$Properties[];
 
+                /** LogSummary committedEpoch. */
+                committedEpoch: number;
+
                 /**
                  * Creates a new LogSummary instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3961,6 +3964,9 @@ export namespace sordini {
 
                     /** LogSummary epochs */
                     epochs?: (sordini.peer.v1.LeaderEpochStart.$Properties[]|null);
+
+                    /** LogSummary committedEpoch */
+                    committedEpoch?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

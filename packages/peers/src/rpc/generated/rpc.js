@@ -5764,6 +5764,7 @@ export const sordini = $root.sordini = (() => {
                 LogSummary.prototype.logStart = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 LogSummary.prototype.logEnd = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 LogSummary.prototype.epochs = $util.emptyArray;
+                LogSummary.prototype.committedEpoch = 0;
 
                 LogSummary.create = function(properties) {
                     return new LogSummary(properties);
@@ -5783,6 +5784,8 @@ export const sordini = $root.sordini = (() => {
                     if (message.epochs != null && message.epochs.length)
                         for (let i = 0; i < message.epochs.length; ++i)
                             $root.sordini.peer.v1.LeaderEpochStart.encode(message.epochs[i], writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.committedEpoch != null && $Object.hasOwnProperty.call(message, "committedEpoch") && message.committedEpoch !== 0)
+                        writer.uint32(32).int32(message.committedEpoch);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -5840,6 +5843,15 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.epochs && message.epochs.length))
                                     message.epochs = [];
                                 message.epochs.push($root.sordini.peer.v1.LeaderEpochStart.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.committedEpoch = value;
+                                else
+                                    delete message.committedEpoch;
                                 continue;
                             }
                         }

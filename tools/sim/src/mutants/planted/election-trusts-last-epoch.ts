@@ -8,8 +8,8 @@ export default {
   edits: [
     {
       file: "packages/metadata/src/plan/log-elections.ts",
-      fragment: "from < to ? { from, to } : undefined",
-      replacement: "{ from, to: to + 1 }",
+      fragment: "Math.max(...reached)",
+      replacement: "Math.max(...logs.map(({ epochs }) => epochs.at(-1)?.epoch ?? -1)) + 1",
     },
   ],
 } satisfies Mutant;
