@@ -1,5 +1,6 @@
 import { FileError } from "@sordini/storage";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { ReplicaLogs } from "../src/maintenance/replica-logs.ts";
 import { TestCluster } from "./cluster.ts";
 import { Mover } from "./moving-cluster.ts";
 
@@ -110,4 +111,29 @@ test("a corrupt log is kept if it is removed during a quarantine that fails (I80
   write.reject(new FileError("ENOSPC", "no space left on device"));
   await cluster.time.advance(3_000);
   expect(disk().paths()).toContain(segment);
+});
+
+test("a stray log is kept if it is removed during a quarantine that fails (I80)", async () => {
+  const { cluster, flights, mover, disk, segment } = await start([1, 2]);
+  await cluster.shutdown(1, 100);
+  await mover.move(flights, [2]);
+  // The log has the epoch of its removal, so nothing proves that it is redundant.
+  const { leaderEpoch } = cluster.state(flights);
+  await cluster.change(1, flights, async (log) => log.beginEpoch(leaderEpoch));
+  const quarantine = vi.spyOn(ReplicaLogs.prototype, "quarantine");
+  const write = Promise.withResolvers<undefined>();
+  quarantine.mockImplementationOnce(function (this: ReplicaLogs, ...parameters) {
+    disk().onOperation = ({ kind }) => (kind === "write" ? write.promise : undefined);
+    return this.quarantine(...parameters);
+  });
+  await cluster.startBroker(1);
+  await cluster.time.until(() => quarantine.mock.calls.length > 0);
+  mover.start(flights, [2, 1]);
+  await cluster.time.advance(50);
+  await mover.move(flights, [2]);
+  await cluster.time.advance(50);
+  disk().free = 0;
+  write.reject(new FileError("ENOSPC", "no space left on device"));
+  await cluster.time.advance(3_000);
+  expect(mover.filesOn(1, flights)).toContain(segment);
 });

@@ -11,7 +11,7 @@ import {
 } from "@sordini/base";
 import { partitionOf, type PartitionState, remotePointerOf } from "@sordini/metadata";
 import { decideUnassignedLog, type UnassignedLogRow } from "@sordini/replication";
-import { asStorageError, type LogId, yieldToEventLoop } from "@sordini/storage";
+import { asStorageError, type LogId } from "@sordini/storage";
 import { type OtherReplicas, pollDelayMs } from "../maintenance/other-replicas.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { possibleLossesOf, prepareDiscard } from "../replicas/quarantine.ts";
@@ -38,8 +38,11 @@ interface Removal extends RemovalEvidence {
  */
 export class LogRemover {
   readonly #options: LogRemoverOptions;
-  /** The removals that wait for the remaining replicas. */
-  readonly #waiting = new Map<PartitionKey, Promise<void>>();
+  /**
+   * The unfinished removals. A log is never judged during its own quarantine, when it would seem to
+   * be empty, and could be deleted if that quarantine failed.
+   */
+  readonly #unfinished = new Map<PartitionKey, Promise<void>>();
   #isStopped = false;
 
   constructor(options: LogRemoverOptions) {
@@ -51,9 +54,9 @@ export class LogRemover {
     this.#isStopped = true;
   }
 
-  /** Returns true if the log is kept only until the remaining replicas have verified theirs. */
-  isWaiting(id: LogId): boolean {
-    return this.#waiting.has(partitionKey(id));
+  /** Returns true until the log has reached a final state. */
+  isRemoving(id: LogId): boolean {
+    return this.#unfinished.has(partitionKey(id));
   }
 
   /** Disposes of every log that has no replica. Call it once all assigned logs have one. */
@@ -75,31 +78,30 @@ export class LogRemover {
    * a replica that returns meanwhile waits for the result. Rejects on a storage error.
    */
   remove(id: LogId): Promise<void> {
-    const { clock, log } = this.#options;
-    const waiting = this.#waiting.get(partitionKey(id));
-    if (waiting !== undefined) return waiting;
+    const { clock } = this.#options;
+    const unfinished = this.#unfinished.get(partitionKey(id));
+    if (unfinished !== undefined) return unfinished;
     const sinceMs = clock.monotonicMs();
     const removal: Removal = { id, sinceMs, verified: new Set(), comparedEpoch: -1 };
-    const row = this.#decide(removal);
-    if (row.state !== "removed") return this.#run(row, removal);
-    log.info("Keeping a removed replica until the remaining ones have verified their logs", {
-      partition: this.#nameOf(id),
+    const finished = this.#advanceUntilFinal(removal).finally(() => {
+      this.#unfinished.delete(partitionKey(id));
     });
-    const finished = this.#advanceUntilFinal(removal);
-    this.#waiting.set(partitionKey(id), finished);
+    this.#unfinished.set(partitionKey(id), finished);
     return finished;
   }
 
   async #advanceUntilFinal(removal: Removal): Promise<void> {
-    await yieldToEventLoop(this.#options.timers);
-    while (!this.#isStopped) {
-      const row = this.#decide(removal);
-      if (row.state !== "removed") {
-        this.#waiting.delete(partitionKey(removal.id));
-        return this.#run(row, removal);
-      }
-      await this.#run(row, removal);
+    let row = this.#decide(removal);
+    if (row.state === "removed") {
+      const message = "Keeping a removed replica until the remaining ones have verified their logs";
+      this.#options.log.info(message, { partition: this.#nameOf(removal.id) });
     }
+    while (row.state === "removed") {
+      await this.#run(row, removal);
+      if (this.#isStopped) return;
+      row = this.#decide(removal);
+    }
+    await this.#run(row, removal);
   }
 
   #decide(removal: Removal): UnassignedLogRow {

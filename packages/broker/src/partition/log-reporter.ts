@@ -36,13 +36,13 @@ export interface LogReporterOptions {
  */
 export class LogReporter {
   readonly #options: LogReporterOptions;
-  readonly #remover: Pick<LogRemover, "isWaiting">;
+  readonly #remover: Pick<LogRemover, "isRemoving">;
   readonly #leaderless = new Set<Partition>();
   readonly #unsent = new Set<Partition>();
   #isSending = false;
   #stopped = false;
 
-  constructor(options: LogReporterOptions, remover: Pick<LogRemover, "isWaiting">) {
+  constructor(options: LogReporterOptions, remover: Pick<LogRemover, "isRemoving">) {
     this.#remover = remover;
     this.#options = options;
   }
@@ -97,7 +97,7 @@ export class LogReporter {
     const state = partitionOf(this.#options.view.image, ref);
     if (state?.leader !== -1 || replica.role !== "offline") return null;
     // A returning replica gets its new log only under a leader, so the election must not wait.
-    if (isBusy && !this.#remover.isWaiting(ref)) return null;
+    if (isBusy && !this.#remover.isRemoving(ref)) return null;
     const { leaderEpoch } = state;
     if (log?.online !== true) return { ...ref, leaderEpoch, log: null };
     const { logStart, logEnd } = log;

@@ -245,7 +245,7 @@ export class PartitionManager {
     const config = this.#configs.of(view.image, topicName);
     const partition = new ManagedPartition({ ref, topicName }, config, hosts.partition);
     partitions.add(partition);
-    const hasOldLog = this.#remover.isWaiting(ref) || hasLeftOverLog(state, this.#options);
+    const hasOldLog = this.#remover.isRemoving(ref) || hasLeftOverLog(state, this.#options);
     if (hasOldLog) this.#removeLog(partition);
     return partition;
   }
