@@ -116,6 +116,10 @@ describe("assessHealth", () => {
       "disk-full",
       withBroker3(reporting({ directories: [{ ...disk, state: "full", usableBytes: 0 }] })),
     ],
+    [
+      "disk-full",
+      withBroker3({ ...reporting({ directories: [{ ...disk, state: "full" }] }), isFenced: true }),
+    ],
     ["disk-nearly-full", withBroker3(reporting({ directories: [{ ...disk, usableBytes: 9 }] }))],
     [
       "committed-records-quarantined",

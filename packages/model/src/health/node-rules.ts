@@ -80,7 +80,7 @@ export function checkBrokers(brokers: readonly BrokerFacts[]): Finding[] {
   const down = idsOf(silent.filter(({ isFenced }) => isFenced));
   const unresponsive = idsOf(silent.filter(({ isFenced }) => !isFenced));
   const fenced = idsOf(
-    brokers.filter(({ isFenced, probe }) => isFenced && probe.kind !== "silent"),
+    brokers.filter(({ isFenced, probe }) => isFenced && probe.kind !== "silent" && !isFull(probe)),
   );
   return [
     ...finding("brokers-down", sampleOf(down), {
@@ -103,6 +103,11 @@ export function checkBrokers(brokers: readonly BrokerFacts[]): Finding[] {
     }),
     ...checkDegraded(brokers),
   ];
+}
+
+/** A full broker hands over its partitions as if it were stopping, and `disk-full` reports it. */
+function isFull(probe: BrokerFacts["probe"]): boolean {
+  return "directories" in probe && probe.directories.some(({ state }) => state === "full");
 }
 
 function checkDegraded(brokers: readonly BrokerFacts[]): Finding[] {
