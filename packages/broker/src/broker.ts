@@ -116,6 +116,7 @@ export class Broker {
       nodeId: config.nodeId,
       logs: () => this.#logs,
       cleaner: this.#cleaner,
+      retention: this.#retention,
       events,
       rng,
     });

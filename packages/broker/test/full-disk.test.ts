@@ -124,7 +124,6 @@ function limit(cluster: TestCluster, broker: number): void {
 /** Fills the disks of `full` with a topic that has one segment, and ten committed records. */
 async function filledByTopic(brokers: readonly number[], full: readonly number[]) {
   const cluster = new TestCluster();
-  cluster.retentionCheckMs = 1_000;
   for (const broker of brokers) await cluster.startBroker(broker);
   const configs = { "min.insync.replicas": "2", ...keepsAll };
   const flights = await cluster.topic("flights", { replicas: brokers, configs });

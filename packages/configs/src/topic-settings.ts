@@ -61,7 +61,9 @@ export const effectiveConfigs = {
   }),
   "segment.bytes": define("log.segment.bytes", "1073741824", {
     type: integer("int", { min: 1_048_576 }),
-    doc: "The size at which the log rolls to a new segment file.",
+    doc:
+      "The size at which the log rolls to a new segment file. " +
+      "A broker rolls earlier, at 1/256 of its disk (at least 8 MiB), if that is less.",
   }),
   "segment.ms": define("log.roll.ms", `${168 * hourMs}`, {
     type: integer("long", { min: 1 }),

@@ -23,10 +23,12 @@ import {
 import {
   type FileLock,
   defaultLimits,
+  diskSpaceOf,
   type LogConfig,
   type LogDirectory,
   type LogDirectoryEvents,
   openLogDirectory,
+  segmentBytesMaxOn,
 } from "@sordini/storage";
 import { systemClock, systemTimers } from "@sordini/platform/system";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -325,14 +327,17 @@ function controllersOf({ voters, ownController }: ServerConfig): ServerConfig["v
   return [...voters, ownController];
 }
 
-function openDirectory(
+async function openDirectory(
   { config, clusterId, rng, log, lock, metrics }: BrokerNodeOptions,
   events: LogDirectoryEvents,
   clock: Clock,
 ): Promise<LogDirectory | Failure> {
+  const files = new NodeFiles(metrics?.recorder);
+  const directory = resolve(config.logDirectory);
+  const space = await diskSpaceOf(files, directory);
   return openLogDirectory({
     ports: {
-      files: new NodeFiles(metrics?.recorder),
+      files,
       clock,
       timers: systemTimers,
       crc32c: systemCrc32c,
@@ -340,7 +345,7 @@ function openDirectory(
       inspector,
     },
     rng,
-    directory: resolve(config.logDirectory),
+    directory,
     lock,
     clusterId,
     nodeId: config.nodeId,
@@ -348,6 +353,7 @@ function openDirectory(
     config: logDefaults(config),
     limits: {
       openFilesMax: descriptorShares().openFilesMax,
+      segmentBytesMax: segmentBytesMaxOn(space?.totalBytes ?? 0),
       tailBytesMax: Math.min(defaultLimits.tailBytesMax, Math.floor(memoryLimitBytes() / 16)),
     },
   });

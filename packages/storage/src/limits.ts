@@ -113,6 +113,17 @@ export const abortedPerFileMax = 8192;
 /** How much of a log is indexed at once when a reader finds no transaction index file. */
 export const abortedScanBytes = 16 * mebibyte;
 
+/**
+ * Returns the largest segment, in bytes, for a disk of `diskBytes`. Only whole segments are freed,
+ * so a 1 GiB disk with one segment would stay full after half of its records were deleted. A disk
+ * whose size is unknown (0) sets no limit of its own.
+ */
+export function segmentBytesMaxOn(diskBytes: number): number {
+  const { segmentBytesMax } = defaultLimits;
+  if (diskBytes === 0) return segmentBytesMax;
+  return Math.min(segmentBytesMax, Math.max(8 * mebibyte, Math.floor(diskBytes / 256)));
+}
+
 /** Returns `config` with its segment size capped at the directory's limit. */
 export function limitedConfig(
   config: LogConfig,

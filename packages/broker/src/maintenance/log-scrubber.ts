@@ -17,6 +17,7 @@ import type { Partition } from "../replicas/partition.ts";
 import type { LogCleaner } from "./log-cleaner.ts";
 import { needsRepair, RangeRepairer, type RangeRepairerOptions } from "./range-repairer.ts";
 import type { ReplicaLogs } from "./replica-logs.ts";
+import type { RetentionManager } from "./retention-manager.ts";
 import { Throttler } from "./throttler.ts";
 
 /** A smaller read counts as this many bytes, so that the rate also limits the number of reads. */
@@ -27,6 +28,7 @@ const requestedRateFactor = 16;
 export interface LogScrubberOptions extends RangeRepairerOptions {
   readonly logs: () => ReplicaLogs | undefined;
   readonly cleaner: Pick<LogCleaner, "request">;
+  readonly retention: Pick<RetentionManager, "request">;
   readonly rng: Rng;
 }
 
@@ -89,11 +91,12 @@ export class LogScrubber {
   }
 
   async readRange(request: ReadRangeRequest): Promise<RangeCopy | Failure> {
-    const { partitions, cleaner } = this.#options;
+    const { partitions, cleaner, retention } = this.#options;
     const logs = this.#options.logs();
     if (logs === undefined) return failure("BROKER_NOT_AVAILABLE", "The broker is starting");
     const partition = partitions.get(request);
     if (partition !== undefined) cleaner.request(partition, request.cleanedEndMin);
+    if (partition !== undefined && request.wantsRetention === true) retention.request(partition);
     const log = partition?.log ?? logs.find(request);
     if (log === undefined) return { batches: new Uint8Array(0), cleanedEnd: 0, logStart: 0 };
     try {

@@ -52,9 +52,12 @@ export class OtherReplicas {
     return "error" in response ? null : response;
   }
 
-  /** Resolves to the durable local start of the broker's log, or to null like `readRange`. */
+  /**
+   * Resolves to the durable local start of the broker's log, or to null like `readRange`. A leader
+   * also applies retention, whose result a later call sees.
+   */
   async logStartOf(nodeId: NodeId, { topicId, partition }: PartitionRef): Promise<Offset | null> {
-    const noRecords = { from: 0, to: 0, epoch: 0, cleanedEndMin: 0 };
+    const noRecords = { from: 0, to: 0, epoch: 0, cleanedEndMin: 0, wantsRetention: true };
     return (await this.readRange(nodeId, { topicId, partition, ...noRecords }))?.logStart ?? null;
   }
 

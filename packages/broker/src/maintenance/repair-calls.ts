@@ -14,6 +14,8 @@ export const readRange = peerMethod({
     epoch: integer,
     /** Asks the replica to compact its log below this offset soon. It is usually 0. */
     cleanedEndMin: quantity,
+    /** Asks a leader to apply retention now, because a full disk waits for its log start. */
+    wantsRetention: v.optional(v.boolean()),
   }),
   response: v.object({ batches: bytes, cleanedEnd: quantity, logStart: quantity }),
 });

@@ -38,6 +38,8 @@ export interface RetentionManagerOptions extends FullFollowersOptions {
  */
 export class RetentionManager {
   readonly #options: RetentionManagerOptions;
+  /** The partitions for which a `request` is running. */
+  readonly #requested = new Set<Partition>();
   #timer: Timer | undefined;
   #stopped = false;
 
@@ -68,6 +70,14 @@ export class RetentionManager {
     });
   }
 
+  /** Applies retention to a partition that this broker leads, because a follower's disk is full. */
+  request(partition: Partition): void {
+    if (partition.log?.online !== true || this.#requested.has(partition)) return;
+    this.#requested.add(partition);
+    const applied = this.#forEachLog((each, log) => this.#applyRetention(each, log), [partition]);
+    void applied.then(() => this.#requested.delete(partition));
+  }
+
   #check(): Promise<void> {
     const idleMs = this.#options.view.setting("producer.id.expiration.ms");
     return this.#forEachLog(async (partition, log) => {
@@ -82,8 +92,9 @@ export class RetentionManager {
 
   async #forEachLog(
     run: (partition: Partition, log: PartitionLog) => Promise<void>,
+    partitions: Iterable<Partition> = this.#options.partitions,
   ): Promise<void> {
-    const { partitions, timers } = this.#options;
+    const { timers } = this.#options;
     for (const [index, partition] of [...partitions].entries()) {
       // Most logs have nothing to delete and need no I/O, so the loop has to yield explicitly.
       const shouldYield = index % entriesPerStepMax === entriesPerStepMax - 1;
