@@ -52,6 +52,11 @@ export async function selectQuarantined(
     .flatMap((each) => each.items.map((item) => ({ nodeId: each.nodeId, ...item })))
     .filter((item) => kind === undefined || item.kind === kind)
     .filter((item) => topic === undefined || item.topic === topic || item.topicId === topic);
+  if (topic !== undefined && items.length === 0) {
+    context.stderr.write(
+      `sordini: no selected item belongs to topic "${topic}": see \`sordini quarantine list\`\n`,
+    );
+  }
   return { nodes, items };
 }
 

@@ -1,6 +1,5 @@
 import type { Command } from "commander";
 import { inBytes } from "@sordini/base/amounts";
-import type { QuarantinedPath } from "@sordini/client";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
@@ -48,7 +47,6 @@ export function quarantineDelete(context: Context): Command {
           throwFailed(nodes);
           throw new UserError(`${unknown} is not in quarantine: see \`sordini quarantine list\``);
         }
-        if (node === undefined && all !== true) requireOneNodeEach(paths, listed);
         const items = listed.filter((item) =>
           paths.length > 0
             ? paths.includes(item.path)
@@ -66,15 +64,4 @@ export function quarantineDelete(context: Context): Command {
         throwFailed(nodes);
       });
     });
-}
-
-/** Nodes often use the same directory names, so a path alone could select every remaining copy. */
-function requireOneNodeEach(paths: readonly string[], listed: readonly QuarantinedPath[]): void {
-  for (const path of paths) {
-    const nodeIds = listed.filter((item) => item.path === path).map(({ nodeId }) => nodeId);
-    if (nodeIds.length <= 1) continue;
-    throw new UserError(
-      `${path} is on nodes ${nodeIds.join(", ")}: choose with --node, or add --all`,
-    );
-  }
 }

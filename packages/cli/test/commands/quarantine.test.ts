@@ -32,3 +32,12 @@ test.each([
   expect(deleted).toEqual(expected);
   expect(stderr).toContain(message);
 });
+
+test.each(["list", "delete"])("%s names a topic that matches no item", async (command) => {
+  const admin: Partial<Admin> = {
+    listQuarantine: async () => [{ nodeId: 1, items: [item], omittedCount: 0, error: null }],
+  };
+  const commandLine = ["quarantine", command, "--topic", "order"];
+  const { stderr } = await runIn({ client: new FakeClient({ admin }) }, commandLine);
+  expect(stderr).toContain('no selected item belongs to topic "order"');
+});
