@@ -38,6 +38,13 @@ describe("on a full disk", () => {
     expect((await reopen(files.losePower(new Prng(1)))).logStart).toBe(28);
   });
 
+  test("appends that were never written do not count towards retention.bytes", async () => {
+    const { files, log } = await fullLog({ segmentBytesMax: 300 });
+    const limits = { retentionMs: -1, retentionBytes: segmentBytes(files) };
+    expect(log.sealExpired(30, { limits })).toBe(0);
+    expect(log.sealExpired(30, { limits: { ...limits, retentionBytes: 300 } })).toBeGreaterThan(0);
+  });
+
   const cases = [1000, 1 << 20].flatMap((segmentBytesMax) =>
     ["journal", "0.log"].flatMap((failing) =>
       [29, 30].map((start) => ({

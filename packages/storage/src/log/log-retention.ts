@@ -34,11 +34,15 @@ export class LogRetention {
     const { nowMs = this.#shared.clock.wallMs(), limits, isEndStalled } = options;
     const { segments, logStart, logEnd, writtenEnd } = this.#contents;
     const config = limits ?? this.#contents.config;
+    const lostBytes = this.#shared.commits.online
+      ? 0
+      : segments.all.reduce((sum, each) => sum + each.sizeBytes - each.writtenBytes, 0);
     const start = retentionStart(segments.all, {
       config,
       logEnd,
       end: Math.min(highWatermark, writtenEnd),
       isEndStalled,
+      lostBytes,
       nowMs,
     });
     if (start <= logStart) return logStart;

@@ -28,12 +28,15 @@ export function retentionStart(
     readonly end: Offset;
     /** See `RetentionOptions.isEndStalled`. */
     readonly isEndStalled?: boolean | undefined;
+    /** The appends that a full disk has refused. They must not displace stored records. */
+    readonly lostBytes?: number;
     readonly nowMs: Millis;
   },
 ): Offset {
   const { retentionMs, retentionBytes } = limits.config;
   let start = segments[0]?.baseOffset ?? limits.logEnd;
   let rest = segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  rest -= limits.lostBytes ?? 0;
   for (const [index, segment] of segments.entries()) {
     const next = segments[index + 1];
     const segmentEnd = next?.baseOffset ?? limits.logEnd;
