@@ -53,7 +53,7 @@ describe.each([
   test("is not mistaken for a missing one", async () => {
     const { cluster, flights, disk, segment, takeOffline, electAgain, row } = await start();
     await cluster.shutdown(1, 100);
-    await disk().unlink(segment);
+    disk().unlink(segment);
     await cluster.startBroker(1);
     await cluster.time.until(() => row() === "corrupt-sole-replica");
     await takeOffline(code);

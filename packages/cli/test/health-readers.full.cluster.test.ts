@@ -37,7 +37,7 @@ test("the CLI, the console and the metrics of each broker agree on the findings"
   await vi.waitFor(async () => {
     const expected = await ofCli();
     for (const { httpUrl } of cluster.nodes) {
-      const headers = { "X-Sordini-Console": "1", Origin: String(httpUrl) };
+      const headers = { "X-Sordini-Console": "1", Origin: httpUrl };
       const page = await fetch(`${httpUrl}/ui/api/overview.health`, {
         method: "POST",
         headers,

@@ -106,7 +106,7 @@ describe("an assigned replica", () => {
   test("is given a role in no other state", () => {
     const withRole = ["leader", "readOnly", "follower", "idle"];
     for (const { state, action, label } of replicaRows) {
-      expect(action === "applyAssignment", label).toBe(withRole.includes(state));
+      expect([label, action === "applyAssignment"]).toEqual([label, withRole.includes(state)]);
     }
   });
 
@@ -154,7 +154,7 @@ describe("an unassigned log", () => {
       const isRemoved = facts.metadata === "removed" && !facts.mayBeOnlyCopy;
       const isRedundant = isRemoved && (facts.log === "empty" || isOnOthers);
       const hasProof = facts.metadata === "topicDeleted" || isRedundant;
-      expect(row.action === "delete", JSON.stringify(facts)).toBe(hasProof);
+      expect([facts, row.action === "delete"]).toEqual([facts, hasProof]);
     }
   });
 

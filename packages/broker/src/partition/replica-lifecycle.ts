@@ -342,8 +342,10 @@ export class ReplicaLifecycle {
       const losses = { recoveryEpoch: Infinity, salvageEpoch: 0 };
       const everything = { at: log.logStart, provenEnd: log.logStart, losses };
       if (!(await prepareDiscard({ ...fields, ...everything, log }, this.#options))) return;
-      const message = "Restarting a leader's log at the end of its tiered records";
-      this.#options.log.warn(message, { ...fields, at });
+      this.#options.log.warn("Restarting a leader's log at the end of its tiered records", {
+        ...fields,
+        at,
+      });
       await log.truncateFullyAndStartAt(at, snapshot);
       partition.setIdleHighWatermark(at);
     };

@@ -62,11 +62,11 @@ describe("an intact store", () => {
     await tenEntries({ location, files });
     for (const slot of files.durable.values()) {
       const view = viewOf(slot);
-      view.setInt16(10, 3); // The version follows the checksum, the length and the magic number.
+      view.setInt16(10, 4); // The version follows the checksum, the length and the magic number.
       view.setUint32(0, crc32c(slot.subarray(4, view.getInt16(4))));
     }
     const before = structuredClone(files.durable);
-    await expect(openDisk({ location, files })).rejects.toThrow("has format version 3");
+    await expect(openDisk({ location, files })).rejects.toThrow("has format version 4");
     expect(files.durable).toEqual(before);
   });
 
