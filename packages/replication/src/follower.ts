@@ -32,6 +32,7 @@ export function newFollower(
     leader: assignment.leader,
     leaderEpoch: assignment.leaderEpoch,
     losses: assignment.losses ?? { recoveryEpoch: 0, salvageEpoch: 0 },
+    wasComplete: [...assignment.isr, ...(assignment.elr ?? [])].includes(nodeId),
     partitionEpoch: assignment.partitionEpoch,
     phase: "detached",
     attachId: 0,
@@ -90,10 +91,20 @@ export function attachResponseArrived(
       return restart(follower, result.at);
     case "diverging": {
       const to = truncationPoint(log, result);
+      if (to === log.logStart && mayDivergeBelowStart(follower, log)) return restart(follower, 0);
       follower.phase = "truncating";
       return { kind: "truncate", to };
     }
   }
+}
+
+/**
+ * Returns true if an election may have replaced records that the follower has already deleted. No
+ * truncation takes those out of its producer snapshot. For example, a log that starts at 80 and
+ * diverges at 50 would never learn the producers of the leader's offsets 50 to 79 (I27).
+ */
+function mayDivergeBelowStart({ wasComplete, losses }: Follower, log: LogView): boolean {
+  return log.logStart > 0 && !wasComplete && log.epochs.lastEpoch < losses.recoveryEpoch;
 }
 
 function restart(follower: Follower, at: Offset): FollowerAction {
@@ -116,6 +127,11 @@ function readEnds(follower: Follower, log: LogView): void {
   follower.logEnd = log.logEnd;
   follower.durableEnd = log.durableEnd;
   follower.lastEpoch = epochOfLastRecord(log);
+  // An empty log passes as a prefix of any other. If that is in doubt, it reports the epoch in
+  // which it was emptied. A log that a leader has restarted has no epoch.
+  if (log.logStart === log.logEnd && mayDivergeBelowStart(follower, log)) {
+    follower.lastEpoch = log.epochs.lastEpoch;
+  }
 }
 
 /**

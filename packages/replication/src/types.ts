@@ -190,6 +190,8 @@ export interface Follower {
   readonly role: "follower";
   /** The committed records that the leader may lack. This changes only with the leader epoch. */
   readonly losses: PossibleLosses;
+  /** True if the replica was in sync or eligible when it began to follow in this leader epoch. */
+  readonly wasComplete: boolean;
   readonly nodeId: NodeId;
   readonly leader: NodeId;
   readonly leaderEpoch: Epoch;
@@ -201,7 +203,7 @@ export interface Follower {
   brokerEpoch: BrokerEpoch;
   logEnd: Offset;
   durableEnd: Offset;
-  /** The epoch of the last record at the time of the attach, or -1 if the log was empty. */
+  /** The epoch of the last record at the time of the attach. See `readEnds` for an empty log. */
   lastEpoch: Epoch;
   /** The leader's high watermark, capped at `logEnd`. Updated only while replicating (I20, B31). */
   highWatermark: Offset;

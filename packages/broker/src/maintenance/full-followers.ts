@@ -36,14 +36,11 @@ export class FullFollowers {
     if (log.logStart >= log.durableEnd) return;
     let start = Math.min(await this.#logStartOf(state.leader, state), log.durableEnd);
     if (start <= log.logStart) return;
+    // An unclean election can replace even committed records. The last one stays, so that the next
+    // attach reveals that: an empty log would pass as a prefix of any leader's.
+    const ownEnd = Math.min(log.committedEnd, log.durableEnd - 1);
+    if (start > ownEnd && !(await this.#matchesLeaderBelow(start, state, log))) start = ownEnd;
     const losses = possibleLossesOf(state);
-    // A recovery may have replaced even committed records. An empty log would attach as if it
-    // agreed with the leader's, and keep the wrong producer state, so its last record stays.
-    const keptCount = log.epochs.lastEpoch < losses.recoveryEpoch ? 1 : 0;
-    const confirmedEnd = Math.min(log.committedEnd, log.durableEnd - keptCount);
-    if (start > confirmedEnd && !(await this.#mayDeleteUnconfirmed(state, log))) {
-      start = confirmedEnd;
-    }
     const pointer = partition.remotePointer;
     start = Math.min(start, unprovenTieredStart({ log, pointer, losses }));
     const isUnchanged = partitionOf(view.image, partition.ref) === state && partition.log === log;
@@ -55,16 +52,18 @@ export class FullFollowers {
   }
 
   /**
-   * The records above this replica's high watermark may differ from the leader's. Deleting them
-   * would hide that, and would keep their producers in the snapshot. It is safe if the replica has
-   * every committed record, or if every possible leader will replace its whole log.
+   * Resolves to true if the records below the leader's log start, `start`, are the ones that it has
+   * committed. They are if this replica is complete (I16), or if the last of them is from the
+   * leader's own epoch (KIP-101). The caller must then check that `state` is still the latest.
    */
-  async #mayDeleteUnconfirmed(state: PartitionState, log: PartitionLog): Promise<boolean> {
+  async #matchesLeaderBelow(
+    start: Offset,
+    state: PartitionState,
+    log: PartitionLog,
+  ): Promise<boolean> {
     const { nodeId, sync } = this.#options;
-    const electable = completeReplicas(state);
-    if (electable.includes(nodeId)) return sync.barrier(slowRetryMs);
-    const starts = await Promise.all(electable.map((each) => this.#logStartOf(each, state)));
-    return starts.every((start) => start > log.durableEnd);
+    const isFromLeader = log.epochs.epochOf(start - 1) === state.leaderEpoch;
+    return (isFromLeader || completeReplicas(state).includes(nodeId)) && sync.barrier(slowRetryMs);
   }
 
   /** Resolves to 0 if the broker does not respond. */

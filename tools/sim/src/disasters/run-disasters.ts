@@ -97,6 +97,8 @@ async function checkRecords(
   const expected = [...acknowledged];
   const served = new Set(await run.complete("the leader's log", readLeader(run, store)));
   checkProducersKnown(run, served);
+  const unserved = expected.filter(([name]) => !served.has(name));
+  checkReplacedProducers(run, unserved);
   run.losePower(cluster.brokerIds);
   const quarantined = new Set(namesOf(quarantinedFiles(cluster).flatMap(recordsIn)));
   for (const [name, offset] of expected) {
@@ -119,6 +121,23 @@ function checkProducersKnown(run: DisasterRun, served: ReadonlySet<RecordName>):
   const forgotten = [...run.producerIds].find((id) => served.has(id) && table?.has(id) === false);
   if (forgotten === undefined) return;
   throw new InvariantViolation("I27", `the leader would store record ${forgotten} twice`);
+}
+
+/** Checks that no in-sync replica keeps the producer of a record that was replaced (I28). */
+function checkReplacedProducers(
+  { cluster, state }: DisasterRun,
+  unserved: readonly (readonly [RecordName, Offset])[],
+): void {
+  const log = cluster.node(state.leader).logDirectory?.get(state);
+  assert(log !== undefined, "the leader must have a log");
+  for (const nodeId of state.isr) {
+    const replicas = [...(cluster.brokerAt(nodeId)?.replicas ?? [])];
+    const table = replicas.find(({ ref }) => ref.topicId === state.topicId)?.producers?.table;
+    const kept = unserved.find(([name, at]) => at >= log.logStart && table?.has(name) === true);
+    if (kept === undefined) continue;
+    const record = `the replaced record ${kept[0]}`;
+    throw new InvariantViolation("I28", `broker ${nodeId} still has the producer of ${record}`);
+  }
 }
 
 /** Returns the records of both tiers. */
