@@ -183,6 +183,21 @@ describe.each(["retention", "deleteRecords"] as const)("%s frees", (means) => {
     await filled.expectRecovery();
   });
 
+  test("the followers of a leader that is lost for good", async () => {
+    const filled = await filledByTopic([1, 2, 3], [2, 3]);
+    const { cluster, flights } = filled;
+    cluster.killAndFence(1);
+    await cluster.time.advance(1_000);
+    expect(cluster.state(flights).leader).toBe(-1);
+    cluster.controller.run({ kind: "unregisterBroker", brokerId: 1 });
+    await cluster.time.until(() => cluster.state(flights).leader > 1, 25_000);
+    await cluster.time.advance(50);
+    await filled[means]();
+    await cluster.time.until(() => cluster.withFreeSpace.length === 2, 20_000);
+    await cluster.startBroker(1);
+    await filled.expectRecovery();
+  });
+
   test("a broker that was fenced while it was full", async () => {
     const filled = await filledByTopic([1], [1]);
     const { cluster } = filled;
@@ -206,11 +221,14 @@ test("tiering frees a full disk, and the records stay readable", async () => {
   expect(await cluster.at(1).read(ref)).toEqual(values);
 });
 
-test("a full follower does not hide that an election has replaced its records", async () => {
-  const cluster = await TestCluster.start([1, 2]);
+test.each([
+  ["the leader that has deleted them", 2],
+  ["a later leader that has deleted nothing", 3],
+])("a full follower does not hide its replaced records from %s", async (_, lastLeader) => {
+  const cluster = await TestCluster.start([1, 2, 3]);
   const { time } = cluster;
   const configs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
-  const ref = await cluster.topic("flights", { replicas: [1, 2], configs });
+  const ref = await cluster.topic("flights", { replicas: [1, 2, 3], configs });
   const send = async (broker: number) => {
     const batch = batchOf(["once"], { id: 7, epoch: 0, baseSequence: 0 });
     const { responses } = cluster.at(broker).sendBatches(ref, batch);
@@ -219,14 +237,19 @@ test("a full follower does not hide that an election has replaced its records", 
   };
   await cluster.at(1).produce(ref, ["a"]);
   await cluster.shutdown(2, 100);
-  await cluster.at(1).produce(ref, ["replaced"]);
+  await cluster.shutdown(3, 100);
+  for (const value of ["replaced", "too"]) await cluster.at(1).produce(ref, [value]);
   await cluster.shutdown(1, 100);
   cluster.killAndFence(1);
   await cluster.startBroker(2);
   await time.until(() => cluster.state(ref).leader === 2, 25_000);
   await time.advance(50);
   expect(await send(2)).toMatchObject({ baseOffset: 1 });
-  void cluster.at(2).deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset: 2 }], callFrom("a"));
+  await cluster.at(2).produce(ref, ["b"]);
+  await cluster.startBroker(3);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  await cluster.shutdown(3, 100);
+  void cluster.at(2).deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset: 3 }], callFrom("a"));
 
   cluster.network.cut(1, 2);
   await cluster.startBroker(1);
@@ -236,9 +259,14 @@ test("a full follower does not hide that an election has replaced its records", 
   await time.advance(3_000);
   free(cluster);
   await cluster.shutdown(1, 100);
+  if (lastLeader === 3) {
+    cluster.killAndFence(2);
+    await cluster.startBroker(3);
+    await time.until(() => cluster.state(ref).leader === 3, 25_000);
+  }
   await cluster.startBroker(1);
   await time.until(() => cluster.state(ref).isr.length === 2);
-  await cluster.shutdown(2, 100);
+  await cluster.shutdown(lastLeader, 100);
   await time.advance(50);
   expect(await send(1)).toMatchObject({ baseOffset: 1 });
 });

@@ -16,6 +16,8 @@ export interface LogSummary {
   readonly epochs: readonly EpochStart[];
   /** The epoch of the last record that is known to be committed. It is -1 or absent if none is. */
   readonly committedEpoch?: Epoch;
+  /** True if the disk is full. The other fields then describe the durable part of the log. */
+  readonly isFull?: boolean;
 }
 
 /** A partition, and the leader epoch in which it has no leader. */

@@ -99,12 +99,18 @@ export class LogReporter {
     // A returning replica gets its new log only under a leader, so the election must not wait.
     if (isBusy && !this.#remover.isRemoving(ref)) return null;
     const { leaderEpoch } = state;
-    if (log?.online !== true) return { ...ref, leaderEpoch, log: null };
-    const { logStart, logEnd } = log;
+    const isFull = log?.online === false;
+    // The holes of a salvaged log cannot be filled on a full disk, so it could not lead.
+    if (log?.acceptsDeletions !== true || (isFull && log.integrity.isSalvaged)) {
+      return { ...ref, leaderEpoch, log: null };
+    }
+    const { logStart } = log;
+    const logEnd = isFull ? log.durableEnd : log.logEnd;
     // A replica that copied a compacted log does not know the epochs of the removed offsets.
     const committedEnd = Math.min(logEnd, Math.max(replica.highWatermark, log.cleanedEnd));
-    const epochs = log.epochs.startFrom(committedEnd - 1).entries.slice(-epochsPerLogMax);
-    const committedEpoch = log.epochs.epochOf(log.committedEnd - 1);
-    return { ...ref, leaderEpoch, log: { logStart, logEnd, epochs, committedEpoch } };
+    const { entries } = log.epochs.startFrom(committedEnd - 1);
+    const epochs = entries.filter(({ start }) => !isFull || start < logEnd).slice(-epochsPerLogMax);
+    const committedEpoch = log.epochs.epochOf(Math.min(log.committedEnd, logEnd) - 1);
+    return { ...ref, leaderEpoch, log: { logStart, logEnd, epochs, committedEpoch, isFull } };
   }
 }

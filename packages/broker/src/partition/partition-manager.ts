@@ -142,6 +142,7 @@ export class PartitionManager {
     for (const partition of this.#options.partitions) {
       this.#lifecycle.stopWritesIfOffline(managed(partition));
       this.#reportOutage(partition);
+      this.#reporter.update(partition);
     }
   }
 

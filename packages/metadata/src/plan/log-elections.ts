@@ -54,10 +54,12 @@ export function automaticElection(
     completeReplicas(state).length > 0 ||
     !(awaited.some((id) => missing.includes(id)) || mayHaveMovedAway(image, state, context));
   const clean = hasEnough ? elect(state, logs, awaited) : null;
-  if (clean !== null || !uncleanAllowed(image, state, context)) return clean;
+  if (clean !== null) return clean;
+  const readOnly = electionOnFullDisks(image, state, context);
+  if (!uncleanAllowed(image, state, context)) return readOnly;
   const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));
   // A replica that a move is adding may still be empty, so it cannot decide an election alone.
-  return elect(state, candidates, originalReplicas(state));
+  return elect(state, candidates, originalReplicas(state)) ?? readOnly;
 }
 
 /**
@@ -121,7 +123,31 @@ function usableLogs(image: Image, state: PartitionState, context: ElectionContex
   return state.replicas
     .filter((id) => !missing.includes(id))
     .sort((a, b) => leaderRankOf(image, a) - leaderRankOf(image, b))
-    .flatMap((id) => reports?.get(id)?.log ?? []);
+    .flatMap((id) => reports?.get(id)?.log ?? [])
+    .filter(({ isFull }) => isFull !== true);
+}
+
+/**
+ * Returns an election if all eligible replicas are full, because they free no space without a
+ * leader. Any other eligible replica is worth waiting for: a full leader takes no writes, and no
+ * follower can catch up with it (docs/design/full-disks.md).
+ */
+function electionOnFullDisks(
+  image: Image,
+  state: PartitionState,
+  context: ElectionContext,
+): PartitionChange | null {
+  const reports = context.reportedLogs?.(state);
+  const complete = completeReplicas(state);
+  const full = complete.flatMap((id) => {
+    const broker = image.brokers.get(id);
+    const report = reports?.get(id);
+    // A full broker keeps running in a controlled shutdown, so it only has to be unfenced.
+    const isRunning = broker?.fenced === false && broker.brokerEpoch === report?.brokerEpoch;
+    return isRunning && report?.log?.isFull === true ? [report.log] : [];
+  });
+  if (full.length < complete.length) return null;
+  return elect(state, [...usableLogs(image, state, context), ...full], complete);
 }
 
 function elect(

@@ -75,6 +75,7 @@ export function controllerHandlers(
           logEnd: log.logEnd,
           epochs: log.epochs,
           committedEpoch: log.committedEpoch,
+          isFull: log.isFull,
         },
       }));
       const report = { brokerId, brokerEpoch, incarnationId, partitions };

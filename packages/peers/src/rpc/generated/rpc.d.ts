@@ -3924,6 +3924,9 @@ export namespace sordini {
                 /** LogSummary committedEpoch. */
                 committedEpoch: number;
 
+                /** LogSummary isFull. */
+                isFull: boolean;
+
                 /**
                  * Creates a new LogSummary instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3967,6 +3970,9 @@ export namespace sordini {
 
                     /** LogSummary committedEpoch */
                     committedEpoch?: (number|null);
+
+                    /** LogSummary isFull */
+                    isFull?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -5765,6 +5765,7 @@ export const sordini = $root.sordini = (() => {
                 LogSummary.prototype.logEnd = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 LogSummary.prototype.epochs = $util.emptyArray;
                 LogSummary.prototype.committedEpoch = 0;
+                LogSummary.prototype.isFull = false;
 
                 LogSummary.create = function(properties) {
                     return new LogSummary(properties);
@@ -5786,6 +5787,8 @@ export const sordini = $root.sordini = (() => {
                             $root.sordini.peer.v1.LeaderEpochStart.encode(message.epochs[i], writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.committedEpoch != null && $Object.hasOwnProperty.call(message, "committedEpoch") && message.committedEpoch !== 0)
                         writer.uint32(32).int32(message.committedEpoch);
+                    if (message.isFull != null && $Object.hasOwnProperty.call(message, "isFull") && message.isFull !== false)
+                        writer.uint32(40).bool(message.isFull);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -5852,6 +5855,15 @@ export const sordini = $root.sordini = (() => {
                                     message.committedEpoch = value;
                                 else
                                     delete message.committedEpoch;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.isFull = value;
+                                else
+                                    delete message.isFull;
                                 continue;
                             }
                         }
