@@ -154,6 +154,21 @@ test("the epochs of remote offsets are exact", async () => {
   expect(await fetch(25)).toMatchObject({ diverging: { epoch: 0, end: 24 } });
 });
 
+test("a consumer beyond the local start is rewound into the tiered records (I24)", async () => {
+  const { topic, cluster, ref, at } = await start([1, 2]);
+  await topic.failOver();
+  await topic.fill(8);
+  await topic.offload();
+  const { localStart } = topic.leader;
+  expect(localStart).toBeGreaterThan(24);
+  for (const offset of [localStart + 50, localStart]) {
+    const partitions = [{ ...at(offset), lastEpoch: 0 }];
+    expect(await cluster.at(2).fetch(ref, { partitions })).toMatchObject({
+      diverging: { epoch: 0, end: 24 },
+    });
+  }
+});
+
 test("a follower refers a consumer of remote offsets to the leader", async () => {
   const { cluster, ref } = await start([1, 2]);
   expect(await cluster.at(2).fetch(ref, { rack: "2" })).toMatchObject({

@@ -1,5 +1,6 @@
 import {
   type Clock,
+  type Epoch,
   type EpochHistory,
   type Failure,
   failure,
@@ -57,8 +58,10 @@ interface LeaderReads {
   readonly log: CachedObjects;
   /** The running downloads by offset, and briefly the results that the cache does not keep. */
   readonly loads: Map<Offset, Promise<void> | Failure | Offset>;
-  /** The epochs of the manifest that the latest download used. */
-  epochs?: EpochHistory;
+  /** The leader epochs of a manifest. All of them have ended, except the last one. */
+  epochs?: { readonly history: EpochHistory; readonly lastEpoch: Epoch };
+  /** Set while the epochs are being downloaded, and briefly after that has failed. */
+  epochsLoad?: typeof downloading | Failure | undefined;
 }
 
 const readAheadBlocks = 12;
@@ -126,9 +129,16 @@ export class RemoteReader {
     block.readAhead = 0;
   }
 
-  /** Returns the leader epochs of the remote offsets that fetches have downloaded. */
-  knownEpochs(leader: TieredLeader): EpochHistory | undefined {
-    return this.#readsOf(leader).epochs;
+  /**
+   * Returns a history in which `epoch` has ended, or starts to download one. The partition's
+   * pointer must have a later epoch.
+   */
+  epochsBeyond(leader: TieredLeader, epoch: Epoch): EpochHistory | Failure | typeof downloading {
+    const { epochs, epochsLoad } = this.#readsOf(leader);
+    if (epochs !== undefined && epochs.lastEpoch > epoch) return epochs.history;
+    if (epochsLoad !== undefined) return epochsLoad;
+    void this.#loadEpochs(leader);
+    return downloading;
   }
 
   /**
@@ -155,10 +165,22 @@ export class RemoteReader {
     return Promise.race([result, late.promise]).finally(() => timer.cancel());
   }
 
+  async #loadEpochs(leader: TieredLeader): Promise<void> {
+    const reads = this.#readsOf(leader);
+    reads.epochsLoad = downloading;
+    const error = await this.run(leader, async (log, pointer) => {
+      reads.epochs = { history: await log.epochs(pointer), lastEpoch: pointer.lastEpoch };
+      return undefined;
+    });
+    reads.epochsLoad = error;
+    if (error !== undefined)
+      this.#options.timers.after(retryMs, () => (reads.epochsLoad = undefined));
+    leader.wakeReaders();
+  }
+
   async #load(leader: TieredLeader, offset: Offset): Promise<void> {
     const reads = this.#readsOf(leader);
     const found = await this.run(leader, async (log, pointer) => {
-      reads.epochs = await log.epochs(pointer);
       const { value: location } = await log.locate(pointer, { from: offset }).next();
       if (location === undefined) {
         if (offset < pointer.end) return pointer.end;

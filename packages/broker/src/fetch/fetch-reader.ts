@@ -1,4 +1,11 @@
-import { type EpochEnd, type Failure, failure, isFailure, type NodeId } from "@sordini/base";
+import {
+  type EpochEnd,
+  type EpochHistory,
+  type Failure,
+  failure,
+  isFailure,
+  type NodeId,
+} from "@sordini/base";
 import { isLive } from "@sordini/metadata";
 import { checkClientEpoch, canServeConsumer } from "@sordini/replication";
 import type { ReadResult } from "@sordini/storage";
@@ -74,6 +81,10 @@ export class FetchReader {
     const { rack, selectsByRack } = this.#options;
     if (!selectsByRack || location.rack === "" || location.rack === rack) return null;
     if (!(from instanceof LeaderReplica)) return null;
+    // At the end of an epoch, a follower may be unable to check the consumer's position.
+    const { offset, lastEpoch = -1 } = requested;
+    if (from.tieredPointer !== null && lastEpoch >= 0 && lastEpoch !== from.epochOf(offset))
+      return null;
     const nearby = from.state.followers.find(
       (follower) =>
         this.#isInSameRack(follower.nodeId, location) &&
@@ -101,7 +112,7 @@ export class FetchReader {
     limit: ReadLimit,
   ): ReadOutcome | Promise<PartitionRead | Failure> {
     if (!canServe(replica, requested)) return notYetKnown;
-    const refused = checkPosition(replica, requested);
+    const refused = this.#checkPosition(replica, requested);
     if (refused !== null) return this.#mayBeOnlyRemote(replica, requested) ? notYetKnown : refused;
     const bounds = boundsOf(replica);
     const end = readableEnd(bounds, limit.isolation);
@@ -128,6 +139,48 @@ export class FetchReader {
     }
   }
 
+  /** Returns null if the requested position is valid for this log. The check may need the store. */
+  #checkPosition(
+    replica: ReadableReplica,
+    requested: FetchPartition,
+  ): PartitionFailure | typeof downloading | null {
+    const epochEnd = this.#endOfLastEpoch(replica, requested);
+    if (epochEnd === downloading || (epochEnd !== null && "error" in epochEnd)) return epochEnd;
+    return checkEpoch(replica, requested, epochEnd) ?? checkOffset(replica, requested);
+  }
+
+  /**
+   * Returns where the consumer's last fetched epoch ends, or null if it has none. For an epoch that
+   * has left the disk of a tiered partition, the local start is only an upper bound. If epoch 0
+   * ends at offset 36 and the local log starts at 62, that bound would skip offsets 36 to 61.
+   */
+  #endOfLastEpoch(
+    replica: ReadableReplica,
+    requested: FetchPartition,
+  ): EpochEnd | Failure | typeof downloading | null {
+    const { offset, lastEpoch: epoch = -1 } = requested;
+    if (epoch < 0) return null;
+    const local = replica.endOf(epoch);
+    if (local.end < 0 || local.end > replica.localStart) return local;
+    const pointer = this.#options.partitions.get(requested)?.tieredPointer ?? null;
+    if (pointer === null || Math.min(offset, replica.localStart) <= pointer.logStart) return local;
+    // A consumer that has caught up with an idle partition must not depend on the store.
+    if (pointer.lastEpoch <= epoch && pointer.end >= replica.localStart) {
+      return { epoch: pointer.lastEpoch, end: local.end };
+    }
+    if (!(replica instanceof LeaderReplica)) return this.#onlyLeaderError(replica, requested);
+    if (pointer.lastEpoch <= epoch) return local;
+    const epochs = replica.remoteReader?.epochsBeyond(replica, epoch) ?? noStoreError(replica);
+    if (epochs === downloading || isFailure<EpochHistory>(epochs)) return epochs;
+    const found = epochs.endOf({ epoch, logEnd: local.end });
+    return found.epoch === -1 ? { epoch, end: pointer.logStart } : found;
+  }
+
+  #onlyLeaderError({ name }: ReadableReplica, requested: FetchPartition): PartitionFailure {
+    const message = `Only the leader of ${name} can serve offset ${requested.offset}`;
+    return this.#options.view.withLeader(failure("NOT_LEADER_OR_FOLLOWER", message), requested);
+  }
+
   /**
    * Returns true if an offset below the log start may still be in the store. After a quorum
    * recovery, only the store may know that a partition was already tiered.
@@ -151,10 +204,7 @@ export class FetchReader {
     limit: ReadLimit,
   ): ReturnType<FetchReader["read"]> {
     const { offset } = requested;
-    if (!(replica instanceof LeaderReplica)) {
-      const message = `Only the leader of ${replica.name} can serve offset ${offset}`;
-      return this.#options.view.withLeader(failure("NOT_LEADER_OR_FOLLOWER", message), requested);
-    }
+    if (!(replica instanceof LeaderReplica)) return this.#onlyLeaderError(replica, requested);
     const { bytesMax, isStrict, isolation } = limit;
     if (isStrict && bytesMax === 0) return emptyResult(replica, requested);
     const remote = replica.remoteReader;
@@ -164,8 +214,6 @@ export class FetchReader {
       return this.read(replica, { ...requested, offset: block, lastEpoch: -1 }, limit);
     }
     if (block === downloading || isFailure<RemoteBlock>(block)) return block;
-    const diverged = checkRemoteEpoch(replica, requested);
-    if (diverged !== null) return diverged;
     const bounds = boundsOf(replica);
     const complete = (batches: ReadResult): PartitionRead => {
       remote.onRead(replica, block, batches.nextOffset);
@@ -222,7 +270,7 @@ export class FetchReader {
     const replica = this.find(requested, location);
     if (isFailure<ReadableReplica>(replica)) return false;
     if (requested.offset < replica.highWatermark || !canServe(replica, requested)) return false;
-    if (checkPosition(replica, requested) !== null) return false;
+    if (this.#checkPosition(replica, requested) !== null) return false;
     return this.redirectToFollower(replica, requested, location) === null;
   }
 
@@ -236,7 +284,8 @@ export class FetchReader {
     const empty = emptyResult(replica, requested);
     if (!canServe(replica, requested)) return { ...empty, lastStable: unknownOffset };
     if (this.#mayBeOnlyRemote(replica, requested)) return empty;
-    return checkPosition(replica, requested) ?? empty;
+    const refused = this.#checkPosition(replica, requested);
+    return refused === null || refused === downloading ? empty : refused;
   }
 
   /** Returns the error for a fetch that timed out while its offset was `notYetKnown`. */
@@ -294,14 +343,6 @@ export function readableEnd({ highWatermark, lastStable }: Bounds, isolation: Is
   return isolation === "readCommitted" ? lastStable : highWatermark;
 }
 
-/** Returns null if the requested position is valid for this log, otherwise an error. */
-function checkPosition(
-  replica: ReadableReplica,
-  requested: FetchPartition,
-): PartitionFailure | null {
-  return checkEpoch(replica, requested) ?? checkOffset(replica, requested);
-}
-
 /**
  * Detects a consumer that has read records which an unclean election has since truncated. It would
  * otherwise silently skip the records that replaced them. The epoch of its last record reveals
@@ -310,10 +351,9 @@ function checkPosition(
 function checkEpoch(
   replica: ReadableReplica,
   { offset, lastEpoch = -1 }: FetchPartition,
-  remoteEnd?: EpochEnd,
+  diverging: EpochEnd | null,
 ): PartitionFailure | null {
-  if (lastEpoch < 0) return null;
-  const diverging = remoteEnd ?? replica.endOf(lastEpoch);
+  if (diverging === null) return null;
   if (diverging.epoch === -1) {
     return failure("OFFSET_OUT_OF_RANGE", `${replica.name} has not reached epoch ${lastEpoch}`);
   }
@@ -321,25 +361,6 @@ function checkEpoch(
   if (diverging.epoch === lastEpoch && diverging.end >= offset) return null;
   const message = `${replica.name} has no record of epoch ${lastEpoch} at offset ${offset - 1}`;
   return { ...failure("OFFSET_OUT_OF_RANGE", message), diverging, bounds: boundsOf(replica) };
-}
-
-/**
- * Checks the consumer's last fetched epoch against the manifest. The local history gives only an
- * upper bound for the end of an older epoch.
- */
-function checkRemoteEpoch(
-  leader: LeaderReplica,
-  requested: FetchPartition,
-): PartitionFailure | null {
-  const { lastEpoch: epoch = -1 } = requested;
-  const epochs = leader.remoteReader?.knownEpochs(leader);
-  if (epochs === undefined || epoch >= epochs.lastEpoch) return null;
-  const found = epochs.endOf({ epoch, logEnd: leader.logEnd });
-  return checkEpoch(
-    leader,
-    requested,
-    found.epoch === -1 ? { epoch, end: leader.logStart } : found,
-  );
 }
 
 /** An offset between the high watermark and the log end is valid, although nothing is readable. */
