@@ -1,23 +1,24 @@
+import type { PartitionRef } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
-test.each([
-  ["some", 2],
-  ["all", 3],
-])("a replica that deleted %s of its replaced records stores no retry", async (_, beforeOffset) => {
-  const cluster = await TestCluster.start([1, 2]);
+const configs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
+
+async function send(
+  cluster: TestCluster,
+  ref: PartitionRef,
+  { broker = 1, baseSequence = 0 } = {},
+) {
+  const batch = batchOf(["once"], { id: 7, epoch: 0, baseSequence });
+  const { responses } = cluster.at(broker).sendBatches(ref, batch);
+  await cluster.time.until(() => responses.length > 0);
+  return responses[0];
+}
+
+/** Broker 1 alone commits two records and deletes a prefix. Then broker 2 is elected uncleanly. */
+async function replaceRecords(cluster: TestCluster, ref: PartitionRef, beforeOffset: number) {
   const { time } = cluster;
-  const configs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
-  const ref = await cluster.topic("flights", { replicas: [1, 2], configs });
-  const send = async (broker: number) => {
-    const batch = batchOf(["once"], { id: 7, epoch: 0, baseSequence: 0 });
-    const { responses } = cluster.at(broker).sendBatches(ref, batch);
-    await time.until(() => responses.length > 0);
-    return responses[0];
-  };
-  await cluster.at(1).produce(ref, ["a"]);
-  await cluster.shutdown(2, 100);
   for (const value of ["replaced", "too"]) await cluster.at(1).produce(ref, [value]);
   void cluster.at(1).deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset }], callFrom("a"));
   await time.advance(50);
@@ -27,13 +28,46 @@ test.each([
   await cluster.startBroker(2);
   await time.until(() => cluster.state(ref).leader === 2, 25_000);
   await time.advance(50);
-  expect(await send(2)).toMatchObject({ baseOffset: 1 });
-  await cluster.at(2).produce(ref, ["b"]);
+}
 
+/** Lets broker 1 catch up and lead again. */
+async function handBack(cluster: TestCluster, ref: PartitionRef) {
+  const { time } = cluster;
   await cluster.startBroker(1);
   await time.until(() => cluster.state(ref).isr.length === 2);
   await cluster.shutdown(2, 100);
   await time.advance(50);
-  expect(await send(1)).toMatchObject({ baseOffset: 1 });
+}
+
+test.each([
+  ["some", 2],
+  ["all", 3],
+])("a replica that deleted %s of its replaced records stores no retry", async (_, beforeOffset) => {
+  const cluster = await TestCluster.start([1, 2]);
+  const ref = await cluster.topic("flights", { replicas: [1, 2], configs });
+  await cluster.at(1).produce(ref, ["a"]);
+  await cluster.shutdown(2, 100);
+  await replaceRecords(cluster, ref, beforeOffset);
+  expect(await send(cluster, ref, { broker: 2 })).toMatchObject({ baseOffset: 1 });
+  await cluster.at(2).produce(ref, ["b"]);
+
+  await handBack(cluster, ref);
+  expect(await send(cluster, ref)).toMatchObject({ baseOffset: 1 });
   expect(await cluster.at(1).read(ref)).toEqual(["a", "once", "b"]);
+});
+
+test("a replica whose snapshot covers replaced records keeps its earlier producers", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const ref = await cluster.topic("flights", { replicas: [1, 2], configs });
+  await send(cluster, ref);
+  await cluster.at(1).produce(ref, ["a"]);
+  await cluster.shutdown(2, 100);
+  await send(cluster, ref, { baseSequence: 1 });
+  await replaceRecords(cluster, ref, 1);
+  await cluster.at(2).produce(ref, ["b"]);
+
+  await handBack(cluster, ref);
+  expect(await send(cluster, ref)).toMatchObject({ baseOffset: 0 });
+  // The replaced batch of the same producer is forgotten, so its retry is stored.
+  expect(await send(cluster, ref, { baseSequence: 1 })).toMatchObject({ baseOffset: 3 });
 });

@@ -181,9 +181,9 @@ export interface PartitionLog {
    * Durably removes the records at or after `offset`, including the whole batch that contains it.
    * If the log start has passed `offset` by then, the log becomes empty. It first stops the cleaner
    * and waits for running reads. The caller must not append until it resolves. Rejects with
-   * LogCorruptError or FileError.
+   * LogCorruptError or FileError. If no snapshot would remain, `rewind` makes one at the log start.
    */
-  truncateTo(offset: Offset): Promise<void>;
+  truncateTo(offset: Offset, rewind?: SnapshotRewind): Promise<void>;
   /**
    * Removes all records and restarts the log at `offset`, for a follower that has fallen behind its
    * leader's log start. The leader's `snapshot` becomes valid once the log has caught up with it.
@@ -329,6 +329,9 @@ export interface LogSnapshot {
   readonly epoch: Epoch;
   readonly content: Uint8Array;
 }
+
+/** Returns the content of `snapshot` without the effects of the records at or after `end`. */
+export type SnapshotRewind = (snapshot: LogSnapshot, end: Offset) => Promise<Iterable<Uint8Array>>;
 
 export interface TimedOffset {
   readonly offset: Offset;

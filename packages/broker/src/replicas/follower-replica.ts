@@ -374,7 +374,9 @@ export class FollowerReplica implements Role, ReadableReplica {
         if (!isPrepared) return;
         this.#host.log.info("Truncating the log to match the leader", fields);
         if (action.kind === "restart") return log.truncateFullyAndStartAt(at, producers);
-        await log.truncateTo(at).catch((error: unknown) => this.#partition.awaitRepair(error));
+        await this.#producers
+          .truncateLogTo(at)
+          .catch((error: unknown) => this.#partition.awaitRepair(error));
       });
       if (!isPrepared) return truncated(follower, log);
       if (action.kind === "restart") this.#partition.onLogRestarted();

@@ -17,6 +17,7 @@ import {
 } from "@sordini/records";
 import {
   decodeProducers,
+  encodeProducers,
   type LoggedBatch,
   type ProducerBatch,
   ProducerTable,
@@ -71,6 +72,32 @@ export async function replayProducers(log: PartitionLog, job: ReplayJob): Promis
       dropExcessAborted(replay.table.transactions);
     }
   }
+}
+
+/**
+ * Encodes what `stored` knows about the batches below `logStart`, for a truncation that removes it.
+ * For example, a producer with batches at 70, 90 and 110 keeps the first if the log starts at 80.
+ * After a truncation to 100, the replay adds the second, and rebuilds the log's transactions.
+ *
+ * A batch that five later ones or a newer epoch have displaced does not return. Its producer had
+ * stopped retrying it before it sent those.
+ */
+export async function rewindProducers(
+  stored: LogSnapshot,
+  logStart: Offset,
+  { clock, timers }: Pick<ReplayJob, "clock" | "timers">,
+): Promise<Iterable<Uint8Array>> {
+  const nowMs = clock.monotonicMs();
+  const table = new ProducerTable(logStart);
+  let count = 0;
+  for (const entry of decodeProducers(stored, nowMs)?.entries() ?? []) {
+    const batches = entry.batches.filter(({ nextOffset }) => nextOffset <= logStart);
+    const end = entry.end <= logStart ? entry.end : batches.at(-1)?.nextOffset;
+    if (end !== undefined) table.restore({ ...entry, end, batches });
+    count += 1;
+    if (count % itemsPerTickMax === 0) await yieldToEventLoop(timers);
+  }
+  return encodeProducers(table.snapshot(), nowMs);
 }
 
 /** Extracts the fields of a batch header that identify the batch in its producer's sequence. */

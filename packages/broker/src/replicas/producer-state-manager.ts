@@ -27,7 +27,7 @@ import {
 import { AbortedBatches } from "./aborted-batches.ts";
 import { dropExcessAborted, nextSpanToStore } from "./aborted-eviction.ts";
 import type { ProducerBudget } from "./producer-budget.ts";
-import { loggedBatchOf, type Replay, replayProducers } from "./producer-replay.ts";
+import { loggedBatchOf, type Replay, replayProducers, rewindProducers } from "./producer-replay.ts";
 
 /** The dependencies that the producer state managers of a broker share. */
 export interface ProducerStateContext {
@@ -196,6 +196,13 @@ export class ProducerStateManager {
     } finally {
       this.#isSuspended = false;
     }
+  }
+
+  /** Truncates the log, and keeps the producers of deleted records. Use `whileTruncating`. */
+  truncateLogTo(offset: Offset): Promise<void> {
+    return this.#log.truncateTo(offset, (stored, end) =>
+      rewindProducers(stored, end, this.#context),
+    );
   }
 
   /**

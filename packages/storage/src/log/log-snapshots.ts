@@ -3,7 +3,7 @@ import { snapshotsKeptMax } from "../limits.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { type FileError, readWhole, withFile } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
-import type { LogSnapshot } from "../types.ts";
+import type { LogSnapshot, SnapshotRewind } from "../types.ts";
 import { isUnreadable } from "./bad-sectors.ts";
 import type { SegmentIndexPoint, LogReader } from "./log-reader.ts";
 
@@ -63,17 +63,23 @@ export class LogSnapshots {
    * Stores a snapshot from the leader. Until the log reaches it, only `load({ ahead })` finds it.
    */
   async storeAhead({ end, epoch, content }: LogSnapshot): Promise<void> {
-    const noPosition = { segmentBase: -1, offset: 0, position: 0 };
     await this.#write(encodeHeader({ end, epoch }, noPosition), end, [content]);
   }
 
   /**
    * Durably removes the snapshots that end above `offset` and at or below `upTo`. Call it before
    * their records are truncated: afterwards `load` could not tell them from a snapshot that the
-   * leader has sent ahead of its records.
+   * leader has sent ahead of its records. With `rewind`, the effect of deleted records is kept.
    */
-  async removeAbove(offset: Offset, { upTo = Infinity } = {}): Promise<void> {
+  async removeAbove(
+    offset: Offset,
+    {
+      upTo = Infinity,
+      rewind,
+    }: { readonly upTo?: Offset; readonly rewind?: SnapshotRewind | undefined } = {},
+  ): Promise<void> {
     const ends = (await this.#ends()).filter((end) => end > offset && end <= upTo);
+    if (ends.length > 0 && rewind !== undefined) await this.#keepOneUpTo(offset, rewind);
     for (const end of ends) await this.#remove(end);
     // The sync is needed even if none was found: a killed process may not have synced its removal.
     await this.#ports.files.syncDirectory(this.#path);
@@ -87,6 +93,20 @@ export class LogSnapshots {
       if (snapshot !== null) return snapshot;
     }
     return null;
+  }
+
+  /** Rewinds the oldest valid snapshot to the log start, unless it ends at or below `offset`. */
+  async #keepOneUpTo(offset: Offset, rewind: SnapshotRewind): Promise<void> {
+    const { logStart, epochs } = this.#log;
+    if (logStart === 0) return;
+    for (const end of (await this.#ends()).toReversed()) {
+      const oldest = end < logStart ? null : await this.#read(end);
+      if (oldest === null) continue;
+      if (end <= offset) return;
+      // Only a follower that copies a batch which spans the log start compares this epoch.
+      const header = encodeHeader({ end: logStart, epoch: epochs.epochOf(logStart) }, noPosition);
+      return this.#write(header, logStart, await rewind(oldest, logStart));
+    }
   }
 
   async #write(header: Uint8Array, end: Offset, content: Iterable<Uint8Array>): Promise<void> {
@@ -193,6 +213,7 @@ export class LogSnapshots {
 
 const magic = 0x53_52_50_33;
 const headerBytes = 36;
+const noPosition = { segmentBase: -1, offset: 0, position: 0 };
 
 /**
  * Encodes the header: the log prefix that the snapshot covers, and the position that follows it.

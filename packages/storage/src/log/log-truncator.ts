@@ -1,5 +1,5 @@
 import { EpochHistory, type Offset } from "@sordini/base";
-import type { LogSnapshot } from "../types.ts";
+import type { LogSnapshot, SnapshotRewind } from "../types.ts";
 import type { AbortedStore } from "./aborted-store.ts";
 import type { CleanedByAllFile } from "./cleaned-by-all.ts";
 import type { LogCompactor } from "./log-compactor.ts";
@@ -45,12 +45,12 @@ export class LogTruncator {
   }
 
   /** See `PartitionLog.truncateTo`. */
-  truncateTo(offset: Offset): Promise<void> {
+  truncateTo(offset: Offset, rewind?: SnapshotRewind): Promise<void> {
     const { contents } = this.#log;
     if (offset >= contents.logEnd) return Promise.resolve();
     return this.#truncate(async () => {
       if (offset >= contents.logEnd) return; // An earlier truncation has gone further.
-      await this.#removeFrom(offset);
+      await this.#removeFrom(offset, rewind);
     });
   }
 
@@ -94,12 +94,12 @@ export class LogTruncator {
     contents.isChangeUnfinished = false;
   }
 
-  async #removeFrom(offset: Offset): Promise<void> {
+  async #removeFrom(offset: Offset, rewind?: SnapshotRewind): Promise<void> {
     const { contents, views, reader, snapshots } = this.#log;
     // The log start may have risen above the offset meanwhile, or into its batch.
     const { logStart } = contents;
     const batch = offset < logStart ? null : await reader.locateBatch(views.current(), offset);
-    await snapshots.removeAbove(Math.max(offset, logStart));
+    await snapshots.removeAbove(Math.max(offset, logStart), { rewind });
     if (batch === null || batch.offset < logStart) return this.#reset(logStart);
     return this.#truncateAt(batch);
   }

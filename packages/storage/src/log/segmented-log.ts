@@ -24,6 +24,7 @@ import type {
   QuarantineRequest,
   ReadRequest,
   ReadResult,
+  SnapshotRewind,
   TimedOffset,
   TombstoneSummary,
 } from "../types.ts";
@@ -239,8 +240,8 @@ export class SegmentedLog implements PartitionLog {
     }
   }
 
-  truncateTo(offset: Offset): Promise<void> {
-    return this.#truncator.truncateTo(offset);
+  truncateTo(offset: Offset, rewind?: SnapshotRewind): Promise<void> {
+    return this.#truncator.truncateTo(offset, rewind);
   }
 
   truncateFullyAndStartAt(offset: Offset, snapshot: LogSnapshot | null = null): Promise<void> {

@@ -113,14 +113,18 @@ async function checkRecords(
   }
 }
 
-/** Checks that the leader would recognize a retry of each batch that it serves (I27). */
+/** Checks that every in-sync replica would recognize a retry of each served batch (I27). */
 function checkProducersKnown(run: DisasterRun, served: ReadonlySet<RecordName>): void {
-  const { leader, topicId } = run.state;
-  const replicas = [...(run.cluster.brokerAt(leader)?.replicas ?? [])];
-  const table = replicas.find(({ ref }) => ref.topicId === topicId)?.producers?.table;
-  const forgotten = [...run.producerIds].find((id) => served.has(id) && table?.has(id) === false);
-  if (forgotten === undefined) return;
-  throw new InvariantViolation("I27", `the leader would store record ${forgotten} twice`);
+  const { isr, leader, topicId } = run.state;
+  for (const nodeId of isr) {
+    const replicas = [...(run.cluster.brokerAt(nodeId)?.replicas ?? [])];
+    const table = replicas.find(({ ref }) => ref.topicId === topicId)?.producers?.table;
+    // A batch that is not acknowledged may still be on its way to a follower.
+    const held = [...run.producerIds].filter((id) => nodeId === leader || run.acknowledged.has(id));
+    const forgotten = held.find((id) => served.has(id) && table?.has(id) === false);
+    if (forgotten === undefined) continue;
+    throw new InvariantViolation("I27", `broker ${nodeId} would store record ${forgotten} twice`);
+  }
 }
 
 /** Checks that no in-sync replica keeps the producer of a record that was replaced (I28). */
