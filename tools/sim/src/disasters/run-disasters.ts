@@ -1,4 +1,4 @@
-import { assert, recordBatchBytesMax } from "@sordini/base";
+import { assert, type Offset, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";

@@ -200,9 +200,9 @@ export class CorruptionBudget {
     const flipped = this.#flips.get(nodeId);
     if (flipped === undefined) return false;
     const { disk, logDirectory } = this.#cluster.node(nodeId);
-    const paths = disk.files.paths();
     const corruptLogs = logDirectory?.corruptLogs() ?? [];
     return flipped.some(({ path, at, wrong }) => {
+      const paths = disk.files.paths(path.slice(0, path.lastIndexOf("/")));
       if (paths.includes(path) && disk.files.bytesOf(path)[at] === wrong) return true;
       return corruptLogs.some(({ id }) => path.includes(`/${id.topicId}-${id.partition}/`));
     });
