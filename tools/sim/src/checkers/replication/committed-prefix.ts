@@ -19,7 +19,8 @@ export class CommittedPrefix implements ReplicaRule {
     if (log.config.compaction !== null) return;
     const isSameHistory = before?.epochs === now.epochs && before.role === now.role;
     const from = Math.max(now.logStart, isSameHistory ? before.highWatermark : 0);
-    const to = Math.min(now.highWatermark, model.highWatermark);
+    // An offset beyond the log end has no epoch to compare. I15 and I16 check the log's length.
+    const to = Math.min(now.highWatermark, model.highWatermark, now.logEnd);
     const offset = firstDifference(model.epochs, log.epochs, { from, to });
     if (offset === null) return;
     const [committed, own] = [model.epochs, log.epochs].map((epochs) => epochs.epochOf(offset));
