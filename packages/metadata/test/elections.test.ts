@@ -29,9 +29,11 @@ interface Situation extends Partial<PartitionState> {
   /** Null is an unregistered broker. */
   readonly brokers?: Record<number, Partial<BrokerRegistered> | null>;
   readonly allowsUnclean?: boolean;
+  /** The brokers whose disks are full. */
+  readonly full?: readonly number[];
 }
 
-function given({ logs, brokers = {}, allowsUnclean = false, ...fields }: Situation) {
+function given({ logs, brokers = {}, allowsUnclean = false, full = [], ...fields }: Situation) {
   const replicas = [1, 2, 3];
   const state = {
     ...ref,
@@ -60,7 +62,8 @@ function given({ logs, brokers = {}, allowsUnclean = false, ...fields }: Situati
   for (const id of replicas) {
     const text = logs?.[id];
     if (text === undefined) continue;
-    reports.set(id, { brokerEpoch: id, log: text === null ? null : summaryOf(text, id) });
+    const log = text === null ? null : { ...summaryOf(text, id), isFull: full.includes(id) };
+    reports.set(id, { brokerEpoch: id, log });
   }
   const context = {
     rng: new Prng(1),
@@ -231,5 +234,31 @@ describe("eligibility", () => {
     const reassignment = { adding: [2], removing: [], original: [1] };
     expect(awaitedReplicas(state)).toEqual([1, 2]);
     expect(awaitedReplicas({ ...state, reassignment })).toEqual([1]);
+  });
+});
+
+describe("an election with full disks", () => {
+  test.each<[string, Situation, number | undefined]>([
+    ["prefers free space among equal logs", { logs: { 1: "00", 2: "00" }, full: [1] }, 2],
+    ["keeps what only a full replica has (I16)", { logs: { 1: "0", 2: "00" }, full: [2] }, 2],
+    ["ignores a full replica that is not eligible", { logs: { 1: "0", 3: "00" }, full: [3] }, 1],
+    [
+      "waits for an eligible replica that is down",
+      { logs: { 1: "00", 3: "0" }, full: [1] },
+      undefined,
+    ],
+    ["elects a full replica if all are full", { logs: { 1: "0", 2: "00" }, full: [1, 2] }, 2],
+    [
+      "elects no fenced broker",
+      { logs: { 1: "0", 2: "00" }, full: [1, 2], brokers: { 2: fenced } },
+      undefined,
+    ],
+    [
+      "ignores the report of an earlier process",
+      { logs: { 1: "0", 2: "00" }, full: [1, 2], brokers: { 2: { brokerEpoch: 9 }, 3: null } },
+      undefined,
+    ],
+  ])("%s", (_, situation, leader) => {
+    expect(automatic({ elr: [1, 2], ...situation })?.next.leader).toBe(leader);
   });
 });

@@ -53,9 +53,14 @@ export function automaticElection(
   const hasEnough =
     completeReplicas(state).length > 0 ||
     !(awaited.some((id) => missing.includes(id)) || mayHaveMovedAway(image, state, context));
-  const clean = hasEnough ? elect(state, logs, awaited) : null;
-  if (clean !== null) return clean;
-  const readOnly = electionOnFullDisks(image, state, context);
+  // A full log comes last, so it wins only if it has records that the others lack. Their disks may
+  // have lost those, and a partition that takes no writes is better than one that loses them.
+  const full = fullEligibleLogs(image, state, context);
+  const best = hasEnough ? elect(state, [...logs, ...full], awaited) : null;
+  if (best !== null && logs.some(({ brokerId }) => awaited.includes(brokerId))) return best;
+  // An eligible replica with free space is worth waiting for, because no follower can catch up with
+  // a full leader. If there is none, only a leader can free the disks (docs/design/full-disks.md).
+  const readOnly = full.length === completeReplicas(state).length ? best : null;
   if (!uncleanAllowed(image, state, context)) return readOnly;
   const candidates = uncleanCandidates(logs, awayReplicas(image, state, context));
   // A replica that a move is adding may still be empty, so it cannot decide an election alone.
@@ -127,27 +132,20 @@ function usableLogs(image: Image, state: PartitionState, context: ElectionContex
     .filter(({ isFull }) => isFull !== true);
 }
 
-/**
- * Returns an election if all eligible replicas are full, because they free no space without a
- * leader. Any other eligible replica is worth waiting for: a full leader takes no writes, and no
- * follower can catch up with it (docs/design/full-disks.md).
- */
-function electionOnFullDisks(
+/** Returns the logs of the running eligible replicas whose disks are full. */
+function fullEligibleLogs(
   image: Image,
   state: PartitionState,
   context: ElectionContext,
-): PartitionChange | null {
+): LogSummary[] {
   const reports = context.reportedLogs?.(state);
-  const complete = completeReplicas(state);
-  const full = complete.flatMap((id) => {
+  return completeReplicas(state).flatMap((id) => {
     const broker = image.brokers.get(id);
     const report = reports?.get(id);
     // A full broker keeps running in a controlled shutdown, so it only has to be unfenced.
     const isRunning = broker?.fenced === false && broker.brokerEpoch === report?.brokerEpoch;
     return isRunning && report?.log?.isFull === true ? [report.log] : [];
   });
-  if (full.length < complete.length) return null;
-  return elect(state, [...usableLogs(image, state, context), ...full], complete);
 }
 
 function elect(
