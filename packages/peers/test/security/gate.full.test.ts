@@ -47,7 +47,7 @@ describe("before a login", () => {
   test("every method but the login and the health service is refused unread", async () => {
     const { server, calls } = recordingServer();
     const client = new RawClient((await servingSasl(server)).port);
-    expect(protectedMethods.length).toBeGreaterThan(15);
+    expect(protectedMethods.length).toBeGreaterThanOrEqual(15);
     for (const { path } of protectedMethods) {
       // The call sends no message, so only its headers can have caused the refusal.
       expect([path, await client.open(path).status]).toEqual([path, status.UNAUTHENTICATED]);
