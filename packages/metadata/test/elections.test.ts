@@ -206,6 +206,13 @@ describe("an election by logs", () => {
     expect(planned.reply).toEqual({ kind: "electByLogs" });
     expect(planned.records).toHaveLength(count);
   });
+
+  test("a command elects no leader if a broker has stopped since its report", () => {
+    const situation = { elr: [1], logs: { 1: "1", 2: "11" }, brokers: { 2: fenced } };
+    const [image, , context] = given(situation);
+    const partitions = [{ ...ref, leaderEpoch: 7, reporters: [1, 2] }];
+    expect(plan(image, { kind: "electByLogs", partitions }, context)).toHaveProperty("records", []);
+  });
 });
 
 describe("eligibility", () => {
