@@ -97,9 +97,9 @@ export class ConnectionError extends SordiniError {
 }
 
 /**
- * A connection could not be secured with TLS, or its login failed. The message names the fix. A new
- * client fails at once. One that has worked before first retries for `requestTimeoutMs`, because a
- * broker may be in the middle of changing a certificate or a password.
+ * A connection could not be secured with TLS, or its login failed. The message names the fix. Only a
+ * client that has never worked gets this error. Any other retries as for an unreachable broker,
+ * because a broker may be in the middle of changing a certificate or a password.
  */
 export class AuthenticationError extends SordiniError {
   override readonly name = "AuthenticationError";

@@ -9,7 +9,7 @@ import { ConnectionError, SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { targetOf } from "../runtime/sockets.ts";
-import { describeProblem, SecurityFailures } from "./security-failures.ts";
+import { securityError } from "./security-failures.ts";
 
 export interface ConnectionsOptions extends Pick<BrokerConnectionOptions, "clientId" | "sasl"> {
   readonly requestTimeoutMs: number;
@@ -25,7 +25,6 @@ interface Peer {
   /** Metadata requests have their own pool, so that a failover never waits for admin requests. */
   readonly metadataPool: ConnectionPool;
   readonly pool: ConnectionPool;
-  readonly securityFailures: SecurityFailures;
   hasResponded: boolean;
   /** Whether a connection has failed to open since the last response. */
   isUnreachable: boolean;
@@ -115,14 +114,11 @@ export class Connections {
     const runtime = this.#runtime;
     const target = targetOf(runtime, address);
     const poolOptions = { runtime, target, open: () => this.open(address) };
-    // Until a broker has responded, wrong settings are far more likely than a transient failure.
-    const toleranceMs = () => (this.#reachable === null ? 0 : this.#options.requestTimeoutMs);
     const peer: Peer = {
       target,
       open: new Set(),
       metadataPool: new ConnectionPool(poolOptions),
       pool: new ConnectionPool(poolOptions),
-      securityFailures: new SecurityFailures({ clock: runtime.clock, target, toleranceMs }),
       hasResponded: false,
       isUnreachable: false,
       suspectsLogin: false,
@@ -139,7 +135,6 @@ export class Connections {
     peer.hasResponded = true;
     peer.isUnreachable = false;
     peer.suspectsLogin = false;
-    peer.securityFailures.clear();
   }
 
   /** Names the likely fix, and logs an unreachable address once per outage. */
@@ -153,9 +148,8 @@ export class Connections {
     }
     peer.isUnreachable = true;
     if (cause.problem !== null) {
-      const final = peer.securityFailures.record(cause);
-      if (final instanceof SordiniError) return final;
-      return new ConnectionError(describeProblem(cause.problem, cause, target), { cause });
+      const hasWorked = this.#reachable !== null;
+      return securityError({ problem: cause.problem, cause, target, hasWorked });
     }
     const message = `${target}: ${cause.message}`;
     if (this.#reachable === null || this.#reachable === target || peer.hasResponded)

@@ -1,6 +1,5 @@
-import type { Clock, Millis } from "@sordini/base";
 import type { ConnectError, SecurityProblem } from "@sordini/security";
-import { AuthenticationError } from "../errors.ts";
+import { AuthenticationError, ConnectionError } from "../errors.ts";
 
 const tls = "TLS_HANDSHAKE_FAILED";
 const login = "SASL_AUTHENTICATION_FAILED";
@@ -23,53 +22,28 @@ const problems: Readonly<Record<SecurityProblem, readonly [AuthenticationError["
     saslUnsupported: [mechanism, "remove the sasl option, or use the port of a SASL listener"],
     mechanismUnsupported: [mechanism, "set sasl.mechanism to one that the listener has enabled"],
     loginFailed: [login, "check the credentials in the sasl option"],
-    secretUnavailable: [login, "check the function in the sasl option"],
+    secretUnavailable: [login, "check the function in the sasl or tls option"],
   };
 
-/** Returns one sentence with the cause and the fix. `target` is the broker's address. */
-export function describeProblem(problem: SecurityProblem, cause: Error, target: string): string {
-  return `${target}: ${cause.message}; ${problems[problem][1]}`;
-}
-
-export interface SecurityFailuresOptions {
-  readonly clock: Clock;
+export interface SecurityFailure {
+  readonly problem: SecurityProblem;
+  readonly cause: ConnectError;
   /** The broker's address. */
   readonly target: string;
-  /** Returns how long failures may continue before they are final. */
-  readonly toleranceMs: () => number;
+  /** Whether any broker has ever responded to this client. */
+  readonly hasWorked: boolean;
 }
 
 /**
- * Decides when the TLS or SASL failures of one connection stop being retried. A broker may refuse
- * a correct client for a moment, while a certificate is rotated or a new password propagates.
+ * Returns the error for a connection that could not be secured, with the cause and the fix. It is
+ * final only if the client's settings have never worked, because a broker may refuse a correct
+ * client while a certificate is rotated or a new password propagates. A credentials function that
+ * fails says nothing about the settings, so it is always called again.
  */
-export class SecurityFailures {
-  readonly #options: SecurityFailuresOptions;
-  #series: { readonly firstMs: Millis; lastMs: Millis } | null = null;
-
-  constructor(options: SecurityFailuresOptions) {
-    this.#options = options;
-  }
-
-  /** Records that the broker has responded on this connection. */
-  clear(): void {
-    this.#series = null;
-  }
-
-  /** Records a failure. Returns AuthenticationError if it is final, and otherwise `error`. */
-  record(error: ConnectError): ConnectError | AuthenticationError {
-    const { problem } = error;
-    if (problem === null) return error;
-    const { clock, target } = this.#options;
-    const toleranceMs = this.#options.toleranceMs();
-    const now = clock.monotonicMs();
-    // Two failures with a long pause between them do not show that the problem has lasted.
-    if (this.#series === null || now - this.#series.lastMs > toleranceMs / 2) {
-      this.#series = { firstMs: now, lastMs: now };
-    }
-    this.#series.lastMs = now;
-    if (now - this.#series.firstMs < toleranceMs) return error;
-    const message = describeProblem(problem, error, target);
-    return new AuthenticationError(problems[problem][0], message, { cause: error });
-  }
+export function securityError(failure: SecurityFailure): AuthenticationError | ConnectionError {
+  const { problem, cause, target, hasWorked } = failure;
+  const [code, fix] = problems[problem];
+  const message = `${target}: ${cause.message}; ${fix}`;
+  if (hasWorked || problem === "secretUnavailable") return new ConnectionError(message, { cause });
+  return new AuthenticationError(code, message, { cause });
 }

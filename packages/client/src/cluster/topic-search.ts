@@ -1,5 +1,6 @@
 import type { Clock, Millis } from "@sordini/base";
 import { isUnknownTopic, type SordiniError } from "../errors.ts";
+import { isFatal } from "../fatal-errors.ts";
 import type { Wait } from "../wait-reporter.ts";
 import { retriesExhausted } from "./attempts.ts";
 
@@ -62,7 +63,7 @@ export class TopicSearch {
     const now = this.#clock.monotonicMs();
     const topicError = this.#topicError;
     const unknownMs = now - (this.#unknownSinceMs ?? now);
-    const isFinal = topicError !== null && !topicError.retriable;
+    const isFinal = topicError !== null && isFatal(topicError);
     const isGone = this.#unknownSinceMs !== null && unknownMs >= this.#options.topicTimeoutMs;
     if (isFinal || isGone) return topicError;
     if (this.leftMs > 0) return null;

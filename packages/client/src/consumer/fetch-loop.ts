@@ -208,16 +208,17 @@ export class FetchLoop {
   #onResponse(response: FetchResponse): void {
     this.#reconnectTimer?.cancel();
     this.#isThrottled = response.throttleTimeMs > 0;
-    if (response.errorCode === 0) {
+    const error = response.errorCode === 0 ? null : errorOf(response.errorCode, null);
+    if (error === null) {
       for (const [position, result] of this.#session.accept(response)) {
         if (this.#connection === null) return;
         const isCurrent = this.#positions.get(position.assigned) === position;
         if (isCurrent) this.#onResult(position, result, response);
       }
-    } else if (this.#session.isIncremental) {
+    } else if (this.#session.isIncremental && error.retriable) {
       this.#session.restart(); // The broker has evicted the session.
     } else {
-      this.#fail(errorOf(response.errorCode, null));
+      this.#fail(error);
     }
     this.#inFlight = null;
     this.#fetch();

@@ -3,6 +3,7 @@ import type { Connections } from "../cluster/connections.ts";
 import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { LeaderHint, Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
+import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
 import {
   consumerTickMs,
   followerAvoidanceMs,
@@ -26,7 +27,7 @@ export interface FetcherEvents {
   onOutOfRange(partition: AssignedPartition, error: SordiniError): void;
   /** The leader's log differs from the fetched batches. The partition has been unassigned. */
   onDiverged(partition: AssignedPartition, result: FetchedPartition): void;
-  /** A non-retriable error occurred. */
+  /** A fatal error occurred. */
   onFailed(error: SordiniError): void;
   /** Topic metadata may have changed. Called before the fetcher reacts to the change. */
   onMetadata(): void;
@@ -225,7 +226,7 @@ export class Fetcher {
       events.onOutOfRange(partition, error);
       return;
     }
-    if (!(error.retriable || isOutOfRange) || this.#isTopicGone(partition, error)) {
+    if ((isFatal(error) && !isOutOfRange) || this.#isTopicGone(partition, error)) {
       events.onFailed(error);
       return;
     }
@@ -250,13 +251,14 @@ export class Fetcher {
     const { rng, log } = this.#options.runtime;
     const { topic, partition: index, failures: attempt } = partition;
     log?.debug({ topic, partition: index, attempt, err: error }, "Retrying a fetch");
+    warnIfUnexpected(this.#options.runtime, error);
     const delayMs = retryDelayMs(rng, attempt);
     partition.retryAtMs = this.#nowMs + delayMs;
     this.#options.metadata.refreshSoon();
   }
 
   #onClosed(partitions: readonly AssignedPartition[], error: SordiniError): void {
-    if (!error.retriable && !partitions.every(isOnFollower)) {
+    if (isFatal(error) && !partitions.every(isOnFollower)) {
       this.#options.events.onFailed(error);
       return;
     }

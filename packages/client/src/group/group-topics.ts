@@ -1,7 +1,8 @@
 import { errorName } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { topicIdOf } from "../cluster/topic-ids.ts";
-import { errorOf } from "../errors.ts";
+import { errorOf, isUnknownTopic } from "../errors.ts";
+import { isFatal } from "../fatal-errors.ts";
 import { consumerTickMs, metadataMaxAgeMsDefault } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { CoordinatorChannel } from "./coordinator-channel.ts";
@@ -61,7 +62,13 @@ export class GroupTopics {
       if (errorName(errorCode) === "TOPIC_AUTHORIZATION_FAILED" && named.has(name)) {
         throw errorOf(errorCode, errorMessage, { topic: name });
       }
-      if (errorCode !== 0) continue;
+      if (errorCode !== 0) {
+        // Treating the topic as deleted would revoke its partitions.
+        const error = errorOf(errorCode, errorMessage, { topic: name });
+        const known = this.byName.get(name);
+        if (known && !isFatal(error) && !isUnknownTopic(error)) byName.set(name, known);
+        continue;
+      }
       byName.set(name, {
         topicId: topicIdOf(topic),
         partitionCount: partitions.length,

@@ -4,6 +4,7 @@ import { Notifier } from "../notifier.ts";
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
 import { SordiniError } from "../errors.ts";
+import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
 import { instanceReleaseMs, kafkaInstanceReleaseMs, leaseMsMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
@@ -205,7 +206,7 @@ export class Session {
       await sendCommit(channel, { group, member, offsets, clusterId: clusterId() });
       commit.settle(null);
     } catch (error) {
-      if (isTransient(error) || isFencing(error) || !channel.isOpen) throw error;
+      if (!isFatal(error) || isFencing(error) || !channel.isOpen) throw error;
       commit.settle(error as SordiniError);
     }
     this.failures = null;
@@ -228,6 +229,7 @@ export class Session {
     this.failures ??= new Wait(runtime.clock);
     this.failures.failed(error);
     if (this.#nowMs - this.failures.sinceMs >= this.#retryTimeoutMs(error)) throw error;
+    if (!rebalanceErrors.has(error.code)) warnIfUnexpected(runtime, error);
     this.#checkChannel(error);
     if (this.#channel?.isOpen !== true) brokers.rotate();
     const silentMs = this.#nowMs - (this.#lastHeartbeatMs ?? 0);
@@ -248,7 +250,7 @@ export class Session {
     if (error.code === "UNRELEASED_INSTANCE_ID") {
       return this.#protocol?.graceMs === Infinity ? kafkaInstanceReleaseMs : instanceReleaseMs;
     }
-    if (!isTransient(error)) return 0;
+    if (isFatal(error)) return 0;
     return this.#lastHeartbeatMs === null ? this.#options.brokers.requestTimeoutMs : Infinity;
   }
 
@@ -291,8 +293,4 @@ function consumerProtocolUnsupported(): SordiniError {
 
 function isFencing(error: unknown): boolean {
   return error instanceof SordiniError && fencingErrors.has(error.code);
-}
-
-function isTransient(error: unknown): boolean {
-  return error instanceof SordiniError && (error.retriable || rebalanceErrors.has(error.code));
 }

@@ -1,6 +1,5 @@
 import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
-import { isRetriableError } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { offsetKinds } from "../cluster/offsets.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
@@ -9,6 +8,7 @@ import { findStarts, partitionsOf } from "../consumer/start.ts";
 import { attemptTimeoutMsMax, startTogetherMs } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
+import { throwIfFatal } from "../fatal-errors.ts";
 import { abortable } from "../waiting.ts";
 import { Claim, type GroupPartition } from "./claim.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
@@ -60,7 +60,7 @@ export class Starts {
         const lookup = { ...context, topicTimeoutMs, autoCreateTopics: false };
         await this.#lookUp(lookup, left(), onFound);
       } catch (error) {
-        if (!isRetriableError(error)) throw error;
+        throwIfFatal(context.runtime, error);
         wait?.failed(error);
       }
       if (left().length === 0) return;

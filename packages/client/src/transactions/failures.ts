@@ -5,12 +5,14 @@ import {
   SordiniError,
   TransactionAbortedError,
 } from "../errors.ts";
+import { isFatal } from "../fatal-errors.ts";
 
 // Classifies the errors that a transactional producer can get, and explains them to the user.
 
 /** Whether the coordinator has responded that it did not, and will not, act on the request. */
-export function isRefusal({ code, retriable }: SordiniError): boolean {
-  return !retriable && code !== "UNKNOWN_SERVER_ERROR" && !code.startsWith("CLIENT_");
+export function isRefusal(error: SordiniError): boolean {
+  if (error.code.startsWith("CLIENT_")) return false;
+  return isFatal(error) || isStaleEpoch(error) || transactionScopedErrors.has(error.code);
 }
 
 /** Whether a request that was not refused may have been, or may still be, carried out. */
@@ -70,7 +72,7 @@ export function partitionsLost(): SordiniError {
 /** Whether a later transaction with the same content may succeed despite this error. */
 export function isTransient(error: SordiniError): boolean {
   if (error instanceof ProducerFencedError || isUnknownTopic(error)) return false;
-  return error.retriable || isStaleEpoch(error) || transactionScopedErrors.has(error.code);
+  return !isFatal(error) || isStaleEpoch(error) || transactionScopedErrors.has(error.code);
 }
 
 /** The error for a call that the state of the transaction does not allow. */
