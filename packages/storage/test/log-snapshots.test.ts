@@ -125,6 +125,26 @@ test.each([1, 50])("%i unwritten batches of a later epoch invalidate a snapshot"
   await opened.directory.flush();
 });
 
+describe.each(["kill", "power loss"])("after a %s", (crash) => {
+  test.each([0, 10, 30])("a restart at %i leaves the producers of deleted records", async (at) => {
+    const ofLeader = at === 0 ? null : { end: at, epoch: 1, content: utf8Encode("leader") };
+    for (let operationCount = 0, isComplete = false; !isComplete; operationCount++) {
+      const files = memoryFiles();
+      const log = await createLog(await openOn(files), logId(0));
+      appendMany(log, 50);
+      await log.storeSnapshot(50, [utf8Encode("fifty")]);
+      await log.raiseLogStart(20);
+      const restart = () => log.truncateFullyAndStartAt(at, ofLeader);
+      isComplete = await runUntilOperation(files, operationCount, restart);
+      const disk = crash === "kill" ? files.kill() : files.losePower(new Prng(operationCount));
+
+      const recovered = (await openOn(disk)).directory.get(logId(0)) as PartitionLog;
+      const snapshot = await recovered.loadSnapshot({ ahead: true });
+      expect(snapshot?.end ?? 0).toBe(recovered.logEnd);
+    }
+  });
+});
+
 describe.each([
   { name: "a truncation", truncate: (log: PartitionLog) => log.truncateTo(10) },
   { name: "a restart", truncate: (log: PartitionLog) => log.truncateFullyAndStartAt(10) },

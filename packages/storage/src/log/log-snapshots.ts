@@ -85,6 +85,14 @@ export class LogSnapshots {
     await this.#ports.files.syncDirectory(this.#path);
   }
 
+  /** Returns true if only snapshots that end above `offset` cover the deleted records. */
+  async needsOneAbove(offset: Offset): Promise<boolean> {
+    const { logStart, logEnd } = this.#log;
+    if (logStart === 0 || offset >= logEnd) return false;
+    const oldest = (await this.#ends()).findLast((end) => end >= logStart);
+    return oldest !== undefined && oldest > offset && oldest <= logEnd;
+  }
+
   /** Returns the latest valid snapshot, or null. With `ahead` it may end beyond the log end. */
   async load({ ahead }: { readonly ahead: boolean }): Promise<LogSnapshot | null> {
     for (const end of await this.#ends()) {
@@ -204,12 +212,15 @@ export class LogSnapshots {
   async #ends(): Promise<Offset[]> {
     const names = (await this.#ports.files.list(this.#path)).map(({ name }) => name);
     const ends = names.flatMap((name) => {
-      const match = /^(\d{20})\.producers(?:-copy)?$/.exec(name);
+      const match = snapshotName.exec(name);
       return match === null ? [] : [Number(match[1])];
     });
     return [...new Set(ends)].toSorted((a, b) => b - a);
   }
 }
+
+/** Matches the name of a snapshot file, and captures its end offset. */
+export const snapshotName = /^(\d{20})\.producers(?:-copy)?$/;
 
 const magic = 0x53_52_50_33;
 const headerBytes = 36;

@@ -58,8 +58,12 @@ export class LogTruncator {
   truncateFullyAndStartAt(offset: Offset, snapshot: LogSnapshot | null): Promise<void> {
     const { contents, snapshots } = this.#log;
     return this.#truncate(async () => {
+      const { logEnd } = contents;
+      // A crash must not leave the old log without the producers of its deleted records (I27). If
+      // they are about to go, recovery must leave an empty log at offset 0, which needs none.
+      if (await snapshots.needsOneAbove(offset)) await this.#reset(0);
       // A snapshot beyond the log end came from the leader, and its records are still to be copied.
-      if (offset < contents.logEnd) await snapshots.removeAbove(offset, { upTo: contents.logEnd });
+      if (offset < logEnd) await snapshots.removeAbove(offset, { upTo: logEnd });
       // The snapshot is stored first: after a crash in between, the leader would not send it again.
       if (snapshot !== null) await snapshots.storeAhead(snapshot);
       await this.#reset(offset);

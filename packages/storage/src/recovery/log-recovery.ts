@@ -432,6 +432,7 @@ class LogRecovery {
   async #reset(offset: Offset): Promise<LogState> {
     for (const { baseOffset } of this.#segments.found) await this.#segments.remove(baseOffset);
     await this.#segments.removeLeftovers();
+    if (offset === 0) await this.#segments.removeSnapshots();
     await this.#segments.syncDirectory();
     return emptyLogState(this.#plan.id, offset);
   }

@@ -3,6 +3,7 @@ import { LogCorruptError } from "../errors.ts";
 import type { LogState } from "../journal/log-state.ts";
 import { ioBytesMin } from "../limits.ts";
 import { isUnreadable, readUntilError } from "../log/bad-sectors.ts";
+import { snapshotName } from "../log/log-snapshots.ts";
 import {
   parseCleanedByAll,
   parseSegmentName,
@@ -124,6 +125,14 @@ export class SegmentFiles {
     for (const path of this.#leftovers.splice(0)) {
       await this.#context.files.remove(path);
       this.#hasRemovedData = true;
+    }
+  }
+
+  /** Removes all producer snapshots. `syncDirectory` makes that durable. */
+  async removeSnapshots(): Promise<void> {
+    const { files } = this.#context;
+    for (const { name } of await files.list(this.#path)) {
+      if (snapshotName.test(name)) await files.remove(`${this.#path}/${name}`);
     }
   }
 
