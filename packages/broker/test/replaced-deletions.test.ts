@@ -1,4 +1,5 @@
 import type { PartitionRef } from "@sordini/metadata";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -70,4 +71,41 @@ test("a replica whose snapshot covers replaced records keeps its earlier produce
   expect(await send(cluster, ref)).toMatchObject({ baseOffset: 0 });
   // The replaced batch of the same producer is forgotten, so its retry is stored.
   expect(await send(cluster, ref, { baseSequence: 1 })).toMatchObject({ baseOffset: 3 });
+});
+
+test.each([2, 3])("an eligible replica whose log starts at %i stores no retry", async (start) => {
+  const cluster = await TestCluster.start([1, 2]);
+  const { time, disks } = cluster;
+  const ref = await cluster.topic("flights", {
+    replicas: [1, 2],
+    configs: { "min.insync.replicas": "2" },
+  });
+  await cluster.at(1).produce(ref, ["a"]);
+  const backup = new MemoryFiles();
+  for (const path of disks.get(2)!.paths()) {
+    await backup.makeDirectory(path.slice(0, path.lastIndexOf("/")));
+    backup.plant(path, disks.get(2)!.bytesOf(path).slice());
+  }
+  for (const value of ["replaced", "too"]) await cluster.at(1).produce(ref, [value]);
+  const deletion = { ...ref, leaderEpoch: -1, beforeOffset: start };
+  void cluster.at(1).deleteRecords([deletion], callFrom("a"));
+  await time.advance(50);
+  for (const id of [2, 1]) cluster.killAndFence(id);
+
+  // Broker 2 is rolled back and elected. Its ISR is too small, so broker 1 stays eligible.
+  disks.set(2, backup);
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).leader === 2, 25_000);
+  await time.advance(50);
+  const batch = batchOf(["once"], { id: 7, epoch: 0, baseSequence: 0 });
+  cluster.at(2).sendBatches(ref, batch, { acks: 1 });
+  await cluster.at(2).produce(ref, ["b"], { acks: 1 });
+  expect(cluster.state(ref).elr).toEqual([1]);
+
+  await handBack(cluster, ref);
+  await cluster.startBroker(2);
+  await time.until(() => cluster.state(ref).isr.length === 2);
+  await time.advance(50);
+  expect(await send(cluster, ref)).toMatchObject({ baseOffset: 1 });
+  expect(await cluster.at(1).read(ref)).toEqual(["a", "once", "b"]);
 });

@@ -32,7 +32,8 @@ export function newFollower(
     leader: assignment.leader,
     leaderEpoch: assignment.leaderEpoch,
     losses: assignment.losses ?? { recoveryEpoch: 0, salvageEpoch: 0 },
-    wasComplete: [...assignment.isr, ...(assignment.elr ?? [])].includes(nodeId),
+    wasInSync: assignment.isr.includes(nodeId),
+    wasEligible: assignment.elr?.includes(nodeId) ?? false,
     partitionEpoch: assignment.partitionEpoch,
     phase: "detached",
     attachId: 0,
@@ -91,7 +92,14 @@ export function attachResponseArrived(
       return restart(follower, result.at);
     case "diverging": {
       const to = truncationPoint(log, result);
-      if (to === log.logStart && mayDivergeBelowStart(follower, log)) return restart(follower, 0);
+      if (to === log.logStart && mayDivergeBelowStart(follower, log)) {
+        // An eligible replica may be elected at any moment, so it gives up its log start only if
+        // the leader is proven to lack committed records.
+        const isProven = result.end < to || to < follower.highWatermark;
+        if (isProven || !follower.wasEligible) return restart(follower, 0);
+        // A truncation would not remove the epoch of an empty log, which would diverge again.
+        if (to === log.logEnd) return restart(follower, to);
+      }
       follower.phase = "truncating";
       return { kind: "truncate", to };
     }
@@ -103,8 +111,8 @@ export function attachResponseArrived(
  * truncation takes those out of its producer snapshot. For example, a log that starts at 80 and
  * diverges at 50 would never learn the producers of the leader's offsets 50 to 79 (I27).
  */
-function mayDivergeBelowStart({ wasComplete, losses }: Follower, log: LogView): boolean {
-  return log.logStart > 0 && !wasComplete && log.epochs.lastEpoch < losses.recoveryEpoch;
+function mayDivergeBelowStart({ wasInSync, losses }: Follower, log: LogView): boolean {
+  return log.logStart > 0 && !wasInSync && log.epochs.lastEpoch < losses.recoveryEpoch;
 }
 
 function restart(follower: Follower, at: Offset): FollowerAction {

@@ -190,8 +190,10 @@ export interface Follower {
   readonly role: "follower";
   /** The committed records that the leader may lack. This changes only with the leader epoch. */
   readonly losses: PossibleLosses;
-  /** True if the replica was in sync or eligible when it began to follow in this leader epoch. */
-  readonly wasComplete: boolean;
+  /** True if the replica was in sync when it began to follow in this leader epoch. */
+  readonly wasInSync: boolean;
+  /** True if it was an eligible leader replica (KIP-966) at that time. */
+  readonly wasEligible: boolean;
   readonly nodeId: NodeId;
   readonly leader: NodeId;
   readonly leaderEpoch: Epoch;
