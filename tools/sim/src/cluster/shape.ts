@@ -126,6 +126,8 @@ export interface Shape extends MoveShape, StoreShape {
   readonly streamsHosts: number;
   /** The faults that hit those instances. Only a focus leaves out some kinds. */
   readonly instanceFaults: readonly InstanceFault[];
+  /** Broker settings that a test puts in place of the simulator's. */
+  readonly configs?: Readonly<Record<string, string>>;
 }
 
 /** Returns the rack of the node or reader with this number, or null if the run has no racks. */
@@ -399,6 +401,7 @@ export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
     ["log.cleaner.backoff.ms", `${shape.cleanerBackoffMs || dayMs}`],
     ["sordini.producer.state.max.entries", `${shape.producerEntriesMax || 1_000_000}`],
     ...(shape.expiresProducers ? shortExpirations : []),
+    ...Object.entries(shape.configs ?? {}),
   ]);
 }
 
