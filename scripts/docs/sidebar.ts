@@ -97,6 +97,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   Design: {
     "A replica's lifecycle": "design/replica-lifecycle",
     "Slow and dead nodes": "design/slow-and-dead-nodes",
+    "Commit metadata": "design/commit-metadata",
     "Full disks": "design/full-disks",
     "Paused work": "design/pauses",
     "The quarantine": "design/quarantine",

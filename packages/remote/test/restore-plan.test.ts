@@ -4,7 +4,6 @@ import { MemoryObjectStore } from "@sordini/storage-testing";
 import { expect, test, vi } from "vitest";
 import { type Backup, backupNamesOf, listBackups, putDocument, summaryOf } from "../src/index.ts";
 import { planRestore, type RestorePorts, runRestore } from "../src/restore/index.ts";
-import { portableMetadataOf } from "../src/restore/streams.ts";
 
 const topic = {
   name: "a",
@@ -101,12 +100,6 @@ test("overwritten values do not push live keys beyond retention.bytes", async ()
   const ports = await portsWith({ topics: [{ ...topic, configs, partitions }] });
   const { topics } = await planRestore(ports, {});
   expect(topics[0]?.definition.config["retention.bytes"]).toBe("280");
-});
-
-test("commit metadata loses only what refers to the old cluster", () => {
-  expect(portableMetadataOf('my epoch=3\nsordini:{"clusterId":"a"}')).toBe("my epoch=3");
-  const ofApp = "host:1 hasState=1 offset=5 epoch=3 epochStart=2 time=7";
-  expect(portableMetadataOf(ofApp)).toBe(" hasState=1 offset=5 time=7");
 });
 
 test("a whole backup is not restored into a cluster that is in use", async () => {

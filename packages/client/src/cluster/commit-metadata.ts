@@ -1,28 +1,21 @@
 // A commit has no field for the epochs that the group has read, and in older versions none for the
-// topic id. They follow the application's metadata, and the SDK hides them (docs/adr/0093).
+// topic id. The SDK stores this origin as the metadata, unless the application uses that field
+// (docs/design/commit-metadata.md).
 
-import { type EpochStart, groupTextLengthMax } from "@sordini/base";
-import * as v from "valibot";
+import type { EpochStart } from "@sordini/base";
+import { type CommitNote, decodeCommitNote, encodeCommitNote } from "@sordini/model";
 import { SordiniError } from "../errors.ts";
+import type { ClientLogger } from "../types/diagnostics.ts";
 import { isRealTopicId } from "./topic-ids.ts";
 
-const separator = "\nsordini:";
 /** How many epochs a commit stores. */
 const epochsMax = 8;
 
-/** The log that a committed offset refers to. */
-export type CommitOrigin = v.InferOutput<typeof originSchema>;
-
-const natural = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const originSchema = v.object({
-  // Tools copy metadata to other clusters and offsets, where the other fields do not apply.
-  clusterId: v.string(),
-  offset: natural,
-  topicId: v.optional(v.string()),
-  /** Each leader epoch, with the offset from which the group has read it. */
-  epochs: v.array(v.tuple([natural, natural])),
-});
-const encodedOrigin = v.pipe(v.string(), v.parseJson(), originSchema);
+/** The clients that have logged each cause of a missing origin. It recurs with every commit. */
+const reported = {
+  ownMetadata: new WeakSet<ClientLogger>(),
+  tooLarge: new WeakSet<ClientLogger>(),
+};
 
 interface CommittedPosition {
   readonly topicId: string;
@@ -36,11 +29,12 @@ interface CommitTarget {
   readonly clusterId: string;
   /** Whether the request names its topics, so that the coordinator cannot check their ids. */
   readonly namesTopics: boolean;
+  readonly log: ClientLogger | undefined;
 }
 
 /**
  * Calls `send` with each offset's origin in its metadata. If that exceeds the brokers'
- * offset.metadata.max.bytes, it calls `send` again with only the application's metadata.
+ * offset.metadata.max.bytes, it calls `send` again without the origins, and logs a warning.
  */
 export async function sendWithOrigins<Position extends CommittedPosition>(
   offsets: readonly Position[],
@@ -54,12 +48,16 @@ export async function sendWithOrigins<Position extends CommittedPosition>(
     const isTooLarge = error instanceof SordiniError && error.code === "OFFSET_METADATA_TOO_LARGE";
     if (!isTooLarge || extended.every((each, index) => each === offsets[index])) throw error;
     await send(offsets);
+    firstTime(target.log, "tooLarge")?.warn(
+      { err: error },
+      "Commits have no epoch history; raise offset.metadata.max.bytes",
+    );
   }
 }
 
 function withOrigin<Position extends CommittedPosition>(
   position: Position,
-  { clusterId, namesTopics }: CommitTarget,
+  { clusterId, namesTopics, log }: CommitTarget,
 ): Position {
   const { offset, leaderEpoch, epochs: history = [] } = position;
   const topicId = namesTopics && isRealTopicId(position.topicId) ? position.topicId : undefined;
@@ -67,23 +65,34 @@ function withOrigin<Position extends CommittedPosition>(
   const read =
     leaderEpoch > 0 ? history.filter(({ epoch, start }) => epoch >= 0 && start < offset) : [];
   if (offset <= 0 || (topicId === undefined && read.length === 0)) return position;
-  const epochs = latestEpochs(read, epochsMax).map(({ epoch, start }) => [epoch, start]);
-  const metadata =
-    position.metadata + separator + JSON.stringify({ clusterId, offset, topicId, epochs });
-  return metadata.length <= groupTextLengthMax ? { ...position, metadata } : position;
+  const given = decodeCommitNote(position.metadata);
+  const streams = given?.offset === offset ? given.streams : undefined;
+  if (position.metadata !== "" && streams === undefined) {
+    firstTime(log, "ownMetadata")?.info(
+      {},
+      "Commits with the application's metadata have no epoch history",
+    );
+    return position;
+  }
+  const epochs = read.length > 0 ? latestEpochs(read, epochsMax) : (given?.epochs ?? []);
+  const metadata = encodeCommitNote({ offset, clusterId, topicId, epochs, streams });
+  return { ...position, metadata };
 }
 
-/** Splits stored metadata into the application's part and the origin, if it has one. */
+function firstTime(log: ClientLogger | undefined, cause: keyof typeof reported) {
+  if (log === undefined || reported[cause].has(log)) return undefined;
+  reported[cause].add(log);
+  return log;
+}
+
+/** Returns the metadata to show, which is "" if the SDK alone has written it, and the origin. */
 export function splitMetadata(stored: string | null): {
   metadata: string;
-  origin: CommitOrigin | null;
+  origin: CommitNote | null;
 } {
   const text = stored ?? "";
-  const index = text.lastIndexOf(separator);
-  const parsed =
-    index < 0 ? null : v.safeParse(encodedOrigin, text.slice(index + separator.length));
-  if (!parsed?.success) return { metadata: text, origin: null };
-  return { metadata: text.slice(0, index), origin: parsed.output };
+  const origin = decodeCommitNote(text);
+  return { metadata: origin !== null && origin.streams === undefined ? "" : text, origin };
 }
 
 /**

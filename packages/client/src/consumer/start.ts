@@ -1,3 +1,4 @@
+import type { EpochStart } from "@sordini/base";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
 import {
   type FoundOffset,
@@ -26,7 +27,7 @@ export interface PartitionStart extends TopicPartition {
   /** The leader epoch that the group committed with `from`. */
   readonly leaderEpoch?: number;
   /** The epochs that the group has read before `from`, each with its first offset. */
-  readonly epochs?: readonly (readonly [number, number])[];
+  readonly epochs?: readonly EpochStart[];
   /** The epoch of the record before `from`. A committed epoch is only an upper bound of it. */
   readonly recordEpoch?: number;
 }
@@ -80,7 +81,7 @@ export async function findStarts(
         definition: topicPartition.definition,
         endOffset,
       });
-      for (const [epoch, offset] of topicPartition.epochs ?? []) assigned.noteEpoch(epoch, offset);
+      for (const each of topicPartition.epochs ?? []) assigned.noteEpoch(each.epoch, each.start);
       assigned.leaderEpoch =
         search.start === null ? (topicPartition.leaderEpoch ?? -1) : start.leaderEpoch;
       const { recordEpoch = -1 } = topicPartition;

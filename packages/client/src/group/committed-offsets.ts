@@ -7,6 +7,7 @@ import { isRealTopicId, withoutRecreated } from "../cluster/topic-ids.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { errorOf } from "../errors.ts";
 import { namesPerRequestMax } from "../limits.ts";
+import type { ClientLogger } from "../types/diagnostics.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { Commit } from "./commit-queue.ts";
@@ -76,18 +77,19 @@ export interface MemberCommit extends Pick<Commit, "offsets"> {
   readonly group: GroupSettings;
   readonly member: MemberIdentity;
   readonly clusterId: string;
+  readonly log: ClientLogger | undefined;
 }
 
 /** Sends one commit, and throws its first error. The offsets of deleted topics are dropped. */
 export async function sendCommit(channel: CoordinatorChannel, commit: MemberCommit): Promise<void> {
-  const { clusterId } = commit;
+  const { clusterId, log } = commit;
   const versions = versionsFor(commit.offsets);
   const version = channel.connection.capabilities?.versionOf(apis.offsetCommit, versions) ?? 0;
   const namesTopics = version < topicIdsSince;
   const current = namesTopics
     ? await withoutRecreated(commit.offsets, (body) => channel.send(apis.metadata, body))
     : commit.offsets;
-  await sendWithOrigins(current, { clusterId, namesTopics }, (offsets) =>
+  await sendWithOrigins(current, { clusterId, namesTopics, log }, (offsets) =>
     sendOffsets(channel, { ...commit, offsets: [...offsets] }),
   );
 }

@@ -202,8 +202,9 @@ export class Session {
   async #commit(channel: CoordinatorChannel, member: MemberIdentity, commit: Commit) {
     const { offsets } = commit;
     const { group, clusterId } = this.#options;
+    const { log } = this.#options.runtime;
     try {
-      await sendCommit(channel, { group, member, offsets, clusterId: clusterId() });
+      await sendCommit(channel, { group, member, offsets, clusterId: clusterId(), log });
       commit.settle(null);
     } catch (error) {
       if (!isFatal(error) || isFencing(error) || !channel.isOpen) throw error;

@@ -120,7 +120,7 @@ function applyOrigin(committed: Committed, clusterId: string) {
     return { ...committed, offset: offsetKinds.earliest, epochs: [] };
   }
   const isFirstEpoch = leaderEpoch === 0 && offset > 0;
-  return { ...committed, epochs: isFirstEpoch ? [[0, 0] as const] : (origin?.epochs ?? []) };
+  return { ...committed, epochs: isFirstEpoch ? [{ epoch: 0, start: 0 }] : (origin?.epochs ?? []) };
 }
 
 type Sizes = readonly { readonly topicId: string; readonly partitions: readonly unknown[] }[];

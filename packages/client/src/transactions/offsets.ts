@@ -126,7 +126,8 @@ export class OffsetSender {
             if (current.length < offsets.length) throw partitionsLost();
           }
           const { clusterId } = metadata;
-          await sendWithOrigins(offsets, { clusterId, namesTopics }, async (sent) => {
+          const { log } = this.#options.runtime;
+          await sendWithOrigins(offsets, { clusterId, namesTopics, log }, async (sent) => {
             signal?.throwIfAborted();
             const commit = { ...this.#requestFor({ ...group, offsets: sent }), timeoutMs };
             await this.#check(await connections.request(address, commit), group);

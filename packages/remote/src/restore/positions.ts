@@ -2,12 +2,16 @@
 
 import { chunkBytesMax, type Offset, type TopicId } from "@sordini/base";
 import { contentBytesOf, decodeRecord } from "@sordini/coordinators/scheduler";
-import type { GroupBackup, RestoredJob, ShareBackup } from "@sordini/model";
+import {
+  type GroupBackup,
+  type RestoredJob,
+  type ShareBackup,
+  portableMetadataOf,
+} from "@sordini/model";
 import { iterateRecords, recordBytesOf } from "@sordini/records";
 import type { Backup, BackupTopic } from "../backup.ts";
 import { chunksOf, eachConcurrently, type RestorePorts } from "./ports.ts";
 import { committedBatchesOf, type StoredPartition } from "./read-partition.ts";
-import { portableMetadataOf } from "./streams.ts";
 
 export interface CreatedTopic {
   readonly source: BackupTopic;

@@ -1,6 +1,7 @@
-// A Streams app records topic ids and leader epochs, which are different in the restored cluster.
+// A Streams app records topic ids, which are different in the restored cluster.
 
 import { recordBatchBytesMax, type TopicId, utf8Decode } from "@sordini/base";
+import { replaceEntryTopicIds } from "@sordini/model";
 import {
   BatchBuilder,
   isCompacted,
@@ -23,18 +24,11 @@ export function withNewTopicIds(
   const builder = new BatchBuilder({ bytesMax });
   for (const record of iterateRecords(records, header)) {
     const text = utf8Decode(record.value ?? new Uint8Array());
-    if (!text.startsWith('{"format":"sordini-streams"')) return null;
-    const value = text.replace(/(?<=")[\w-]{22}(?=")/g, (id) => newIds.get(id) ?? id);
+    const value = replaceEntryTopicIds(text, newIds);
+    if (value === null) return null;
     builder.append({ key: record.key, value, headers: record.readHeaders() }, record.timestamp);
   }
   const batch = builder.build({ crc32c });
   stampBatch(batch, 0, header);
   return batch;
-}
-
-/** Removes what the SDK and Streams have noted about the old log and the old instance. */
-export function portableMetadataOf(metadata: string): string {
-  const own = metadata.replace(/\nsordini:\{"clusterId":.*\}$/, "");
-  if (!/^\S* hasState=[01] /.test(own)) return own;
-  return own.replace(/^\S+| epoch(Start)?=\S+/g, "");
 }

@@ -2,6 +2,7 @@
 // agree because they all replay it by the same rules: the first header wins, and so does the first
 // manifest of each revision.
 
+import { type EntryTopicIds, streamsEntryFormat } from "@sordini/model";
 import { statusTopicOf } from "@sordini/model/internal-topics";
 import type { KeyClaim } from "../contracts/task.ts";
 import { StreamsError } from "../errors.ts";
@@ -13,20 +14,20 @@ export type MetadataEntry =
   | { readonly kind: "header"; readonly app: string; readonly secret: string }
   /** Written before topics are created, so that they are known to be the app's after a crash. */
   | { readonly kind: "claim"; readonly topics: readonly string[] }
-  /** Written after all of its topics have been created. */
-  | {
-      readonly kind: "manifest";
-      readonly revision: number;
-      readonly manifest: Manifest;
-      /** The ids of the internal topics that this revision adds, by name. */
-      readonly topicIds: Readonly<Record<string, string>>;
-      /** The start offsets of the user's topics that no earlier revision has as a source. */
-      readonly sourceStarts: readonly SourceStart[];
-    }
+  | ManifestEntry
   /** Written before the records with these keys are committed. */
   | { readonly kind: "keys"; readonly claims: readonly KeyClaim[] }
   /** Written after the first commit of source partitions, which are named like `orders-0`. */
   | { readonly kind: "started"; readonly partitions: readonly string[] };
+
+/** Written after all of its topics have been created. */
+interface ManifestEntry extends EntryTopicIds {
+  readonly kind: "manifest";
+  readonly revision: number;
+  readonly manifest: Manifest;
+  /** The start offsets of the user's topics that no earlier revision has as a source. */
+  readonly sourceStarts: readonly SourceStart[];
+}
 
 /** The result of replaying an app's entries. */
 export interface AppMetadata {
@@ -48,17 +49,16 @@ export interface AppMetadata {
   readonly keyClaims: readonly KeyClaim[];
 }
 
-const formatName = "sordini-streams";
 const formatVersion = 1;
 
 export function encodeEntry(entry: MetadataEntry): string {
-  return JSON.stringify({ format: formatName, version: formatVersion, ...entry });
+  return JSON.stringify({ format: streamsEntryFormat, version: formatVersion, ...entry });
 }
 
 /** Returns null unless the text is a valid entry of `app`. Throws for a newer format. */
 export function decodeEntry(app: string, text: string): MetadataEntry | null {
   const entry = parseJson(text);
-  if (!isObject(entry) || entry.format !== formatName) return null;
+  if (!isObject(entry) || entry.format !== streamsEntryFormat) return null;
   if (isCount(entry.version) && entry.version > formatVersion) {
     throw new StreamsError(
       "INVALID_INTERNAL_TOPIC",
@@ -108,7 +108,7 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function isEntry(app: string, entry: Fields): entry is MetadataEntry {
+function isEntry(app: string, entry: Fields): entry is Fields & MetadataEntry {
   switch (entry.kind) {
     case "header":
       return entry.app === app && isText(entry.secret);

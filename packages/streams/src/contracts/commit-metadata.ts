@@ -1,6 +1,10 @@
-// The metadata of a committed offset is `<address> <name>=<number> ...`. It is atomic with the
-// results, and any client that may describe the app's group can read it (docs/adr/0102).
+// A task's progress is in the note beside each committed offset. It is atomic with the results,
+// and any client that may describe the app's group can read it (docs/adr/0102).
 
+import type { EpochStart } from "@sordini/base";
+import { decodeCommitNote, encodeCommitNote } from "@sordini/model";
+
+/** The parts of a `CommitNote` that Streams uses. */
 export interface CommitMetadata {
   /** The address at which the instance serves queries. */
   readonly address: string;
@@ -12,26 +16,24 @@ export interface CommitMetadata {
     readonly hasState?: number;
     /** In milliseconds since 1970, or -1 if there is none yet. Absent if nothing depends on it. */
     readonly watermark?: number;
-    /** The leader epoch of the last batch that the app has received from the partition. */
-    readonly epoch?: number;
-    /** The first offset that the app has received in that epoch. */
-    readonly epochStart?: number;
     readonly [name: string]: number | undefined;
   };
+  /** The last leader epoch that the app has received, with the first offset that it got in it. */
+  readonly lastEpoch?: EpochStart | undefined;
 }
 
-export function encodeCommitMetadata({ address, fields }: CommitMetadata): string {
-  return [address, ...Object.entries(fields).map(([name, value]) => `${name}=${value}`)].join(" ");
+export function encodeCommitMetadata({ address, fields, lastEpoch }: CommitMetadata): string {
+  const { offset = 0, ...progress } = fields;
+  const epochs = lastEpoch !== undefined && lastEpoch.epoch >= 0 ? [lastEpoch] : [];
+  return encodeCommitNote({ offset, epochs, streams: { address, fields: progress } });
 }
 
-/** Ignores malformed fields, because a tool may have committed any text. */
+/** A tool may have committed any text, which then has no address and no fields. */
 export function decodeCommitMetadata(text: string): CommitMetadata {
-  const [address = "", ...words] = text.split(" ");
-  const fields = words.flatMap((word) => {
-    const [name = "", value] = word.split("=");
-    return Number.isNaN(Number(value)) ? [] : [[name, Number(value)] as const];
-  });
-  return { address, fields: Object.fromEntries(fields) };
+  const note = decodeCommitNote(text);
+  if (note?.streams === undefined) return { address: "", fields: {} };
+  const { address, fields } = note.streams;
+  return { address, fields: { ...fields, offset: note.offset }, lastEpoch: note.epochs.at(-1) };
 }
 
 /** Returns the metadata of a committed offset, or null unless the app itself has committed it. */

@@ -1,4 +1,4 @@
-import { type Clock, timeSliceMs } from "@sordini/base";
+import { type Clock, type EpochStart, timeSliceMs } from "@sordini/base";
 import {
   type ConsumedBatch,
   type Consumer,
@@ -30,8 +30,8 @@ interface Input extends TopicPartition {
   nextOffset: number;
   /** Set while the partition is paused. It resumes once its queue is no larger than this. */
   resumeAtBytes: number | null;
-  /** The fields of the commit metadata by which a truncation can be located. */
-  lastEpoch: { readonly epoch: number; readonly epochStart: number } | null;
+  /** It is committed, so that a truncation can be located. */
+  lastEpoch: EpochStart | undefined;
 }
 
 /**
@@ -72,8 +72,7 @@ export class ActiveTask {
     this.#task = createTask({ ...options, wallMs: () => options.clock.wallMs() });
     this.#lastInputMs = options.clock.monotonicMs();
     for (const [topic, nextOffset] of offsets) {
-      const { epoch, epochStart = 0 } = options.lastCommits.get(topic)?.fields ?? {};
-      const lastEpoch = epoch === undefined ? null : { epoch, epochStart };
+      const lastEpoch = options.lastCommits.get(topic)?.lastEpoch;
       this.#inputs.set(topic, { topic, partition, nextOffset, resumeAtBytes: null, lastEpoch });
     }
   }
@@ -113,7 +112,7 @@ export class ActiveTask {
     const input = this.#inputAt(batch.topic, batch.firstOffset);
     input.nextOffset = batch.nextOffset;
     if (batch.leaderEpoch !== input.lastEpoch?.epoch) {
-      input.lastEpoch = { epoch: batch.leaderEpoch, epochStart: batch.firstOffset };
+      input.lastEpoch = { epoch: batch.leaderEpoch, start: batch.firstOffset };
     }
     this.#task.append(batch.topic, batch);
     this.#lastResult = "busy";
@@ -195,12 +194,11 @@ export class ActiveTask {
       const fields = {
         ...instance.fields,
         offset,
-        ...lastEpoch,
         ...time,
         ...(index === 0 && totals),
       };
-      this.#pendingCommits.set(topic, { ...instance, fields });
-      const metadata = encodeCommitMetadata({ ...instance, fields });
+      this.#pendingCommits.set(topic, { ...instance, fields, lastEpoch });
+      const metadata = encodeCommitMetadata({ ...instance, fields, lastEpoch });
       return { topic, partition: this.partition, offset, metadata };
     });
   }

@@ -99,13 +99,13 @@ export class CommitCopies {
   }
 
   /** Resolves to the end of the records that the app may have read and the log still has. */
-  async #survivingEnd(source: TopicPartition, { fields }: CommitMetadata): Promise<number> {
-    const { epoch = -1, epochStart = 0 } = fields;
+  async #survivingEnd(source: TopicPartition, { lastEpoch }: CommitMetadata): Promise<number> {
+    const { epoch = -1, start = 0 } = lastEpoch ?? {};
     const admin = this.#options.client.admin();
     const [end] = await admin.listOffsets([source], epoch < 0 ? "latest" : { endOfEpoch: epoch });
     if (end === undefined || end.offset === null) return Infinity;
     // If the log lacks the whole epoch, an earlier one may extend past its start (KIP-279).
-    return epoch >= 0 && end.leaderEpoch < epoch ? Math.min(end.offset, epochStart) : end.offset;
+    return epoch >= 0 && end.leaderEpoch < epoch ? Math.min(end.offset, start) : end.offset;
   }
 
   #keyOf({ topic, partition }: TopicPartition): string {

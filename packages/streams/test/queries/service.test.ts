@@ -5,6 +5,7 @@ import tls, { type ConnectionOptions, type TlsOptions, type TLSSocket } from "no
 import { type Endpoint, parseEndpoint } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { encodeCommitMetadata } from "../../src/contracts/commit-metadata.ts";
 import type { Plan, Subtopology } from "../../src/contracts/plan.ts";
 import { MemoryStore } from "../../src/memory/memory-store.ts";
 import { reachableEndpoint } from "../../src/queries/address.ts";
@@ -30,10 +31,15 @@ async function storeWith(entries: readonly (readonly [string, string])[]): Promi
   return store;
 }
 
-/** Starts an instance for which `owner` returns the metadata of the committed offset. */
+/** Starts an instance for which `owner` returns the address in the committed offset. */
 async function start(options: Partial<QueryServiceOptions> & { owner?: () => string } = {}) {
   const listGroupOffsets = vi.fn(async () => [
-    { topic: "lines", partition: 0, offset: 0, metadata: options.owner?.() ?? "" },
+    {
+      topic: "lines",
+      partition: 0,
+      offset: 0,
+      metadata: encodeCommitMetadata({ address: options.owner?.() ?? "", fields: {} }),
+    },
   ]);
   const service = await startQueryService({
     client: { admin: () => ({ listGroupOffsets }) } as unknown as ClientApi,

@@ -1,0 +1,85 @@
+// The metadata of a committed offset is either the application's text or a note of the SDK and
+// Streams, and never both. This is the only codec of such notes (docs/design/commit-metadata.md).
+
+import type { EpochStart } from "@sordini/base";
+
+/** What the SDK and Streams store beside an offset. */
+export interface CommitNote {
+  /** The offset that the note describes. A tool that moves the commit does not update it. */
+  readonly offset: number;
+  /** The cluster that `topicId` and `epochs` refer to. Tools copy commits to other clusters. */
+  readonly clusterId?: string | undefined;
+  /** Present if the commit named its topic, so that the coordinator could not check the id. */
+  readonly topicId?: string | undefined;
+  /** The latest leader epochs, each with the offset from which the group has read it. */
+  readonly epochs: readonly EpochStart[];
+  readonly streams?: StreamsProgress | undefined;
+}
+
+/** The progress of a Streams task in one source partition. */
+export interface StreamsProgress {
+  /** The address at which the instance serves queries, or "". */
+  readonly address: string;
+  /** Times and counts, which are also valid in a restored cluster. */
+  readonly fields: Readonly<Record<string, number | undefined>>;
+}
+
+const prefix = "sordini:";
+
+/** Returns text such as `sordini:{"offset":7,"epochs":[[2,0],[3,5]]}`. */
+export function encodeCommitNote(note: CommitNote): string {
+  const { offset, clusterId, topicId, streams } = note;
+  const epochs = note.epochs.map(({ epoch, start }) => [epoch, start]);
+  // JSON would turn an infinite time into null, so such a number is written as a string.
+  const replacer = (_key: string, value: unknown) =>
+    typeof value === "number" && !Number.isFinite(value) ? String(value) : value;
+  return prefix + JSON.stringify({ offset, clusterId, topicId, epochs, streams }, replacer);
+}
+
+/** Returns null unless the whole text is a valid note. Any other text is the application's. */
+export function decodeCommitNote(metadata: string): CommitNote | null {
+  if (!metadata.startsWith(prefix)) return null;
+  let parsed: Readonly<Record<string, unknown>>;
+  try {
+    parsed = Object(JSON.parse(metadata.slice(prefix.length)));
+  } catch {
+    return null;
+  }
+  const { offset, clusterId, topicId, epochs: pairs } = parsed;
+  if (!isNatural(offset) || !isOptionalText(clusterId) || !isOptionalText(topicId)) return null;
+  if (!Array.isArray(pairs) || !pairs.every(isEpochPair)) return null;
+  const streams = parsed.streams === undefined ? undefined : progressOf(parsed.streams);
+  if (streams === null) return null;
+  const epochs = pairs.map(([epoch, start]) => ({ epoch, start }));
+  return { offset, clusterId, topicId, epochs, streams };
+}
+
+/** Returns the metadata for a restored cluster, which has other ids, epochs and instances. */
+export function portableMetadataOf(metadata: string): string {
+  const note = decodeCommitNote(metadata);
+  if (note === null) return metadata;
+  if (note.streams === undefined) return "";
+  const streams = { ...note.streams, address: "" };
+  return encodeCommitNote({ offset: note.offset, epochs: [], streams });
+}
+
+function isNatural(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
+function isOptionalText(value: unknown): value is string | undefined {
+  return value === undefined || typeof value === "string";
+}
+
+function isEpochPair(value: unknown): value is [number, number] {
+  return Array.isArray(value) && value.length === 2 && value.every(isNatural);
+}
+
+function progressOf(value: unknown): StreamsProgress | null {
+  const { address, fields }: Readonly<Record<string, unknown>> = Object(value);
+  if (typeof address !== "string" || typeof fields !== "object" || fields === null) return null;
+  const numbers = Object.entries(fields).flatMap(([name, each]) =>
+    typeof each === "object" || Number.isNaN(Number(each)) ? [] : [[name, Number(each)] as const],
+  );
+  return { address, fields: Object.fromEntries(numbers) };
+}
