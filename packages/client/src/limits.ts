@@ -3,7 +3,9 @@
 export const clientIdDefault = "sordini-client";
 /** The maximum length of a client id, which is sent with every request. */
 export const clientIdLengthMax = 1_000;
-export const connectTimeoutMsDefault = 3_000;
+export const connectTimeoutMsDefault = 10_000;
+/** The longest time between two attempts to connect to an address, as in Kafka's Java client. */
+export const reconnectBackoffMsMax = 1_000;
 export const closeTimeoutMsDefault = 30_000;
 /** The longest request timeout, about 23 days. It fits into a timer and a 32-bit field. */
 export const requestTimeoutMsMax = 2_000_000_000;
@@ -17,7 +19,7 @@ export const metadataMaxAgeMsDefault = 60_000;
 export const topicTimeoutMsDefault = 2_000;
 /** How long a small request waits for one broker before the client gives up on that broker. */
 export const attemptTimeoutMsMax = 1_000;
-/** How long a leader or coordinator may be silent before the client checks for a new one. */
+/** After this silence, the client also tries another broker. It keeps waiting for the first. */
 export const silentBrokerMs = 1_000;
 /**
  * How long after an acknowledgement a producer assumes that the leader still knows its sequence

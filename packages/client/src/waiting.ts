@@ -2,7 +2,8 @@ import { quickRetryMs, retryBackoffMs, type Rng, sleep } from "@sordini/base";
 import { retriedPartitionsPerMs, bulkRetryDelayMsMax } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 
-export { abortable, within } from "@sordini/base";
+export { abortable } from "@sordini/base";
+export { within } from "./runtime/deadline.ts";
 
 // Helpers for backoff, timeouts and abort signals.
 

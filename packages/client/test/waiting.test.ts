@@ -15,8 +15,9 @@ test("within handles the promise's rejection even if creating the timer throws",
       throw new Error("no timer");
     },
   };
+  const clock = { monotonicMs: () => 0, wallMs: () => 0 };
   const work = Promise.withResolvers<void>();
-  await expect(within({ timers }, work.promise, 10)).rejects.toThrow("no timer");
+  await expect(within({ clock, timers }, work.promise, 10)).rejects.toThrow("no timer");
   work.reject(new Error("the work has failed"));
   await setImmediate();
   expect(unhandled).not.toHaveBeenCalled();

@@ -4,7 +4,6 @@ import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
-import { adminReadMs } from "../limits.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
@@ -111,7 +110,7 @@ export interface AdminContext {
 }
 
 /** Read-only calls can safely be retried on another broker when one is slow. */
-const readOnlyCall = { attemptMs: adminReadMs };
+const readOnlyCall = { isReadOnly: true };
 
 /** Implements `Admin` on top of the client's shared connections and metadata. */
 export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin | keyof BackupAdmin> {

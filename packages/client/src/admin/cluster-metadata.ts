@@ -85,7 +85,7 @@ async function addKafkaDetails(brokers: Brokers, all: readonly TopicMetadata[]):
   const byName = new Map<string | null, TopicMetadata>(topics.map((each) => [each.name, each]));
   const add = (name: string | null, index: number, details: Partial<PartitionMetadata>) =>
     Object.assign(byName.get(name)?.partitions[index] ?? {}, details);
-  const times = { attemptMs: surveyCallMs, timeoutMs: surveyCallMs };
+  const times = { isReadOnly: true, timeoutMs: surveyCallMs };
   const addMoves = async (): Promise<void> => {
     const request = { api: apis.listPartitionReassignments, body: { timeoutMs: surveyCallMs } };
     for (const { name, partitions } of (await read({ brokers }, request, times)).topics) {

@@ -93,7 +93,7 @@ async function withKafkaDetails(
   context: RequestContext,
   cluster: ClusterDescription,
 ): Promise<ClusterDescription> {
-  const times = { attemptMs: surveyCallMs };
+  const times = { isReadOnly: true };
   const [topics, controllerId, { finalizedFeatures }] = await Promise.all([
     fetchTopics(context, null),
     findKafkaController(context, cluster),

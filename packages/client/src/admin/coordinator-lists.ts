@@ -2,7 +2,6 @@ import { errorName } from "@sordini/base";
 import { Backoff } from "../backoff.ts";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { errorOf, SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { type ItemResponse, settled } from "./items.ts";
 import { isSordini } from "./requests.ts";
@@ -68,7 +67,7 @@ export async function listFromCoordinators<Item>(
 
 /** The topic has no partitions if it does not exist yet, or if `isDenied` is true. */
 async function describeInternalTopic({ brokers, wait }: LeadersContext, topic: string) {
-  const options = { attemptMs: attemptTimeoutMsMax, onFailed: wait?.failed.bind(wait) };
+  const options = { isReadOnly: true, onFailed: wait?.failed.bind(wait) };
   const metadata = await fetchMetadata(brokers, [topic], options);
   const { errorCode = 0, partitions = [] } = metadata.topics[0] ?? {};
   return {

@@ -7,7 +7,7 @@ import {
 } from "@sordini/model/health";
 import { callAt, needsSordini } from "../cluster/calls.ts";
 import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
-import { attemptTimeoutMsMax, inspectionCallMs, surveyCallMs } from "../limits.ts";
+import { inspectionCallMs, surveyCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { type Outcome, settled } from "./items.ts";
 import { type InspectionContext, inspectKafka } from "./kafka-facts.ts";
@@ -53,8 +53,7 @@ export class Inspector {
 
   #getMetadata(request: { readonly allTopics: boolean }): Promise<Outcome<ClusterMetadata>> {
     const { brokers } = this.#context;
-    const attemptMs = request.allTopics ? surveyCallMs : attemptTimeoutMsMax;
-    const options = { attemptMs, timeoutMs: Math.min(2 * surveyCallMs, brokers.requestTimeoutMs) };
+    const options = { retryMs: brokers.surveyTimeoutMs };
     return settled("metadata", fetchMetadata(brokers, request.allTopics ? null : [], options));
   }
 

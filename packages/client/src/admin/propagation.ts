@@ -1,9 +1,9 @@
 import { readinessWaitMsMax } from "@sordini/base";
-import { type Api, apis, sdkSoftwareName } from "@sordini/wire";
+import { type Api, apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { sdkSoftwareVersion } from "../connection/broker-connection.ts";
-import { attemptTimeoutMsMax, surveyCallMs } from "../limits.ts";
+import { sdkSoftware } from "../connection/broker-connection.ts";
+import { surveyCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { pause } from "../waiting.ts";
 import { settled } from "./items.ts";
@@ -40,7 +40,7 @@ export async function awaitPropagation(
   live: readonly Address[],
 ): Promise<void> {
   const { runtime, brokers } = context;
-  const times = { attemptMs: surveyCallMs, timeoutMs: surveyCallMs };
+  const times = { isReadOnly: true, timeoutMs: surveyCallMs };
   const quorum = await settled("quorum", brokers.request(apis.describeQuorum, metadataLog, times));
   const log = quorum.error === null ? quorum.value.topics[0]?.partitions[0] : undefined;
   // The caller may lack the permission, or the cluster may use ZooKeeper.
@@ -67,7 +67,7 @@ export async function awaitPropagation(
 
 /** Returns the running brokers, and lets later requests use them. */
 export async function fetchLiveBrokers({ brokers, wait }: Context) {
-  const options = { attemptMs: attemptTimeoutMsMax, onFailed: wait?.failed.bind(wait) };
+  const options = { isReadOnly: true, onFailed: wait?.failed.bind(wait) };
   const response = await brokers.request(apis.metadata, { topics: [] }, options);
   brokers.setBrokers(response.brokers);
   return response.brokers;
@@ -75,7 +75,6 @@ export async function fetchLiveBrokers({ brokers, wait }: Context) {
 
 /** Returns a broker's current features (KIP-584), which `Capabilities` never refreshes. */
 export function fetchFeatures({ brokers }: Context, address: Address) {
-  const body = { clientSoftwareName: sdkSoftwareName, clientSoftwareVersion: sdkSoftwareVersion };
-  const request = { api: apis.apiVersions, body, timeoutMs: surveyCallMs };
+  const request = { api: apis.apiVersions, body: sdkSoftware, timeoutMs: surveyCallMs };
   return brokers.connections.request(address, request);
 }

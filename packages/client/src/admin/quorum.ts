@@ -2,7 +2,6 @@ import { formatEndpoint } from "@sordini/base";
 import { apis, zeroUuid } from "@sordini/wire";
 import { throwIfError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
-import { adminReadMs } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import { checkOptionNames, checkTypes, invalid } from "../options.ts";
 import type {
@@ -76,7 +75,7 @@ export async function removeQuorumVoter(
 }
 
 function fetchQuorum({ brokers, wait }: RequestContext) {
-  const options = { attemptMs: adminReadMs, onFailed: wait?.failed.bind(wait) };
+  const options = { isReadOnly: true, onFailed: wait?.failed.bind(wait) };
   return brokers.withAnyBroker(async (address, timeoutMs) => {
     const request = { api: apis.describeQuorum, body: metadataLog, timeoutMs };
     const { topics, nodes } = throwIfError(await brokers.connections.request(address, request));

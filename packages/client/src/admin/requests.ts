@@ -4,7 +4,6 @@ import type { CallOptions } from "../cluster/brokers.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import type { Body, Response, VersionRange } from "../connection/request.ts";
 import { errorOf, type SordiniError } from "../errors.ts";
-import { adminReadMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { ItemResponse } from "./items.ts";
 import { awaitPropagation, fetchLiveBrokers } from "./propagation.ts";
@@ -26,7 +25,7 @@ export function read<A extends Api>(
   options: CallOptions<Response<A>> = {},
 ): Promise<Response<A>> {
   const onFailed = wait?.failed.bind(wait);
-  return brokers.request(api, body, { attemptMs: adminReadMs, onFailed, errorIn, ...options });
+  return brokers.request(api, body, { isReadOnly: true, onFailed, errorIn, ...options });
 }
 
 interface Change<A extends Api> extends VersionRange {

@@ -14,7 +14,7 @@ type Topic = ClusterMetadata["topics"][number];
 /** See `Admin.summarizeTopics`. */
 export async function summarizeTopics(context: LeadersContext): Promise<TopicSummaries> {
   const { brokers, wait } = context;
-  const options = { attemptMs: surveyCallMs, onFailed: wait?.failed.bind(wait) };
+  const options = { isReadOnly: true, onFailed: wait?.failed.bind(wait) };
   const metadata = await fetchMetadata(brokers, null, options);
   const warnings = new Warnings();
   const [sizes, lags] = await Promise.all([

@@ -1,14 +1,15 @@
 import { formatEndpoint } from "@sordini/base";
 import { type Api, apis } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
 import type { Body, Response, VersionRange } from "../connection/request.ts";
-import { AuthenticationError, type SordiniError, TimeoutError } from "../errors.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
+import { ResponseTime } from "../connection/response-time.ts";
+import type { SordiniError } from "../errors.ts";
+import { silentBrokerMs } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { targetOf } from "../runtime/sockets.ts";
 import type { Address } from "../runtime/address.ts";
-import { retriesExhausted, type OnFailed } from "./attempts.ts";
+import type { Deadline } from "../runtime/deadline.ts";
+import { AnyBrokerCall } from "./any-broker-call.ts";
+import type { OnFailed } from "./attempts.ts";
 import type { Connections } from "./connections.ts";
 
 export interface BrokersOptions {
@@ -21,15 +22,17 @@ export interface BrokersOptions {
 export interface CallOptions<Result = unknown> {
   /** The timeout of the call, including retries. Default: the client's requestTimeoutMs. */
   readonly timeoutMs?: number;
-  /**
-   * The timeout of one attempt, after which another broker is tried. Setting it marks the call as
-   * read-only, and therefore safe to repeat.
-   */
-  readonly attemptMs?: number;
+  /** After this time, the call fails as soon as no attempt is in flight. Default: `timeoutMs`. */
+  readonly retryMs?: number;
+  /** Marks a call that may be repeated, and sent to several brokers at the same time. */
+  readonly isReadOnly?: boolean;
   readonly onFailed?: OnFailed | undefined;
   /** Returns the error that a response carries, if any, so that the call can be retried. */
   readonly errorIn?: (response: Result) => SordiniError | null;
 }
+
+/** The options of a read whose caller has a retry loop, and so should learn of failures soon. */
+export const lookupCall = { isReadOnly: true, retryMs: silentBrokerMs } as const;
 
 /** Sends requests that any broker can handle. Stays with one broker until it fails. */
 export class Brokers {
@@ -37,7 +40,9 @@ export class Brokers {
   readonly coordinatorSearches = new Map<string, Promise<Address>>();
   readonly #options: BrokersOptions;
   #addresses: readonly Address[];
+  #live = new Set<string>();
   #index = 0;
+  readonly #responseTime = new ResponseTime();
   /** Whether any broker has ever responded. */
   #hasConnected = false;
 
@@ -48,6 +53,20 @@ export class Brokers {
 
   get requestTimeoutMs(): number {
     return this.#options.requestTimeoutMs;
+  }
+
+  /**
+   * How long a call waits for one broker if it can report that broker's failure in its result, as
+   * a health check does. It is about 2 s on a LAN, and grows with the time of recent responses.
+   */
+  get surveyTimeoutMs(): number {
+    return Math.min(2 * this.#responseTime.unusualMs, this.requestTimeoutMs);
+  }
+
+  /** Returns the rest of a call's time, but at least enough for an ordinary response. */
+  attemptTimeoutMs({ leftMs }: Deadline): number {
+    const ms = Math.max(Math.ceil(leftMs), this.#responseTime.unusualMs);
+    return Math.min(ms, this.requestTimeoutMs);
   }
 
   get connections(): Connections {
@@ -63,10 +82,13 @@ export class Brokers {
     connections.retainOnly([...brokers, ...bootstrap]);
     const current = this.#current();
     const live = brokers.map(({ host, port }) => ({ host, port }));
+    for (const address of live) {
+      if (!this.#live.has(formatEndpoint(address))) connections.resetBackoff(address);
+    }
+    this.#live = new Set(live.map(formatEndpoint));
     const all = new Map([...live, ...bootstrap].map((a) => [formatEndpoint(a), a]));
     this.#addresses = [...all.values()];
-    const at = this.#addresses.findIndex((a) => formatEndpoint(a) === formatEndpoint(current));
-    this.#index = Math.max(0, at);
+    this.#prefer(current);
   }
 
   /** Makes the next call use another broker, for example after a stale response. */
@@ -85,10 +107,17 @@ export class Brokers {
     body: Body<A>,
     options: CallOptions<Response<A>> & VersionRange = {},
   ): Promise<Response<A>> {
-    const { minVersion, maxVersion } = options;
+    const { minVersion, maxVersion, isReadOnly } = options;
     return this.withAnyBroker(
       (address, timeoutMs) =>
-        this.connections.request(address, { api, body, timeoutMs, minVersion, maxVersion }),
+        this.connections.request(address, {
+          api,
+          body,
+          timeoutMs,
+          minVersion,
+          maxVersion,
+          isReadOnly,
+        }),
       options,
     );
   }
@@ -103,7 +132,7 @@ export class Brokers {
    * Tries brokers in rotation until one responds. A non-retriable error is thrown immediately.
    * After `timeoutMs`, rejects with ConnectionError if no address was reachable and otherwise with
    * TimeoutError. A read-only call tries every address at least once, even after the deadline.
-   * Such a late attempt may take at most a second.
+   * After each second of silence it also tries the next address, and takes the first response.
    * An AuthenticationError concerns one broker, so it is thrown only after all have been tried.
    */
   async withAnyBroker<Result>(
@@ -111,86 +140,46 @@ export class Brokers {
     options: CallOptions<Result> = {},
   ): Promise<Result> {
     const { requestTimeoutMs, runtime } = this.#options;
-    const { clock } = runtime;
-    const { timeoutMs = requestTimeoutMs, onFailed } = options;
-    const attemptMs =
-      options.attemptMs === undefined ? timeoutMs : this.#capAttemptMs(options.attemptMs);
-    const startMs = clock.monotonicMs();
-    const isReadOnly = options.attemptMs !== undefined;
+    const { timeoutMs = requestTimeoutMs, retryMs = timeoutMs, isReadOnly = false } = options;
+    const { onFailed, errorIn } = options;
     // A write spends its whole timeout on one broker, so find a reachable broker first.
     if (!this.#hasConnected && !isReadOnly) await this.#connect(onFailed);
-    const tried = new Map<string, SordiniError>();
-    const backoff = new Backoff({ runtime });
-    for (let attempt = 1; ; attempt++) {
-      const address = this.#current();
-      const leftMs = startMs + timeoutMs - clock.monotonicMs();
-      const ms = Math.min(attemptMs, leftMs > 0 ? leftMs : attemptTimeoutMsMax);
-      try {
-        const response = await send(address, ms);
+    let hasAvoided = false;
+    const served = await new AnyBrokerCall({
+      runtime,
+      timeoutMs,
+      retryMs,
+      isReadOnly,
+      onFailed,
+      addresses: () => this.#addresses.map((_, offset) => this.#current(offset)),
+      hasConnected: () => this.#hasConnected,
+      avoid: (address) => {
+        hasAvoided = true;
+        this.avoid([address]);
+      },
+      send: async (address, leftMs) => {
+        const startMs = runtime.clock.monotonicMs();
+        const response = await send(address, leftMs);
         this.#hasConnected = true;
-        const rejection = options.errorIn?.(response) ?? null;
-        if (rejection === null) return response;
-        throw rejection;
-      } catch (caught) {
-        const error = caught as SordiniError;
-        if (!isWorthRetrying(error, { isReadOnly })) throw error;
-        const target = targetOf(runtime, address);
-        runtime.log?.debug({ address: target, attempt, err: error }, "A request failed");
-        // If the deadline shortened this attempt, the address's earlier error is more informative.
-        const isShortened = ms < attemptMs && error instanceof TimeoutError;
-        if (!isShortened || !tried.has(target)) {
-          tried.set(target, error);
-          onFailed?.(error, target);
-        }
-        // A concurrent call may already have rotated. Rotating again could return to this broker.
-        if (targetOf(runtime, this.#current()) === target) this.rotate();
-      }
-      this.#throwIfRefused(tried);
-      const afterMs = clock.monotonicMs() - startMs;
-      const hasUntriedAddress = isReadOnly && attempt < this.#addresses.length;
-      if (afterMs >= timeoutMs && !hasUntriedAddress) throw retriesExhausted(tried, afterMs);
-      if (attempt % this.#addresses.length === 0) {
-        await backoff.pause();
-      }
-    }
-  }
-
-  /**
-   * Throws once every address has been tried and has refused the client. For a new client, one
-   * refusal is enough if no other broker has responded, since its settings have never worked.
-   */
-  #throwIfRefused(tried: ReadonlyMap<string, SordiniError>): void {
-    const refusals = [...tried.values()].filter((error) => error instanceof AuthenticationError);
-    const [first] = refusals;
-    if (first === undefined) return;
-    if (this.#addresses.some((address) => !tried.has(targetOf(this.#options.runtime, address))))
-      return;
-    if (!this.#hasConnected || refusals.length === tried.size) throw first;
-  }
-
-  /** With a short request timeout, a broker that hangs must still leave time to try another. */
-  #capAttemptMs(attemptMs: number): number {
-    if (this.#addresses.length === 1) return attemptMs;
-    return Math.min(attemptMs, Math.max(this.requestTimeoutMs / 2, attemptTimeoutMsMax));
+        const rejection = errorIn?.(response) ?? null;
+        if (rejection !== null) throw rejection;
+        return { address, response, afterMs: runtime.clock.monotonicMs() - startMs };
+      },
+    }).run();
+    if (isReadOnly) this.#responseTime.record(served.afterMs);
+    if (hasAvoided) this.#prefer(served.address);
+    return served.response;
   }
 
   async #connect(onFailed: OnFailed | undefined): Promise<void> {
-    await this.request(apis.metadata, { topics: [] }, { attemptMs: attemptTimeoutMsMax, onFailed });
+    await this.request(apis.metadata, { topics: [] }, { isReadOnly: true, onFailed });
   }
 
-  #current(): Address {
-    return this.#addresses[this.#index % this.#addresses.length] as Address;
+  #prefer(address: Address): void {
+    this.#index = Math.max(0, this.#addresses.map(formatEndpoint).indexOf(formatEndpoint(address)));
   }
-}
 
-/**
- * A write that timed out may have taken effect, and only the caller knows whether repeating it is
- * safe. A lost connection is retried, as in Kafka's admin client.
- */
-function isWorthRetrying(
-  error: SordiniError,
-  { isReadOnly }: { readonly isReadOnly: boolean },
-): boolean {
-  if (error instanceof TimeoutError) return isReadOnly;
-  return error.retriable || error instanceof AuthenticationError;
+  #current(offset = 0): Address {
+    return this.#addresses[(this.#index + offset) % this.#addresses.length] as Address;
+  }
 }

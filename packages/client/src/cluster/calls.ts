@@ -14,6 +14,7 @@ interface Call<Name extends CallName> {
   readonly request: NoInfer<CallRequest<Name>>;
   /** How long the broker may take, if that differs from how long the client waits. */
   readonly brokerTimeoutMs?: number;
+  readonly isReadOnly?: boolean | undefined;
 }
 
 /** The features that have no substitute on Kafka. */
@@ -41,11 +42,11 @@ export async function callAt<Name extends CallName>(
   address: Address,
   call: Call<Name> & { readonly timeoutMs: number },
 ): Promise<CallResponse<Name>> {
-  const { name, request, timeoutMs, brokerTimeoutMs = timeoutMs } = call;
+  const { name, request, timeoutMs, brokerTimeoutMs = timeoutMs, isReadOnly } = call;
   const json = Buffer.from(JSON.stringify(request));
   const body = { name, json, timeoutMs: Math.ceil(brokerTimeoutMs) };
   const response = await connections
-    .request(address, { api: callApi, body, timeoutMs })
+    .request(address, { api: callApi, body, timeoutMs, isReadOnly })
     .catch((error: unknown) => {
       const lacksApi = error instanceof SordiniError && error.code === "UNSUPPORTED_VERSION";
       throw lacksApi ? needsSordini(features[name] ?? name) : error;
@@ -60,8 +61,10 @@ export function callAny<Name extends CallName>(
   options: CallOptions = {},
 ): Promise<CallResponse<Name>> {
   const brokerTimeoutMs = brokers.requestTimeoutMs;
+  const { isReadOnly } = options;
   return brokers.withAnyBroker(
-    (address, timeoutMs) => callAt(brokers, address, { brokerTimeoutMs, ...call, timeoutMs }),
+    (address, timeoutMs) =>
+      callAt(brokers, address, { brokerTimeoutMs, isReadOnly, ...call, timeoutMs }),
     { ...options, onFailed: wait?.failed.bind(wait) },
   );
 }

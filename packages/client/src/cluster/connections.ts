@@ -9,6 +9,7 @@ import { ConnectionError, SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { targetOf } from "../runtime/sockets.ts";
+import { ReconnectBackoff } from "./reconnect-backoff.ts";
 import { securityError } from "./security-failures.ts";
 
 export interface ConnectionsOptions extends Pick<BrokerConnectionOptions, "clientId" | "sasl"> {
@@ -25,6 +26,7 @@ interface Peer {
   /** Metadata requests have their own pool, so that a failover never waits for admin requests. */
   readonly metadataPool: ConnectionPool;
   readonly pool: ConnectionPool;
+  readonly backoff: ReconnectBackoff;
   hasResponded: boolean;
   /** Whether a connection has failed to open since the last response. */
   isUnreachable: boolean;
@@ -61,14 +63,23 @@ export class Connections {
   open(address: Address, events: ConnectionEvents = {}): BrokerConnection {
     if (this.#isClosed) throw clientClosed();
     const peer = this.#peerAt(address);
+    const knownFailure = peer.backoff.claimAttempt();
     let awaitsFirstResponse = false;
     const connection: BrokerConnection = new BrokerConnection({
       ...this.#options,
       runtime: this.#runtime,
       address,
       suspectsLogin: peer.suspectsLogin,
-      explain: (reason) => this.#explain(peer, reason),
+      knownFailure,
+      explain: (reason) => {
+        const error = this.#explain(peer, reason);
+        // A final error ends the retries, and the next call may have other credentials.
+        if (!error.retriable) peer.backoff.reset();
+        else if (knownFailure === null) peer.backoff.failed(reason);
+        return error;
+      },
       onReady: (capabilities) => {
+        peer.backoff.reset();
         awaitsFirstResponse = true;
         this.latestCapabilities = capabilities;
         events.onReady?.(capabilities);
@@ -86,6 +97,11 @@ export class Connections {
     });
     peer.open.add(connection);
     return connection;
+  }
+
+  /** Allows a connection at once, because the cluster reports that the broker has returned. */
+  resetBackoff(address: Address): void {
+    this.#peers.get(formatEndpoint(address))?.backoff.reset();
   }
 
   /** Closes the idle connections to all other addresses, and forgets those that are not in use. */
@@ -119,6 +135,7 @@ export class Connections {
       open: new Set(),
       metadataPool: new ConnectionPool(poolOptions),
       pool: new ConnectionPool(poolOptions),
+      backoff: new ReconnectBackoff(runtime),
       hasResponded: false,
       isUnreachable: false,
       suspectsLogin: false,

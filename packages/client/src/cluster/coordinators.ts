@@ -1,10 +1,10 @@
 import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import { errorOf, SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, coordinatorCallMs } from "../limits.ts";
+import { coordinatorCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { abortable } from "../waiting.ts";
-import type { Brokers } from "./brokers.ts";
+import { type Brokers, lookupCall } from "./brokers.ts";
 import type { LeadersContext } from "./leader-calls.ts";
 
 export type CoordinatorContext = Pick<
@@ -13,8 +13,6 @@ export type CoordinatorContext = Pick<
 >;
 
 type RetryingContext = CoordinatorContext & { readonly onRetry?: (error: SordiniError) => void };
-
-const lookupTimes = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
 
 /** The error fields of a coordinator's response. */
 export interface Outcome {
@@ -50,7 +48,7 @@ async function searchCoordinator(
 ): Promise<Address> {
   // Since version 4, the request and the response have lists.
   const body = { ...lookup, coordinatorKeys: [lookup.key] };
-  const response = await brokers.request(apis.findCoordinator, body, lookupTimes);
+  const response = await brokers.request(apis.findCoordinator, body, lookupCall);
   const { host, port } = throwIfError(response.coordinators[0] ?? response);
   return { host, port };
 }

@@ -3,7 +3,7 @@ import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { Response } from "../connection/request.ts";
 import { errorOf, SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, lagMsMax, namesPerRequestMax } from "../limits.ts";
+import { lagMsMax, namesPerRequestMax } from "../limits.ts";
 import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
@@ -11,7 +11,7 @@ import type { TopicPartition } from "../types/topic.ts";
 import { abortable, bulkRetryDelayMs, within } from "../waiting.ts";
 import type { Address } from "../runtime/address.ts";
 import type { OnFailed } from "./attempts.ts";
-import type { Brokers } from "./brokers.ts";
+import { type Brokers, lookupCall } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
 import { topicIdOf } from "./topic-ids.ts";
 import { type LookUpOptions, TopicSearch } from "./topic-search.ts";
@@ -198,9 +198,8 @@ export class Metadata {
   /** Uses a request of its own, because a refresh also names topics that must not be created. */
   async #create(name: string): Promise<void> {
     const request = { topics: [{ name }], allowAutoTopicCreation: true };
-    const options = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
     try {
-      this.#apply(await this.#brokers.request(apis.metadata, request, options));
+      this.#apply(await this.#brokers.request(apis.metadata, request, lookupCall));
       this.#changed();
     } catch (error) {
       // The lookup tries again.
@@ -323,7 +322,7 @@ export class Metadata {
       this.lastError = error;
       for (const search of this.#searches) search.failed(error, target);
     };
-    const options = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax, onFailed };
+    const options = { ...lookupCall, onFailed };
     await inChunks(names, namesPerRequestMax, async (topics) => {
       const request = {
         topics: topics.map((name) => ({ name })),

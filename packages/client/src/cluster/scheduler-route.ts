@@ -2,9 +2,10 @@ import { alterSchedule, apis, describeSchedule } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { Body, Response } from "../connection/request.ts";
 import { errorOf, isUnknownTopic } from "../errors.ts";
-import { attemptTimeoutMsMax, coordinatorCallMs } from "../limits.ts";
+import { coordinatorCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { abortable } from "../waiting.ts";
+import { lookupCall } from "./brokers.ts";
 import { needsSordini } from "./calls.ts";
 import { isRetriableError, type Outcome } from "./coordinators.ts";
 import type { LeadersContext } from "./leader-calls.ts";
@@ -14,7 +15,6 @@ type Send<R> = (address: Address, timeoutMs: number) => Promise<R>;
 
 /** Retries must end well before the coordinator forgets a writer, which takes 15 minutes. */
 const retryMsMax = 5 * 60_000;
-const lookupTimes = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
 
 /**
  * Sends requests to the broker that coordinates the scheduled records of one topic, and retries
@@ -84,7 +84,7 @@ export class SchedulerRoute {
   async #lookUp(): Promise<Address> {
     const { address, response } = await this.#context.brokers.withAnyBroker(
       async (at, timeoutMs) => ({ address: at, response: await this.#describeAt(at, timeoutMs) }),
-      lookupTimes,
+      lookupCall,
     );
     return (await this.#addressIn(response)) ?? address;
   }
@@ -95,7 +95,7 @@ export class SchedulerRoute {
     const { brokers } = await this.#context.brokers.request(
       apis.metadata,
       { topics: [] },
-      lookupTimes,
+      lookupCall,
     );
     return brokers.find(({ nodeId }) => nodeId === coordinatorId);
   }

@@ -3,6 +3,7 @@ import { ConnectError, type SaslOptions, secureStepMsMax } from "@sordini/securi
 import { type Api, apis, decodeResponse, encodeRequest, sdkSoftwareName } from "@sordini/wire";
 import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
+import { Deadline } from "../runtime/deadline.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { type Socket, targetOf } from "../runtime/sockets.ts";
 import { Capabilities } from "./capabilities.ts";
@@ -21,6 +22,10 @@ export interface BrokerConnectionOptions {
   readonly address: Address;
   readonly clientId: string;
   readonly sasl?: SaslOptions | undefined;
+  /** Each step of the negotiation and of a login may take this long, and at least 10 s. */
+  readonly requestTimeoutMs?: number;
+  /** If set, the connection fails for this reason, without opening a socket. */
+  readonly knownFailure?: ConnectError | null;
   /** If true, a client without `sasl` first asks whether the listener requires a login. */
   readonly suspectsLogin?: boolean;
   /**
@@ -50,8 +55,8 @@ interface Pending {
 
 /** The version of ApiVersions that first named the client's software, in Kafka 2.4 (KIP-511). */
 const negotiationVersion = 3;
-/** The revision of the private fields and APIs that this client speaks. */
-export const sdkSoftwareVersion = "1";
+/** The body of ApiVersions. The version is the revision of the private fields and APIs. */
+export const sdkSoftware = { clientSoftwareName: sdkSoftwareName, clientSoftwareVersion: "1" };
 /** The shares of a login's lifetime after which it is renewed, and after which requests wait. */
 const renewalShare = 0.75;
 const expiryShare = 0.95;
@@ -90,6 +95,7 @@ export class BrokerConnection {
     this.#target = targetOf(options.runtime, options.address);
     const frames = new ResponseFrames((frame) => this.#onFrame(frame));
     try {
+      if (options.knownFailure) throw options.knownFailure;
       this.#socket = options.runtime.sockets.connect(options.address, {
         onConnected: () => void this.#setUp().catch((error: unknown) => this.#fail(error)),
         onData: (chunk) => this.#failOnError(() => frames.push(chunk)),
@@ -97,13 +103,17 @@ export class BrokerConnection {
         isIdle: () => this.#state === "ready" && this.#pending.size === 0,
       });
     } catch (error) {
-      options.runtime.timers.soon(() => this.#fail(error));
+      options.runtime.timers.after(1, () => this.#fail(error));
     }
   }
 
   /** Null until the connection is ready. */
   get capabilities(): Capabilities | null {
     return this.#state === "connecting" ? null : this.#capabilities;
+  }
+
+  get isThrottled(): boolean {
+    return this.#options.runtime.clock.monotonicMs() < this.#throttledUntilMs;
   }
 
   get isClosed(): boolean {
@@ -139,8 +149,8 @@ export class BrokerConnection {
   #start<Result>(request: Request<Api>, kind: Pending["kind"]): Promise<Result> {
     return new Promise((resolve, reject) => {
       if (this.isClosed) throw this.#notSent(new ConnectError(null, "the connection was closed"));
-      const { timers } = this.#options.runtime;
-      const timer = timers.after(request.timeoutMs, () => this.#onTimeout(pending));
+      const { runtime } = this.#options;
+      const timer = new Deadline(runtime, request.timeoutMs, () => this.#onTimeout(pending));
       const pending: Pending = { request, kind, resolve, reject, timer, version: 0 };
       this.#pending.add(pending);
       if (kind === "setup") return this.#write(pending);
@@ -150,7 +160,11 @@ export class BrokerConnection {
   }
 
   readonly #exchange: Exchange = (api, body) =>
-    this.#start({ api, body, timeoutMs: secureStepMsMax }, "setup");
+    this.#start({ api, body, timeoutMs: this.#stepTimeoutMs }, "setup");
+
+  get #stepTimeoutMs(): number {
+    return Math.max(secureStepMsMax, this.#options.requestTimeoutMs ?? 0);
+  }
 
   async #setUp(): Promise<void> {
     const { sasl, suspectsLogin, isExact, onReady } = this.#options;
@@ -164,11 +178,7 @@ export class BrokerConnection {
   }
 
   async #negotiate(): Promise<void> {
-    const software = {
-      clientSoftwareName: sdkSoftwareName,
-      clientSoftwareVersion: sdkSoftwareVersion,
-    };
-    const announced = await this.#exchange(apis.apiVersions, software);
+    const announced = await this.#exchange(apis.apiVersions, sdkSoftware);
     if (announced.errorCode !== 0) {
       const refusal = errorName(announced.errorCode);
       throw new ConnectError(
@@ -184,7 +194,7 @@ export class BrokerConnection {
     const { clock, timers } = this.#options.runtime;
     if (this.isClosed) return;
     const { promise: isLate, reject } = Promise.withResolvers<never>();
-    const timer = timers.after(secureStepMsMax, () => {
+    const timer = new Deadline({ clock, timers }, this.#stepTimeoutMs, () => {
       reject(secretUnavailable(sasl, "the function did not return in time"));
     });
     this.#secretTimer = timer;
@@ -289,7 +299,7 @@ export class BrokerConnection {
     // The broker does not read a throttled connection, so the request's time starts afterwards.
     const leftMs = this.#throttledUntilMs + pending.request.timeoutMs - clock.monotonicMs();
     if (leftMs >= 1) {
-      pending.timer = timers.after(leftMs, () => this.#onTimeout(pending));
+      pending.timer = new Deadline({ clock, timers }, leftMs, () => this.#onTimeout(pending));
       return;
     }
     const cause = new ConnectError(null, "it did not respond in time");

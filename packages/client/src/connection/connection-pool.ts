@@ -1,10 +1,13 @@
 import { ConnectError } from "@sordini/security";
-import type { Api } from "@sordini/wire";
+import { type Api, apis } from "@sordini/wire";
 import { TimeoutError } from "../errors.ts";
 import { pooledConnectionsMax } from "../limits.ts";
+import { Deadline, within } from "../runtime/deadline.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { BrokerConnection } from "./broker-connection.ts";
+import { type BrokerConnection, sdkSoftware } from "./broker-connection.ts";
+import { kindOf } from "./request-kinds.ts";
 import type { Request, Response } from "./request.ts";
+import { ResponseTime } from "./response-time.ts";
 
 export interface ConnectionPoolOptions {
   readonly runtime: Pick<Runtime, "clock" | "timers">;
@@ -15,13 +18,15 @@ export interface ConnectionPoolOptions {
 
 /**
  * Lends the connections to one broker to one request at a time, so that a slow request neither
- * delays nor fails another. At `pooledConnectionsMax`, requests wait in order.
+ * delays nor fails another. At `pooledConnectionsMax`, requests wait in order. An idle connection
+ * may have been dropped silently, for example by a NAT. `RequestKind` says how requests survive it.
  */
 export class ConnectionPool {
   readonly #options: ConnectionPoolOptions;
   /** The most recently used connection is last. */
   #idle: BrokerConnection[] = [];
   #lentCount = 0;
+  readonly #responseTime = new ResponseTime();
   readonly #waiting = new Set<() => void>();
 
   constructor(options: ConnectionPoolOptions) {
@@ -32,12 +37,24 @@ export class ConnectionPool {
   async request<A extends Api>(request: Request<A>): Promise<Response<A>> {
     let { timeoutMs } = request;
     if (this.#lentCount < pooledConnectionsMax) this.#lentCount += 1;
-    else timeoutMs -= await this.#awaitConnection(timeoutMs);
+    else timeoutMs = Math.max(1, await this.#awaitConnection(timeoutMs));
     let connection: BrokerConnection | undefined;
     try {
       this.#idle = this.#idle.filter(({ isClosed }) => !isClosed);
       connection = this.#idle.pop() ?? this.#options.open();
-      return await connection.request({ ...request, timeoutMs: Math.max(1, timeoutMs) });
+      const kind = request.isReadOnly ? "read" : kindOf(request.api);
+      if (kind === "read") {
+        const served = await this.#read(connection, { ...request, timeoutMs });
+        connection = served.connection;
+        return served.response;
+      }
+      if (kind === "change" && connection.capabilities !== null) {
+        const deadline = new Deadline(this.#options.runtime, timeoutMs);
+        const test = { api: apis.apiVersions, body: sdkSoftware, timeoutMs };
+        ({ connection } = await this.#read(connection, test).finally(() => deadline.cancel()));
+        timeoutMs = Math.max(1, deadline.leftMs);
+      }
+      return await connection.request({ ...request, timeoutMs });
     } finally {
       // Whatever has broken this connection may have broken the idle ones silently.
       if (connection?.isClosed) this.closeIdle();
@@ -52,20 +69,45 @@ export class ConnectionPool {
     for (const connection of this.#idle.splice(0)) connection.close();
   }
 
-  /** Waits until another request has ended, and returns how many milliseconds that took. */
+  /**
+   * If a reused connection is unusually silent, this also sends the request on a new one. It keeps
+   * the connection that responds first, and closes the other.
+   */
+  async #read<A extends Api>(first: BrokerConnection, request: Request<A>) {
+    const { runtime, target, open } = this.#options;
+    const sendOn = async (connection: BrokerConnection, timeoutMs: number) => {
+      const startMs = runtime.clock.monotonicMs();
+      const response = await connection.request<A>({ ...request, timeoutMs });
+      this.#responseTime.record(runtime.clock.monotonicMs() - startMs);
+      return { connection, response };
+    };
+    const pending = sendOn(first, request.timeoutMs);
+    // A new connection would evade a quota.
+    if (first.capabilities === null || first.isThrottled) return pending;
+    const silenceMs = Math.min(this.#responseTime.unusualMs, request.timeoutMs / 2);
+    if (await within(runtime, pending, silenceMs)) return pending;
+    const second = open();
+    const attempts = [pending, sendOn(second, request.timeoutMs - silenceMs)];
+    const served = await Promise.any(attempts).catch(() => null);
+    const wasDropped = served?.connection === second;
+    (wasDropped ? first : second).close(new TimeoutError(`${target} did not respond in time`));
+    if (wasDropped) this.closeIdle();
+    return served ?? pending;
+  }
+
+  /** Waits until another request has ended, and returns what is left of `timeoutMs`. */
   #awaitConnection(timeoutMs: number): Promise<number> {
     const { runtime, target } = this.#options;
-    const startMs = runtime.clock.monotonicMs();
     return new Promise((resolve, reject) => {
-      const timer = runtime.timers.after(timeoutMs, () => {
+      const deadline = new Deadline(runtime, timeoutMs, () => {
         this.#waiting.delete(onFree);
         const cause = new ConnectError(null, "every connection is waiting for a response");
         reject(new TimeoutError(`${target} did not respond in time`, { cause }));
       });
       const onFree = (): void => {
-        timer.cancel();
+        deadline.cancel();
         this.#waiting.delete(onFree);
-        resolve(runtime.clock.monotonicMs() - startMs);
+        resolve(deadline.leftMs);
       };
       this.#waiting.add(onFree);
     });

@@ -18,6 +18,8 @@ export interface Request<A extends Api> extends VersionRange {
   readonly body: NoInfer<Body<A>>;
   /** Includes the time to connect, but not the time for which the broker throttles the client. */
   readonly timeoutMs: number;
+  /** Marks a request that changes nothing, although others of its API do. */
+  readonly isReadOnly?: boolean | undefined;
 }
 
 /** Returns whether a request that failed with this error certainly has not reached the broker. */

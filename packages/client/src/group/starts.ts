@@ -5,7 +5,7 @@ import { offsetKinds } from "../cluster/offsets.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { findStarts, partitionsOf } from "../consumer/start.ts";
-import { attemptTimeoutMsMax, startTogetherMs } from "../limits.ts";
+import { startTogetherMs } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
@@ -132,7 +132,7 @@ async function namedTopics({ metadata }: LeadersContext, names: readonly string[
 }
 
 async function allTopics({ brokers }: LeadersContext) {
-  const options = { attemptMs: attemptTimeoutMsMax };
+  const options = { isReadOnly: true };
   const { topics } = await brokers.request(apis.metadata, { topics: null }, options);
   return topics.map((topic) => ({ ...topic, topicId: topicIdOf(topic) }));
 }

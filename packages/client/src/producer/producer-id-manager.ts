@@ -1,7 +1,7 @@
 import { apis } from "@sordini/wire";
-import type { Brokers } from "../cluster/brokers.ts";
+import { type Brokers, lookupCall } from "../cluster/brokers.ts";
 import { errorOf, type SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, transactionTimeoutMsDefault } from "../limits.ts";
+import { transactionTimeoutMsDefault } from "../limits.ts";
 import { faultOf, type Guard } from "../runtime/guard.ts";
 
 export interface ProducerIdManagerOptions {
@@ -60,8 +60,7 @@ export class ProducerIdManager {
       apis.initProducerId,
       { transactionalId: null, transactionTimeoutMs: transactionTimeoutMsDefault },
       {
-        timeoutMs: attemptTimeoutMsMax,
-        attemptMs: attemptTimeoutMsMax,
+        ...lookupCall,
         errorIn: (response) =>
           response.errorCode !== 0 ? errorOf(response.errorCode, response.errorMessage) : null,
       },

@@ -5,11 +5,11 @@ import {
   type RegistryResponse,
   schemasTopic,
 } from "@sordini/model/schemas";
-import type { Brokers } from "../cluster/brokers.ts";
+import { type Brokers, lookupCall } from "../cluster/brokers.ts";
 import { callAny, callAt } from "../cluster/calls.ts";
 import { isRetriableError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, silentBrokerMs } from "../limits.ts";
+import { silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -42,8 +42,6 @@ interface RegistryAttempt {
 }
 
 type Operation = Omit<RegistryAttempt, "timeoutMs">;
-
-const lookupTimes = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
 
 /** Sends requests to the broker that serves the schema registry, and follows it when it moves. */
 export class RegistryCalls {
@@ -147,7 +145,7 @@ export class RegistryCalls {
 
   #find(): Promise<Address> {
     const call = { name: "findSchemaRegistry", request: {} } as const;
-    this.#lookup ??= callAny(this.#context, call, lookupTimes).finally(() => (this.#lookup = null));
+    this.#lookup ??= callAny(this.#context, call, lookupCall).finally(() => (this.#lookup = null));
     return this.#lookup;
   }
 }

@@ -1,8 +1,10 @@
 import { connect, type OnReadOpts, type Socket as NetSocket } from "node:net";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { type ClientSecurity, ConnectError } from "@sordini/security";
 import { apis, encodeRequest } from "@sordini/wire";
-import { attemptTimeoutMsMax, keepAliveMs, requestTimeoutMsMax } from "../limits.ts";
+import { keepAliveMs, silentBrokerMs } from "../limits.ts";
 import type { Address } from "./address.ts";
+import { Deadline } from "./deadline.ts";
 import type { Socket, SocketHandlers, Sockets } from "./sockets.ts";
 
 export interface NodeSocketsOptions extends Pick<ClientSecurity, "tls"> {
@@ -32,16 +34,17 @@ function open(
   let socket = tcpSocket;
   let isClosed = false;
   const onClosed = (cause?: unknown): void => handlers.onClosed(reasonOf(cause));
-  const timer = setTimeout(
+  const deadline = new Deadline(
+    { clock: systemClock, timers: systemTimers },
+    connectTimeoutMs,
     () => onClosed(new Error(`no connection within ${connectTimeoutMs} ms`)),
-    Math.min(connectTimeoutMs, requestTimeoutMsMax),
   );
   const start = (connected: NetSocket): void => {
     socket = connected.unref().on("data", (chunk: Buffer) => handlers.onData(chunk));
     handlers.onConnected();
   };
   tcpSocket.on("error", onClosed).once("connect", () => {
-    clearTimeout(timer);
+    deadline.cancel();
     tcpSocket.setNoDelay(true).setKeepAlive(true, keepAliveMs);
     if (tls === false) return start(tcpSocket.once("end", onClosed).once("close", onClosed));
     tcpSocket.off("error", onClosed).on("error", () => undefined); // The TLS socket reports it.
@@ -69,7 +72,7 @@ function open(
     },
     close() {
       isClosed = true;
-      clearTimeout(timer);
+      deadline.cancel();
       socket.destroy();
     },
   };
@@ -85,7 +88,7 @@ function respondsInPlaintext(address: Address): Promise<boolean> {
   probe.write(Buffer.concat(encodeRequest(apis.apiVersions, header, {})));
   return new Promise<boolean>((resolve) => {
     const giveUp = (): void => resolve(false);
-    probe.setTimeout(attemptTimeoutMsMax, giveUp).on("error", giveUp).once("close", giveUp);
+    probe.setTimeout(silentBrokerMs, giveUp).on("error", giveUp).once("close", giveUp);
     // The size of a response begins with a zero byte, and a TLS alert does not.
     probe.once("data", (chunk: Buffer) => resolve(chunk[0] === 0));
   }).finally(() => probe.destroy());

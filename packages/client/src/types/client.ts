@@ -36,7 +36,7 @@ export interface ClientOptions {
    * @example new Client({ bootstrap, schemaRegistry: { url: "http://registry:8081" } });
    */
   readonly schemaRegistry?: SchemaRegistryOptions | undefined;
-  /** How long to wait for a connection before trying again. Default: 3 s. */
+  /** How long the DNS lookup and the TCP handshake may take together. Default: 10 s. */
   readonly connectTimeoutMs?: number;
   /**
    * The timeout of an admin call or a consumer's initial lookups, including retries while brokers

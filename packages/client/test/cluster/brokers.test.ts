@@ -57,7 +57,7 @@ test("a rejected call tries another broker even if a concurrent call already rot
     if (requested.push(port) === 1) brokers.rotate();
     if (port === 1) throw new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", "none");
   };
-  await brokers.withAnyBroker(send, { attemptMs: 1_000 });
+  await brokers.withAnyBroker(send, { isReadOnly: true });
   expect(requested).toEqual([1, 2]);
 });
 

@@ -36,6 +36,7 @@ class ScriptedBroker {
       this.timers.add(timer);
       return { cancel: () => void this.timers.delete(timer) };
     };
+    const soon = (callback: () => void) => void after(0, callback);
     const write = (parts: readonly Uint8Array[]) =>
       void this.unanswered.push(openRequest(Buffer.concat(parts).subarray(4)).header);
     const connect = (_: unknown, handlers: SocketHandlers) => {
@@ -43,7 +44,7 @@ class ScriptedBroker {
       return { write, close: () => {} };
     };
     const clock = { monotonicMs: () => this.#nowMs, wallMs: () => this.#nowMs };
-    const runtime = { clock, timers: { after, soon: queueMicrotask }, sockets: { connect } };
+    const runtime = { clock, timers: { after, soon }, sockets: { connect } };
     const address = { host: "broker", port: 1 };
     this.connection = new BrokerConnection({ runtime, address, clientId: "test", ...options });
   }
@@ -81,6 +82,11 @@ class ScriptedBroker {
   }
 
   advance(ms: number): void {
+    for (let left = ms; left > 0; left--) this.stall(1);
+  }
+
+  /** Lets time pass without running timers, and then runs those that are due. */
+  stall(ms: number): void {
     this.#nowMs += ms;
     for (const timer of this.timers) {
       if (timer.atMs <= this.#nowMs && this.timers.delete(timer)) timer.callback();
@@ -118,6 +124,16 @@ test("a timeout keeps a connection that is being opened, but ends one that is si
   broker.advance(1_000);
   expect(await Promise.all(sent)).toEqual(["REQUEST_TIMED_OUT", "REQUEST_TIMED_OUT"]);
   expect(await broker.request()).toBe("NETWORK_EXCEPTION, not sent");
+});
+
+test("a blocked event loop does not end a connection whose response is waiting", async () => {
+  const broker = new ScriptedBroker();
+  const result = broker.request();
+  broker.stall(60_000);
+  await broker.accept();
+  broker.stall(60_000);
+  await broker.respond(apis.metadata, noTopics);
+  expect(await result).toBe("ok");
 });
 
 test("a throttled connection sends nothing, and no request times out (KIP-219)", async () => {

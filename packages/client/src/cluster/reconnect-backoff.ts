@@ -1,0 +1,42 @@
+import { type Millis, quickRetryMs } from "@sordini/base";
+import type { ConnectError } from "@sordini/security";
+import { reconnectBackoffMsMax } from "../limits.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import { withJitter } from "../waiting.ts";
+
+/** With this factor, a broker that returns is noticed within about a third of its outage. */
+const growth = 1.3;
+
+/**
+ * Spaces all of a client's attempts to connect to one failing address. Between two attempts, a
+ * connection fails at once with the last reason. It does not wait, because its owner should use
+ * that time to find another broker.
+ */
+export class ReconnectBackoff {
+  readonly #runtime: Pick<Runtime, "clock" | "rng">;
+  #outage: { reason: ConnectError; delayMs: number; retryAtMs: Millis } | null = null;
+
+  constructor(runtime: Pick<Runtime, "clock" | "rng">) {
+    this.#runtime = runtime;
+  }
+
+  /** Claims the next attempt and returns null, or returns the last failure if it is too early. */
+  claimAttempt(): ConnectError | null {
+    const outage = this.#outage;
+    if (outage === null) return null;
+    const nowMs = this.#runtime.clock.monotonicMs();
+    if (nowMs < outage.retryAtMs) return outage.reason;
+    outage.retryAtMs = nowMs + withJitter(this.#runtime.rng, outage.delayMs);
+    outage.delayMs = Math.min(outage.delayMs * growth, reconnectBackoffMsMax);
+    return null;
+  }
+
+  failed(reason: ConnectError): void {
+    this.#outage ??= { reason, delayMs: quickRetryMs, retryAtMs: -Infinity };
+    this.#outage.reason = reason;
+  }
+
+  reset(): void {
+    this.#outage = null;
+  }
+}
