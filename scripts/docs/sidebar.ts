@@ -18,6 +18,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Avro, Protobuf and JSON Schema": "sdk/schemas",
     "Job queues": "sdk/queues",
     "Retries and dead letters": "sdk/dead-letters",
+    "Errors that end a service": "sdk/errors",
     "Logging and tracing": "sdk/observability",
     "Exactly once": "exactly-once",
     "Graceful shutdown": "sdk/shutdown",

@@ -3,7 +3,7 @@ type Replacements = readonly (readonly [sdk: string, replacement: string])[];
 /** The SDK's name of each security option, and what a user of the CLI sets instead. */
 const cliOptions: Replacements = [
   ["the credentials in the sasl option", "the user and the password or token"],
-  ["the function in the sasl option", "--sasl-token-file"],
+  ["the function in the sasl or tls option", "--sasl-token-file"],
   ["the sasl option", "--sasl-user"],
   ["sasl.mechanism", "--sasl-mechanism"],
   ["pass the tls option", "pass --tls or --tls-ca"],
@@ -18,7 +18,7 @@ const cliOptions: Replacements = [
 /** Kafka's tools have no options for TLS and SASL, and read client properties instead. */
 const clientProperties: Replacements = [
   ["the credentials in the sasl option", "the user and the password in sasl.jaas.config"],
-  ["the function in the sasl option", "SORDINI_SASL_TOKEN"],
+  ["the function in the sasl or tls option", "SORDINI_SASL_TOKEN"],
   [
     "pass the sasl option",
     "set security.protocol, sasl.mechanism and sasl.jaas.config with --command-config",

@@ -71,14 +71,14 @@ test("deleting a user ends its open stream, and the user cannot log in again", a
   await run("produce t", "first\n");
   const sasl = { mechanism: "scram-sha-512", username: "doomed", password: "planted-a" } as const;
   const tls = { ca: readFileSync(caFile) };
-  // A client whose login used to work keeps trying for this long.
-  await using client = new Client({ bootstrap: secure, tls, sasl, requestTimeoutMs: 2_000 });
+  let report = "";
+  const onWaiting = ({ message }: { message: string }) => (report = message);
+  await using client = new Client({ bootstrap: secure, tls, sasl, onWaiting });
   await using consumer = client.consumer({ from: "earliest" });
   const records = consumer.subscribe(["t"]);
   await records.next();
-  const ending = records.next().catch((error: unknown) => error);
   await run("user delete doomed");
-  expect(await ending).toMatchObject({ code: "SASL_AUTHENTICATION_FAILED" });
+  await expect.poll(() => report, { timeout: 20_000 }).toContain("the login failed");
 });
 
 test("S12: no secret appears in a log, an error, a description or the metadata", async () => {

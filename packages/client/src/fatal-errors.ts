@@ -72,9 +72,9 @@ export const fatalErrors = {
 const fatalCodes: ReadonlySet<ErrorCode> = new Set(Object.values(fatalErrors).flat());
 
 /**
- * Whether a long-running loop must end instead of retrying. A listed code that is retriable needs
- * more evidence than one response, which its caller gathers: for example, a topic counts as deleted
- * only after `topicTimeoutMs`.
+ * Whether a long-running loop should end after this error instead of retrying. It is true for any
+ * error that is not a `SordiniError`. It is false for a missing topic or a corrupt batch, for which
+ * one response is no proof: for example, a topic counts as deleted only after `topicTimeoutMs`.
  */
 export function isFatal(error: unknown): boolean {
   if (!(error instanceof SordiniError)) return true;

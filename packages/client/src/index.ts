@@ -30,6 +30,7 @@ export {
   TransactionAbortedError,
   TransactionOutcomeUnknownError,
 } from "./errors.ts";
+export { isFatal } from "./fatal-errors.ts";
 export { partitionOfKey } from "./producer/partitioner.ts";
 export { planRedrive, redrive } from "./redrive/redrive.ts";
 export { deadLetterOf } from "./run/dead-letters.ts";

@@ -3,7 +3,6 @@
 
 export type { Address } from "./runtime/address.ts";
 export { ClusterClient } from "./cluster-client.ts";
-export { fatalErrors, isFatal, throwIfFatal } from "./fatal-errors.ts";
 export { Starts } from "./group/starts.ts";
 export type { Runtime } from "./runtime/runtime.ts";
 export type { Socket, SocketHandlers, Sockets } from "./runtime/sockets.ts";

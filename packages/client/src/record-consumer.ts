@@ -135,7 +135,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
       throw invalid(`deadLetter must not be a topic that this consumer reads, got "${topic}"`);
     }
     const groupId = group.group;
-    const deadLetters = topic === undefined ? null : new DeadLetters({ topic, groupId });
+    const deadLetters = topic === undefined ? null : new DeadLetters({ runtime, topic, groupId });
     const member = { group, subscription, signal, isLoop: false };
     const runner = { ...config, runtime, groupId, backlogBytesMax: settings.fetchBytes };
     if (isTransactional(options)) {

@@ -1,4 +1,4 @@
-import type { ClientSecurity } from "@sordini/security";
+import { type ClientSecurity, ConnectError } from "@sordini/security";
 import * as is from "./option-schemas.ts";
 import { checkOptionNames, checkTypes, formatValue, invalid } from "./options.ts";
 import type { ClientOptions } from "./types/client.ts";
@@ -11,9 +11,20 @@ import type { SaslOptions, TlsOptions } from "./types/security.ts";
 /** Throws INVALID_CONFIG if `tls` or `sasl` is invalid. */
 export function securityOf({ tls, sasl }: Pick<ClientOptions, "tls" | "sasl">): ClientSecurity {
   if (sasl !== undefined) checkSasl(sasl);
-  if (typeof tls === "function") return { tls: () => checkTls(tls()), sasl };
+  if (typeof tls === "function") return { tls: () => checkTls(callTls(tls)), sasl };
   if (tls !== undefined && typeof tls !== "boolean") checkTls(tls);
   return { tls, sasl };
+}
+
+/** A function that throws, perhaps because a file is being replaced, is called again later. */
+function callTls(tls: () => TlsOptions): TlsOptions {
+  try {
+    return tls();
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : "the function threw";
+    const message = `the client could not get its TLS settings (${reason})`;
+    throw new ConnectError("secretUnavailable", message);
+  }
 }
 
 /** Throws INVALID_CONFIG if the option `schemaRegistry` is invalid. */

@@ -146,3 +146,12 @@ test("a partition follows the others after a delay, and never while it has lag",
   expect(adviceAt(1_000, 70)).toEqual([null, 5, null]);
   expect(adviceAt(1_100, 70)).toEqual([null, 70, null]);
 });
+
+test("a snapshot that arrives late does not make a partition idle", () => {
+  const advisor = TimeAdvisor.of(buildPlan("pages", countViews).subtopologies) as TimeAdvisor;
+  const snapshot = [{ topic: "views", partition: 0, offset: 5, endOffset: 5, time: noTime }];
+  const options = { wallMs: 0, idlePartitionMs: 2_000, runOnMs: () => -1 };
+  const isIdle = (requestedMs: number, monotonicMs: number) =>
+    advisor.advise(snapshot, { ...options, requestedMs, monotonicMs })[0]?.advice.isIdle;
+  expect([isIdle(0, 1), isIdle(250, 30_000), isIdle(30_250, 30_251)]).toEqual([false, false, true]);
+});

@@ -1,6 +1,7 @@
 import { formatEndpoint } from "@sordini/base";
 import { Backoff } from "../backoff.ts";
 import { errorOf, SordiniError } from "../errors.ts";
+import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -12,6 +13,8 @@ import { inChunks } from "./chunks.ts";
 import type { LeaderHint, Metadata, TopicInfo } from "./metadata.ts";
 
 export interface LeadersContext {
+  /** Set for the lookups of a running consumer. Other calls retry only retriable errors. */
+  readonly retriesUnlessFatal?: boolean;
   readonly runtime: Runtime;
   readonly brokers: Brokers;
   readonly metadata: Metadata;
@@ -97,7 +100,7 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
     for (const outcomes of await Promise.all(calls)) {
       for (const { query, value } of outcomes) {
         if (!(value instanceof SordiniError)) found.set(query, value);
-        else if (value.retriable) lastError = value;
+        else if (isRetried(context, value)) lastError = value;
         else fail(query, value);
       }
     }
@@ -105,6 +108,12 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
       lastError ??= new SordiniError("LEADER_NOT_AVAILABLE", noLeader(leaderless));
   }
   return queries.map((query) => found.get(query) as A);
+}
+
+function isRetried({ runtime, retriesUnlessFatal }: LeadersContext, error: SordiniError): boolean {
+  if (!retriesUnlessFatal || isFatal(error)) return error.retriable;
+  warnIfUnexpected(runtime, error);
+  return true;
 }
 
 async function groupByLeader<Query extends TopicPartition>(

@@ -2,7 +2,8 @@ import type { Millis } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { Response } from "../connection/request.ts";
-import { errorOf, SordiniError } from "../errors.ts";
+import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
+import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
 import { lagMsMax, namesPerRequestMax } from "../limits.ts";
 import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -357,9 +358,15 @@ export class Metadata {
         this.#asOf.set(name, { metadataOffset, atMs: this.#runtime.clock.monotonicMs() });
       } else {
         const known = this.#topics.get(name);
+        const error = errorOf(errorCode, errorMessage, { topic: name });
+        if (!isFatal(error) && !isUnknownTopic(error)) {
+          warnIfUnexpected(this.#runtime, error);
+          // Callers take a topic that has left the cache for deleted.
+          if (known !== undefined) continue;
+        }
         if (known !== undefined) this.#reportedMissing.set(name, known);
         this.#topics.delete(name);
-        this.#missing.set(name, errorOf(errorCode, errorMessage, { topic: name }));
+        this.#missing.set(name, error);
       }
     }
   }

@@ -5,6 +5,7 @@ import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { SordiniError } from "../errors.ts";
+import { isFatal } from "../fatal-errors.ts";
 import * as is from "../option-schemas.ts";
 import { checkTypes, type ConsumerSettings, outOfRangePolicyOf } from "../options.ts";
 import type { Preparations } from "../preparation/preparations.ts";
@@ -362,7 +363,8 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   withRequestContext<T>(send: (context: LeadersContext) => Promise<T>): Promise<T> {
     const wait = new Wait(this.#runtime.clock);
     const { signal } = this.#ending;
-    return this.#waits.during(wait, send({ ...this.#context.offsets, wait, signal }));
+    const context = { ...this.#context.offsets, wait, signal, retriesUnlessFatal: true };
+    return this.#waits.during(wait, send(context));
   }
 
   #newFetcher(): Fetcher {
@@ -434,7 +436,10 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       this.#context.provider.onReset?.(partition);
     } catch (failure) {
       // Ignore the failure if a seek or a recreated topic made the lookup obsolete.
-      if (partition.version === version) this.fail(failure);
+      if (partition.version !== version) return;
+      // After a lookup has timed out, the next fetch is out of range again and starts another.
+      if (isFatal(failure)) this.fail(failure);
+      else this.#fetch(partition);
     }
   }
 }

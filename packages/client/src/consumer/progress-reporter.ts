@@ -3,6 +3,7 @@ import type { FetchedPartition } from "../cluster/fetch-responses.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import type { SordiniError } from "../errors.ts";
+import { isFatal } from "../fatal-errors.ts";
 import type { PartitionProgress } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
@@ -102,7 +103,7 @@ export class ProgressReporter {
         listOffsets(
           context,
           queries.map(({ query }) => query),
-          (_, error) => throwUnlessRetriable(error),
+          (_, error) => ignoreUnlessFatal(error),
         ),
       );
       for (const [index, { assigned, assignmentId }] of queries.entries()) {
@@ -128,7 +129,7 @@ export class ProgressReporter {
   }
 }
 
-function throwUnlessRetriable(error: SordiniError): null {
-  if (error.retriable) return null;
+function ignoreUnlessFatal(error: SordiniError): null {
+  if (!isFatal(error)) return null;
   throw error;
 }

@@ -1,6 +1,7 @@
 import type { Millis } from "@sordini/base";
 import { Backoff } from "../backoff.ts";
-import { SordiniError, TimeoutError } from "../errors.ts";
+import { type SordiniError, TimeoutError } from "../errors.ts";
+import { throwIfFatal } from "../fatal-errors.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Wait } from "../wait-reporter.ts";
 import { abortable, inSeconds, within } from "../waiting.ts";
@@ -33,7 +34,7 @@ export class Prepared<T extends object> {
   }
 
   /**
-   * Resolves to the value, and retries retriable errors. Rejects with any other error, with the
+   * Resolves to the value, and retries failed attempts. Rejects with a fatal error, with the
    * signal's reason, or with a TimeoutError.
    */
   async get({ runtime, wait, signal, timeoutMs, sinceMs }: PreparationWait): Promise<T> {
@@ -50,7 +51,8 @@ export class Prepared<T extends object> {
         const attempt = abortable(this.#attempt, signal);
         await (leftMs === Infinity ? attempt : within(runtime, attempt, leftMs));
       } catch (error) {
-        if (signal.aborted || !(error instanceof SordiniError && error.retriable)) throw error;
+        if (signal.aborted) throw error;
+        throwIfFatal(runtime, error);
         this.#lastError = error;
         wait.failed(error);
         runtime.log?.debug({ err: error }, "Retrying a request for a schema");

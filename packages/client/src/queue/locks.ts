@@ -1,6 +1,7 @@
 import type { Millis } from "@sordini/base";
 import { acknowledgeTypes } from "@sordini/model";
 import type { SordiniError } from "../errors.ts";
+import { warnIfUnexpected } from "../fatal-errors.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Wait } from "../wait-reporter.ts";
@@ -80,6 +81,16 @@ export class PartitionLocks {
     return this.#due.size > 0;
   }
 
+  get hasRenewalDue(): boolean {
+    for (const { outcome } of this.#due) if (outcome === null) return true;
+    return false;
+  }
+
+  /** Adds the renewals that are not yet due to the next request. */
+  renewAll(): void {
+    for (const lock of this.#held.values()) if (lock.sent === null) this.#due.add(lock);
+  }
+
   acquire(offset: number, delivery: Pick<Lock, "attempt" | "sinceMs">): Lock {
     const earlier = this.#held.get(offset);
     if (earlier !== undefined) this.#lose([earlier], "the job was delivered again");
@@ -146,9 +157,11 @@ export class PartitionLocks {
   /** Delays the partition's next request. Throws the error if a retry cannot help. */
   fail(error: SordiniError): void {
     const { clock, rng } = this.#options.runtime;
+    // Other errors of one partition concern its state at the leader, which the leader reloads.
     const isFinal = error.code.endsWith("AUTHORIZATION_FAILED");
     if (isFinal || fencingErrors.has(error.code)) this.loseAll(error.message);
     if (isFinal) throw error;
+    warnIfUnexpected(this.#options.runtime, error);
     if (this.wait === null) this.#failures = 0;
     this.wait ??= new Wait(clock);
     this.wait.targets = [this.topicPartition];

@@ -4,11 +4,11 @@ import { configResourceCodes } from "@sordini/model";
 import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import { needsSordini } from "../cluster/calls.ts";
-import { isRetriableError, throwIfError } from "../cluster/coordinators.ts";
+import { throwIfError } from "../cluster/coordinators.ts";
 import type { TopicInfo } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
-import { adminReadMs } from "../limits.ts";
+import { throwIfFatal } from "../fatal-errors.ts";
 import { invalid } from "../options.ts";
 import type { ConfigResource } from "../types/admin.ts";
 import type { QueueContext } from "./context.ts";
@@ -51,7 +51,8 @@ export async function setUpQueue(
     try {
       return await configure(context, settings, topic);
     } catch (error) {
-      if (!isRetriableError(error) || isUnknownTopic(error)) throw error;
+      throwIfFatal(context.runtime, error);
+      if (isUnknownTopic(error)) throw error;
       wait?.failed(error);
       brokers.rotate();
       await backoff.pause();
@@ -109,14 +110,17 @@ async function requireQueues({ brokers }: QueueContext): Promise<{ isSordini: bo
  * Rejects with a retriable error until this broker has applied the group's configs. A leader
  * chooses a group's start offset only once, at the first fetch.
  */
-export async function checkConfigsAt(connection: BrokerConnection, group: string): Promise<void> {
+export async function checkConfigsAt(
+  connection: BrokerConnection,
+  { group, brokers }: QueueContext,
+): Promise<void> {
   const resource = {
     resourceType: configResourceCodes.group,
     resourceName: group,
     configurationKeys: Object.keys(readConfigs),
   };
   const body = { resources: [resource], includeSynonyms: false, includeDocumentation: false };
-  const request = { api: apis.describeConfigs, body, timeoutMs: adminReadMs };
+  const request = { api: apis.describeConfigs, body, timeoutMs: brokers.requestTimeoutMs };
   const { results } = await connection.request(request);
   const configs = results.flatMap((result) => throwIfError(result).configs);
   for (const [key, wanted] of Object.entries(readConfigs)) {

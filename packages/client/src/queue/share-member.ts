@@ -3,6 +3,7 @@ import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import { findCoordinator, throwIfError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
+import { throwIfFatal } from "../fatal-errors.ts";
 import { CoordinatorChannel } from "../group/coordinator-channel.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import { Wait } from "../wait-reporter.ts";
@@ -46,7 +47,7 @@ export class ShareMember {
         } catch (error) {
           if (signal.aborted || !(error instanceof SordiniError)) throw error;
           if (this.#epoch > 0 && rejoinErrors.has(error.code)) this.#epoch = 0;
-          else if (!error.retriable) throw error;
+          else throwIfFatal(runtime, error);
           (this.wait ??= new Wait(runtime.clock)).failed(error);
           this.#channel?.close(error);
           brokers.rotate();

@@ -1,10 +1,11 @@
 import type { Millis } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { isRetriableError, throwIfError } from "../cluster/coordinators.ts";
+import { throwIfError } from "../cluster/coordinators.ts";
 import type { Leader } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import type { Response } from "../connection/request.ts";
-import { errorOf } from "../errors.ts";
+import { errorOf, type SordiniError } from "../errors.ts";
+import { isFatal } from "../fatal-errors.ts";
 import {
   attemptTimeoutMsMax,
   fetchResponseBytesMax,
@@ -47,7 +48,6 @@ interface InFlightRequest extends Demand {
 type Fetched = Response<typeof apis.shareFetch>["responses"][number]["partitions"][number];
 
 export const noDemand: Demand = { records: 0, waits: false, reserves: false };
-const responseTimeoutMs = 15_000;
 /** The wait before reconnecting, so that the broker first releases the old session's locks. */
 const releaseDelayMs = 250;
 const exactAcquireMode = 1;
@@ -68,8 +68,9 @@ export class ShareSession {
   /** The partitions that the broker has in the session. */
   #added = new Set<number>();
   #connection: BrokerConnection | null = null;
-  #state: "disconnected" | "opening" | "open" | "closed" = "disconnected";
-  #disconnectedMs = -Infinity;
+  #state: "none" | "opening" | "open" | "closed" = "none";
+  /** When the session lost its connection. Null while the broker has no reason to end it. */
+  #disconnectedMs: Millis | null = -Infinity;
   #epoch = 0;
   #lockDurationMs = Infinity;
 
@@ -126,22 +127,25 @@ export class ShareSession {
 
   /** Renews and expires locks, and connects if necessary. Call it regularly. */
   maintain(nowMs: Millis): void {
-    const outageMs = this.#state === "open" ? 0 : nowMs - this.#disconnectedMs;
+    const outageMs = nowMs - (this.#disconnectedMs ?? nowMs);
     for (const locks of this.partitions.values()) {
       if (outageMs > silentBrokerMs) locks.loseAll("the connection to the leader was lost");
       locks.maintain({ nowMs, durationMs: this.#lockDurationMs });
     }
-    if (this.#state !== "disconnected" || this.#readyPartitions().length === 0) return;
+    if (this.#state !== "none" || this.#readyPartitions().length === 0) return;
     // A new session keeps all locks, including those of a response that never arrived.
-    if (this.hasLocks || outageMs >= releaseDelayMs) void this.#open();
+    const isConnected = this.#connection !== null;
+    if (isConnected || this.hasLocks || outageMs >= releaseDelayMs) void this.#open();
   }
 
   /** Sends one request. Requires `canSend`. */
   send(demand: Demand): void {
     const connection = this.#connection as BrokerConnection;
     const acknowledged: InFlightRequest["acknowledged"] = new Map();
-    for (const each of this.#readyPartitions())
-      if (each.hasDue) acknowledged.set(each, each.takeDue());
+    const ready = this.#readyPartitions();
+    // With slow responses, locks that are renewed at different times would leave no time to fetch.
+    if (ready.some(({ hasRenewalDue }) => hasRenewalDue)) for (const each of ready) each.renewAll();
+    for (const each of ready) if (each.hasDue) acknowledged.set(each, each.takeDue());
     const isRenewAck = [...acknowledged.values()].some((locks) =>
       locks.some(({ sent }) => sent === outcomes.renew),
     );
@@ -159,6 +163,7 @@ export class ShareSession {
     const connection = this.#connection;
     const isIdle = this.#state === "open" && !this.isWaiting;
     this.#state = "closed";
+    this.#inFlight = [];
     this.#connection = null;
     for (const locks of this.partitions.values()) locks.loseAll("the worker has stopped");
     if (isIdle) {
@@ -172,24 +177,31 @@ export class ShareSession {
   }
 
   async #open(): Promise<void> {
-    const { brokers, metadata, group } = this.#host.context;
+    const { brokers, metadata } = this.#host.context;
     const address = metadata.addressOf(this.#leader.nodeId) ?? this.#leader.address;
-    let connection: BrokerConnection | null = null;
+    let connection = this.#connection;
     this.#state = "opening";
     this.#epoch = 0;
     this.#added.clear();
     try {
       const onClosed = (error: unknown): void => this.#onError(connection, error);
-      this.#connection = connection = brokers.connections.open(address, { onClosed });
-      await checkConfigsAt(connection, group);
-      if (connection !== this.#connection) return;
+      if (connection === null) {
+        this.#connection = connection = brokers.connections.open(address, { onClosed });
+        await checkConfigsAt(connection, this.#host.context);
+        if (connection !== this.#connection) return;
+      }
       await this.#fetch(connection, this.#begin(noDemand, new Map()));
       if (connection !== this.#connection) return;
       this.#state = "open";
+      this.#disconnectedMs = null;
       this.#host.onChange();
     } catch (error) {
       this.#onError(connection, error);
     }
+  }
+
+  get #timeoutMs(): number {
+    return fetchWaitMsDefault + this.#host.context.brokers.requestTimeoutMs;
   }
 
   /** Returns the partitions that are not backing off after an error. */
@@ -262,9 +274,9 @@ export class ShareSession {
 
   async #fetch(connection: BrokerConnection, pending: InFlightRequest): Promise<void> {
     const body = this.#fetchBody(pending);
-    const request = { api: apis.shareFetch, body, timeoutMs: responseTimeoutMs, minVersion: 2 };
+    const request = { api: apis.shareFetch, body, timeoutMs: this.#timeoutMs, minVersion: 2 };
     const response = await connection.request(request);
-    if (connection !== this.#connection) return;
+    if (!this.#inFlight.includes(pending)) return;
     const { responses, acquisitionLockTimeoutMs } = throwIfError(response);
     if (acquisitionLockTimeoutMs > 0) this.#lockDurationMs = acquisitionLockTimeoutMs;
     const results = responses[0]?.partitions ?? [];
@@ -288,9 +300,9 @@ export class ShareSession {
       isRenewAck,
       topics: this.#topicsOf([...pending.acknowledged.keys()], pending),
     };
-    const request = { api: apis.shareAcknowledge, body, timeoutMs: responseTimeoutMs };
+    const request = { api: apis.shareAcknowledge, body, timeoutMs: this.#timeoutMs };
     const response = await connection.request(request);
-    if (connection !== this.#connection) return;
+    if (!this.#inFlight.includes(pending)) return;
     const { responses, acquisitionLockTimeoutMs } = throwIfError(response);
     if (acquisitionLockTimeoutMs > 0) this.#lockDurationMs = acquisitionLockTimeoutMs;
     this.#end(pending, responses[0]?.partitions ?? []);
@@ -333,16 +345,20 @@ export class ShareSession {
   #onError(connection: BrokerConnection | null, error: unknown): void {
     if (connection !== this.#connection) return;
     const { runtime, metadata, group } = this.#host.context;
-    if (this.#state === "open") this.#disconnectedMs = runtime.clock.monotonicMs();
-    this.#state = "disconnected";
-    this.#connection = null;
+    this.#state = "none";
     this.#inFlight = [];
-    connection?.close();
+    // The broker releases the locks of a closed connection sooner than a slow network reconnects.
+    const isUsable = this.#disconnectedMs === null && connection?.isClosed === false;
+    if (!isUsable || !this.hasLocks || isFatal(error)) {
+      this.#disconnectedMs ??= runtime.clock.monotonicMs();
+      this.#connection = null;
+      connection?.close();
+    }
     for (const locks of this.partitions.values()) locks.resendAll();
-    if (!isRetriableError(error)) return this.#host.onFailed(error);
+    if (isFatal(error)) return this.#host.onFailed(error);
     const { nodeId } = this.#leader;
     runtime.log?.debug({ group, nodeId, err: error }, "Reopening a share session");
-    for (const locks of this.partitions.values()) locks.fail(error);
+    for (const locks of this.partitions.values()) locks.fail(error as SordiniError);
     metadata.refreshAfterFailover(nodeId);
     this.#host.onChange();
   }

@@ -1,8 +1,8 @@
 import { setMaxListeners } from "node:events";
 import type { Timer } from "@sordini/base";
-import { isRetriableError } from "../cluster/coordinators.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
+import { throwIfFatal } from "../fatal-errors.ts";
 import { consumerTickMs, lagMsMax } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { Guard } from "../runtime/guard.ts";
@@ -114,7 +114,8 @@ class Worker {
       await pause(runtime, consumerTickMs, signal);
       if (metadata.ageMs >= consumerTickMs / 2) metadata.refreshSoon();
       await metadata.lookUp(topic.name, lookup).catch((error: unknown) => {
-        if (!isRetriableError(error) || isUnknownTopic(error)) throw error;
+        throwIfFatal(runtime, error);
+        if (isUnknownTopic(error)) throw error;
       });
     }
   }

@@ -18,6 +18,9 @@ export interface HttpRequest {
 const mediaType = "application/vnd.schemaregistry.v1+json";
 const responseBytesMax = 256 << 20;
 
+/** The settings with which a request has succeeded. */
+const provenSettings = new WeakSet<SchemaRegistryOptions>();
+
 /** Sends one request to a registry, once. Rejects with a SordiniError or the signal's reason. */
 export async function requestJson(
   registry: SchemaRegistryOptions,
@@ -33,14 +36,26 @@ export async function requestJson(
   ).catch((cause: unknown) => {
     request.signal.throwIfAborted();
     if (timeout.aborted) throw new TimeoutError(`${target} did not respond in time`);
-    throw toTransportError(cause, target);
+    throw retriableIfProven(registry, toTransportError(cause, target));
   });
   const body = parse(text);
-  if (status < 300 && body !== undefined) return body;
+  if (status < 300 && body !== undefined) {
+    provenSettings.add(registry);
+    return body;
+  }
   const { error_code: code, message } = (body ?? {}) as { error_code?: number; message?: unknown };
   const detail = typeof message === "string" ? message : bounded(text);
   const summary = `${target} responded to ${request.method} ${request.path} with ${status}`;
-  throw toRegistryError({ status, code }, `${summary}: ${detail}`);
+  const error = toRegistryError({ status, code }, `${summary}: ${detail}`);
+  // While a registry restarts, its proxy may redirect or respond with a page of its own.
+  const isFromProxy = body === undefined && (status < 400 || status === 404);
+  throw status === 401 || isFromProxy ? retriableIfProven(registry, error) : error;
+}
+
+/** An error that suggests wrong settings is only an outage if those settings have worked. */
+function retriableIfProven(registry: SchemaRegistryOptions, error: SordiniError): SordiniError {
+  if (error.retriable || !provenSettings.has(registry)) return error;
+  return new ConnectionError(error.message, { cause: error });
 }
 
 async function exchange({ url, auth, tls = {} }: SchemaRegistryOptions, request: HttpRequest) {

@@ -1,12 +1,16 @@
 import { inspect } from "node:util";
 import { deadLetterHeaders, deadLetterPrefix } from "@sordini/model";
+import { Backoff } from "../backoff.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
-import { SordiniError } from "../errors.ts";
+import { isUnknownTopic, SordiniError } from "../errors.ts";
+import { isFatal } from "../fatal-errors.ts";
+import type { Runtime } from "../runtime/runtime.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadLetterReason } from "../types/group.ts";
 import type { OutgoingRecord, Producer, ProducerOptions } from "../types/producer.ts";
 
 export interface DeadLettersOptions {
+  readonly runtime: Runtime;
   readonly topic: string;
   readonly groupId: string;
 }
@@ -66,13 +70,28 @@ export class DeadLetters {
   /** Resolves once the dead letter is acknowledged. */
   async send(producer: Producer, record: FetchedRecord, failure: HandlerFailure): Promise<void> {
     const { topic, partition, offset } = record;
-    const sent = producer.send(this.topic, this.letterFor(record, failure));
+    const sent = this.#sendWithRetries(producer, this.letterFor(record, failure));
     await this.#explained(`did not accept offset ${offset} of ${topic}-${partition}`, sent);
   }
 
   /** Returns a copy of the record with headers that describe its origin and its failure. */
   letterFor(record: FetchedRecord, failure: HandlerFailure): OutgoingRecord {
     return deadLetterOf(record, { group: this.#options.groupId, ...failure });
+  }
+
+  /** Closing the producer ends the retries, because CLIENT_CLOSED is fatal. */
+  async #sendWithRetries(producer: Producer, letter: OutgoingRecord): Promise<unknown> {
+    const { runtime, topic, groupId: group } = this.#options;
+    const backoff = new Backoff({ runtime });
+    for (;;) {
+      try {
+        return await producer.send(topic, letter);
+      } catch (err) {
+        if (isFatal(err) || isUnknownTopic(err as SordiniError)) throw err;
+        runtime.log?.warn({ group, topic, err }, "Could not write a dead letter");
+      }
+      await backoff.pause();
+    }
   }
 
   async #explained(problem: string, action: Promise<unknown>): Promise<void> {

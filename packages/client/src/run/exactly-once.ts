@@ -153,7 +153,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   }
 
   async #run(): Promise<void> {
-    const { producer, cluster } = this.#options;
+    const { producer, cluster, groupId } = this.#options;
     const { runtime } = cluster;
     const backoff = new Backoff({ runtime, signal: this.#closing.signal });
     for (;;) {
@@ -170,6 +170,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
         await tx?.[Symbol.asyncDispose]();
         const isRefusal = error instanceof SordiniError && (await this.#refusals.examine(error));
         if (!isRefusal && !isRecoverable(error)) throw error;
+        runtime.log?.warn({ group: groupId, err: error }, "Retrying a transaction of a consumer");
         await backoff.pause();
       }
     }

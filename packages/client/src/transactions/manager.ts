@@ -4,6 +4,7 @@ import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
+import { warnIfUnexpected } from "../fatal-errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { faultOf } from "../runtime/guard.ts";
@@ -220,6 +221,7 @@ export class TransactionManager {
           continue;
         }
         if (isRefusal(error) || error.code.startsWith("CLIENT_")) throw error;
+        warnIfUnexpected(runtime, error);
         for (const wait of this.#waiting) wait.failed(error);
         runtime.log?.debug({ transactionalId, err: error }, "Retrying a transaction request");
         await backoff.pause();

@@ -150,20 +150,34 @@ describe("a client that has worked", () => {
     expect(await collect(consumer.subscribe(topic))).toEqual(values);
   });
 
-  test("loses its consume streams when its login expires, and reports the cause", async () => {
-    const { client, topic, state } = await workingClient({ requestTimeoutMs: 3_000 });
+  test("keeps its consumers while it cannot log in, and reports the cause", async () => {
+    const { client, topic, state, correct } = await workingClient({ requestTimeoutMs: 3_000 });
     const producer = client.producer({ deliveryTimeoutMs: 3_000 });
     await producer.send(topic, { value: "x" });
     const values: string[] = [];
-    const ends = [{}, { group: topic }].map((options) => {
-      const consumer = client.consumer({ ...options, from: "earliest" });
-      return failureOf(collect(consumer.subscribe(topic), values));
-    });
+    for (const options of [{}, { group: topic }]) {
+      void collect(client.consumer({ ...options, from: "earliest" }).subscribe(topic), values);
+    }
     await expect.poll(() => values, eventually).toEqual(["x", "x"]);
     state.secret = sealed;
     const message = expect.stringContaining("could not get its password (the vault is sealed)");
-    const failure = { code: login, retriable: false, message };
-    expect(await Promise.all(ends)).toMatchObject([failure, failure]);
-    expect(await failureOf(producer.send(topic, { value: "y" }))).toMatchObject({ message });
+    const send = () => failureOf(producer.send(topic, { value: "y" }));
+    await expect.poll(send, eventually).toMatchObject({ message, retriable: true });
+    state.secret = correct;
+    await client.producer().send(topic, { value: "z" });
+    await expect.poll(() => values.filter((value) => value === "z"), eventually).toHaveLength(2);
   });
+});
+
+test("a new client calls a tls function again after it has thrown", async () => {
+  const { clientOptions } = clusters.sasl;
+  let calls = 0;
+  const read = () => {
+    if (++calls < 3) throw new Error("the file is being replaced");
+    return clientOptions.tls ?? {};
+  };
+  await clientFor({ ...clientOptions, tls: read })
+    .admin()
+    .listTopics();
+  expect(calls).toBeGreaterThanOrEqual(3);
 });

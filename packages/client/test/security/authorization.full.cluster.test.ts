@@ -160,15 +160,16 @@ test("a producer that may write to no topic is denied a producer id", async () =
 });
 
 // Kafka keeps the connections of a deleted user open.
-test.skipIf(isKafka)("deleting a user ends its consumer", async () => {
+test.skipIf(isKafka)("deleting a user disconnects its consumer", async () => {
   const name = "deleted";
   await superUser.admin().createTopics([{ name }]);
   await superUser.producer().send(name, { value: "x" });
   const { clientOptions } = await cluster.security.createUser(name, { consume: [name] });
-  const client = clientFor({ ...clientOptions, requestTimeoutMs: 2_000 });
+  let report = "";
+  const client = clientFor({ ...clientOptions, onWaiting: ({ message }) => (report = message) });
   const values: string[] = [];
-  const failure = failureOf(collect(client.consumer(fromStart).subscribe(name), values));
+  void collect(client.consumer(fromStart).subscribe(name), values);
   await expect.poll(() => values, eventually).toEqual(["x"]);
   await superUser.admin().deleteUser(name);
-  expect(await failure).toMatchObject({ code: "SASL_AUTHENTICATION_FAILED", retriable: false });
+  await expect.poll(() => report, eventually).toContain("the login failed");
 });

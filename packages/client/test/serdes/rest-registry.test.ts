@@ -34,13 +34,27 @@ test("a registry needs neither GUIDs nor any other optional field", async () => 
   await expect(registry.clearMode("")).rejects.toHaveProperty("code", "INVALID_SUBJECT");
 });
 
-test("a busy registry is retried with a fresh token, but a refused login is not", async () => {
-  const statuses = [503, 429, 200, 401];
+test("a busy registry is retried with a fresh token, and so is a login that has worked", async () => {
+  const statuses = [401, 503, 429, 200, 401];
   let count = 0;
   const respond: Respond = ({ headers }) => [statuses.shift() ?? 200, [headers.authorization]];
   await using client = await clientOf(respond, { token: () => `t${++count}` });
-  expect(await client.schemaRegistry().listSubjects()).toEqual(["Bearer t3"]);
   await expect(client.schemaRegistry().listSubjects()).rejects.toThrow("schemaRegistry.auth");
+  expect(await client.schemaRegistry().listSubjects()).toEqual(["Bearer t4"]);
+  expect(await client.schemaRegistry().listSubjects()).toEqual(["Bearer t6"]);
+});
+
+test("the pages of a proxy and a failing token function are an outage", async () => {
+  const pages = [null, 404, 302, 200];
+  let count = 0;
+  const token = async () => (++count % 2 === 0 ? "t" : Promise.reject(new Error("sealed")));
+  const respond: Respond = () => {
+    const status = pages.shift();
+    return status ? [status, undefined] : [200, ["a"]];
+  };
+  await using client = await clientOf(respond, { token });
+  expect(await client.schemaRegistry().listSubjects()).toEqual(["a"]);
+  expect(await client.schemaRegistry().listSubjects()).toEqual(["a"]);
 });
 
 test("closing the client ends a request that has no response", async () => {

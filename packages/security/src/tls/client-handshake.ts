@@ -91,6 +91,7 @@ function prepare({ host, tls, checkCertificate, protocols }: HandshakeOptions): 
     };
     return { connectionOptions, hasCertificate: cert !== undefined, verify };
   } catch (error) {
+    if (error instanceof ConnectError) throw error;
     const message = `the client's TLS settings cannot be used (${reasonOf(error)})`;
     throw new ConnectError("invalidTlsOptions", message);
   }

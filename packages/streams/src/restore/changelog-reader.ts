@@ -3,6 +3,7 @@ import {
   type ClientApi,
   type ConsumedBatch,
   type Consumer,
+  isFatal,
   type PartitionProgress,
   SordiniError,
   type TopicPartition,
@@ -219,7 +220,7 @@ export class ChangelogReader {
 
 /** Returns true if the followers can handle the error by checking their changelogs again. */
 function isRecoverable(error: unknown): boolean {
-  return error instanceof SordiniError && (error.retriable || error.code === "OFFSET_OUT_OF_RANGE");
+  return error instanceof SordiniError && (!isFatal(error) || error.code === "OFFSET_OUT_OF_RANGE");
 }
 
 function nameOf({ topic, partition }: TopicPartition): string {

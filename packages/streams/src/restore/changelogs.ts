@@ -3,6 +3,7 @@ import {
   type Admin,
   type ClientApi,
   type ClientLogger,
+  isFatal,
   type Producer,
   SordiniError,
   type TopicPartition,
@@ -10,7 +11,7 @@ import {
 import type { CopyStamp } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
-import { backoffMs, isRetriable } from "../waiting.ts";
+import { backoffMs } from "../waiting.ts";
 
 /** The state of one changelog partition. */
 export interface Changelog {
@@ -103,11 +104,11 @@ export class Changelogs {
       try {
         return await abortable(call(), signal);
       } catch (error) {
-        if (!isRetriable(error)) throw error;
+        if (isFatal(error)) throw error;
         const nowMs = clock.monotonicMs();
         unknownSinceMs = isMissingTopic(error) ? Math.min(unknownSinceMs, nowMs) : Infinity;
         if (nowMs - unknownSinceMs >= topicTimeoutMs) throw deletedError(target.topic, error);
-        logger?.debug({ ...target, err: error }, "Retrying a request for a changelog");
+        logger?.warn({ ...target, err: error }, "Retrying a request for a changelog");
       }
       await sleep(timers, backoffMs(attempt, retryDelayMs), signal);
     }

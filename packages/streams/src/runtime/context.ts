@@ -1,5 +1,5 @@
 import { type Clock, type Rng, sleep, type Timers } from "@sordini/base";
-import type { ClientLogger } from "@sordini/client";
+import { type ClientLogger, isFatal } from "@sordini/client";
 import { backoffMs, type Waiter } from "../waiting.ts";
 import { retryDelayMs } from "./limits.ts";
 
@@ -21,6 +21,12 @@ export interface InstanceContext {
 export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number): Promise<void> {
   const delayMs = backoffMs(attempt, retryDelayMs);
   return sleep(context.timers, delayMs * (0.75 + context.rng.uint32() / 2 ** 34), context.signal);
+}
+
+/** Throws an error that must stop the instance, and logs any other. */
+export function throwIfFatal({ app, logger }: InstanceContext, error: unknown): void {
+  if (isFatal(error)) throw error;
+  logger?.warn({ app, err: error }, "Retrying a request of a streams app");
 }
 
 /** Calls `action` with a pause of `intervalMs` before each call. An error stops the instance. */

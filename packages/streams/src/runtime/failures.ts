@@ -1,13 +1,7 @@
 // These functions convert the errors that stop an instance into ones that say what to do.
 
 import { quoted } from "@sordini/base";
-import {
-  ProducerFencedError,
-  SordiniError,
-  type Topic,
-  TransactionAbortedError,
-  type TransactionalProducer,
-} from "@sordini/client";
+import { SordiniError, type Topic, TransactionAbortedError } from "@sordini/client";
 import type { OriginId } from "../contracts/task.ts";
 import { RecordFailedError, StreamsError } from "../errors.ts";
 import { isMissingTopic, topicNameOf } from "../topics.ts";
@@ -22,18 +16,6 @@ export interface RefusedRecord {
 /** Returns the reason of an abort, and any other error unchanged. */
 export function causeOf(error: unknown): unknown {
   return error instanceof TransactionAbortedError ? (error.cause ?? error) : error;
-}
-
-export function fencedError(
-  { transactionalId }: TransactionalProducer,
-  cause: ProducerFencedError,
-): ProducerFencedError {
-  return new ProducerFencedError(
-    `Another instance has taken over the transactional id "${transactionalId}". That id is ` +
-      "stored in the state directory, so the directory was probably copied. Give each instance " +
-      "a directory of its own, which may be empty.",
-    { cause },
-  );
 }
 
 /** Explains why a transaction can never commit. `refused` is the first record that failed. */

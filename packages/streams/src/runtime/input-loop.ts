@@ -8,8 +8,9 @@ import {
 } from "@sordini/client";
 import type { SourceNode } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
+import { isMissingTopic } from "../topics.ts";
 import type { ActiveTask } from "./active-task.ts";
-import type { InstanceContext } from "./context.ts";
+import { backOff, type InstanceContext, throwIfFatal } from "./context.ts";
 import { consumerError, lostRecordsError } from "./failures.ts";
 import { partitionQueueBytes, queuedBytesMax, queueWaitMsMax } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
@@ -27,6 +28,7 @@ export class InputLoop {
   readonly #context: InstanceContext;
   readonly #options: InputLoopOptions;
   #membership = new AbortController();
+  #hasJoined = false;
   /**
    * Set if the consumer's loop has ended because this position in a repartition topic was out of
    * range.
@@ -46,6 +48,7 @@ export class InputLoop {
     while (this.#options.consumer.member === undefined && !signal.aborted) {
       await sleep(this.#context.timers, quickRetryMs, this.#context.signal);
     }
+    this.#hasJoined = true;
   }
 
   /** Closes all tasks and joins the group again, so that they start at the committed offsets. */
@@ -68,19 +71,28 @@ export class InputLoop {
 
   async #run(): Promise<void> {
     const { app, signal } = this.#context;
-    while (!signal.aborted) {
+    for (let attempt = 1; !signal.aborted; attempt++) {
       this.#membership = new AbortController();
       this.#missing = null;
       try {
         await this.#read(this.#membership.signal);
       } catch (error) {
-        if (error !== this.#membership.signal.reason) await this.#throwUnlessTakenOver(error);
+        if (error === this.#membership.signal.reason) continue;
+        await this.#throwUnlessTakenOver(error).catch((cause) => this.#awaitRetry(cause, attempt));
         continue;
       }
       if (signal.aborted) return;
       const message = `The client of app "${app}" was closed. Close the app before its client.`;
       throw new StreamsError("APP_CLOSED", message);
     }
+  }
+
+  /** A consumer's start has a deadline, but a running instance that rejoins must have none. */
+  async #awaitRetry(error: unknown, attempt: number): Promise<void> {
+    const isCorrupt = error instanceof SordiniError && error.code === "CORRUPT_MESSAGE";
+    if (!this.#hasJoined || isCorrupt || isMissingTopic(error)) throw error;
+    throwIfFatal(this.#context, error);
+    await backOff(this.#context, attempt);
   }
 
   async #read(signal: AbortSignal): Promise<void> {

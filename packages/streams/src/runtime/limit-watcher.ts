@@ -1,9 +1,9 @@
 import type { Admin } from "@sordini/client";
-import { ignoreMissingTopic, recoverFrom } from "../admin/cluster.ts";
+import { recoverFrom } from "../admin/cluster.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import { TopicLimits } from "../task/topic-limits.ts";
-import { isRetriable } from "../waiting.ts";
-import { type InstanceContext, repeat } from "./context.ts";
+import { isMissingTopic } from "../topics.ts";
+import { type InstanceContext, repeat, throwIfFatal } from "./context.ts";
 import { limitCheckIntervalMs } from "./limits.ts";
 
 export interface LimitWatcherOptions {
@@ -48,7 +48,9 @@ export class LimitWatcher {
   /** Reads the settings of topics. A topic that cannot be described now keeps its limit. */
   async refresh(topics: readonly string[]): Promise<void> {
     const allowed = topics.filter((topic) => !this.#denied.has(topic));
-    const keepLimit = (error: unknown) => isRetriable(error) || ignoreMissingTopic(error);
+    const keepLimit = (error: unknown) => {
+      if (!isMissingTopic(error)) throwIfFatal(this.#context, error);
+    };
     await Promise.all(allowed.map((topic) => this.#describe(topic).catch(keepLimit)));
   }
 

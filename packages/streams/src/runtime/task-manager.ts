@@ -7,11 +7,10 @@ import type { KeyCheck, WriteLimits } from "../contracts/task.ts";
 import { timeOfCommit } from "../contracts/time.ts";
 import { StreamsError } from "../errors.ts";
 import type { TaskStatus } from "../types/app.ts";
-import { isRetriable } from "../waiting.ts";
 import { ActiveTask, ownsAll } from "./active-task.ts";
 import type { CommitCopies } from "./commit-copies.ts";
 import type { Committer } from "./committer.ts";
-import { backOff, type InstanceContext } from "./context.ts";
+import { backOff, type InstanceContext, throwIfFatal } from "./context.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
@@ -202,13 +201,13 @@ export class TaskManager {
     }
   }
 
-  /** Repeats the step after each retriable error. */
+  /** Repeats the step after each error that is not fatal. */
   async #retry(signal: AbortSignal, step: () => Promise<void>): Promise<void> {
     for (let attempt = 1; !signal.aborted; attempt++) {
       try {
         return await step();
       } catch (error) {
-        if (!isRetriable(error)) throw error;
+        throwIfFatal(this.#context, error);
       }
       await backOff({ ...this.#context, signal }, attempt);
     }

@@ -33,6 +33,7 @@ export async function watchTime(
     await sleep(timers, advisor.mayPause(snapshot ?? []) ? timePollMs.min : intervalMs, signal);
     if (signal.aborted) return;
     if (tasks.inputCount === 0) continue;
+    const requestedMs = clock.monotonicMs();
     try {
       snapshot = await readSnapshot(app, options);
     } catch (error) {
@@ -43,7 +44,7 @@ export async function watchTime(
       snapshot = null;
       continue;
     }
-    const now = { monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() };
+    const now = { requestedMs, monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() };
     for (const advised of advisor.advise(snapshot, { ...now, idlePartitionMs, runOnMs })) {
       const task = tasks.find(advised);
       if (task === undefined) continue;

@@ -1,8 +1,8 @@
 import { type Admin, SordiniError, type TopicDescription } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
-import { isRetriable, oncePerTick } from "../waiting.ts";
-import { type InstanceContext, repeat } from "./context.ts";
+import { oncePerTick } from "../waiting.ts";
+import { type InstanceContext, repeat, throwIfFatal } from "./context.ts";
 import { topicCheckIntervalMs } from "./limits.ts";
 
 export interface TopicWatcherOptions {
@@ -34,8 +34,8 @@ export class TopicWatcher {
     let missingBefore = await this.check();
     repeat(this.#context, topicCheckIntervalMs, async () => {
       const missing = await this.check().catch((error: unknown) => {
-        if (isRetriable(error)) return [];
-        throw error;
+        throwIfFatal(this.#context, error);
+        return [];
       });
       // A broker whose metadata is behind can report a new topic as missing once.
       const deleted = missing.find((name) => missingBefore.includes(name));

@@ -1,25 +1,25 @@
 import {
   type Consumer,
+  isFatal,
   ProducerFencedError,
   type Transaction,
-  TransactionAbortedError,
   type TransactionalProducer,
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
 import type { ChangelogEnd } from "../contracts/store.ts";
 import type { Checkpoint } from "../contracts/task.ts";
 import { isMissingTopic, topicNameOf } from "../topics.ts";
-import { isRetriable } from "../waiting.ts";
 import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
 import type { CommitCopies } from "./commit-copies.ts";
 import { backOff, type InstanceContext } from "./context.ts";
-import { causeOf, fencedError, isRecordError, refusedError } from "./failures.ts";
+import { causeOf, isRecordError, refusedError } from "./failures.ts";
 import type { KeyAgreement } from "./key-agreement.ts";
 import type { LimitWatcher } from "./limit-watcher.ts";
 
 export interface TransactionsOptions {
-  readonly newProducer: () => TransactionalProducer;
+  /** Creates a producer whose transactional id is the instance's, followed by `suffix`. */
+  readonly newProducer: (suffix: string) => TransactionalProducer;
   readonly consumer: Consumer;
   readonly copies: CommitCopies;
   readonly deadLetterTopic: string | null;
@@ -43,7 +43,7 @@ export interface CommittedCheckpoint extends PendingCheckpoint {
   readonly changelogEnds: ReadonlyMap<string, ChangelogEnd>;
 }
 
-/** An instance that is fenced twice within this time shares its id with another one. */
+/** An instance that is fenced twice within this time may share its id with another one. */
 const fencedAgainMsMin = 10 * 60_000;
 
 /** Commits checkpoints in one transaction, and repeats it until it succeeds (docs/adr/0063). */
@@ -52,11 +52,12 @@ export class Transactions {
   readonly #options: TransactionsOptions;
   #producer: TransactionalProducer;
   #fencedAtMs = -Infinity;
+  #idSuffix = "";
 
   constructor(context: InstanceContext, options: TransactionsOptions) {
     this.#context = context;
     this.#options = options;
-    this.#producer = options.newProducer();
+    this.#producer = options.newProducer(this.#idSuffix);
   }
 
   close(options: { readonly timeoutMs: number }): Promise<void> {
@@ -106,6 +107,7 @@ export class Transactions {
         const cause = causeOf(error);
         if (cause instanceof ProducerFencedError) {
           await this.#replaceProducer(cause);
+          await backOff(this.#context, attempt);
           continue;
         }
         if (error instanceof TransactionOutcomeUnknownError) {
@@ -131,15 +133,21 @@ export class Transactions {
   /**
    * On Kafka 3, a producer cannot always tell whether a transaction timeout or another producer has
    * fenced it. Replacing it is safe either way, because the member epoch fences a zombie (KIP-447).
+   * Two instances with one id would fence each other forever, so the second time takes a new id.
+   * If that was needless, its only cost is that a restart cannot abort the last open transaction.
    */
   async #replaceProducer(cause: ProducerFencedError): Promise<void> {
-    const { app, clock, logger } = this.#context;
+    const { app, clock, rng, logger } = this.#context;
     const fenced = this.#producer;
     const nowMs = clock.monotonicMs();
-    if (nowMs - this.#fencedAtMs < fencedAgainMsMin) throw fencedError(fenced, cause);
-    logger?.warn({ app, err: cause }, "Replacing the fenced producer of a streams app");
+    if (nowMs - this.#fencedAtMs < fencedAgainMsMin) {
+      this.#idSuffix = `-${rng.uint32().toString(16)}`;
+      logger?.warn({ app, err: cause }, "Changing the transactional id of a streams app");
+    } else {
+      logger?.warn({ app, err: cause }, "Replacing the fenced producer of a streams app");
+    }
     this.#fencedAtMs = nowMs;
-    this.#producer = this.#options.newProducer();
+    this.#producer = this.#options.newProducer(this.#idSuffix);
     await fenced.close({ timeoutMs: 0 });
   }
 
@@ -204,6 +212,5 @@ export class Transactions {
 
 /** Whether another transaction with the same content would fail too. */
 function isPermanent(error: unknown): boolean {
-  if (error instanceof TransactionAbortedError) return !error.retriable;
-  return !isRetriable(error) || isMissingTopic(error);
+  return isFatal(error) || isMissingTopic(error);
 }

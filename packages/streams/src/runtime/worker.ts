@@ -193,7 +193,8 @@ export class Worker {
     const { client, producer, instanceId } = this.#options;
     const transactionalId = `${this.#context.app}-${instanceId}`;
     return new Transactions(this.#context, {
-      newProducer: () => client.producer({ ...producer, transactionalId }),
+      newProducer: (suffix) =>
+        client.producer({ ...producer, transactionalId: transactionalId + suffix }),
       copies: this.#copies,
       consumer: this.#consumer,
       deadLetterTopic: this.#deadLetterTopic,

@@ -130,24 +130,24 @@ describe("an instance stops", () => {
       failure("OFFSET_OUT_OF_RANGE", "records were lost"),
     );
   });
+});
 
-  test("if another instance starts with a copy of its directory", async () => {
-    const { app, instance, stateDir } = await startWordCount("copied", 2);
-    const copy = stateDirectory();
-    cpSync(`${stateDir}/copied/.instance-id`, `${copy}/copied/.instance-id`);
-    let stoppedWith: unknown;
-    // The first instance may stop while the second one is still starting.
-    instance.stopped.catch((error) => (stoppedWith = error));
-    await using second = await app.start(client, { stateDir: copy });
-    second.stopped.catch((error) => (stoppedWith = error));
-    await using producer = client.producer();
-    // An instance learns that it is fenced when it commits, and stops when that happens again.
-    await until(async () => {
-      await producer.sendMany("copied-in", tenWords(10));
-      return stoppedWith !== undefined;
-    });
-    expect(stoppedWith).toMatchObject(failure("PRODUCER_FENCED", "probably copied"));
+test("two instances with copies of one directory stop fencing each other (I70)", async () => {
+  const { app, instance, stateDir } = await startWordCount("copied", 2);
+  await using first = instance;
+  const copy = stateDirectory();
+  cpSync(`${stateDir}/copied/.instance-id`, `${copy}/copied/.instance-id`);
+  await using second = await app.start(client, { stateDir: copy });
+  await using producer = client.producer();
+  await until(async () => {
+    await producer.sendMany("copied-in", tenWords(10));
+    const all = await client.admin().listTransactions();
+    return all.filter(({ transactionalId }) => transactionalId.startsWith("copied-")).length > 1;
   });
+  await send("copied-in", ["last"]);
+  for (const { tables } of [first, second]) {
+    await until(async () => (await tables.counts.get("last")) === 1);
+  }
 });
 
 test("an instance continues if its producer is fenced once (I70)", async () => {
@@ -179,15 +179,10 @@ describe("an instance that is fenced while it starts", () => {
     return app.start(contested, { stateDir: stateDirectory() });
   }
 
-  test("continues after the first time", async () => {
-    await using instance = await startFenced("fenced-once", 1);
-    await send("fenced-once-in", ["a"]);
+  test.each([1, 3])("continues after %i times", async (count) => {
+    await using instance = await startFenced(`fenced-${count}`, count);
+    await send(`fenced-${count}-in`, ["a"]);
     await until(async () => (await instance.tables.counts.get("a")) === 1);
-  });
-
-  test("names the copied directory after the second time", async () => {
-    const expected = failure("PRODUCER_FENCED", "probably copied");
-    await expect(startFenced("fenced-twice", 2)).rejects.toMatchObject(expected);
   });
 });
 

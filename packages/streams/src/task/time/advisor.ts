@@ -22,6 +22,8 @@ export interface PartitionState {
 
 export interface AdviceOptions {
   readonly monotonicMs: number;
+  /** When the snapshot was requested, if that was before `monotonicMs`. */
+  readonly requestedMs?: number;
   readonly wallMs: number;
   /** Set by the test driver, whose first record counts as recent whatever its time is. */
   readonly trustsFirstRecord?: boolean;
@@ -159,7 +161,7 @@ export class TimeAdvisor {
     const isAtEnd = offset >= endOffset;
     // The committed offset of a busy partition is always a little behind its end.
     const keepsUp = isUntimed && offset > last.offset && offset >= earlierEndOffset;
-    const quietMs = isAtEnd || keepsUp ? nowMs - sinceMs : -1;
+    const quietMs = isAtEnd || keepsUp ? provenMsSince(sinceMs, options) : -1;
     const advice = {
       endOffset,
       earlierEndOffset,
@@ -251,13 +253,23 @@ export class TimeAdvisor {
 }
 
 /**
+ * Returns the time that has certainly passed between `sinceMs` and the snapshot. A response that
+ * was read after the event loop had blocked for 30 s does not show that a partition was quiet then.
+ */
+function provenMsSince(sinceMs: number, { monotonicMs, requestedMs }: AdviceOptions): number {
+  return Math.max(0, (requestedMs ?? monotonicMs) - sinceMs);
+}
+
+/**
  * Records a value, and returns that of `idlePartitionMs` ago. After a long silence, the partition
  * that is written first must not make the records for the others late.
  */
 function delayed(history: History, value: number, options: AdviceOptions): number {
   const { monotonicMs, idlePartitionMs } = options;
   if (history.at(-1)?.value !== value) history.push({ seenAtMs: monotonicMs, value });
-  const index = history.findLastIndex(({ seenAtMs }) => monotonicMs - seenAtMs >= idlePartitionMs);
+  const index = history.findLastIndex(
+    ({ seenAtMs }) => provenMsSince(seenAtMs, options) >= idlePartitionMs,
+  );
   const earlier = history[index]?.value ?? -1;
   history.splice(0, index);
   // Dropping the newest entry can only delay a watermark.
