@@ -84,6 +84,7 @@ export function invalidState(message: string): SordiniError {
 const transactionScopedErrors: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   "INVALID_TXN_STATE",
   "TRANSACTION_ABORTABLE",
+  "TRANSACTIONAL_ID_NOT_FOUND",
   "OUT_OF_ORDER_SEQUENCE_NUMBER",
   "UNKNOWN_PRODUCER_ID",
   "UNKNOWN_MEMBER_ID",
