@@ -60,7 +60,7 @@ export function isPlainJson(value: unknown, depth = 0): boolean {
 
 /**
  * Returns the first part of `sent` that has another type in `received`, or null. Values are not
- * compared, because a schema's defaults may be random or the current time.
+ * compared, because a transform may add the current time.
  */
 export function findChangedType(sent: unknown, received: unknown): Change | null {
   if (typeof sent !== typeof received) return { path: [], value: sent };
@@ -73,6 +73,43 @@ export function findChangedType(sent: unknown, received: unknown): Change | null
     const change = findChangedType(item, (received as Properties)[key]);
     if (change !== null) return inside(key, change);
   }
+  return null;
+}
+
+/**
+ * Returns the first part of `value` that `other` lacks or has with other content, or null. Only
+ * data is compared, so two functions are equal.
+ */
+export function findDifference(
+  value: unknown,
+  other: unknown,
+  ancestors: unknown[] = [],
+): Change | null {
+  if (value === other || Object.is(value, other)) return null;
+  if (typeof value === "function" && typeof other === "function") return null;
+  if (typeof value !== "object" || typeof other !== "object" || value === null || other === null) {
+    return { path: [], value };
+  }
+  if (hasToJson(value)) {
+    const isEqual = hasToJson(other) && stringifyWithBigints(value) === stringifyWithBigints(other);
+    return isEqual ? null : { path: [], value };
+  }
+  if (value instanceof Map || value instanceof Set) {
+    if (!(other instanceof Map || other instanceof Set)) return { path: [], value };
+    return findDifference([...value], [...other], ancestors);
+  }
+  // A transform may return a circular structure.
+  if (ancestors.includes(value)) return null;
+  ancestors.push(value);
+  for (const key of Object.keys(value)) {
+    const change = findDifference(
+      (value as Properties)[key],
+      (other as Properties)[key],
+      ancestors,
+    );
+    if (change !== null) return inside(key, change);
+  }
+  ancestors.pop();
   return null;
 }
 

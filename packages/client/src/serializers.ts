@@ -2,6 +2,7 @@ import { utf8DecodeExact } from "@sordini/base";
 import { SerializationError } from "./errors.ts";
 import {
   findChangedType,
+  findDifference,
   findNonJson,
   hasLargeNumber,
   hasToJson,
@@ -13,6 +14,7 @@ import {
   stringifyWithBigints,
 } from "./json-text.ts";
 import { loneSurrogateProblem } from "./options.ts";
+import { type SchemaRunner, withDefaults } from "./serdes/defaults.ts";
 import type { Serde } from "./types/serde.ts";
 import { deleteUnknownKeys } from "./unknown-keys.ts";
 
@@ -53,7 +55,7 @@ export function json<T = unknown>(): Serde<T>;
  * zod, Valibot or ArkType. Values are validated when sent, and validated and transformed when
  * received. You send the schema's input type and receive its output type. A Date or bigint needs a
  * schema that restores it, such as `z.coerce.date()`. A `z.strictObject` refuses unknown properties
- * when sending, and drops them when receiving.
+ * when sending, and drops them when receiving. Defaults are filled in when sending, and stored.
  */
 export function json<S extends StandardSchema>(schema: S): Serde<InputOf<S>, OutputOf<S>>;
 export function json(schema?: StandardSchema): Serde<unknown> {
@@ -101,6 +103,32 @@ function fromJson(bytes: Uint8Array): unknown {
 
 function toValidatedJson(schema: StandardSchema, value: unknown): string {
   const sent = outputOf(validate(schema, value));
+  if (isPlainJson(sent) && findDifference(sent, value) === null) return encode(schema, value, sent);
+  return encode(schema, withDefaults(schema, value, runner), sent);
+}
+
+// These functions try values that the application never sent, for which a transform may throw.
+// That only means that the schema does not accept the value.
+const runner: SchemaRunner = {
+  outputFor(schema, value) {
+    try {
+      return { value: outputOf(validate(schema, value)) };
+    } catch {
+      return null;
+    }
+  },
+  isReadAs(schema, { input, output }) {
+    try {
+      const received = outputOf(read(schema, encode(schema, input, output)));
+      return findDifference(output, received) === null && findDifference(received, output) === null;
+    } catch {
+      return false;
+    }
+  },
+};
+
+/** Returns the JSON of a value for which the schema's output is `sent`. */
+function encode(schema: StandardSchema, value: unknown, sent: unknown): string {
   if (isPlainJson(value)) return JSON.stringify(value);
   // Any other value is read back once, to see whether the schema restores it.
   const typesToRestore: string[] = [];

@@ -99,13 +99,13 @@ import { execSync } from "node:child_process";
 import { DurationSchema } from "@bufbuild/protobuf/wkt";
 import { Client, SordiniError } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
-import { json } from "@sordini/client/json-schema";
+import { jsonSchema } from "@sordini/client/json-schema";
 import { protobuf } from "@sordini/client/protobuf";
 import { startCluster } from "@sordini/testing";
 
 const Order = { type: "record", name: "Order", fields: [{ name: "id", type: "long" }] } as const;
 const asAvro = { name: "t", value: avro(Order, { subject: "a" }) };
-const asJson = { name: "t", value: json<{ id: number }>({ type: "object" }, { subject: "j" }) };
+const asJson = { name: "t", value: jsonSchema<{ id: number }>({ type: "object" }, { subject: "j" }) };
 const asProtobuf = { name: "t", value: protobuf(DurationSchema, { subject: "p" }) };
 try {
   avro("unknown");

@@ -80,11 +80,16 @@ type ComplexValue<S, Defined, D extends Direction, Tag> = S extends {
         ? { [key: string]: ValueOf<Item, Defined, D> }
         : S extends { readonly type: "fixed" }
           ? Uint8Array
-          : S extends { readonly type: infer Name extends string }
-            ? ValueOf<Name, Defined, D> | (D extends "sent" ? DateOf<S> : never)
-            : unknown;
+          : S extends DateSchema
+            ? Date | (D extends "sent" ? Primitives<D>[S["type"]] : never)
+            : S extends { readonly type: infer Name extends string }
+              ? ValueOf<Name, Defined, D>
+              : unknown;
 
-type DateOf<S> = S extends { readonly logicalType: "date" | `timestamp-${string}` } ? Date : never;
+/** The logical types that a Date holds exactly. */
+type DateSchema =
+  | { readonly type: "int"; readonly logicalType: "date" }
+  | { readonly type: "long"; readonly logicalType: "timestamp-millis" };
 
 interface AnyField {
   readonly name: string;

@@ -1,8 +1,9 @@
 // The entry "@sordini/client/json-schema".
 import { SchemaError } from "@sordini/schemas/format";
 import { jsonValidator } from "@sordini/schemas/json";
+import { isRecord } from "../json-text.ts";
 import { invalid } from "../options.ts";
-import { json as plainJson, type StandardSchema, string } from "../serializers.ts";
+import { json, type StandardSchema, string } from "../serializers.ts";
 import type { Serde } from "../types/serde.ts";
 import { localSchema, parseLocal } from "./local-schema.ts";
 import { checkRegistryOptions, type ReferencedSchema, type RegistryOptions } from "./options.ts";
@@ -28,7 +29,7 @@ type TypesOf<S extends StandardSchema> = NonNullable<S["~standard"]["types"]>;
 /** A JSON Schema in draft 4, 6, 7, 2019-09 or 2020-12, as an object or as text. */
 export type JsonSchema = string | object;
 
-/** Options for `json` with a plain JSON Schema. */
+/** Options for `jsonSchema` with a plain JSON Schema. */
 export interface JsonSchemaOptions extends RegistryOptions {
   /** The schemas that `$ref` refers to. Nothing is ever fetched from a URL. */
   readonly references?: readonly ReferencedSchema<JsonSchema>[] | undefined;
@@ -40,9 +41,9 @@ export interface JsonSchemaOptions extends RegistryOptions {
  * INVALID_CONFIG if JSON Schema cannot describe that input. A `z.object` is registered as closed,
  * and only its declared properties are written, so that a later version can add optional ones.
  *
- * @example const payments = { name: "payments", value: json(Payment) } as const;
+ * @example const payments = { name: "payments", value: jsonSchema(Payment) } as const;
  */
-export function json<S extends StandardJsonSchema>(
+export function jsonSchema<S extends StandardJsonSchema>(
   schema: S,
   options?: RegistryOptions,
 ): Serde<TypesOf<S>["input"], TypesOf<S>["output"]>;
@@ -50,17 +51,18 @@ export function json<S extends StandardJsonSchema>(
  * Returns a serde for JSON in Confluent's wire format, which validates sent and received values
  * with a JSON Schema. Throws INVALID_CONFIG if the schema is invalid.
  */
-export function json<Value = unknown>(
+export function jsonSchema<Value = unknown>(
   schema: JsonSchema,
   options?: JsonSchemaOptions,
 ): Serde<Value>;
-export function json(
+export function jsonSchema(
   schema: StandardJsonSchema | JsonSchema,
   options: JsonSchemaOptions = {},
 ): Serde<unknown> {
   checkRegistryOptions(options, ["references"]);
   const isStandard = isStandardSchema(schema);
-  const local = localSchema("JSON", isStandard ? describe(schema) : schema, options.references);
+  const described = isStandard ? withoutDefaults(describe(schema)) : schema;
+  const local = localSchema("JSON", described, options.references);
   const serde = isStandard
     ? standardJson(schema)
     : validatedJson(parseLocal(local, (own) => jsonValidator(own, "default")));
@@ -103,12 +105,12 @@ function isStandardSchema(schema: unknown): schema is StandardJsonSchema {
 }
 
 function standardJson(schema: StandardSchema): Serde<unknown> {
-  const serde = plainJson(schema);
+  const serde = json(schema);
   if (!isZod(schema)) return serde;
   return { ...serde, serialize: (value) => serde.serialize(declaredPart(schema, value)) };
 }
 
-/** A value is stored as it was sent, so the stored JSON matches the input, not the output. */
+/** A value is stored before its transforms, so the stored JSON matches the schema's input. */
 function describe(schema: StandardJsonSchema): object {
   const standard = schema["~standard"];
   if (typeof standard.jsonSchema?.input !== "function") {
@@ -125,9 +127,31 @@ function describe(schema: StandardJsonSchema): object {
   }
 }
 
+/** The keywords whose values map names to schemas, and those whose values are data. */
+const mapKeywords = ["properties", "patternProperties", "dependencies", "definitions", "$defs"];
+const dataKeywords = ["const", "enum", "examples"];
+
+/**
+ * Removes the `default` keywords. A converter calls a function such as `Date.now` and writes the
+ * result like a constant, so each process would register another version.
+ */
+function withoutDefaults(schema: unknown): unknown {
+  if (Array.isArray(schema)) return schema.map(withoutDefaults);
+  if (!isRecord(schema)) return schema;
+  const { default: _, ...keywords } = schema;
+  return mapValues(keywords, (value, keyword) => {
+    if (mapKeywords.includes(keyword)) return mapValues(Object(value), withoutDefaults);
+    return dataKeywords.includes(keyword) ? value : withoutDefaults(value);
+  });
+}
+
+function mapValues(object: object, convert: (value: unknown, key: string) => unknown): object {
+  return Object.fromEntries(Object.entries(object).map(([key, each]) => [key, convert(each, key)]));
+}
+
 /** Validates the JSON that is stored, because it lacks the properties that are `undefined`. */
 function validatedJson(validate: (value: unknown) => void): Serde<unknown> {
-  const serde = plainJson();
+  const serde = json();
   return {
     serialize(value) {
       const text = serde.serialize(value) as string;

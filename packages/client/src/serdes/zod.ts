@@ -18,6 +18,8 @@ type Child = "catchall" | "element" | "rest" | "valueType" | "left" | "right" | 
 
 interface Definition extends Readonly<Partial<Record<Child, ZodSchema | null>>> {
   readonly type: string;
+  /** A getter, which calls the default if that is a function. */
+  readonly defaultValue?: unknown;
   readonly coerce?: boolean;
   readonly discriminator?: string;
   readonly shape?: Readonly<Record<string, ZodSchema>>;
@@ -123,10 +125,10 @@ function declaredProperties(def: Definition, value: Keywords): Keywords {
 }
 
 /** Returns the branch that Zod would use. The discriminator only saves time. */
-function branchOf({ options = [], discriminator }: Definition, value: unknown) {
+export function branchOf({ options = [], discriminator }: Definition, value: unknown) {
   const isNamed = ({ _zod }: ZodSchema) =>
     discriminator !== undefined &&
-    _zod.propValues?.[discriminator]?.has((value as Keywords)[discriminator]) === true;
+    _zod.propValues?.[discriminator]?.has(Object(value)[discriminator]) === true;
   const accepts = (option: ZodSchema) => {
     const result = option["~standard"].validate(value);
     // The validation of the whole value reports an asynchronous schema.
@@ -137,7 +139,7 @@ function branchOf({ options = [], discriminator }: Definition, value: unknown) {
 }
 
 /** Combines two copies of one value, each of which may lack some properties. */
-function merged(left: unknown, right: unknown): unknown {
+export function merged(left: unknown, right: unknown): unknown {
   if (left === right) return left;
   if (Array.isArray(left) && Array.isArray(right)) {
     return left.map((item, index) => merged(item, right[index]));

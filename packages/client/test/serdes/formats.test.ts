@@ -1,8 +1,9 @@
+import { avroValueReader, parseAvro } from "@sordini/schemas/avro/values";
 import { describe, expect, expectTypeOf, test } from "vitest";
 import { z } from "zod";
 import type { Serde } from "../../src/index.ts";
 import { avro } from "../../src/serdes/avro.ts";
-import { json } from "../../src/serdes/json-schema.ts";
+import { jsonSchema } from "../../src/serdes/json-schema.ts";
 import { protobuf } from "../../src/serdes/protobuf.ts";
 
 const Address = {
@@ -112,11 +113,43 @@ describe("protobuf", () => {
   });
 });
 
-describe("json", () => {
+describe("times in Avro", () => {
+  const millis = { type: "long", logicalType: "timestamp-millis" } as const;
+  const micros = { type: "long", logicalType: "timestamp-micros" } as const;
+  const typeOf = (schema: unknown) =>
+    parseAvro({ schemaType: "AVRO", schema: JSON.stringify(schema), dependencies: [] }).type;
+  const read = (value: bigint, { writer, reader }: { writer: unknown; reader: unknown }) =>
+    avroValueReader({ writer: typeOf(writer), reader: typeOf(reader) })(
+      avro("long").serialize(value) as Uint8Array,
+    );
+
+  test("a type takes a Date only if it returns one", () => {
+    expectTypeOf(avro(millis)).toEqualTypeOf<Serde<Date | number | bigint, Date>>();
+    // @ts-expect-error A Date cannot hold the microseconds of other producers.
+    expect(() => avro(micros).serialize(new Date())).toThrow("timestamp-millis take a Date");
+  });
+
+  test("another unit is converted exactly, or refused", () => {
+    expect(read(5n, { writer: "long", reader: millis })).toEqual(new Date(5));
+    expect(read(5n, { writer: millis, reader: micros })).toBe(5_000n);
+    expect(read(-5_000n, { writer: micros, reader: millis })).toEqual(new Date(-5));
+    expect(() => read(5_001n, { writer: micros, reader: millis })).toThrow("exactly");
+  });
+
+  test("a time beyond the range of a Date is refused, unless its field is skipped", () => {
+    const never = 2n ** 63n - 1n;
+    const writer = { type: "record", name: "R", fields: [{ name: "at", type: millis }] };
+    expect(() => avro(millis).serialize(never)).toThrow("a valid Date");
+    expect(() => read(never, { writer, reader: writer })).toThrow("range of a Date");
+    expect(read(never, { writer, reader: { ...writer, fields: [] } })).toEqual({});
+  });
+});
+
+describe("jsonSchema", () => {
   test("takes its types from a Standard Schema, or from its type argument", () => {
-    const lengths = json(z.string().transform((text) => text.length));
+    const lengths = jsonSchema(z.string().transform((text) => text.length));
     expectTypeOf(lengths).toEqualTypeOf<Serde<string, number>>();
-    const numbers = json<number>({ type: "number" });
+    const numbers = jsonSchema<number>({ type: "number" });
     expectTypeOf(numbers).toEqualTypeOf<Serde<number>>();
     expect(lengths.deserialize(Buffer.from('"four"'))).toBe(4);
     expect(() => numbers.serialize("1" as never)).toThrow("must be number");
@@ -124,6 +157,6 @@ describe("json", () => {
   });
 
   test("refuses a schema that JSON Schema cannot describe", () => {
-    expect(() => json(z.bigint())).toThrow("cannot be converted to JSON Schema");
+    expect(() => jsonSchema(z.bigint())).toThrow("cannot be converted to JSON Schema");
   });
 });

@@ -14,7 +14,7 @@ import {
   type Topic,
 } from "../../src/index.ts";
 import { avro } from "../../src/serdes/avro.ts";
-import { json } from "../../src/serdes/json-schema.ts";
+import { jsonSchema } from "../../src/serdes/json-schema.ts";
 import { protobuf } from "../../src/serdes/protobuf.ts";
 import { ControlledSerde } from "./support.ts";
 
@@ -108,12 +108,12 @@ test("a guid header is read, and a bad frame or id fails only its own record", a
 });
 
 test("a Standard Schema registers its JSON Schema, which a plain one can read", async () => {
-  const payments = { name: "json", value: json(z.strictObject({ cents: z.number() })) };
+  const payments = { name: "json", value: jsonSchema(z.strictObject({ cents: z.number() })) };
   await client.producer().send(payments, { value: { cents: 995 } });
   const { schema, schemaType } = await client.schemaRegistry().getVersion("json-value");
   expect([schemaType, JSON.parse(schema).required]).toEqual(["JSON", ["cents"]]);
   expect(await read(payments)).toEqual([{ cents: 995 }]);
-  expect(await read({ name: "json", value: json(schema) })).toEqual([{ cents: 995 }]);
+  expect(await read({ name: "json", value: jsonSchema(schema) })).toEqual([{ cents: 995 }]);
   expect(await read({ name: "json", value: avro("string") })).toEqual([
     expect.stringContaining("The schema's type is JSON, not AVRO"),
   ]);
@@ -121,8 +121,8 @@ test("a Standard Schema registers its JSON Schema, which a plain one can read", 
 
 test.each(["object", "strictObject"] as const)("a z.%s gains an optional field", async (name) => {
   const Before = { object: z.object, strictObject: z.strictObject }[name]({ at: z.coerce.date() });
-  const before = { name, value: json(Before) };
-  const after = { name, value: json(Before.extend({ note: z.string().optional() })) };
+  const before = { name, value: jsonSchema(Before) };
+  const after = { name, value: jsonSchema(Before.extend({ note: z.string().optional() })) };
   const at = new Date(5);
   await client.admin().createTopics([{ name, partitions: 1 }], { ifNotExists: true });
   await client.producer().send(before, { value: { at } });

@@ -5,7 +5,7 @@ import { z } from "zod";
 import { json, type Serde, string } from "../../src/index.ts";
 import { contentOf } from "../../src/producer/content.ts";
 import { avro } from "../../src/serdes/avro.ts";
-import { json as registeredJson } from "../../src/serdes/json-schema.ts";
+import { jsonSchema } from "../../src/serdes/json-schema.ts";
 import { protobuf } from "../../src/serdes/protobuf.ts";
 
 type AnySerde = Serde<never, unknown>;
@@ -72,14 +72,14 @@ const protoField = (type: string, syntax = "proto3") =>
   protobuf(`syntax = "${syntax}";
     import "google/protobuf/struct.proto"; import "google/protobuf/wrappers.proto";
     message M { ${type} f = 1; }`);
-const zodField = (f: z.ZodType) => registeredJson(z.object({ f }));
+const zodField = (f: z.ZodType) => jsonSchema(z.object({ f }));
 const finite = fc.oneof(fc.double({ noNaN: true, noDefaultInfinity: true }), long.map(Number));
 const jsonValue = fc.oneof(text, finite, fc.jsonValue({ maxDepth: 2 }));
 const textMap = fc.dictionary(validText, validText);
 
 describe.each<[string, AnySerde, fc.Arbitrary<unknown>]>([
   ["JSON", json(), jsonValue],
-  ["JSON Schema", registeredJson({}), jsonValue],
+  ["JSON Schema", jsonSchema({}), jsonValue],
   ["z.unknown", json(z.unknown()), textMap],
   ["z.number", zodField(z.number()), finite],
   ["z.array", zodField(z.array(z.unknown())), fc.array(textMap)],
@@ -184,11 +184,11 @@ test("a Date is sent where the schema has a time, and nowhere else", () => {
   const withRandomDefault = z.object({ f: z.coerce.date(), id: z.number().default(Math.random) });
   expect(roundTrip(json(withRandomDefault), { f })).toMatchObject({ f });
   expect(() => zodField(z.date())).toThrow("Use z.coerce.date()");
-  const micros = avro(["null", { type: "long", logicalType: "timestamp-micros" }]);
-  expect(micros.deserialize(Buffer.from(micros.serialize(f)))).toBe(86_400_000_000n);
-  expect(() => micros.serialize(new Date(Number.NaN))).toThrow("Date");
+  const millis = avro(["null", { type: "long", logicalType: "timestamp-millis" }]);
+  expect(millis.deserialize(Buffer.from(millis.serialize(f)))).toEqual(f);
+  expect(() => millis.serialize(new Date(Number.NaN))).toThrow("Date");
   const days = avro({ type: "int", logicalType: "date" });
-  expect(roundTrip(days, f)).toBe(1);
+  expect(roundTrip(days, f)).toEqual(f);
   expect(() => days.serialize(new Date(1))).toThrow("midnight UTC");
   expect(() => write(protoField("M"), { f })).toThrow("Expected a M object");
 });

@@ -2,8 +2,8 @@ import type { ResolvedSchema } from "@sordini/model/schemas";
 import { jsonFormat, jsonValidator } from "@sordini/schemas/json";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
-import { json as plainJson, type SchemaRegistry } from "../../src/index.ts";
-import { json } from "../../src/serdes/json-schema.ts";
+import { json, type SchemaRegistry } from "../../src/index.ts";
+import { jsonSchema } from "../../src/serdes/json-schema.ts";
 
 /** Returns the JSON Schema that a producer sends to the registry. */
 async function registered(schema: z.ZodType): Promise<ResolvedSchema> {
@@ -13,11 +13,12 @@ async function registered(schema: z.ZodType): Promise<ResolvedSchema> {
     return { id: 1 };
   };
   const registry = { lookUp } as unknown as SchemaRegistry;
-  await json(schema).preparation?.prepareFramer({ registry, topic: "t", side: "value" });
+  await jsonSchema(schema).preparation?.prepareFramer({ registry, topic: "t", side: "value" });
   return { schemaType: "JSON", schema: text, dependencies: [] };
 }
 
-const stored = (schema: z.ZodType, value: unknown) => Buffer.from(json(schema).serialize(value));
+const stored = (schema: z.ZodType, value: unknown) =>
+  Buffer.from(jsonSchema(schema).serialize(value));
 const objects = { object: z.object, strictObject: z.strictObject };
 const other = z.strictObject({ kind: z.literal("other") });
 
@@ -54,10 +55,10 @@ describe.each<[string, (item: z.ZodObject) => z.ZodType, (item: object) => unkno
     expect(jsonFormat.compare({ reader, writer })).toEqual([]);
     const bytes = stored(after, newValue);
     jsonValidator(reader)(JSON.parse(String(bytes)));
-    expect(json(after).deserialize(bytes)).toEqual(newValue);
+    expect(jsonSchema(after).deserialize(bytes)).toEqual(newValue);
+    expect(jsonSchema(before).deserialize(bytes)).toEqual(oldValue);
     expect(json(before).deserialize(bytes)).toEqual(oldValue);
-    expect(plainJson(before).deserialize(bytes)).toEqual(oldValue);
-    expect(json(after).deserialize(stored(before, oldValue))).toEqual(oldValue);
+    expect(jsonSchema(after).deserialize(stored(before, oldValue))).toEqual(oldValue);
   });
 
   test("is stored without undeclared properties", () => {
@@ -72,7 +73,7 @@ test("a strict object refuses to send an unknown property, and a loose one keeps
 });
 
 test("an unknown property does not excuse an invalid one", () => {
-  expect(() => json(other).deserialize(Buffer.from('{"kind":1,"extra":1}'))).toThrow("kind");
+  expect(() => jsonSchema(other).deserialize(Buffer.from('{"kind":1,"extra":1}'))).toThrow("kind");
 });
 
 test("an intersection that Zod cannot merge still matches its records", async () => {

@@ -8,8 +8,6 @@ export interface TimeType {
   readonly example: string;
   format(value: bigint): string | null;
   parse(text: string): bigint | null;
-  /** Converts milliseconds since 1970. Times of day and local timestamps return null. */
-  fromEpochMs(ms: number): bigint | null;
 }
 
 export interface DecimalType {
@@ -24,7 +22,6 @@ const dayMs = 86_400_000;
 
 const date: TimeType = {
   example: "2026-01-31",
-  fromEpochMs: (ms) => (ms % dayMs === 0 ? BigInt(ms / dayMs) : null),
   format: (days) => isoText(Number(days) * dayMs)?.slice(0, 10) ?? null,
   parse(text) {
     const ms = parseIso(`${text}T00:00:00`);
@@ -32,12 +29,14 @@ const date: TimeType = {
   },
 };
 
+const timestampMillis = timestamp(3, "Z");
+
 /** The keys are the underlying type and the logical type. */
 const timeTypes = new Map<string, TimeType>([
   ["int date", date],
   ["int time-millis", timeOfDay(3)],
   ["long time-micros", timeOfDay(6)],
-  ["long timestamp-millis", timestamp(3, "Z")],
+  ["long timestamp-millis", timestampMillis],
   ["long timestamp-micros", timestamp(6, "Z")],
   ["long timestamp-nanos", timestamp(9, "Z")],
   ["long local-timestamp-millis", timestamp(3, "")],
@@ -51,16 +50,21 @@ export function timeTypeOf(type: AvroType): TimeType | null {
   return typeof name === "string" ? (timeTypes.get(`${type.kind} ${name}`) ?? null) : null;
 }
 
+/**
+ * Returns the milliseconds in one unit of a type whose JavaScript values are Dates, or else null.
+ * A Date cannot hold microseconds, a time of day, or a local time.
+ */
+export function dateUnitMsOf(type: AvroType): number | null {
+  const time = timeTypeOf(type);
+  if (time === date) return dayMs;
+  return time === timestampMillis ? 1 : null;
+}
+
 /** `digits` is the number of digits after the seconds. A local timestamp has no `zone`. */
 function timestamp(digits: number, zone: "Z" | ""): TimeType {
   const perSecond = 10n ** BigInt(digits);
   return {
     example: `2026-01-31T12:00:00${zone}`,
-    fromEpochMs(ms) {
-      if (zone === "" || Number.isNaN(ms)) return null;
-      const value = (BigInt(ms) * perSecond) / 1000n;
-      return BigInt.asIntN(64, value) === value ? value : null;
-    },
     format(value) {
       const fraction = ((value % perSecond) + perSecond) % perSecond;
       const seconds = isoText(Number((value - fraction) / perSecond) * 1000);
@@ -82,7 +86,6 @@ function timeOfDay(digits: number): TimeType {
   const sinceEpoch = timestamp(digits, "");
   return {
     example: "12:00:00",
-    fromEpochMs: () => null,
     format(value) {
       const text = sinceEpoch.format(value);
       return text?.startsWith(firstDay) ? text.slice(firstDay.length) : null;

@@ -3,6 +3,7 @@ import { SchemaError } from "../format.ts";
 import { AvroReader } from "./binary.ts";
 import { compareAvro, selectBranch } from "./compare.ts";
 import { encodeDefault } from "./encode.ts";
+import { dateUnitMsOf, timeTypeOf } from "./logical-types.ts";
 import { type AvroType, type EnumType, type Field, type RecordType, typeNameKey } from "./types.ts";
 
 interface Pair<T = AvroType> {
@@ -17,8 +18,9 @@ interface Resolution extends Pair {
 
 /**
  * Returns a function that converts payloads of `writer` to JavaScript values of `reader`, by the
- * specification's schema resolution. Longs become bigints. The function throws SchemaError if the
- * payload is malformed, or if it uses a part of `writer` that `reader` cannot read.
+ * specification's schema resolution. Longs become bigints, and a date or timestamp-millis becomes a
+ * Date. The function throws SchemaError if the payload is malformed, or if it uses a part of
+ * `writer` that `reader` cannot read.
  */
 export function avroValueReader(pair: Resolution): (payload: Uint8Array) => unknown {
   const read = new Resolver(pair).resolve(pair);
@@ -74,9 +76,12 @@ class Resolver {
   readonly #root: Resolution;
   /** By reader and writer. Each pair is resolved once, which also ends recursion. */
   readonly #records = new Map<RecordType, Map<RecordType, Read>>();
+  /** Resolves the fields that the reader lacks. Their times need not fit into a Date. */
+  readonly #skipper: Resolver;
 
-  constructor(root: Resolution) {
+  constructor(root: Resolution, { isSkipper = false } = {}) {
     this.#root = root;
+    this.#skipper = isSkipper ? this : new Resolver(root, { isSkipper: true });
   }
 
   resolve({ reader, writer }: Pair): Read {
@@ -105,7 +110,8 @@ class Resolver {
       return (input) => Object.fromEntries(readBlocks(input, readEntry));
     }
     const scalars = { reader: target, writer };
-    return compareAvro(scalars).length > 0 ? this.#refuse : scalarReader(scalars);
+    if (compareAvro(scalars).length > 0) return this.#refuse;
+    return this.#skipper === this ? scalarReader(scalars) : timeAwareReader(scalars);
   }
 
   /** As the specification requires, a mismatch is an error only when the data reaches it. */
@@ -161,7 +167,8 @@ class Resolver {
       if (this.#root.isLossless && target === undefined) {
         throw lossError(`the field "${name}" of ${writer.name}`);
       }
-      const read = this.resolve({ reader: target?.type ?? type, writer: type });
+      const resolver = target === undefined ? this.#skipper : this;
+      const read = resolver.resolve({ reader: target?.type ?? type, writer: type });
       return { name: target?.name ?? null, read };
     });
     return [...written, ...defaults];
@@ -197,6 +204,36 @@ function readBlocks<T>(input: Input, readItem: (input: Input) => T): T[] {
     for (let left = Math.abs(count); left > 0; left--) items.push(readItem(input));
   }
   return items;
+}
+
+function timeAwareReader(pair: Pair): Read {
+  const read = unitConverter(pair) ?? scalarReader(pair);
+  const unitMs = dateUnitMsOf(pair.reader);
+  if (unitMs === null) return read;
+  return (input) => {
+    const units = read(input) as number | bigint;
+    const date = new Date(Number(units) * unitMs);
+    if (!Number.isNaN(date.getTime())) return date;
+    throw new SchemaError(
+      `The time ${units} is out of the range of a Date. Read it without its logicalType.`,
+    );
+  };
+}
+
+/** Avro's resolution ignores logical types, so it would read microseconds as milliseconds. */
+function unitConverter({ reader, writer }: Pair): Read | null {
+  const [from, to] = [timeTypeOf(writer), timeTypeOf(reader)];
+  if (from === null || to === null || from === to) return null;
+  return (input) => {
+    const value = input.long();
+    const text = from.format(value);
+    const converted = text === null ? null : to.parse(text);
+    if (converted !== null) return converted;
+    throw new SchemaError(
+      `The Avro schema's logicalType cannot hold the time ${text ?? value} exactly. ` +
+        "Use the logicalType that it was written with.",
+    );
+  };
 }
 
 function scalarReader({ reader, writer }: Pair): Read {

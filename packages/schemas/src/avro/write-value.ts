@@ -4,7 +4,7 @@ import { describePath, joinPath } from "../field-path.ts";
 import { SchemaError } from "../format.ts";
 import { AvroWriter } from "./binary.ts";
 import { encodeDefault } from "./encode.ts";
-import { timeTypeOf } from "./logical-types.ts";
+import { dateUnitMsOf, timeTypeOf } from "./logical-types.ts";
 import {
   type AvroType,
   branchName,
@@ -18,7 +18,7 @@ import {
  * Converts a JavaScript value to Avro's binary encoding. A long is a bigint or a safe integer,
  * bytes are a Uint8Array, and a logical type is its underlying type. A union's value is not
  * wrapped, but a record may name its branch in `$typeName`. Missing fields get their defaults, and
- * unknown ones are ignored. A timestamp or a date may also be a Date. Throws SchemaError.
+ * unknown ones are ignored. A date or timestamp-millis may be a Date. Throws SchemaError.
  */
 export function avroFromValue(type: AvroType, value: unknown): Uint8Array {
   const writer = new AvroWriter();
@@ -61,7 +61,7 @@ function write(type: AvroType, value: unknown, writer: AvroWriter): Mismatch | n
       break;
     case "int":
     case "long":
-      writer.long(fromDate(type, value) ?? (value as number | bigint));
+      writer.long(unitsOfDate(type, value) ?? (value as number | bigint));
       break;
     case "float":
       writer.fixed(floatBytes.subarray(0, floatBytes.writeFloatLE(value as number)));
@@ -87,6 +87,7 @@ function write(type: AvroType, value: unknown, writer: AvroWriter): Mismatch | n
 
 /** Checks the value itself, but not the fields or items inside it. */
 function fits(type: AvroType, value: unknown): boolean {
+  if (dateUnitMsOf(type) !== null) return unitsOfDate(type, value) !== null;
   switch (type.kind) {
     case "null":
       return value === null;
@@ -95,10 +96,10 @@ function fits(type: AvroType, value: unknown): boolean {
     case "string":
       return typeof value === "string" && value.isWellFormed();
     case "int":
-      return typeof value === "number" ? (value | 0) === value : fromDate(type, value) !== null;
+      return typeof value === "number" && (value | 0) === value;
     case "long":
       if (typeof value === "bigint") return BigInt.asIntN(64, value) === value;
-      return Number.isSafeInteger(value) || fromDate(type, value) !== null;
+      return Number.isSafeInteger(value);
     case "float":
       // A float may round a number, but not to infinity.
       return (
@@ -123,10 +124,16 @@ function fits(type: AvroType, value: unknown): boolean {
   }
 }
 
-/** Returns null unless the value is a Date that the logical type can hold exactly. */
-function fromDate(type: AvroType, value: unknown): bigint | null {
-  if (typeof value !== "object" || !types.isDate(value)) return null;
-  return timeTypeOf(type)?.fromEpochMs(value.getTime()) ?? null;
+/** Returns the days or milliseconds to store, or null unless they are read as exactly that time. */
+function unitsOfDate(type: AvroType, value: unknown): number | null {
+  const unitMs = dateUnitMsOf(type);
+  if (unitMs === null) return null;
+  const isCount = typeof value === "number" || typeof value === "bigint";
+  if (!isCount && !types.isDate(value)) return null;
+  const units = isCount ? Number(value) : Number(value) / unitMs;
+  return Number.isInteger(units) && !Number.isNaN(new Date(units * unitMs).getTime())
+    ? units
+    : null;
 }
 
 function writeRecord({ fields }: RecordType, value: Fields, writer: AvroWriter): Mismatch | null {
@@ -210,6 +217,7 @@ function checkUnambiguous(chosen: RecordType, value: unknown, others: readonly A
 
 /** Ranks how much a branch would change a value. Losing a field is worse than gaining one. */
 function changeOf(type: AvroType, value: unknown): 0 | 1 | 2 {
+  if (dateUnitMsOf(type) !== null) return types.isDate(value) ? 0 : 2;
   if (type.kind === "long") return typeof value === "number" ? 1 : 0;
   if (type.kind === "float") return Math.fround(value as number) === value ? 0 : 2;
   if (type.kind !== "record") return 0;
@@ -223,12 +231,15 @@ function inside(step: string, { path, reason }: Mismatch): Mismatch {
 }
 
 function describeType(type: AvroType): string {
-  const takesDates = timeTypeOf(type)?.fromEpochMs(0) === 0n;
+  const unitMs = dateUnitMsOf(type);
+  if (unitMs === 1) return "a valid Date, or its milliseconds since 1970";
+  if (unitMs !== null) return "a Date at midnight UTC, or its days since 1970";
+  const hint = timeTypeOf(type) === null ? "" : " (only date and timestamp-millis take a Date)";
   switch (type.kind) {
     case "int":
-      return `a 32-bit integer${takesDates ? ", or a Date at midnight UTC" : ""}`;
+      return `a 32-bit integer${hint}`;
     case "long":
-      return `a 64-bit bigint or a safe integer${takesDates ? ", or a Date in its range" : ""}`;
+      return `a 64-bit bigint or a safe integer${hint}`;
     case "bytes":
       return "a Uint8Array";
     case "fixed":

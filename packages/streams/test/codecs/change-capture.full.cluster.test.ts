@@ -1,6 +1,6 @@
 import { Client, type Serde, string } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
-import { json } from "@sordini/client/json-schema";
+import { jsonSchema } from "@sordini/client/json-schema";
 import { protobuf } from "@sordini/client/protobuf";
 import { startCluster, startRegistry, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -93,7 +93,11 @@ const protoKey = (fields: string) => protobuf(`syntax = "proto3"; message Key { 
 
 test.each<[string, Serde<unknown>, Serde<unknown>]>([
   ["avro", avro(Key), avro({ ...Key, fields: [idField, { name: "tenant", type: "int" }] })],
-  ["json", json(z.object({ id: z.int() })), json(z.object({ id: z.int(), tenant: z.int() }))],
+  [
+    "json",
+    jsonSchema(z.object({ id: z.int() })),
+    jsonSchema(z.object({ id: z.int(), tenant: z.int() })),
+  ],
   ["protobuf", protoKey("int32 id = 1;"), protoKey("int32 id = 1; int32 tenant = 2;")],
 ])("stops if its %s key schema lacks a field of the key", async (name, key, written) => {
   await createTopics(client, 1, [name]);

@@ -3,6 +3,7 @@ import { readdir, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client } from "@sordini/client";
+import { ownMetadataOf } from "@sordini/streams/tools";
 import { median } from "../latency.ts";
 import { cpuSecondsOf, memoryMbOf } from "../processes.ts";
 import type { Detail } from "../row.ts";
@@ -115,8 +116,11 @@ export async function measureFailover({ client, directory, scale }: Setup): Prom
   await orders.during(steadyRecordsPerS, async () => {
     for (let kill = 0; kill < Math.ceil(10 * scale); kill++) {
       app.start(String((kill + 1) % 2));
-      // Each instance commits its own address as the metadata of its offsets.
-      await app.until((committed) => new Set(committed.map(({ metadata }) => metadata)).size === 2);
+      // Each instance commits its own address in the metadata of its offsets.
+      await app.until((committed) => {
+        const addresses = committed.flatMap((each) => ownMetadataOf(each)?.address ?? []);
+        return new Set(addresses).size === 2;
+      });
       await app.caughtUp(1);
       // The random delay puts the kill at any point of a commit.
       await sleep(1000 + 100 * Math.random());

@@ -7,7 +7,7 @@ import {
   SordiniError,
 } from "@sordini/client";
 import { avro } from "@sordini/client/avro";
-import { json } from "@sordini/client/json-schema";
+import { jsonSchema } from "@sordini/client/json-schema";
 import { protobuf } from "@sordini/client/protobuf";
 import type { Administration, Connection, SchemaAdapter, SchemaClient } from "../adapter.ts";
 import { type Example, lastVersionOf, type Value, type Version } from "../examples.ts";
@@ -73,7 +73,7 @@ function serdeOf(
   { schema }: Version,
 ): Serde<object> {
   if (schemaType === "AVRO") return avro<object>(schema, { references });
-  if (schemaType === "JSON") return json<object>(schema, { references });
+  if (schemaType === "JSON") return jsonSchema<object>(schema, { references });
   return protobuf<object>(schema, { references, messageName });
 }
 

@@ -1,0 +1,212 @@
+// A record stores a schema's input, and each reader runs the schema again. So the producer must
+// store the defaults, or each read of `id: z.string().default(randomUUID)` would give another id.
+import { quoted } from "@sordini/base";
+import { SerializationError } from "../errors.ts";
+import { findDifference, hasToJson, isRecord } from "../json-text.ts";
+import type { StandardSchema } from "../serializers.ts";
+import { branchOf, isZod, merged } from "./zod.ts";
+
+type Path = readonly (string | number)[];
+type Child = StandardSchema | null | undefined;
+
+/** The operations of the JSON serde. */
+export interface SchemaRunner {
+  /** Returns the schema's output for a value, or null if the value is invalid. */
+  outputFor(schema: StandardSchema, value: unknown): { readonly value: unknown } | null;
+  /** Returns whether `input` can be stored as JSON, and is then read as `output`. */
+  isReadAs(schema: StandardSchema, pair: { input: unknown; output: unknown }): boolean;
+}
+
+/**
+ * Returns a copy of a valid value with the schema's defaults filled in. Throws SerializationError
+ * if the schema generates something that cannot be stored.
+ */
+export function withDefaults(
+  schema: StandardSchema,
+  value: unknown,
+  runner: SchemaRunner,
+): unknown {
+  const input = withDeclaredDefaults(schema, value, { runner, path: [] });
+  const run = (each: unknown) => runner.outputFor(schema, each)?.value;
+  let output = run(input);
+  if (findDifference(output, input) === null) return input;
+  const completed = withRequestedProperties({ input, output }, run);
+  if (completed !== input && runner.isReadAs(schema, { input: completed, output })) {
+    return completed;
+  }
+  // A transform that reads the clock must not fail the one send during which the clock ticks.
+  for (let attemptsLeft = 5; ; attemptsLeft--) {
+    const next = run(input);
+    const difference = findDifference(output, next);
+    if (difference === null) return input;
+    if (attemptsLeft === 0) throw unstorable(difference.path);
+    output = next;
+  }
+}
+
+function unstorable(path: Path): SerializationError {
+  const where = path.length === 0 ? "" : ` at ${quoted(path.join("."))}`;
+  return new SerializationError(
+    `the schema generates a value${where} that cannot be stored, so each read would give ` +
+      "another one. Send it yourself, or use a default that the field accepts as JSON, such as " +
+      "z.coerce.date().default(...) or .prefault(...) after a transform.",
+  );
+}
+
+/** How a schema treats one value. Standard Schema does not reveal this, but Zod and Valibot do. */
+interface Structure {
+  /** The schemas that receive the same value. */
+  readonly inner?: readonly Child[] | undefined;
+  readonly properties?: Readonly<Record<string, StandardSchema>> | undefined;
+  readonly items?: readonly StandardSchema[] | undefined;
+  /** The schema of all other properties or items. */
+  readonly rest?: Child;
+  readonly default?: Default;
+}
+
+interface Default {
+  readonly inner: StandardSchema;
+  readonly generate: () => unknown;
+  /** Whether the value bypasses `inner`, as that of Zod's `.default()` does. */
+  readonly isOutput: boolean;
+}
+
+interface Walk {
+  readonly runner: SchemaRunner;
+  readonly path: Path;
+}
+
+/** Fills in the defaults where they are declared, so that no later transform can hide them. */
+function withDeclaredDefaults(schema: Child, value: unknown, walk: Walk): unknown {
+  if (!schema || (typeof value !== "object" && value !== undefined)) return value;
+  const structure = structureOf(schema, value, walk.runner);
+  const { inner = [], properties = {}, items, rest } = structure;
+  if (structure.default !== undefined) {
+    const stored = storedDefault(schema, structure.default, walk);
+    return stored === undefined ? value : stored;
+  }
+  if (inner.some(Boolean)) {
+    return inner.map((each) => withDeclaredDefaults(each, value, walk)).reduce(merged);
+  }
+  const fill = (child: Child, part: unknown, step: string | number) =>
+    withDeclaredDefaults(child, part, { ...walk, path: [...walk.path, step] });
+  if (Array.isArray(value)) {
+    const length = Math.max(value.length, items?.length ?? 0);
+    const all = Array.from({ length }, (_, at) => fill(items?.[at] ?? rest, value[at], at));
+    while (all.length > value.length && all.at(-1) === undefined) all.pop();
+    return all;
+  }
+  if (!isRecord(value) || hasToJson(value)) return value;
+  const entries = Object.keys({ ...properties, ...value }).map((key) => {
+    const child = Object.hasOwn(properties, key) ? properties[key] : rest;
+    return [key, fill(child, value[key], key)] as const;
+  });
+  if (entries.every(([key, part]) => findDifference(part, value[key]) === null)) return value;
+  return Object.fromEntries(entries.filter(([, part]) => part !== undefined));
+}
+
+/** The first value of each default that cannot be stored, to notice one that follows the clock. */
+const firstDefaults = new WeakMap<StandardSchema, unknown>();
+
+/** Returns undefined for a constant that cannot be stored, as in z.string().min(1).default(""). */
+function storedDefault(schema: StandardSchema, { inner, generate, isOutput }: Default, walk: Walk) {
+  const { runner, path } = walk;
+  const generated = generate();
+  const input = isOutput ? generated : withDeclaredDefaults(inner, generated, walk);
+  const output = isOutput ? generated : runner.outputFor(inner, input)?.value;
+  if (runner.isReadAs(inner, { input, output })) return input;
+  if (!firstDefaults.has(schema)) firstDefaults.set(schema, generate());
+  const first = firstDefaults.get(schema);
+  // Two calls of `new Date()` are usually equal, so a constant Date must be the same object.
+  const isConstant = hasToJson(first) ? first === generated : !findDifference(first, generated);
+  if (isConstant) return undefined;
+  throw unstorable(path);
+}
+
+function structureOf(schema: StandardSchema, value: unknown, runner: SchemaRunner): Structure {
+  if (schema["~standard"].vendor === "valibot") return valibotStructure(schema, value, runner);
+  if (!isZod(schema)) return {};
+  const { def, innerType: lazyTarget } = schema._zod;
+  if ("defaultValue" in def && def.innerType && value === undefined) {
+    const isOutput = def.type === "default";
+    return { default: { inner: def.innerType, generate: () => def.defaultValue, isOutput } };
+  }
+  if (def.type === "union") return { inner: [branchOf(def, value)] };
+  if (def.type === "intersection") return { inner: [def.left, def.right] };
+  return {
+    inner: [def.innerType ?? def.in ?? lazyTarget],
+    properties: def.shape,
+    items: def.items,
+    rest: def.element ?? def.rest ?? def.catchall ?? def.valueType,
+  };
+}
+
+/** The public properties of Valibot's schemas. A pipe has those of its first schema. */
+interface ValibotSchema
+  extends StandardSchema,
+    Partial<Record<"wrapped" | "item" | "rest" | "value", StandardSchema>> {
+  readonly type?: string;
+  readonly default?: unknown;
+  readonly entries?: Structure["properties"];
+  readonly items?: Structure["items"];
+  readonly options?: readonly StandardSchema[];
+  readonly getter?: (value: unknown) => StandardSchema;
+}
+
+function valibotStructure(schema: ValibotSchema, value: unknown, runner: SchemaRunner): Structure {
+  const { type, wrapped, options, default: given } = schema;
+  const takesNull = type === "nullable" || type === "nullish";
+  const isAbsent = value === null ? takesNull : value === undefined && type !== "nullable";
+  if (wrapped !== undefined && isAbsent) {
+    if (given === undefined) return {};
+    const generate = () => (typeof given === "function" ? given() : given);
+    return { default: { inner: wrapped, generate, isOutput: false } };
+  }
+  if (type === "intersect") return { inner: options };
+  if (type === "union" || type === "variant") {
+    return { inner: [options?.find((option) => runner.outputFor(option, value) !== null)] };
+  }
+  return {
+    inner: [wrapped ?? schema.getter?.(value)],
+    properties: schema.entries,
+    items: schema.items,
+    rest: schema.item ?? schema.rest ?? schema.value,
+  };
+}
+
+/**
+ * Finds the defaults of any schema: they are the properties that only the output has, and that the
+ * schema reads when the input offers them. It does not read a `total` that a transform computes.
+ * Returns `input` itself if there are none.
+ */
+function withRequestedProperties(
+  pair: { readonly input: unknown; readonly output: unknown },
+  run: (value: unknown) => unknown,
+): unknown {
+  const offers: { parent: object; key: string; wasRead: boolean }[] = [];
+  const offer = (input: unknown, output: unknown): unknown => {
+    if (Array.isArray(input) && Array.isArray(output)) {
+      return input.map((item, at) => offer(item, output[at]));
+    }
+    if (!isRecord(input) || !isRecord(output) || hasToJson(input)) return input;
+    const parent = { ...input };
+    for (const [key, part] of Object.entries(output)) {
+      if (Object.hasOwn(input, key) && input[key] !== undefined) {
+        parent[key] = offer(input[key], part);
+      } else if (part !== undefined) {
+        const each = { parent, key, wasRead: false };
+        offers.push(each);
+        const get = () => {
+          each.wasRead = true;
+          return part;
+        };
+        Object.defineProperty(parent, key, { get, set() {}, enumerable: true, configurable: true });
+      }
+    }
+    return parent;
+  };
+  const completed = offer(pair.input, pair.output);
+  if (offers.length > 0) run(completed);
+  for (const { parent, key, wasRead } of offers) if (!wasRead) Reflect.deleteProperty(parent, key);
+  return offers.some(({ wasRead }) => wasRead) ? completed : pair.input;
+}

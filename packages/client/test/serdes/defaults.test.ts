@@ -1,0 +1,80 @@
+import { randomUUID } from "node:crypto";
+import * as v from "valibot";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { z } from "zod";
+import { z as z3 } from "zod/v3";
+import { json, type SchemaRegistry, type StandardSchema } from "../../src/index.ts";
+import { jsonSchema } from "../../src/serdes/json-schema.ts";
+
+const uuid = (): string => randomUUID();
+const now = () => Date.now();
+const id = z.string().default(uuid);
+const Event = z.object({ id, atMs: z.number().default(now) });
+const tagged = (text: string) => `id-${text}`;
+const ValibotEvent = v.object({
+  id: v.optional(v.pipe(v.string(), v.transform(tagged)), uuid),
+  atMs: v.nullish(v.number(), now),
+});
+const Tagged = z.discriminatedUnion("is", [Event.extend({ is: z.literal(1) })]);
+
+test.each<[string, StandardSchema, unknown]>([
+  ["an object", Event, { id: undefined }],
+  ["collections", z.record(z.string(), z.array(z.lazy(() => Event).nullable())), { a: [{}, null] }],
+  ["a tuple", z.tuple([Event, id]), [{}]],
+  ["a union", z.object({ a: Tagged, b: Tagged.optional() }), { a: { is: 1 } }],
+  ["an intersection", Event.and(z.object({ other: id })), {}],
+  ["a prefault", z.object({ meta: Event.prefault({}) }), {}],
+  ["a Date", z.object({ at: z.coerce.date().default(() => new Date()) }), {}],
+  ["a transformed field", z.object({ id: id.transform(tagged) }), {}],
+  ["a transformed object", Event.transform(({ atMs }) => [atMs]), {}],
+  ["a preprocessed object", z.preprocess((each) => each, Event), {}],
+  ["a catch", z.object({ id: z.string().catch(uuid) }), {}],
+  ["Valibot", v.array(v.union([v.string(), ValibotEvent])), [{}, { atMs: null }]],
+  ["another library", z3.array(z3.object({ atMs: z3.number().default(now) })), [{}]],
+])("every read gives the same defaults in %s", (_name, schema, value) => {
+  vi.useFakeTimers({ toFake: ["Date"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const before = structuredClone(value);
+  const bytes = Buffer.from(json(schema).serialize(value));
+  const first = json(schema).deserialize(bytes);
+  vi.setSystemTime(now() + 1_000);
+  expect(json(schema).deserialize(bytes)).toEqual(first);
+  expect(JSON.stringify(first)).not.toContain("id-id-");
+  expect(value).toEqual(before);
+});
+
+test("the results of transforms, and constants that are not valid input, are not stored", () => {
+  const Order = z.object({
+    count: z.number().default(2),
+    note: z.string().min(1).default(""),
+    rules: z
+      .string()
+      .transform((text) => JSON.parse(text))
+      .default("none"),
+  });
+  const serde = json(Order.transform((order) => ({ ...order, total: 7, print: () => {} })));
+  expect(serde.serialize({})).toBe('{"count":2}');
+  expect(json(z.object({}).transform(() => ({ total: 7 }))).serialize({})).toBe("{}");
+});
+
+test.each<StandardSchema>([
+  z.object({ f: z.date().default(() => new Date()) }),
+  z.object({ f: z.string().transform(tagged).default(uuid) }),
+  z.object({}).transform(() => ({ f: uuid() })),
+  z3.object({ f: z3.string().default(uuid).transform(tagged) }),
+])("a generated value that cannot be stored is refused (%#)", (schema) => {
+  expect(() => json(schema).serialize({})).toThrow('generates a value at "f"');
+});
+
+test("every serde registers the same schema, and stores its defaults", async () => {
+  const Schema = z.object({ default: id, events: z.array(Event).nullable() });
+  const lookUp = vi.fn(async (_subject: string, _schema: { schema: string }) => ({ id: 1 }));
+  const registry = { lookUp } as unknown as SchemaRegistry;
+  for (const serde of [jsonSchema(Schema), jsonSchema(Schema)]) {
+    await serde.preparation?.prepareFramer({ registry, topic: "t", side: "value" });
+    expect(serde.serialize({ events: [{}] })).toMatch(/"default":.*"id":.*"atMs":/);
+  }
+  const [first, second] = lookUp.mock.calls.map(([, { schema }]) => JSON.parse(schema));
+  expect(second).toEqual(first);
+  expect(first.properties.default).toEqual({ type: "string" });
+});
