@@ -99,6 +99,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "A replica's lifecycle": "design/replica-lifecycle",
     "Slow and dead nodes": "design/slow-and-dead-nodes",
     "Commit metadata": "design/commit-metadata",
+    "Groups in the SDK": "design/sdk-groups",
     "Full disks": "design/full-disks",
     "Paused work": "design/pauses",
     "The quarantine": "design/quarantine",

@@ -202,8 +202,6 @@ export const shareOffsetReadsMax = 500;
 export const shareOffsetsWaitMsMax = 5_000;
 /** How long a member whose session ended has to open a new one before it is removed. */
 export const memberGraceMs = 200;
-/** The same grace period after a failover, when the member must first find the new coordinator. */
-export const memberTakeOverGraceMs = 2_000;
 
 // Share groups
 
@@ -233,8 +231,6 @@ export const shareCachedChunkBytesMax = 4 * shareReadBytesMin;
 export const peerCallsPerMessageMax = 128;
 /** How long a producer whose session ended has to open a new one before its transaction aborts. */
 export const producerGraceMs = 500;
-/** The same grace period after a failover, when the producer must first find its coordinator. */
-export const producerTakeOverGraceMs = 3_000;
 /** A transaction is hanging once it has been idle this much longer than the largest timeout. */
 export const transactionOverdueMs = 60_000;
 

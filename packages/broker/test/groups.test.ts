@@ -3,7 +3,7 @@ import { topicByName, type TopicImage } from "@sordini/metadata";
 import { FileError } from "@sordini/storage";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
-import { type MemberSession, memberTakeOverGraceMs, coordinatorPartitionOf } from "../src/index.ts";
+import { type MemberSession, coordinatorPartitionOf } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
 import { corruptSegment } from "./corrupt-segment.ts";
 import { commitOf, GroupClient, GroupMember } from "./group-member.ts";
@@ -337,7 +337,7 @@ test("a consumer group gets new partitions and topics that match its pattern", a
   expect((await beat())?.toSorted()).toEqual([1, 3]);
 });
 
-test("a stream member that dies with its coordinator is removed promptly", async () => {
+test("a new coordinator does not remove a member that is slow to reconnect", async () => {
   const { cluster, client } = await startWithGroup();
   const { groupId } = client;
   const groups = async () => cluster.broker(await outcome(cluster, client.find())).groups;
@@ -361,9 +361,9 @@ test("a stream member that dies with its coordinator is removed promptly", async
     expect(await outcome(cluster, joined)).toMatchObject({ memberId });
   }
   cluster.killAndFence(client.coordinator);
-  await cluster.time.advance(memberTakeOverGraceMs + 1_000);
+  await cluster.time.advance(30_000);
   const described = (await groups()).describeConsumerGroups([groupId], callFrom("test"));
-  expect(await outcome(cluster, described)).toMatchObject([{ members: [{ memberId: "polls" }] }]);
+  expect(await outcome(cluster, described)).toMatchObject([{ members: [{}, {}] }]);
 });
 
 function configure(cluster: TestCluster, key: string, value: number): Promise<void> {

@@ -1,6 +1,6 @@
 import { type Failure, isFailure } from "@sordini/base";
 import { expect, test } from "vitest";
-import { producerGraceMs, producerTakeOverGraceMs } from "../src/limits.ts";
+import { producerGraceMs } from "../src/limits.ts";
 import { call, type TestProducer, TransactionCluster } from "./transaction-cluster.ts";
 
 async function start() {
@@ -22,7 +22,7 @@ test("a transaction is aborted soon after its producer's stream has closed", asy
   await producer.send(cluster.a, "first");
   await producer.end("commit");
   await producer.send(cluster.a, "second");
-  await cluster.time.advance(3 * producerGraceMs + producerTakeOverGraceMs);
+  await cluster.time.advance(3 * producerGraceMs);
   session.close();
   await cluster.time.advance(producerGraceMs - 10);
   expect(await cluster.transactionState()).toBe("Ongoing");
@@ -33,7 +33,6 @@ test("a transaction is aborted soon after its producer's stream has closed", asy
 
 test("a producer that reconnects in time keeps its transaction", async () => {
   const { cluster, producer } = await start();
-  await cluster.time.advance(producerTakeOverGraceMs);
   const first = await connect(cluster, producer);
   await producer.send(cluster.a, "x");
   first.session.close();
@@ -49,20 +48,20 @@ test("a producer that reconnects in time keeps its transaction", async () => {
 test("a late write of a dead producer opens a transaction only briefly", async () => {
   const { cluster, producer } = await start();
   (await connect(cluster, producer)).session.close();
-  await cluster.time.advance(producerTakeOverGraceMs);
   await producer.send(cluster.a, "late");
   await cluster.time.advance(producerGraceMs + 10);
   expect(await cluster.contentOf(cluster.a)).toEqual(["late", "<abort>"]);
 });
 
-test("a new coordinator gives the producer longer to reconnect", async () => {
+test("a new coordinator aborts early only after it has seen a connection close", async () => {
   const { cluster, producer } = await start();
   await connect(cluster, producer);
   await producer.send(cluster.a, "x");
   cluster.killAndFence(1);
-  await cluster.time.advance(producerTakeOverGraceMs - 100);
+  await cluster.time.advance(8_000);
   expect(await cluster.transactionState()).toBe("Ongoing");
-  await cluster.time.advance(200);
+  (await connect(cluster, producer)).session.close();
+  await cluster.time.advance(producerGraceMs + 100);
   expect(await cluster.contentOf(cluster.a)).toEqual(["x", "<abort>"]);
 });
 
@@ -75,7 +74,6 @@ test("a stream ends when its broker stops coordinating", async () => {
 
 test("a fenced producer's stream does not keep its successor's transaction open", async () => {
   const { cluster, producer: zombie } = await start();
-  await cluster.time.advance(producerTakeOverGraceMs);
   const { endings } = await connect(cluster, zombie);
   const successor = await cluster.producer(2, { hasSession: true });
   expect(endings).toEqual(["PRODUCER_FENCED"]);
@@ -92,6 +90,6 @@ test("closing a fenced producer's stream does not abort its successor", async ()
   await connect(cluster, successor);
   await successor.send(cluster.a, "x");
   session.close();
-  await cluster.time.advance(producerTakeOverGraceMs + producerGraceMs);
+  await cluster.time.advance(2 * producerGraceMs);
   expect(await successor.end("commit")).toBeNull();
 });

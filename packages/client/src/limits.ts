@@ -127,22 +127,17 @@ export const consumerTickMs = 2_000;
 export const coordinatorCallMs = 6_000;
 /** The longest heartbeat interval. Heartbeats are how a member detects a silent coordinator. */
 export const heartbeatMsMax = 2_000;
+/** How long a heartbeat allows a member to start new work, unless its session is shorter. */
+export const leaseMsMin = 5_000;
+/** The time that a revocation gets for its hook and its commit, beyond `maxProcessingMs`. */
+export const revocationMarginMs = 30_000;
 /**
- * The longest time after a heartbeat during which a member may assume that it still owns its
- * partitions. Brokers keep a silent connection open for at least this long.
+ * How much longer than the session timeout a static member waits for its predecessor to expire.
+ * Kafka does not report the timeout, which by default a group may raise by 15 s.
  */
-export const leaseMsMax = 5_000;
-/** How long a static member waits for the coordinator to notice that its predecessor died. */
-export const instanceReleaseMs = 3_000;
-/** Kafka notices only when the session expires, which by default may take up to a minute. */
-export const kafkaInstanceReleaseMs = 65_000;
-/** Kafka's default session timeout in both group protocols. */
-export const kafkaSessionTimeoutMs = 45_000;
-/**
- * How long a classic group waits for a dead member. Kafka accepts 6 s or more, but heartbeats share
- * the application's event loop, and must also outlast one `coordinatorCallMs`.
- */
-export const classicSessionTimeoutMs = 10_000;
+export const instanceReleaseMarginMs = 20_000;
+/** Kafka's default session timeout in all group protocols. */
+export const sessionTimeoutMsDefault = 45_000;
 /** A classic member learns of a rebalance only from a heartbeat, and its group waits for it. */
 export const classicHeartbeatMs = 500;
 /** Characters of offset metadata (up to 3 bytes each) after which a commit is split. */

@@ -127,6 +127,7 @@ export const groupOptionNames: readonly (keyof GroupOptions)[] = [
   "preferredPartitions",
   "autoCommitMs",
   "maxProcessingMs",
+  "sessionTimeoutMs",
   "onAssigned",
   "onRevoked",
   "onLost",

@@ -31,8 +31,6 @@ export const requestsPerConnectionMax = 64;
 export const drainingConnectionsMax = 1_000;
 /** How long a ProducerSession request waits. It must be shorter than the SDK's timeout. */
 export const producerPollMs = 3_000;
-/** A producer loses its session if it sends no further request for this long. */
-export const producerSilenceMsMax = 10_000;
 /** The partitions in one page of DescribeTopicPartitions. */
 export const describedPartitionsMax = 2_000;
 /** The partitions or configs that one request may list under names too long for a topic. */
@@ -55,8 +53,5 @@ export const eventFilterEntriesMax = 2_000;
 /** The references of one schema. The registry itself may allow fewer. */
 export const referencesPerCallMax = 1_000;
 
-/**
- * How long a member that is bound to its connection may send no heartbeat. A frozen process or a
- * dead machine closes no socket. This must exceed the SDK's `leaseMsMax`.
- */
-export const memberSilenceMsMax = 15_000;
+/** How long AwaitMemberUpdate waits, so that the connection of a dead machine becomes idle. */
+export const memberPollMs = 15_000;

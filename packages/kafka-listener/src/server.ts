@@ -122,7 +122,7 @@ export class KafkaServer {
     const isClosed = (): boolean => !this.#connections.has(served);
     const gate = new RequestGate(broker, login);
     const { throttle } = gate;
-    const member = new BoundMember(timers, () => throttle.isActive);
+    const member = new BoundMember();
     const node = { broker, clock, controller: this.#controller };
     const shared = { ...node, fetchSessions, member, pending, login, throttle, timers, isClosed };
     const connection: Connection = new Connection({

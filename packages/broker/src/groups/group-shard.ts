@@ -82,7 +82,6 @@ export class GroupShard implements ShardHandler<GroupTypes> {
   }
 
   onLoaded(): void {
-    this.sessions.takeOver();
     // Topics may have been deleted while the partition had no coordinator.
     void this.deleteOffsetsOfDeletedTopics();
   }

@@ -69,7 +69,6 @@ import { groupStateMachine, type GroupTypes } from "./group-state-machine.ts";
 import { parsePattern } from "./internal-topic-patterns.ts";
 import type { MayDescribe } from "./member-permissions.ts";
 import { GroupMemory } from "./group-memory.ts";
-import { sessionMemberPrefix } from "./member-sessions.ts";
 import type { OffsetsCut } from "./offset-transactions.ts";
 import { offsetsTopicSpec } from "./offsets-topic.ts";
 import type { MatchTopics } from "./resolved-patterns.ts";
@@ -226,7 +225,7 @@ export class Groups implements GroupsApi, MarkerWriter, ShareStateStore {
 
   async openSession(member: MemberName, events: MemberEvents): Promise<MemberSession | Failure> {
     const { groupId } = member;
-    const memberId = member.memberId || sessionMemberPrefix + randomUuid(this.#options.rng);
+    const memberId = member.memberId || randomUuid(this.#options.rng);
     const refused = checkNames(groupId, [memberId]);
     if (refused !== null) return refused;
     const shard = await this.#runtime.shardOf(groupId);

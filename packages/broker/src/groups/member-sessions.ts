@@ -3,7 +3,6 @@ import {
   failure,
   isFailure,
   isRetriable,
-  type Millis,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -13,23 +12,22 @@ import {
   type GroupReply,
   hasUpdate,
   type Image,
+  type LeaveGroup,
   staticLeaveEpoch,
 } from "@sordini/coordinators";
-import { memberGraceMs, memberTakeOverGraceMs } from "../limits.ts";
+import { memberGraceMs } from "../limits.ts";
 import type { MemberName, MemberSession, MemberEvents } from "./api.ts";
 
 // A member that keeps a session open to its coordinator does not need to poll for changes, and its
 // failure is noticed when its connection closes. Sessions only speed things up: the
-// group still makes every decision through ordinary heartbeats (docs/adr/0094).
-
-/** The prefix of these members' ids. It tells a new coordinator which members should reconnect. */
-export const sessionMemberPrefix = "sordini-session-";
+// group still makes every decision through ordinary heartbeats. A new coordinator has seen no
+// connection close, so it gives every member its session timeout (docs/design/sdk-groups.md).
 
 export interface MemberSessionsHost {
   readonly timers: Timers;
   /** Returns the latest image, including changes that have not committed yet. */
   readonly image: () => Image;
-  readonly execute: (command: ConsumerHeartbeat) => Promise<GroupReply | null>;
+  readonly execute: (command: ConsumerHeartbeat | LeaveGroup) => Promise<GroupReply | null>;
 }
 
 type Presence =
@@ -48,17 +46,6 @@ export class MemberSessions {
     this.#host = host;
   }
 
-  /** Starts a grace period for all session members, as some may have died with the old leader. */
-  takeOver(): void {
-    for (const [groupId, group] of this.#host.image().groups) {
-      if (group.type !== "consumer") continue;
-      for (const [memberId, { epoch }] of group.assignments) {
-        const isExpected = memberId.startsWith(sessionMemberPrefix) && epoch !== staticLeaveEpoch;
-        if (isExpected) this.#expect({ groupId, memberId }, memberTakeOverGraceMs);
-      }
-    }
-  }
-
   /** Registers a member's session, and ends its previous one. */
   open(member: MemberName, events: MemberEvents): MemberSession {
     const { groupId, memberId } = member;
@@ -73,7 +60,7 @@ export class MemberSessions {
         return group?.assignments.get(memberId)?.state === "stable";
       },
       close: () => {
-        if (this.#presenceOf(member) === presence) this.#expect(member, memberGraceMs);
+        if (this.#presenceOf(member) === presence) this.#expect(member);
       },
     };
   }
@@ -98,8 +85,8 @@ export class MemberSessions {
     for (const presence of all) end(presence, reason);
   }
 
-  #expect(member: MemberName, withinMs: Millis): void {
-    const timer = this.#host.timers.after(withinMs, () => void this.#removeMember(member));
+  #expect(member: MemberName): void {
+    const timer = this.#host.timers.after(memberGraceMs, () => void this.#removeMember(member));
     this.#set(member, { kind: "expected", timer });
   }
 
@@ -108,7 +95,7 @@ export class MemberSessions {
     const reply = await this.#host.execute(leaveOf(member, this.#host.image()));
     if (this.#presenceOf(member) !== presence) return;
     if (reply !== null && isFailure(reply) && isRetriable(reply.error)) {
-      return this.#expect(member, memberGraceMs);
+      return this.#expect(member);
     }
     const members = this.#groups.get(member.groupId);
     members?.delete(member.memberId);
@@ -132,9 +119,13 @@ function end(presence: Presence, reason: Failure): void {
   else presence.timer.cancel();
 }
 
-/** Builds the heartbeat with which the member leaves. A static member leaves only temporarily. */
-function leaveOf({ groupId, memberId }: MemberName, image: Image): ConsumerHeartbeat {
-  const instanceId = consumerGroupOf(image, groupId)?.members.get(memberId)?.instanceId ?? null;
+/** Builds the command with which the member leaves. A static member leaves only temporarily. */
+function leaveOf({ groupId, memberId }: MemberName, image: Image): ConsumerHeartbeat | LeaveGroup {
+  const member = consumerGroupOf(image, groupId)?.members.get(memberId);
+  if (member === undefined || member.classicMemberMetadata !== null) {
+    return { kind: "leaveGroup", groupId, members: [{ memberId, instanceId: null }] };
+  }
+  const { instanceId } = member;
   return {
     kind: "consumerHeartbeat",
     groupId,

@@ -1,17 +1,9 @@
-import {
-  type Clock,
-  type Failure,
-  failure,
-  type Millis,
-  type Timer,
-  type Timers,
-} from "@sordini/base";
+import { type Failure, failure, type Timer, type Timers } from "@sordini/base";
 import type { TransactionImage } from "@sordini/coordinators/transactions";
-import { producerGraceMs, producerTakeOverGraceMs } from "../limits.ts";
+import { producerGraceMs } from "../limits.ts";
 import type { ProducerSession, ProducerSessionEvents } from "./api.ts";
 
 export interface ProducerSessionsHost {
-  readonly clock: Clock;
   readonly timers: Timers;
   /** Returns the latest image, including changes that have not committed yet. */
   readonly image: () => TransactionImage;
@@ -29,20 +21,26 @@ export class ProducerSessions {
   readonly #sessions = new Map<string, ProducerSessionEvents>();
   /** The grace periods of the abandoned transactions, by transactional id. */
   readonly #abandoned = new Map<string, Timer>();
-  /** No transaction is aborted before this monotonic time. */
-  #takeOverEndMs: Millis = 0;
+  /** The ids whose producers have not connected since this broker became their coordinator. */
+  readonly #inherited = new Set<string>();
 
   constructor(host: ProducerSessionsHost) {
     this.#host = host;
   }
 
-  /** Gives all producers a longer grace period, because they must first find this coordinator. */
+  /**
+   * A new coordinator has seen no connection close, and cannot tell a busy producer from a dead
+   * one. Until a producer connects, only its transaction timeout applies.
+   */
   takeOver(): void {
-    this.#takeOverEndMs = this.#host.clock.monotonicMs() + producerTakeOverGraceMs;
+    for (const [transactionalId, { hasSession }] of this.#host.image().ids) {
+      if (hasSession) this.#inherited.add(transactionalId);
+    }
   }
 
   /** Registers the session of the producer that owns the id, and ends its previous one. */
   open(transactionalId: string, events: ProducerSessionEvents): ProducerSession {
+    this.#inherited.delete(transactionalId);
     const previous = this.#sessions.get(transactionalId);
     this.#sessions.set(transactionalId, events);
     this.updateGracePeriod(transactionalId);
@@ -71,7 +69,8 @@ export class ProducerSessions {
 
   /** Starts or cancels the id's grace period. Call it whenever the id's state may have changed. */
   updateGracePeriod(transactionalId: string): void {
-    const { clock, timers, image, onAbandoned } = this.#host;
+    if (this.#inherited.has(transactionalId)) return;
+    const { timers, image, onAbandoned } = this.#host;
     const metadata = image().ids.get(transactionalId);
     const needsSession = metadata?.state === "Ongoing" && metadata.hasSession;
     if (!needsSession || this.#sessions.has(transactionalId)) {
@@ -80,8 +79,7 @@ export class ProducerSessions {
       return;
     }
     if (this.#abandoned.has(transactionalId)) return;
-    const graceMs = Math.max(producerGraceMs, this.#takeOverEndMs - clock.monotonicMs());
-    const timer = timers.after(graceMs, () => {
+    const timer = timers.after(producerGraceMs, () => {
       this.#abandoned.delete(transactionalId);
       onAbandoned(transactionalId);
     });

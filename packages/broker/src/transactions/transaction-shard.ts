@@ -71,7 +71,6 @@ export class TransactionShard implements ShardHandler<TransactionTypes> {
     this.sessions.takeOver();
     if (image.usage.openTransactions === 0) return;
     for (const [transactionalId, metadata] of image.ids) {
-      if (metadata.state === "Ongoing") this.sessions.updateGracePeriod(transactionalId);
       if (!isPrepared(metadata)) continue;
       void this.#complete(transactionalId, pendingMarkersOf(image, transactionalId));
     }

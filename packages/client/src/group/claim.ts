@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { Fifo, type Millis } from "@sordini/base";
 import type { AssignedPartition } from "../consumer/assigned-partition.ts";
+import type { HandlerContext } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
 export interface GroupPartition extends TopicPartition {
@@ -27,8 +28,8 @@ export interface Progress {
 
 /**
  * A member's ownership of one partition, with the offset up to which processing has finished. A
- * partition that is reassigned to the member gets a new claim, so that work from the old claim can
- * never be committed.
+ * partition that is reassigned to the member gets a new claim, so that work from the old claim is
+ * committed only if `keepWorkOf` finds that safe.
  */
 export class Claim implements GroupPartition {
   readonly topic: string;
@@ -43,6 +44,12 @@ export class Claim implements GroupPartition {
   isAccepted = false;
   /** Output from this time or earlier may belong to an earlier claim on the partition. */
   earlierClaimsEndedMs: Millis = Number.NEGATIVE_INFINITY;
+  /**
+   * Whether the application can learn that the partition is lost, from `onLost` or a handler's
+   * signal. A handler that returns after the loss may then have given up, so it does not count.
+   */
+  isLossObserved = false;
+  readonly #firstAttempt = newContext(this, 1);
   /** Work in offset order. The first entry is always unfinished. */
   readonly #open = new Fifo<Work>();
   #offset: number;
@@ -95,6 +102,31 @@ export class Claim implements GroupPartition {
     this.#committed = progress;
   }
 
+  /** Returns the second argument of a handler. */
+  contextOf(attempt: number): HandlerContext {
+    return attempt === 1 ? this.#firstAttempt : newContext(this, attempt);
+  }
+
+  /**
+   * Continues after the finished work of a lost claim, if the partition is untouched. For example,
+   * the member had committed 10 and finished 14. If the group is still at 10, it continues at 15.
+   * Call it before the partition is fetched.
+   */
+  keepWorkOf(lost: Claim): void {
+    const { assigned } = this;
+    const { offset: committed, round } = lost.#committed;
+    const { offset } = lost;
+    if (lost.topicId !== this.topicId) return;
+    if (this.#committed.offset !== committed || this.#offset !== committed) return;
+    // After a seek or an offset reset, the records in between have not been processed.
+    if (lost.round !== round) return;
+    if (offset <= committed || offset > assigned.endOffset) return;
+    // With these epochs, the first fetch detects that the finished records were truncated.
+    assigned.moveTo(offset, lost.assigned.leaderEpoch);
+    assigned.epochs = lost.assigned.epochs.truncateTo(offset);
+    this.#offset = offset;
+  }
+
   open({ offset, nextOffset }: Pick<Work, "offset" | "nextOffset">): Work {
     const work = { claim: this, offset, nextOffset, isFinished: false, onPassed: null };
     this.#open.push(work);
@@ -102,6 +134,7 @@ export class Claim implements GroupPartition {
   }
 
   finish(work: Work): void {
+    if (this.isLossObserved && this.isReleased) return;
     work.isFinished = true;
     while (this.#open.first?.isFinished === true) {
       const passed = this.#open.shift() as Work;
@@ -123,4 +156,14 @@ export class Claim implements GroupPartition {
     this.#offset = offset;
     this.#round += 1;
   }
+}
+
+function newContext(claim: Claim, attempt: number): HandlerContext {
+  return {
+    attempt,
+    get signal() {
+      claim.isLossObserved = true;
+      return claim.released.signal;
+    },
+  };
 }

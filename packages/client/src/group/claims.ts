@@ -24,6 +24,8 @@ export interface ClaimsOptions {
    * the current record as finished.
    */
   readonly isLoop: boolean;
+  /** True if finished work is final. With transactions or manual commits, only a commit is. */
+  readonly keepsWork: boolean;
   readonly onChanged: () => void;
   /** Called after the member has released partitions, so that it can notify the coordinator. */
   readonly onReleased: () => void;
@@ -50,6 +52,8 @@ export class Claims {
   readonly #held = new Map<string, Claim>();
   /** Lost partitions for which `onLost` has not been called yet. */
   readonly #lost: Claim[] = [];
+  /** The last claim on each lost partition that has not come back, keyed by `partitionName`. */
+  readonly #previous = new Map<string, Claim>();
   #isSettled = false;
   #isIdle = false;
   #isLeaving = false;
@@ -98,10 +102,12 @@ export class Claims {
 
   /** Drops all partitions without waiting or committing, since others may already own them. */
   lose(reason: unknown): void {
-    const { commits, activeWork } = this.#options;
+    const { commits, activeWork, group, keepsWork } = this.#options;
     this.#targets = new Map();
     this.#isSettled = false;
     for (const claim of this.held) {
+      claim.isLossObserved ||= group.onLost !== undefined;
+      if (keepsWork) this.#previous.set(partitionName(claim), claim);
       this.#lost.push(claim);
       this.#drop(claim, reason);
     }
@@ -203,7 +209,11 @@ export class Claims {
   async #take(claims: readonly Claim[]): Promise<void> {
     const { iteration, activeWork } = this.#options;
     for (const claim of claims) {
-      this.#held.set(partitionName(claim), claim);
+      const name = partitionName(claim);
+      const previous = this.#previous.get(name);
+      if (previous !== undefined) claim.keepWorkOf(previous);
+      this.#previous.delete(name);
+      this.#held.set(name, claim);
       claim.earlierClaimsEndedMs = activeWork.lastReleaseMs;
       claim.assigned.pauses.add("rebalance");
     }

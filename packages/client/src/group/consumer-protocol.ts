@@ -1,9 +1,9 @@
 import { partitionKey, randomUuid } from "@sordini/base";
-import { apis, awaitMemberUpdate, openMemberSession } from "@sordini/wire";
+import { apis, awaitMemberUpdate } from "@sordini/wire";
 import { throwIfError } from "../cluster/coordinators.ts";
 import type { Response } from "../connection/request.ts";
 import type { SordiniError } from "../errors.ts";
-import { coordinatorCallMs, heartbeatMsMax, kafkaSessionTimeoutMs } from "../limits.ts";
+import { coordinatorCallMs, heartbeatMsMax, sessionTimeoutMsDefault } from "../limits.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import type { GroupPartition } from "./claim.ts";
 import type { CoordinatorChannel } from "./coordinator-channel.ts";
@@ -22,8 +22,7 @@ const quickPolling = { intervalMs: 200, forMs: 5_000 };
  */
 export class ConsumerProtocol implements GroupProtocol {
   /** Kafka does not report the session timeout, so a member of its groups assumes the default. */
-  sessionTimeoutMs = kafkaSessionTimeoutMs;
-  graceMs = Infinity;
+  sessionTimeoutMs = sessionTimeoutMsDefault;
   readonly #host: ProtocolHost;
   readonly #isSordini: boolean;
   #memberId: string;
@@ -45,10 +44,9 @@ export class ConsumerProtocol implements GroupProtocol {
 
   async open(channel: CoordinatorChannel): Promise<void> {
     if (!this.#isSordini) return;
-    const session = throwIfError(await channel.send(openMemberSession, this.#identity));
+    const session = await channel.bind(this.#memberId);
     this.#memberId = session.memberId;
     this.sessionTimeoutMs = session.sessionTimeoutMs;
-    this.graceMs = session.graceMs;
   }
 
   async heartbeat(channel: CoordinatorChannel): Promise<number> {
@@ -152,7 +150,8 @@ export class ConsumerProtocol implements GroupProtocol {
       const { hasUpdate } = throwIfError(await channel.connection.request(request));
       if (hasUpdate) this.#host.heartbeatSoon();
     } catch (error) {
-      channel.close(error as SordiniError);
+      channel.retire(error as SordiniError);
+      this.#host.heartbeatSoon();
     } finally {
       this.#isAwaitingUpdate = false;
     }

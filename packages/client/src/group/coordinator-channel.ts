@@ -1,25 +1,42 @@
 import { formatEndpoint } from "@sordini/base";
-import type { Api } from "@sordini/wire";
-import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
+import { type Api, openMemberSession } from "@sordini/wire";
+import { type CoordinatorContext, findCoordinator, throwIfError } from "../cluster/coordinators.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
 import type { Body, Response, VersionRange } from "../connection/request.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
-import { coordinatorCallMs, silentBrokerMs } from "../limits.ts";
+import {
+  coordinatorCallMs,
+  requestTimeoutMsMax,
+  sessionTimeoutMsDefault,
+  silentBrokerMs,
+} from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
+import { abortable } from "../waiting.ts";
 
 export interface CoordinatorChannelOptions extends CoordinatorContext {
   readonly groupId: string;
   readonly address: Address;
-  /** Called before the channel is closed because another broker is the coordinator now. */
+  /** Returns the member's session timeout, if it is known. */
+  readonly sessionTimeoutMs?: () => number | undefined;
+  /** Called before the channel is retired because another broker is the coordinator now. */
   readonly onReplaced: (coordinator: Address) => void;
-  /** Called once when the channel ends for any reason. It must not throw. */
+  /** Called once when the connection closes for any reason. It must not throw. */
   readonly onClosed: () => void;
 }
 
-/** A member's own connection to its coordinator, which closes when the coordinator is replaced. */
+/**
+ * A member's own connection to its coordinator. It is open, retired or closed. Closing a connection
+ * to which a member is bound tells Sordini that the member is dead. A bound channel that seems
+ * broken is therefore only retired, and its owner closes it once the next one is bound.
+ */
 export class CoordinatorChannel {
   readonly connection: BrokerConnection;
+  /** The id that was passed to `bind`, or null if the channel is not bound. */
+  boundMemberId: string | null = null;
+  /** How long the member keeps its partitions after the connection has closed. */
+  graceMs = Infinity;
+  readonly #retired = new AbortController();
   readonly #options: CoordinatorChannelOptions;
   readonly #ready = Promise.withResolvers<Capabilities>();
   #joinConnection: BrokerConnection | null = null;
@@ -38,7 +55,14 @@ export class CoordinatorChannel {
   }
 
   get isOpen(): boolean {
-    return !this.connection.isClosed;
+    return !this.connection.isClosed && !this.#retired.signal.aborted;
+  }
+
+  /** How long a request waits. The rest of the session is left for another connection. */
+  get timeoutMs(): number {
+    const { sessionTimeoutMs, brokers } = this.#options;
+    const shareMs = Math.ceil((sessionTimeoutMs?.() ?? sessionTimeoutMsDefault) / 3);
+    return Math.max(coordinatorCallMs, Math.min(shareMs, brokers.requestTimeoutMs));
   }
 
   /** A second connection for JoinGroup and SyncGroup, which would block heartbeats and commits. */
@@ -55,10 +79,28 @@ export class CoordinatorChannel {
     return this.#watch(this.#ready.promise);
   }
 
+  /** Binds a member to the connection on Sordini, which generates the id if it is empty. */
+  async bind(memberId: string): Promise<Response<typeof openMemberSession>> {
+    const { groupId } = this.#options;
+    this.boundMemberId = memberId;
+    const session = await this.send(openMemberSession, { groupId, memberId });
+    if (session.errorCode !== 0) this.boundMemberId = null;
+    this.graceMs = throwIfError(session).graceMs;
+    return session;
+  }
+
   /** Sends a request that the coordinator responds to without waiting for other members. */
   send<A extends Api>(api: A, body: Body<A>, versions: VersionRange = {}): Promise<Response<A>> {
-    const request = { api, body, timeoutMs: coordinatorCallMs, ...versions };
+    // The connection would close on its own timeout, so `#watch` times a bound channel.
+    const timeoutMs = this.boundMemberId === null ? this.timeoutMs : requestTimeoutMsMax;
+    const request = { api, body, timeoutMs, ...versions };
     return this.#watch(this.connection.request(request));
+  }
+
+  /** Stops using the channel, and rejects its requests. Only a bound one stays connected. */
+  retire(reason: SordiniError): void {
+    if (this.boundMemberId === null) this.close(reason);
+    this.#retired.abort(reason);
   }
 
   close(reason: SordiniError): void {
@@ -66,7 +108,7 @@ export class CoordinatorChannel {
   }
 
   /** Checks for a new coordinator, since a frozen or isolated one cannot report its successor. */
-  async closeIfReplaced(): Promise<void> {
+  async retireIfReplaced(): Promise<void> {
     const { groupId, address, brokers } = this.#options;
     const target = formatEndpoint(address);
     brokers.avoid([address]);
@@ -74,16 +116,25 @@ export class CoordinatorChannel {
     const found = await findCoordinator(this.#options, { groupId }).catch(() => address);
     if (formatEndpoint(found) === target || !this.isOpen) return;
     this.#options.onReplaced(found);
-    this.close(new TimeoutError(`The group coordinator at ${target} is not responding`));
+    this.#giveUp();
   }
 
+  #giveUp(): void {
+    const target = formatEndpoint(this.#options.address);
+    this.retire(new TimeoutError(`The group coordinator at ${target} is not responding`));
+  }
+
+  /** Counts ticks instead of reading the clock, so that a blocked event loop is not silence. */
   #watch<Result>(pending: Promise<Result>): Promise<Result> {
     const { timers } = this.#options.runtime;
+    let silentMs = 0;
     const onSilence = (): void => {
+      silentMs += silentBrokerMs;
+      if (this.boundMemberId !== null && silentMs >= this.timeoutMs) return this.#giveUp();
       timer = timers.after(silentBrokerMs, onSilence);
-      void this.closeIfReplaced();
+      void this.retireIfReplaced();
     };
     let timer = timers.after(silentBrokerMs, onSilence);
-    return pending.finally(() => timer.cancel());
+    return abortable(pending, this.#retired.signal).finally(() => timer.cancel());
   }
 }

@@ -4,7 +4,7 @@ import { checkOffsetToCommit } from "../cluster/offset-commits.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
-import { attemptTimeoutMsMax, waitingAfterMs } from "../limits.ts";
+import { attemptTimeoutMsMax, coordinatorCallMs, waitingAfterMs } from "../limits.ts";
 import { checkArray, invalid } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -67,6 +67,9 @@ export class Membership {
   #isHanging = false;
   /** Whether the loop was processing a record when the member started to leave. */
   #hasDroppedWork = false;
+  #watchedAtMs: Millis = 0;
+  /** When the process last continued after a long freeze. */
+  #resumedAtMs: Millis = 0;
   #yieldAtMs: Millis = 0;
 
   constructor(options: MembershipOptions) {
@@ -108,6 +111,7 @@ export class Membership {
       ...options,
       iteration: this.iteration,
       starts: this.#starts,
+      keepsWork: group.autoCommitMs !== false && options.transactions === undefined,
       commits: options.transactions ?? commits,
       activeWork: this.activeWork,
       hooks: this.#hooks,
@@ -180,6 +184,7 @@ export class Membership {
     }
     if (this.iteration.isOver) return;
     this.#sessionLoop = this.#session.run().catch((error: unknown) => this.#abandon(error));
+    this.#watchedAtMs = this.#nowMs;
     void this.#every(Math.min(waitingAfterMs, maxProcessingMs), () => this.#watch());
     if (autoCommitMs === false || this.#options.transactions !== undefined) return;
     void this.#every(autoCommitMs, () => this.#autoCommit());
@@ -284,6 +289,11 @@ export class Membership {
     this.#isDone = true;
     this.#session.leave({ keepsAssignment: !this.#isHanging });
     await within(this.#runtime, this.#sessionLoop, attemptTimeoutMsMax);
+    // Kafka would wait a whole session for a member that gave up on a slow coordinator.
+    if (this.#session.isHealthy) {
+      const ended = Promise.race([this.#sessionLoop, this.#overdue.promise]);
+      await within(this.#runtime, ended, coordinatorCallMs);
+    }
     const left = new SordiniError("CLIENT_CLOSED", "The consumer has left its group");
     this.#ending.abort(left);
     this.#commits.failAll(left);
@@ -334,7 +344,11 @@ export class Membership {
     const { maxProcessingMs } = this.#options.group;
     const stuck: Stuck[] = [...(this.#session.failures?.stuck ?? [])];
     const busy = this.#longestRunning();
-    const tookMs = this.#nowMs - (busy?.sinceMs ?? 0);
+    // A handler that was frozen with its process has had no chance to finish, so its time restarts.
+    const lateMs = this.#nowMs - this.#watchedAtMs - waitingAfterMs;
+    if (lateMs > maxProcessingMs / 2) this.#resumedAtMs = this.#nowMs;
+    this.#watchedAtMs = this.#nowMs;
+    const tookMs = this.#nowMs - Math.max(busy?.sinceMs ?? 0, this.#resumedAtMs);
     if (busy !== null && (busy.isWaitedFor || tookMs > maxProcessingMs / 2)) {
       const { name, topicPartition, sinceMs } = busy;
       const message =

@@ -1,5 +1,5 @@
 import type { SordiniError } from "../errors.ts";
-import { leaseMsMax, requestTimeoutMsMax } from "../limits.ts";
+import { requestTimeoutMsMax, revocationMarginMs } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import type { GroupPartition } from "./claim.ts";
@@ -41,8 +41,6 @@ export interface GroupProtocol {
   /** Undefined until the member has joined. */
   readonly member: MemberIdentity | undefined;
   readonly sessionTimeoutMs: number;
-  /** How long the member keeps its partitions after its connection has closed. */
-  readonly graceMs: number;
   /** Called first on each new channel. */
   open?(channel: CoordinatorChannel): Promise<void>;
   /** Joins the group or stays in it. Resolves to the milliseconds until the next call. */
@@ -57,5 +55,5 @@ export interface GroupProtocol {
 
 /** Allows for the current record, plus the hook and the commit. */
 export function rebalanceTimeoutMsOf({ maxProcessingMs }: GroupSettings): number {
-  return Math.ceil(Math.min(maxProcessingMs + leaseMsMax, requestTimeoutMsMax));
+  return Math.ceil(Math.min(maxProcessingMs + revocationMarginMs, requestTimeoutMsMax));
 }

@@ -5,7 +5,7 @@ import { type CoordinatorContext, findCoordinator } from "../cluster/coordinator
 import type { Capabilities } from "../connection/capabilities.ts";
 import { SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
-import { instanceReleaseMs, kafkaInstanceReleaseMs, leaseMsMax } from "../limits.ts";
+import { instanceReleaseMarginMs, leaseMsMin } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import type { MemberIdentity } from "../types/group.ts";
 import { Wait } from "../wait-reporter.ts";
@@ -27,6 +27,9 @@ export interface SessionOptions extends CoordinatorContext, Member {
   readonly onFenced: (error: SordiniError) => void;
 }
 
+/** A session expires after about this many attempts. */
+const retiredChannelsMax = 3;
+
 const fencingErrors: ReadonlySet<string> = new Set([
   "UNKNOWN_MEMBER_ID",
   "FENCED_MEMBER_EPOCH",
@@ -42,7 +45,7 @@ const rebalanceErrors: ReadonlySet<string> = new Set([
 
 /**
  * Sends a member's heartbeats and commits to its current coordinator, one at a time, and retries
- * each until it gets a response (docs/adr/0094).
+ * each until it gets a response (docs/design/sdk-groups.md).
  */
 export class Session {
   readonly #options: SessionOptions;
@@ -51,6 +54,8 @@ export class Session {
   /** Null until the first connection has shown what the coordinator supports. */
   #protocol: GroupProtocol | null = null;
   #channel: CoordinatorChannel | null = null;
+  /** Earlier channels, which stay connected until the member is bound to another one. */
+  readonly #retired: CoordinatorChannel[] = [];
   /**
    * The address of the last channel. A reconnect tries it first, because the coordinator's grace
    * period for a lost connection is too short for a lookup.
@@ -61,7 +66,7 @@ export class Session {
   #isHeartbeatDue = true;
   /** When the last accepted heartbeat was sent. Null if the member has never joined. */
   #lastHeartbeatMs: Millis | null = null;
-  /** Until this time, the coordinator will not reassign the member's partitions. */
+  /** Until this time, the member may start new work. */
   leaseUntilMs: Millis = Number.NEGATIVE_INFINITY;
   /** The current series of failures, or null while the session is healthy. */
   failures: Wait | null = null;
@@ -79,12 +84,18 @@ export class Session {
       heartbeatSoon: () => this.heartbeatSoon(),
     };
     options.signal.addEventListener("abort", () => {
+      this.#closeRetired();
       this.#channel?.close(options.signal.reason as SordiniError);
     });
   }
 
   get member(): MemberIdentity | undefined {
     return this.#protocol?.member;
+  }
+
+  /** Whether the coordinator is connected, and no request to it is being retried. */
+  get isHealthy(): boolean {
+    return this.#channel?.isOpen === true && this.failures === null;
   }
 
   /** Joins the group and runs until the member leaves. Rejects with a fatal error. */
@@ -146,14 +157,16 @@ export class Session {
     const address = this.#address ?? (await findCoordinator(this.#options, { groupId }));
     this.#options.signal.throwIfAborted();
     this.#address = null;
-    const channel = new CoordinatorChannel({
+    if (this.#channel?.connection.isClosed === false) this.#retired.push(this.#channel);
+    if (this.#retired.length > retiredChannelsMax) this.#retired.shift()?.connection.close();
+    const channel: CoordinatorChannel = new CoordinatorChannel({
       ...this.#options,
       groupId,
       address,
+      sessionTimeoutMs: () => this.#protocol?.sessionTimeoutMs,
       onReplaced: (coordinator) => (this.#address = coordinator),
       onClosed: () => {
-        const graceMs = this.#protocol?.graceMs ?? 0;
-        this.leaseUntilMs = Math.min(this.leaseUntilMs, this.#nowMs + graceMs);
+        this.leaseUntilMs = Math.min(this.leaseUntilMs, this.#nowMs + channel.graceMs);
         this.heartbeatSoon();
       },
     });
@@ -163,12 +176,18 @@ export class Session {
       this.#protocol ??= this.#chooseProtocol(capabilities);
       await this.#protocol.open?.(channel);
     } catch (error) {
-      channel.close(error as SordiniError);
+      channel.retire(error as SordiniError);
       throw error;
     }
+    this.#closeRetired();
+    this.#isHeartbeatDue = true;
     this.#address = address;
     const fields = { group: groupId, address: formatEndpoint(address) };
     this.#options.runtime.log?.info(fields, "Connected to the group coordinator");
+  }
+
+  #closeRetired(): void {
+    for (const { connection } of this.#retired.splice(0)) connection.close();
   }
 
   /** Kafka 3.9 announces ConsumerGroupHeartbeat but refuses it, so the feature level decides. */
@@ -195,8 +214,10 @@ export class Session {
 
   async #heartbeat(channel: CoordinatorChannel, protocol: GroupProtocol): Promise<void> {
     this.#isHeartbeatDue = false;
-    const intervalMs = await protocol.heartbeat(channel);
-    this.#heartbeatAtMs = this.#nowMs + Math.min(intervalMs, this.#leaseMs / 2);
+    const sentMs = this.#nowMs;
+    const intervalMs = Math.min(await protocol.heartbeat(channel), this.#leaseMs / 2);
+    // After a late response, the next heartbeat is urgent. The short pause lets a commit go first.
+    this.#heartbeatAtMs = Math.max(sentMs + intervalMs, this.#nowMs + intervalMs / 10);
   }
 
   async #commit(channel: CoordinatorChannel, member: MemberIdentity, commit: Commit) {
@@ -237,19 +258,19 @@ export class Session {
     if (isMember && silentMs >= this.#sessionTimeoutMs) this.#fenced(error);
   }
 
-  /** Closes the channel if the error shows that it no longer leads to the coordinator. */
+  /** Retires the channel if the error shows that it no longer leads to the coordinator. */
   #checkChannel(error: SordiniError): void {
     const { code } = error;
     if (this.#channel?.isOpen !== true) return;
-    if (code === "COORDINATOR_NOT_AVAILABLE") void this.#channel.closeIfReplaced();
+    if (code === "COORDINATOR_NOT_AVAILABLE") void this.#channel.retireIfReplaced();
     if (code === "NOT_COORDINATOR") this.#address = null;
-    if (code === "NOT_COORDINATOR" || code === "NETWORK_EXCEPTION") this.#channel.close(error);
+    if (code === "NOT_COORDINATOR" || code === "NETWORK_EXCEPTION") this.#channel.retire(error);
   }
 
   #retryTimeoutMs(error: SordiniError): number {
-    // The previous process of this static member may have died only moments ago.
+    // The previous process of this static member may have died without closing its connection.
     if (error.code === "UNRELEASED_INSTANCE_ID") {
-      return this.#protocol?.graceMs === Infinity ? kafkaInstanceReleaseMs : instanceReleaseMs;
+      return this.#sessionTimeoutMs + instanceReleaseMarginMs;
     }
     if (isFatal(error)) return 0;
     return this.#lastHeartbeatMs === null ? this.#options.brokers.requestTimeoutMs : Infinity;
@@ -275,8 +296,9 @@ export class Session {
     return this.#protocol?.sessionTimeoutMs ?? 0;
   }
 
+  /** Work starts only early in the session, so that it can block the event loop for the rest. */
   get #leaseMs(): number {
-    return Math.min(this.#sessionTimeoutMs, leaseMsMax);
+    return Math.min(this.#sessionTimeoutMs, Math.max(leaseMsMin, this.#sessionTimeoutMs / 4));
   }
 
   get #nowMs(): Millis {

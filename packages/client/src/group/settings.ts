@@ -32,6 +32,7 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
   }
   checkTypes(options, { onAssigned: is.callback, onRevoked: is.callback, onLost: is.callback });
   checkNumbers({ maxProcessingMs }, { maxProcessingMs: 1 });
+  checkSessionTimeout(options);
   if (autoCommitMs !== false) checkNumbers({ autoCommitMs }, { autoCommitMs: 1 });
   for (const name of ["group", "instanceId"] as const) {
     const length = options[name]?.length ?? 1;
@@ -44,4 +45,14 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
 
 export function needsGroup(feature: string): SordiniError {
   return invalid(`${feature} requires a consumer group: client.consumer({ group: "..." })`);
+}
+
+function checkSessionTimeout({ sessionTimeoutMs, groupProtocol }: GroupOptions): void {
+  if (sessionTimeoutMs === undefined) return;
+  checkNumbers({ sessionTimeoutMs }, { sessionTimeoutMs: 1 });
+  if (groupProtocol === "classic") return;
+  throw invalid(
+    'sessionTimeoutMs requires groupProtocol: "classic". With the consumer protocol (KIP-848), ' +
+      "set consumer.session.timeout.ms in the group's configuration on the brokers",
+  );
 }

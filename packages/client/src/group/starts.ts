@@ -29,7 +29,7 @@ export interface StartSearch {
 /** Finds the start offsets of a member's newly assigned partitions. */
 export class Starts {
   readonly #options: StartsOptions;
-  /** The partition count of each topic id at the time the member joined. */
+  /** By topic id, the partition counts of the topics that were new to the group at the join. */
   readonly #sizes = new Map<string, number>();
 
   constructor(options: StartsOptions) {
@@ -38,13 +38,21 @@ export class Starts {
 
   /** Must run before the member joins. Rejects if a subscribed topic does not exist. */
   async prepare(context: LeadersContext): Promise<void> {
-    const { subscription, settings } = this.#options;
+    const { groupId, subscription, settings } = this.#options;
     const topics = [...subscription.topics.keys()];
     await partitionsOf(context, topics, settings.from);
     if (settings.from !== "latest") return;
     const pending = subscription.pattern === "" ? namedTopics(context, topics) : allTopics(context);
-    for (const { topicId, partitions } of await abortable<Sizes>(pending, context.signal)) {
-      this.#sizes.set(topicId, partitions.length);
+    const all = await abortable<Sizes>(pending, context.signal);
+    const subscribed = all.filter(({ name }) => subscription.includes(name));
+    const partitions = subscribed.flatMap(({ name: topic, topicId, partitions: { length } }) =>
+      Array.from({ length }, (_, partition) => ({ topic, topicId, partition })),
+    );
+    // After the join, the first commits of members that start together would look like history.
+    const stored = await fetchCommitted(context, { groupId, partitions, requireStable: false });
+    const known = new Set(stored.filter(({ offset }) => offset >= 0).map(({ topic }) => topic));
+    for (const topic of subscribed) {
+      if (!known.has(topic.name)) this.#sizes.set(topic.topicId, topic.partitions.length);
     }
   }
 
@@ -104,7 +112,7 @@ export class Starts {
   #startOf({ topicId, partition, offset }: GroupPartition & { offset: number }): StartPosition {
     if (offset >= 0) return offset;
     const { from } = this.#options.settings;
-    // A partition created after the member joined holds only records newer than "latest".
+    // A partition created after the group began to read holds only records newer than "latest".
     const isNew = from === "latest" && partition >= (this.#sizes.get(topicId) ?? 0);
     return isNew || offset === offsetKinds.earliest ? "earliest" : from;
   }
@@ -123,7 +131,11 @@ function applyOrigin(committed: Committed, clusterId: string) {
   return { ...committed, epochs: isFirstEpoch ? [{ epoch: 0, start: 0 }] : (origin?.epochs ?? []) };
 }
 
-type Sizes = readonly { readonly topicId: string; readonly partitions: readonly unknown[] }[];
+type Sizes = readonly {
+  readonly name: string;
+  readonly topicId: string;
+  readonly partitions: readonly unknown[];
+}[];
 
 /** Members that start together share one refresh. If it fails, cached metadata is used. */
 async function namedTopics({ metadata }: LeadersContext, names: readonly string[]) {
@@ -134,5 +146,5 @@ async function namedTopics({ metadata }: LeadersContext, names: readonly string[
 async function allTopics({ brokers }: LeadersContext) {
   const options = { isReadOnly: true };
   const { topics } = await brokers.request(apis.metadata, { topics: null }, options);
-  return topics.map((topic) => ({ ...topic, topicId: topicIdOf(topic) }));
+  return topics.map((topic) => ({ ...topic, name: topic.name ?? "", topicId: topicIdOf(topic) }));
 }

@@ -146,7 +146,7 @@ export class Runner<Output> {
     for (let attempt = 1; !claim.isRevoked && claim.round === round; attempt++) {
       membership.activeWork.begin(work);
       try {
-        const context = { attempt, signal: claim.released.signal };
+        const context = claim.contextOf(attempt);
         return processor.finish(work, await this.#handle(record, context));
       } catch (error) {
         const isLast = attempt >= attempts || !isRetriable(error);

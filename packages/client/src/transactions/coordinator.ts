@@ -99,7 +99,8 @@ export class CoordinatorClient {
     const request = {
       api: producerSession,
       body: { transactionalId, ...producer },
-      timeoutMs: coordinatorCallMs,
+      // A timeout closes the connection, which aborts the open transaction.
+      timeoutMs: coordinatorCallMs + this.#options.brokers.requestTimeoutMs,
     };
     const poll = () => connection.request(request).then(throwIfError);
     try {

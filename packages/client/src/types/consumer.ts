@@ -129,8 +129,8 @@ export interface PartitionPosition extends TopicPartition {
 export interface ConsumerOptions extends GroupOptions {
   /**
    * Where to start reading. Default: "latest". In a group, this applies only to partitions without
-   * a committed offset, including ones added while no member was running. Use "earliest" if no
-   * record may be skipped.
+   * a committed offset, and "latest" only to topics in which the group has no offset at all.
+   * Partitions that are added later are therefore read from their beginning.
    */
   readonly from?: StartPosition;
   /**

@@ -56,6 +56,12 @@ export interface GroupOptions {
    */
   readonly maxProcessingMs?: number;
   /**
+   * How long the group waits for this consumer while it is silent, for example because its event
+   * loop is blocked. Requires `groupProtocol: "classic"`: with KIP-848, the group's
+   * `consumer.session.timeout.ms` applies instead. Default: 45 s.
+   */
+  readonly sessionTimeoutMs?: number;
+  /**
    * Called before the first record of newly assigned partitions. You can `seek` here. A loop
    * processes no records while this hook runs.
    */
@@ -67,8 +73,8 @@ export interface GroupOptions {
   readonly onRevoked?: RebalanceHook;
   /**
    * Called when partitions were lost without a revocation, for example after a network failure or
-   * an event-loop stall of several seconds. Uncommitted records are delivered again. The consumer
-   * rejoins automatically.
+   * an event-loop stall beyond the session timeout. Uncommitted records may be delivered again.
+   * The consumer rejoins automatically.
    */
   readonly onLost?: RebalanceHook;
 }

@@ -1,8 +1,7 @@
-import { type Failure, failure, type Timer, type Timers } from "@sordini/base";
+import { type Failure, failure } from "@sordini/base";
 import type { MemberEvents, MemberSession } from "@sordini/broker";
-import { memberSilenceMsMax } from "../limits.ts";
 
-/** The group member that the SDK has bound to a connection, if any (docs/adr/0094). */
+/** The group member that the SDK has bound to a connection, if any (docs/design/sdk-groups.md). */
 export class BoundMember implements MemberEvents {
   /** Whether the coordinator has had an update since the member's last heartbeat began. */
   hasUpdate = false;
@@ -11,16 +10,8 @@ export class BoundMember implements MemberEvents {
    * that a delayed one cannot overtake those on the member's next connection.
    */
   ended: Failure | null = null;
-  readonly #timers: Timers;
-  readonly #isThrottled: () => boolean;
   #session: MemberSession | null = null;
-  #silenceTimer: Timer | null = null;
   #wake: (() => void) | null = null;
-
-  constructor(timers: Timers, isThrottled: () => boolean) {
-    this.#timers = timers;
-    this.#isThrottled = isThrottled;
-  }
 
   get isBound(): boolean {
     return this.#session !== null;
@@ -32,13 +23,11 @@ export class BoundMember implements MemberEvents {
 
   bind(session: MemberSession): void {
     this.#session = session;
-    if (this.ended === null) this.#restartSilenceTimer();
-    else session.close();
+    if (this.ended !== null) session.close();
   }
 
   onHeartbeat(): void {
     this.hasUpdate = false;
-    if (this.isBound && this.ended === null) this.#restartSilenceTimer();
   }
 
   /** Calls back when there is an update or the session has ended. Replaces the last callback. */
@@ -56,16 +45,7 @@ export class BoundMember implements MemberEvents {
   onEnded({ message }: Pick<Failure, "message">): void {
     if (this.ended !== null) return;
     this.ended = failure("NETWORK_EXCEPTION", message);
-    this.#silenceTimer?.cancel();
     this.#session?.close();
     this.#wake?.();
-  }
-
-  #restartSilenceTimer(): void {
-    this.#silenceTimer?.cancel();
-    this.#silenceTimer = this.#timers.after(memberSilenceMsMax, () => {
-      if (this.#isThrottled()) this.#restartSilenceTimer();
-      else this.onEnded({ message: "The member has stopped sending heartbeats" });
-    });
   }
 }

@@ -2,7 +2,7 @@ import { errorCode, type Failure, failure } from "@sordini/base";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { txnOffsetCommit } from "../../src/handlers/28-txn-offset-commit.ts";
 import { producerSessionHandler } from "../../src/handlers/private/producer-session.ts";
-import { producerPollMs, producerSilenceMsMax } from "../../src/limits.ts";
+import { producerPollMs } from "../../src/limits.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -24,16 +24,15 @@ function connect({ isClosed = false } = {}) {
   return { session, send: () => producerSessionHandler.handle({}, context as never) };
 }
 
-test("a session lasts while its requests continue, and no longer", async () => {
+test("a session outlasts silence, which is left to the transaction timeout", async () => {
   const { session, send } = connect();
   for (let count = 0; count < 10; count++) {
     const response = send();
     await vi.advanceTimersByTimeAsync(producerPollMs);
     expect(await response).toEqual({ errorCode: 0 });
   }
+  await vi.advanceTimersByTimeAsync(60_000);
   expect(session.close).not.toHaveBeenCalled();
-  await vi.advanceTimersByTimeAsync(producerSilenceMsMax);
-  expect(session.close).toHaveBeenCalledOnce();
 });
 
 test("fencing between two requests is reported to the second", async () => {

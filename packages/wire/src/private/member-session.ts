@@ -7,7 +7,7 @@ const outcome = {
   errorMessage: string({ nullable: true, default: null }),
 };
 
-/** Binds a member of a consumer group (KIP-848) to this connection (docs/adr/0094). */
+/** Binds a group member of either protocol to this connection (docs/design/sdk-groups.md). */
 export const openMemberSession = api({
   key: firstPrivateNumber + 1,
   name: "OpenMemberSession",

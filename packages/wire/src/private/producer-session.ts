@@ -4,7 +4,7 @@ import { firstPrivateNumber, int16, int64, string } from "../schema.ts";
 /**
  * Tells the coordinator that a transactional producer is alive (docs/adr/0092). The first request
  * binds the producer to the connection. Each later one waits a few seconds, or until the session
- * ends with an error. The session also ends when the connection closes or the requests stop.
+ * ends with an error. The session also ends when the connection closes.
  */
 export const producerSession = api({
   key: firstPrivateNumber + 3,

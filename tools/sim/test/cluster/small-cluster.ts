@@ -72,8 +72,10 @@ export class SmallCluster {
   }
 
   /** Runs until the condition holds. Rejects after one virtual minute. */
-  async until(condition: () => boolean): Promise<void> {
-    if (condition() || (await this.world.run(this.world.nowMs + 60_000, condition))) return;
-    throw new Error(`the condition did not hold within a virtual minute: ${condition.toString()}`);
+  async until(condition: () => boolean, withinMs = 60_000): Promise<void> {
+    if (condition() || (await this.world.run(this.world.nowMs + withinMs, condition))) return;
+    throw new Error(
+      `the condition did not hold in ${withinMs} virtual ms: ${condition.toString()}`,
+    );
   }
 }

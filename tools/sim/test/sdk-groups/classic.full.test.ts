@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { orders, withCluster } from "./fixture.ts";
 
-const classic = { groupProtocol: "classic" } as const;
+const classic = { groupProtocol: "classic", sessionTimeoutMs: 10_000 } as const;
 
 test.each([
   ["uniform", ["assigned 4", "revoked 2"]],
@@ -18,11 +18,11 @@ test.each([
 );
 
 test(
-  "a member reads and commits while its JoinGroup waits for a dead member",
+  "a member reads and commits while its JoinGroup waits for a silent member",
   withCluster(2, async (fixture) => {
     const [member, dead] = [fixture.reader(classic), fixture.reader(classic)];
     await fixture.untilEachHas(1, member, dead);
-    fixture.kill(dead);
+    dead.process.pause();
     const next = fixture.reader(classic);
     await fixture.process.sleep(7_000);
     await fixture.send(2);

@@ -97,13 +97,13 @@ export class GroupFixture {
   }
 
   /** Waits for the condition, and resolves to the elapsed virtual milliseconds. */
-  async until(condition: () => boolean): Promise<number> {
-    for (let ms = 0; ms < 20_000; ms += 5) {
+  async until(condition: () => boolean, withinMs = 20_000): Promise<number> {
+    for (let ms = 0; ms < withinMs; ms += 5) {
       if (condition()) return ms;
       await this.process.sleep(5);
     }
     throw new Error(
-      `the condition did not hold within 20 virtual seconds: ${condition.toString()}`,
+      `the condition did not hold within ${withinMs} virtual ms: ${condition.toString()}`,
     );
   }
 
@@ -120,12 +120,16 @@ export function ordersPartition(partition: number) {
 export function withCluster(
   partitions: number,
   body: (withCluster: GroupFixture) => Promise<void>,
+  withinMs?: number,
 ) {
   return async (): Promise<void> => {
     const small = await SmallCluster.started();
     const fixture = new GroupFixture(small, partitions);
     let isOver = false;
     const finished = fixture.create(orders.name, partitions).then(() => body(fixture));
-    await Promise.all([finished.finally(() => (isOver = true)), small.until(() => isOver)]);
+    await Promise.all([
+      finished.finally(() => (isOver = true)),
+      small.until(() => isOver, withinMs),
+    ]);
   };
 }

@@ -40,12 +40,10 @@ test(
 );
 
 test(
-  "a session ends if its connection stays open without heartbeats",
+  "a poll ends without an update, so that a silent connection becomes idle",
   withCluster(1, async (fixture) => {
     const send = await connect(fixture);
     await send(openMemberSession, member);
-    expect((await send(awaitMemberUpdate, {})).errorMessage).toContain(
-      "stopped sending heartbeats",
-    );
+    expect(await send(awaitMemberUpdate, {})).toMatchObject({ errorCode: 0, hasUpdate: false });
   }),
 );

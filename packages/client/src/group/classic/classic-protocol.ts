@@ -4,11 +4,7 @@ import { throwIfError } from "../../cluster/coordinators.ts";
 import { indexByPartition, partitionName } from "../../cluster/topic-partitions.ts";
 import type { Body, Response } from "../../connection/request.ts";
 import { errorOf, SordiniError } from "../../errors.ts";
-import {
-  classicHeartbeatMs,
-  classicSessionTimeoutMs,
-  kafkaSessionTimeoutMs,
-} from "../../limits.ts";
+import { classicHeartbeatMs, sessionTimeoutMsDefault } from "../../limits.ts";
 import type { MemberIdentity } from "../../types/group.ts";
 import type { TopicPartition } from "../../types/topic.ts";
 import type { CoordinatorChannel } from "../coordinator-channel.ts";
@@ -40,8 +36,7 @@ const secondRoundMs = 3 * classicHeartbeatMs;
  * Their responses are processed in `heartbeat`, so the generation never changes during a commit.
  */
 export class ClassicProtocol implements GroupProtocol {
-  readonly graceMs = Infinity;
-  sessionTimeoutMs: number;
+  readonly sessionTimeoutMs: number;
   readonly #host: ProtocolHost;
   readonly #assignors: readonly string[];
   #memberId = "";
@@ -61,16 +56,25 @@ export class ClassicProtocol implements GroupProtocol {
   #rejoinAtMs = Infinity;
 
   constructor(host: ProtocolHost) {
-    const { assignor = "uniform", instanceId } = host.group;
+    const { assignor = "uniform", sessionTimeoutMs = sessionTimeoutMsDefault } = host.group;
     this.#host = host;
     this.#assignors = assignor === "uniform" ? assignorNames : ["range"];
-    // A static member's session must outlast its restart.
-    this.sessionTimeoutMs =
-      instanceId === undefined ? classicSessionTimeoutMs : kafkaSessionTimeoutMs;
+    this.sessionTimeoutMs = sessionTimeoutMs;
   }
 
   get member(): MemberIdentity | undefined {
     return this.#generation > 0 ? { id: this.#memberId, epoch: this.#generation } : undefined;
+  }
+
+  /** On Sordini, binds the member once it has an id. A static member outlasts its connection. */
+  async open(channel: CoordinatorChannel): Promise<void> {
+    const isStatic = this.#host.group.instanceId !== undefined;
+    if (isStatic || channel.connection.capabilities?.isSordini !== true) return;
+    if (this.#memberId === "" || this.#memberId === channel.boundMemberId) return;
+    if (channel.boundMemberId !== null) {
+      throw new SordiniError("NETWORK_EXCEPTION", "A new member id needs a new connection");
+    }
+    await channel.bind(this.#memberId);
   }
 
   async heartbeat(channel: CoordinatorChannel): Promise<number> {
@@ -80,6 +84,7 @@ export class ClassicProtocol implements GroupProtocol {
       this.#step = null;
       await finish(channel);
     }
+    await this.open(channel);
     if (topics.isStale) await topics.refresh(channel);
     const sentMs = this.#nowMs;
     await this.#sendHeartbeat(channel);
@@ -171,10 +176,6 @@ export class ClassicProtocol implements GroupProtocol {
     if (code === "NONE" || code === "MEMBER_ID_REQUIRED") this.#memberId = memberId;
     if (code === "UNKNOWN_MEMBER_ID") this.#memberId = "";
     if (code === "MEMBER_ID_REQUIRED" || code === "REBALANCE_IN_PROGRESS") return false;
-    if (code === "INVALID_SESSION_TIMEOUT" && this.sessionTimeoutMs !== kafkaSessionTimeoutMs) {
-      this.sessionTimeoutMs = kafkaSessionTimeoutMs;
-      return false;
-    }
     throwIfError({ errorCode, errorMessage: this.#explain(code) });
     this.#isCooperative = protocolName === cooperativeSticky;
     const hasMissedGeneration = this.#joinCount > 1 && generationId > this.#generation + 1;
@@ -193,6 +194,12 @@ export class ClassicProtocol implements GroupProtocol {
 
   #explain(code: string): string {
     const subject = `Cannot join group "${this.#host.group.group}"`;
+    if (code === "INVALID_SESSION_TIMEOUT") {
+      return (
+        `${subject}: sessionTimeoutMs is ${this.sessionTimeoutMs}, but must be between the ` +
+        "brokers' group.min.session.timeout.ms and group.max.session.timeout.ms"
+      );
+    }
     if (code !== "INCONSISTENT_GROUP_PROTOCOL") return `${subject}: the broker returned ${code}`;
     return `${subject}: its members must be consumers that support ${this.#assignors.join(" or ")}`;
   }
@@ -257,7 +264,7 @@ export class ClassicProtocol implements GroupProtocol {
     this.#step = step;
     const response = channel.joinConnection.request({
       ...request,
-      timeoutMs: this.sessionTimeoutMs,
+      timeoutMs: 2 * channel.timeoutMs,
     });
     const onEnded = (): void => {
       step.finish = async (current) => onResponse(await response, current);

@@ -1,6 +1,7 @@
 import { failure, isFailure } from "@sordini/base";
 import { memberGraceMs, type MemberSession } from "@sordini/broker";
 import { awaitMemberUpdate, openMemberSession } from "@sordini/wire";
+import { memberPollMs } from "../../limits.ts";
 import { outcomeOf } from "../../translate/outcome.ts";
 import { handler } from "../handler.ts";
 
@@ -29,12 +30,14 @@ export const awaitMemberUpdateHandler = handler({
   api: awaitMemberUpdate,
   versions: [0, 0],
   operations: [],
-  async handle(_, { member, pipelining }) {
+  async handle(_, { member, pipelining, timers }) {
     if (!member.isBound) return outcomeOf(notBound);
-    await new Promise<void>((resolve) => {
-      member.onceChanged(resolve);
-      pipelining.onceNextArrives(resolve);
-    });
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const timer = timers.after(memberPollMs, resolve);
+    member.onceChanged(resolve);
+    pipelining.onceNextArrives(resolve);
+    await promise;
+    timer.cancel();
     if (member.ended !== null) return outcomeOf(member.ended);
     return { errorCode: 0, hasUpdate: member.hasUpdate };
   },

@@ -2,7 +2,7 @@ import { errorCode, type Failure, failure, isFailure, type Timer } from "@sordin
 import type { ProducerSession } from "@sordini/broker";
 import { producerSession, type RequestOf } from "@sordini/wire";
 import type { ConnectionLogin } from "../../connections/login.ts";
-import { producerPollMs, producerSilenceMsMax } from "../../limits.ts";
+import { producerPollMs } from "../../limits.ts";
 import { type Context, handler } from "../handler.ts";
 
 /** ProducerSession binds one transactional producer to its connection, and reports its fencing. */
@@ -29,7 +29,7 @@ class BoundProducer {
   ended: Failure | null = null;
   readonly #context: Context<"openProducerSession">;
   #session: ProducerSession | null = null;
-  /** Ends the waiting request or, between requests, the session. */
+  /** Ends the waiting request. */
   #timer: Timer | null = null;
   #respond: (() => void) | null = null;
 
@@ -45,26 +45,19 @@ class BoundProducer {
     this.#session = opened;
     if (this.ended !== null || context.isClosed()) return this.cancel();
     context.pending?.add(this);
-    this.#expectPoll();
   }
 
   async poll(): Promise<void> {
     if (this.ended !== null) return;
-    this.#timer?.cancel();
     await new Promise<void>((resolve) => {
       this.#respond = resolve;
       this.#timer = this.#context.timers.after(producerPollMs, resolve);
     });
-    if (this.ended === null) this.#expectPoll();
   }
 
   /** Called when the connection closes. */
   cancel(): void {
-    this.#end(failure("NETWORK_EXCEPTION", "The producer's connection was closed or silent"));
-  }
-
-  #expectPoll(): void {
-    this.#timer = this.#context.timers.after(producerSilenceMsMax, () => this.cancel());
+    this.#end(failure("NETWORK_EXCEPTION", "The producer's connection was closed"));
   }
 
   #end(reason: Failure): void {

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "member-keeps-unfinished-work",
+  what: "A member that gets a lost partition back continues after the records that it had fetched.",
+  breaks: ["I41"],
+  edits: [
+    {
+      file: "packages/client/src/group/claim.ts",
+      fragment: "const { offset } = lost;",
+      replacement: "const offset = lost.assigned.position;",
+    },
+  ],
+} satisfies Mutant;
