@@ -167,7 +167,12 @@ export class FinalChecks {
     if (transactions === null) return;
     const hasNoneOpen = () => transactions.openTransaction === undefined;
     const describeOpen = () => transactions.openTransaction ?? "";
-    await this.#simulation.runUntil(deadlines.transactions, hasNoneOpen, describeOpen);
+    const msMax = deadlines.transactions.msMax + transactions.timeoutAllowanceMs;
+    await this.#simulation.runUntil(
+      { ...deadlines.transactions, msMax },
+      hasNoneOpen,
+      describeOpen,
+    );
     await this.#simulation.complete(transactions.check(), () => "a transactional read is stuck");
   }
 

@@ -1,38 +1,43 @@
 import { string } from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { withCluster } from "./fixture.ts";
+import { type GroupFixture, withCluster } from "./fixture.ts";
 
 const topic = { name: "truncated", value: string } as const;
+
+async function prepare(f: GroupFixture) {
+  const { cluster } = f.small;
+  const state = () => topicByName(cluster.image, topic.name)!.partitions.get(0)!;
+  const assignments = [{ partition: 0, replicas: [1, 2] }];
+  const config = {
+    "retention.ms": "-1",
+    "retention.bytes": "-1",
+    "min.insync.replicas": "1",
+    "unclean.leader.election.enable": "true",
+  };
+  await f.sdk.admin().createTopics([{ name: topic.name, assignments, config }]);
+  const write = async (...values: string[]) => {
+    await using producer = f.sdk.producer({ idempotent: false });
+    for (const value of values) await producer.send(topic, { value });
+  };
+  const elect = async (nodeId: number) => {
+    cluster.kill(cluster.node(state().leader));
+    cluster.node(nodeId).start();
+    await f.until(() => state().leader === nodeId);
+  };
+  return { cluster, state, write, elect };
+}
 
 test.each<object>([{}, { transactionalId: "reader" }])(
   "a partition's next owner skips nothing after repeated unclean elections (%j)",
   (runOptions) =>
     withCluster(1, async (f) => {
-      const { cluster } = f.small;
-      const state = () => topicByName(cluster.image, topic.name)!.partitions.get(0)!;
-      const assignments = [{ partition: 0, replicas: [1, 2] }];
-      const config = {
-        "retention.ms": "-1",
-        "retention.bytes": "-1",
-        "min.insync.replicas": "1",
-        "unclean.leader.election.enable": "true",
-      };
-      await f.sdk.admin().createTopics([{ name: topic.name, assignments, config }]);
-      const write = async (...values: string[]) => {
-        await using producer = f.sdk.producer({ idempotent: false });
-        for (const value of values) await producer.send(topic, { value });
-      };
+      const { cluster, state, write, elect } = await prepare(f);
       const read = async () => {
         const values: unknown[] = [];
         await using consumer = f.service({ stopAtEnd: true }).consumer;
         await consumer.run(topic, ({ value }) => void values.push(value), runOptions);
         return values;
-      };
-      const elect = async (nodeId: number) => {
-        cluster.kill(cluster.node(state().leader));
-        cluster.node(nodeId).start();
-        await f.until(() => state().leader === nodeId);
       };
       await write("kept");
       expect(await read()).toEqual(["kept"]);
@@ -47,4 +52,30 @@ test.each<object>([{}, { transactionalId: "reader" }])(
       await elect(1);
       expect(await read()).toEqual(["a", "b", "c"]);
     })(),
+);
+
+test(
+  "kept work does not hide the records that have replaced it",
+  withCluster(1, async (f) => {
+    const { cluster, state, write, elect } = await prepare(f);
+    const { consumer, process, hookCalls } = f.service({ autoCommitMs: 60_000 });
+    void consumer.run(topic, ({ value }) => void f.seen.push(value));
+    await write("kept");
+    await f.until(() => f.seen.length === 1);
+    cluster.kill(cluster.node(2));
+    await f.until(() => state().isr.length === 1);
+    await write("a", "b");
+    await f.until(() => f.seen.length === 3);
+    process.pause();
+    await elect(2);
+    await write("x", "y", "z");
+    await f.process.sleep(3_000);
+    // The pause keeps the old claim from fetching, so that only the new one can notice.
+    consumer.pause(consumer.assignment);
+    process.resume();
+    await f.until(() => hookCalls.length === 3);
+    consumer.resume(consumer.assignment);
+    await f.until(() => f.seen.includes("z"));
+    expect(f.seen).toEqual(["kept", "a", "b", "x", "y", "z"]);
+  }),
 );

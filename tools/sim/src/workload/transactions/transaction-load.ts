@@ -14,7 +14,7 @@ import { exhaustEpochs } from "./exhausted-epochs.ts";
 import { KafkaClient, transactionKeyType } from "./kafka-client.ts";
 import { KafkaService } from "./kafka-service.ts";
 import { Ledger } from "./ledger.ts";
-import { SdkCopier, SdkWriter } from "./sdk-services.ts";
+import { longTimeoutMs, SdkCopier, SdkWriter } from "./sdk-services.ts";
 import type { Service } from "./service.ts";
 import {
   createTransactionTopics,
@@ -36,6 +36,7 @@ export class TransactionLoad {
   readonly #kafka: KafkaClient;
   readonly #services: readonly Service[];
   readonly #reader: CommittedReader;
+  #epochsAfterChurn = "";
 
   constructor(cluster: SimCluster, truth: PartitionTruth) {
     this.#cluster = cluster;
@@ -74,6 +75,20 @@ export class TransactionLoad {
 
   stopChurn(): void {
     for (const service of this.#services) service.stopChurn();
+    this.#epochsAfterChurn = this.#coordinatorEpochs;
+  }
+
+  /**
+   * How long the transaction of a stopped service may wait for its timeout. That is allowed only if
+   * a coordinator has moved, because the new one may never have seen the producer's connection.
+   */
+  get timeoutAllowanceMs(): number {
+    return this.#coordinatorEpochs === this.#epochsAfterChurn ? 0 : longTimeoutMs;
+  }
+
+  get #coordinatorEpochs(): string {
+    const topic = topicByName(this.#cluster.image, transactionStateTopic);
+    return (topic ? partitionsOf(topic) : []).map(({ leaderEpoch }) => leaderEpoch).join();
   }
 
   /** The partitions on which the transactions depend. */
