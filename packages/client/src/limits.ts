@@ -62,16 +62,12 @@ export const movePollMsDefault = 500;
 export const movePollMsMax = 5_000;
 /** The number of groups that one admin call processes concurrently. */
 export const concurrentGroupsMax = 16;
-/** How long a health check or a summary waits for one broker, which may be unresponsive. */
-export const surveyCallMs = 2_000;
-/** How long a summary retries a leader or coordinator. This is enough for a failover. */
-export const surveyRetryMs = 1_500;
-/** The timeout of InspectCluster, which waits up to 2 s for a controller and 3 s for the queues. */
-export const inspectionCallMs = 8_000;
+/** InspectCluster waits in the broker: up to 2 s for a controller and 3 s for the queues. */
+export const inspectionWaitMs = 6_000;
 /** How long a leader may read its logs to find the ages of one request's backlogs. */
 export const backlogLookupMs = 2_000;
-/** How long `readBatches` waits for a leader. */
-export const batchReadMs = 5_000;
+/** How long a broker may wait for records, replicas or disks before it responds to an admin. */
+export const brokerWaitMs = 5_000;
 /** Offsets per commit request, which is 300 kB with the longest topic names. */
 export const groupOffsetsPerRequestMax = 1_000;
 /** Items that an admin error's message lists. `error.items` has all of them. */

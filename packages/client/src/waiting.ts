@@ -9,12 +9,19 @@ export { within } from "./runtime/deadline.ts";
 
 type WithTimers = Pick<Runtime, "timers">;
 
+/** The bounds of a backoff. By default, it grows from 10 to 100 ms. */
+export interface DelayRange {
+  readonly minMs?: number;
+  readonly maxMs?: number;
+}
+
 /**
  * Returns the backoff before retry number `attempt`, counted from 1, with jitter. It grows by a
  * factor of 1.5, because doubling would overshoot a leader election (50 to 200 ms) by half.
  */
-export function retryDelayMs(rng: Rng, attempt: number, { minMs } = { minMs: 0 }): number {
-  const delay = Math.min(quickRetryMs * 1.5 ** Math.min(attempt - 1, 10), retryBackoffMs);
+export function retryDelayMs(rng: Rng, attempt: number, range: DelayRange = {}): number {
+  const { minMs = 0, maxMs = retryBackoffMs } = range;
+  const delay = Math.min(quickRetryMs * 1.5 ** (attempt - 1), maxMs);
   return withJitter(rng, Math.max(delay, minMs));
 }
 

@@ -26,7 +26,11 @@ export async function createAcls(context: RequestContext, acls: readonly NewAcl[
     const { patternType: resourcePatternType, ...codes } = toCodes(acl);
     return { ...acl, ...codes, resourcePatternType };
   });
-  const { results } = await change(context, { api: apis.createAcls, body: { creations } });
+  const { results } = await change(context, {
+    api: apis.createAcls,
+    body: { creations },
+    isIdempotent: true,
+  });
   throwIfFailed(results.map((result, index) => outcomeOf(`ACL ${index + 1}`, result)));
 }
 

@@ -78,6 +78,7 @@ import { describeHistory, describeTraffic } from "./traffic.ts";
 import { deleteGroupOffsets, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { expandPartitions } from "../cluster/topic-partitions.ts";
+import { brokerWaitMs } from "../limits.ts";
 import { moveAdmin } from "./moves/move-admin.ts";
 import { describeQueue, listQueues } from "./queues/describe.ts";
 import { deleteQueueOffsets, startOffsetStore } from "./queues/share-groups.ts";
@@ -246,7 +247,9 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin | keyof BackupA
 
   async describeLogDirs(nodeIds?: readonly number[]): Promise<BrokerLogDirs[]> {
     const requested = await this.#describeBrokers(nodeIds);
-    return Promise.all(requested.map((broker) => describeLogDirs(this.#context.brokers, broker)));
+    return Promise.all(
+      requested.map((broker) => describeLogDirs(this.#context.brokers, broker, brokerWaitMs)),
+    );
   }
 
   async listConnections(filter: ConnectionFilter = {}): Promise<BrokerConnections[]> {

@@ -3,7 +3,7 @@ import { callAt } from "../cluster/calls.ts";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { SordiniError } from "../errors.ts";
-import { backlogLookupMs, surveyCallMs } from "../limits.ts";
+import { backlogLookupMs } from "../limits.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Bounds, clamped, findBounds } from "./group-offsets.ts";
 
@@ -43,7 +43,7 @@ function requestBacklogs(
   positions: readonly Position[],
 ): Promise<Measured[]> {
   return callLeaders(context, positions, {
-    async send(address, routed) {
+    async send(address, routed, timeoutMs) {
       const requested = routed.map(({ query: { partition, offset }, topicId, leaderEpoch }) => {
         // Without a commit, an offset beyond the end gets the bounds and needs no log read.
         return { topicId, partition, leaderEpoch, offset: offset ?? Number.MAX_SAFE_INTEGER };
@@ -51,7 +51,8 @@ function requestBacklogs(
       const backlogs = await callAt(context.brokers, address, {
         name: "describeBacklogs",
         request: { positions: requested },
-        timeoutMs: backlogLookupMs + surveyCallMs,
+        timeoutMs: backlogLookupMs + timeoutMs,
+        isReadOnly: true,
         brokerTimeoutMs: backlogLookupMs,
       });
       return backlogs.map((each) => {

@@ -2,7 +2,6 @@ import { apis } from "@sordini/wire";
 import type { Brokers, CallOptions } from "../cluster/brokers.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import type { Response } from "../connection/request.ts";
-import { surveyCallMs } from "../limits.ts";
 import type { BrokerDescription, PartitionDescription } from "../types/admin.ts";
 import { type ItemResponse, settled } from "./items.ts";
 import { read } from "./requests.ts";
@@ -85,9 +84,9 @@ async function addKafkaDetails(brokers: Brokers, all: readonly TopicMetadata[]):
   const byName = new Map<string | null, TopicMetadata>(topics.map((each) => [each.name, each]));
   const add = (name: string | null, index: number, details: Partial<PartitionMetadata>) =>
     Object.assign(byName.get(name)?.partitions[index] ?? {}, details);
-  const times = { isReadOnly: true, timeoutMs: surveyCallMs };
+  const times = { timeoutMs: brokers.surveyTimeoutMs };
   const addMoves = async (): Promise<void> => {
-    const request = { api: apis.listPartitionReassignments, body: { timeoutMs: surveyCallMs } };
+    const request = { api: apis.listPartitionReassignments, body: times };
     for (const { name, partitions } of (await read({ brokers }, request, times)).topics) {
       for (const { partitionIndex, addingReplicas, removingReplicas } of partitions) {
         add(name, partitionIndex, { adding: addingReplicas, removing: removingReplicas });

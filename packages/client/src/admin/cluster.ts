@@ -1,7 +1,7 @@
 import { apis } from "@sordini/wire";
 import { throwIfError } from "../cluster/coordinators.ts";
+import { sdkSoftware } from "../connection/broker-connection.ts";
 import { SordiniError } from "../errors.ts";
-import { surveyCallMs } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import { checkNodeId, checkTypes } from "../options.ts";
 import type { BrokerMode, ClusterDescription } from "../types/admin.ts";
@@ -93,11 +93,10 @@ async function withKafkaDetails(
   context: RequestContext,
   cluster: ClusterDescription,
 ): Promise<ClusterDescription> {
-  const times = { isReadOnly: true };
   const [topics, controllerId, { finalizedFeatures }] = await Promise.all([
     fetchTopics(context, null),
     findKafkaController(context, cluster),
-    context.brokers.withAnyBroker((address) => fetchFeatures(context, address), times),
+    read(context, { api: apis.apiVersions, body: sdkSoftware }),
   ]);
   const partitions = topics.flatMap((topic) => topic.partitions);
   const brokers = new Map(cluster.brokers.map((broker) => [broker.nodeId, { ...broker }]));
@@ -122,7 +121,10 @@ async function withKafkaDetails(
 /** DescribeCluster names the real controller only with ZooKeeper, where there is no quorum. */
 async function findKafkaController(context: RequestContext, { controllerId }: ClusterDescription) {
   const request = { api: apis.describeQuorum, body: metadataLog };
-  const quorum = await settled("quorum", read(context, request, { timeoutMs: surveyCallMs }));
+  const quorum = await settled(
+    "quorum",
+    read(context, request, { timeoutMs: context.brokers.surveyTimeoutMs }),
+  );
   if (quorum.error !== null)
     return quorum.error.code === "UNSUPPORTED_VERSION" ? controllerId : null;
   const log = quorum.value.topics[0]?.partitions[0];

@@ -8,7 +8,7 @@ import {
 import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
 import { SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, changesPerRequestMax } from "../limits.ts";
+import { changesPerRequestMax } from "../limits.ts";
 import { checkArray, invalid } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
 import type { ConfigChange, ConfigEntry, ConfigResource, DescribedConfig } from "../types/admin.ts";
@@ -23,7 +23,7 @@ import {
   throwIfFailed,
   valuesOf,
 } from "./items.ts";
-import { change, isSordini, read, type RequestContext } from "./requests.ts";
+import { change, isSordini, read, readAt, type RequestContext } from "./requests.ts";
 import { brokerIn, checkChange, checkResource, isValidateOnly, resourceName } from "./translate.ts";
 
 /** The first `metadata.version` of Kafka 4, which is 4.0-IV0. */
@@ -47,9 +47,8 @@ export async function describeConfigs(
     routesBrokers: true,
     async send(resources, address) {
       const body = { resources, includeSynonyms: true, includeDocumentation: true };
-      const request = { api: apis.describeConfigs, body, timeoutMs: 2 * attemptTimeoutMsMax };
-      const { connections } = context.brokers;
-      const response = address ? connections.request(address, request) : read(context, request);
+      const request = { api: apis.describeConfigs, body };
+      const response = address ? readAt(context, address, request) : read(context, request);
       return (await response).results;
     },
   });

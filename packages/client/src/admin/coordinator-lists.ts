@@ -15,7 +15,11 @@ export interface ListRequest<Item> {
    * Returns one response for each of the topic's `partitions`. If there are none, it returns one
    * response for all the partitions that the broker leads.
    */
-  send(broker: Address, partitions: number[]): Promise<readonly ListResponse<Item>[]>;
+  send(
+    broker: Address,
+    partitions: number[],
+    timeoutMs: number,
+  ): Promise<readonly ListResponse<Item>[]>;
   idOf(item: Item): string;
 }
 
@@ -45,15 +49,18 @@ export async function listFromCoordinators<Item>(
   request: ListRequest<Item>,
 ): Promise<CoordinatorLists<Item>> {
   const { brokers, wait } = context;
-  const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
-  const backoff = new Backoff(context, retryMs);
+  let backoff: Backoff | undefined;
   for (;;) {
     const { partitions, isDenied, running } = await describeInternalTopic(context, request.topic);
     if (!isDenied && (await isSordini(context))) {
       const indexes = partitions.map(({ partition }) => partition);
       return combine(await queryLeaders(context, request, indexes), request);
     }
-    const results = await Promise.all(running.map((broker) => queryBroker(broker, request)));
+    const timeoutMs = brokers.callTimeoutMs(context);
+    backoff ??= new Backoff(context, timeoutMs);
+    // A frozen broker is soon missing from the metadata, so the next round can succeed without it.
+    const roundMs = Math.min(timeoutMs, brokers.surveyTimeoutMs * 2 ** backoff.attempt);
+    const results = await Promise.all(running.map((each) => queryBroker(each, request, roundMs)));
     if (partitions.some(({ leaderId }) => leaderId < 0)) {
       const message = `A partition of ${request.topic} has no leader`;
       results.push(new SordiniError("COORDINATOR_NOT_AVAILABLE", message));
@@ -67,7 +74,7 @@ export async function listFromCoordinators<Item>(
 
 /** The topic has no partitions if it does not exist yet, or if `isDenied` is true. */
 async function describeInternalTopic({ brokers, wait }: LeadersContext, topic: string) {
-  const options = { isReadOnly: true, onFailed: wait?.failed.bind(wait) };
+  const options = { onFailed: wait?.failed.bind(wait) };
   const metadata = await fetchMetadata(brokers, [topic], options);
   const { errorCode = 0, partitions = [] } = metadata.topics[0] ?? {};
   return {
@@ -84,9 +91,9 @@ function queryLeaders<Item>(
 ): Promise<ListResult<Item>[]> {
   const queries = partitions.map((partition) => ({ topic: request.topic, partition }));
   return callLeaders(context, queries, {
-    send: async (coordinator, routed) => {
+    send: async (coordinator, routed, timeoutMs) => {
       const led = routed.map(({ query }) => query.partition);
-      const responses = await request.send(coordinator, led);
+      const responses = await request.send(coordinator, led, timeoutMs);
       return responses.map((response) => ({ ...response, coordinator, currentLeader: null }));
     },
     toResult: (_, { coordinator, items }): ListResult<Item> => ({ coordinator, items }),
@@ -97,9 +104,10 @@ function queryLeaders<Item>(
 async function queryBroker<Item>(
   { host, port }: Address,
   request: ListRequest<Item>,
+  timeoutMs: number,
 ): Promise<ListResult<Item>> {
   const coordinator = { host, port };
-  const outcome = await settled(request.topic, request.send(coordinator, []));
+  const outcome = await settled(request.topic, request.send(coordinator, [], timeoutMs));
   if (outcome.error !== null) return outcome.error;
   const { errorCode, errorMessage, items } = outcome.value[0] as ListResponse<Item>;
   return errorCode === 0 ? { coordinator, items } : errorOf(errorCode, errorMessage);

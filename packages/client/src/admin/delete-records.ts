@@ -3,7 +3,7 @@ import { errorCode } from "@sordini/base";
 import { type RoutedQuery, callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
+import { brokerWaitMs } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { DeletedRecords, RecordDeletion } from "../types/admin.ts";
@@ -22,9 +22,6 @@ interface Deletion extends TopicPartition {
   /** Pinned on first use, so that a retry never deletes from a recreated topic. */
   topicId: string | null;
 }
-
-/** How long a leader waits for its followers before it returns a retriable timeout. */
-const replicasWaitMs = 4 * attemptTimeoutMsMax;
 
 /**
  * Sends each deletion to its partition's leader. "latest" is resolved once, up front, so that a
@@ -72,8 +69,8 @@ function deleteAtLeaders(
   deletions: readonly Deletion[],
 ): Promise<DeletedRecords[]> {
   return callLeaders(context, deletions, {
-    send: (address, routed: readonly RoutedQuery<Deletion>[]) =>
-      sendDeletions(context, address, routed),
+    send: (address, routed: readonly RoutedQuery<Deletion>[], timeoutMs) =>
+      sendDeletions(context, { address, timeoutMs }, routed),
     toResult: ({ query: { topic, partition } }, { lowWatermark }) => {
       return { topic, partition, lowWatermark, error: null };
     },
@@ -83,7 +80,7 @@ function deleteAtLeaders(
 
 async function sendDeletions(
   context: LeadersContext,
-  address: Address,
+  { address, timeoutMs }: { readonly address: Address; readonly timeoutMs: number },
   routed: readonly RoutedQuery<Deletion>[],
 ) {
   const { brokers, metadata } = context;
@@ -105,12 +102,8 @@ async function sendDeletions(
   const topics = groupByTopic(current, ({ beforeOffset: offset, topicId, leaderEpoch }) => {
     return { offset, topicId, leaderEpoch };
   });
-  const body = { topics, timeoutMs: replicasWaitMs };
-  const request = {
-    api: apis.deleteRecords,
-    body,
-    timeoutMs: replicasWaitMs + attemptTimeoutMsMax,
-  };
+  const body = { topics, timeoutMs: brokerWaitMs };
+  const request = { api: apis.deleteRecords, body, timeoutMs: brokerWaitMs + timeoutMs };
   const response = await brokers.connections.request(address, request);
   const results = indexByPartition(flattenTopics(response.topics));
   return pinned.map((each) => results.get(partitionName(each)) ?? recreated);

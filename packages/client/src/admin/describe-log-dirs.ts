@@ -1,22 +1,23 @@
 import { apis } from "@sordini/wire";
 import type { Brokers } from "../cluster/brokers.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
 import type { BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
 import { settled } from "./items.ts";
 import { flattenTopics, sortPartitions } from "../cluster/topic-partitions.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
+import { surveyBroker } from "./survey.ts";
 
-/** Describes one broker's log directories. Does not retry: a failure is part of the result. */
+/** Describes one broker's log directories. A failure is part of the result. */
 export async function describeLogDirs(
   brokers: Brokers,
   { nodeId, host, port }: Pick<BrokerDescription, "nodeId" | "host" | "port">,
-  timeoutMs = 5 * attemptTimeoutMsMax,
+  workMs = 0,
 ): Promise<BrokerLogDirs> {
-  const ms = Math.min(timeoutMs, brokers.requestTimeoutMs);
-  const request = { api: apis.describeLogDirs, body: { topics: null }, timeoutMs: ms };
-  const describe = async () =>
-    throwIfError(await brokers.connections.request({ host, port }, request));
-  const response = await settled(`broker ${nodeId}`, describe());
+  const describe = async (ms: number) => {
+    const timeoutMs = Math.min(ms + workMs, brokers.requestTimeoutMs);
+    const request = { api: apis.describeLogDirs, body: { topics: null }, timeoutMs };
+    return throwIfError(await brokers.connections.request({ host, port }, request));
+  };
+  const response = await settled(`broker ${nodeId}`, surveyBroker(brokers, describe));
   if (response.error !== null) return { nodeId, logDirs: [], error: response.error };
   const logDirs = response.value.results.map(
     ({ logDir, errorCode, totalBytes, usableBytes, topics }) => ({

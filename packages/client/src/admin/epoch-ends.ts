@@ -1,7 +1,6 @@
 import { apis } from "@sordini/wire";
 import { callLeaders, type LeadersContext, type RoutedQuery } from "../cluster/leader-calls.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
 import { checkNumbers } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
 import type { ListedOffset } from "../types/admin.ts";
@@ -14,7 +13,11 @@ export function listEpochEnds(
   endOfEpoch: number,
 ): Promise<ListedOffset[]> {
   checkNumbers({ endOfEpoch }, { endOfEpoch: 0 });
-  const send = async (address: Address, routed: readonly RoutedQuery<TopicPartition>[]) => {
+  const send = async (
+    address: Address,
+    routed: readonly RoutedQuery<TopicPartition>[],
+    timeoutMs: number,
+  ) => {
     const topics = [...Map.groupBy(routed, ({ query }) => query.topic)].map(([topic, ofTopic]) => ({
       topic,
       partitions: ofTopic.map(({ query: { partition }, leaderEpoch: currentLeaderEpoch }) => {
@@ -24,7 +27,7 @@ export function listEpochEnds(
     const response = await context.brokers.connections.request(address, {
       api: apis.offsetForLeaderEpoch,
       body: { replicaId: -1, topics },
-      timeoutMs: attemptTimeoutMsMax,
+      timeoutMs,
     });
     const ends = indexByPartition(
       response.topics.flatMap((each) =>

@@ -5,7 +5,6 @@ import {
   sortPartitions,
   toTopicPartition,
 } from "../cluster/topic-partitions.ts";
-import { surveyRetryMs } from "../limits.ts";
 import type { GroupDescription, GroupLag } from "../types/group-admin.ts";
 import { measureBacklogs, type Position } from "./backlogs.ts";
 import { describeGroup, settleEachGroup } from "./groups.ts";
@@ -31,7 +30,7 @@ export async function describeGroupLag(
 ): Promise<GroupLag[]> {
   const outcomes = await settleEachGroup(context, groups, readProgress);
   const positions = outcomes.flatMap((each) => (each.error === null ? each.value.positions : []));
-  const backlogOf = await measureBacklogs({ ...context, retryMs: surveyRetryMs }, positions);
+  const backlogOf = await measureBacklogs({ ...context, isSurvey: true }, positions);
   return valuesOf(outcomes, (progress) => ({
     ...progress.description,
     partitions: progress.positions.map((each) => ({ ...each, ...backlogOf(each) })),

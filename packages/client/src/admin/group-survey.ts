@@ -1,10 +1,10 @@
 import type { GroupPositions, TimedCommit } from "@sordini/model/calls";
-import { callAt, errorOfFailure } from "../cluster/calls.ts";
+import { errorOfFailure } from "../cluster/calls.ts";
 import { inChunks } from "../cluster/chunks.ts";
 import { isRetriableError } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
-import { concurrentGroupsMax, surveyCallMs, surveyRetryMs } from "../limits.ts";
+import { concurrentGroupsMax } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import { checkOptions } from "../options.ts";
 import type { GroupListing } from "../types/group-admin.ts";
@@ -15,6 +15,7 @@ import type { CoordinatorList } from "./coordinator-lists.ts";
 import { isCommitted, storedOffsets } from "./group-offsets.ts";
 import { describeGroup, listGroupsByCoordinator } from "./groups.ts";
 import { settled } from "./items.ts";
+import { surveyCall } from "./survey.ts";
 import { maxOf, sumOf } from "./totals.ts";
 import { Warnings } from "./warnings.ts";
 
@@ -70,7 +71,7 @@ export async function surveyGroups(
     fields: { states: is.anything, types: is.anything, topic: is.string },
   });
   const { topic, ...listFilter } = filter;
-  const context = { ...callerContext, retryMs: surveyRetryMs };
+  const context = { ...callerContext, isSurvey: true };
   const { lists, error } = await listGroupsByCoordinator(context, listFilter);
   const described = lists.map((list) => describeAll(context, list));
   const groups = (await Promise.all(described))
@@ -107,8 +108,8 @@ async function describeAll(
     }
     if (failure === null) {
       const request = { groupIds: chunk.map(({ group }) => group) };
-      const call = { name: "describeGroupProgress", request, timeoutMs: surveyCallMs } as const;
-      const response = await settled("groups", callAt(brokers, coordinator, call));
+      const call = { name: "describeGroupProgress", request } as const;
+      const response = await surveyCall(brokers, coordinator, call);
       if (response.error === null) {
         return chunk.map((each, index) =>
           toSurveyed(each, response.value[index] as GroupPositions),

@@ -5,7 +5,7 @@ import { inChunks } from "../cluster/chunks.ts";
 import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { errorOf, SordiniError } from "../errors.ts";
-import { coordinatorCallMs, concurrentGroupsMax, surveyCallMs } from "../limits.ts";
+import { concurrentGroupsMax } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes, formatValue } from "../options.ts";
 import type {
@@ -48,12 +48,10 @@ export function listMatchingGroups(
   context: LeadersContext,
   isWanted: (listing: GroupListing) => boolean,
 ): Promise<CoordinatorLists<GroupListing>> {
-  // A caller that shortens the retries must not wait long for a single request either.
-  const ms = context.retryMs === undefined ? coordinatorCallMs : surveyCallMs;
   return listFromCoordinators<GroupListing>(context, {
     topic: offsetsTopic,
-    async send(broker, partitions) {
-      const request = { api: apis.listGroups, body: { partitions }, timeoutMs: ms, minVersion: 4 };
+    async send(broker, partitions, timeoutMs) {
+      const request = { api: apis.listGroups, body: { partitions }, timeoutMs, minVersion: 4 };
       const response = throwIfError(await context.brokers.connections.request(broker, request));
       return (response.partitions?.length ? response.partitions : [response]).map((list) => {
         // Kafka also lists the groups that are being deleted.

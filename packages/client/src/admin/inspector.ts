@@ -5,14 +5,15 @@ import {
   clusterFactsOf,
   type PartitionGroup,
 } from "@sordini/model/health";
-import { callAt, needsSordini } from "../cluster/calls.ts";
+import { needsSordini } from "../cluster/calls.ts";
 import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
-import { inspectionCallMs, surveyCallMs } from "../limits.ts";
+import { inspectionWaitMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { type Outcome, settled } from "./items.ts";
 import { type InspectionContext, inspectKafka } from "./kafka-facts.ts";
 import { originalReplicas } from "./translate.ts";
 import { type ClusterMetadata, fetchMetadata } from "./cluster-metadata.ts";
+import { surveyCall } from "./survey.ts";
 
 type Inspection = CallResponse<"inspectCluster">;
 type Report = CallResponse<"inspectBroker">;
@@ -22,8 +23,8 @@ type Node = Address & { readonly nodeId: number };
 const fallbackBrokersMax = 2;
 
 /**
- * Collects the facts for one health check. It contacts every broker directly and at most once per
- * method, so dead and unresponsive nodes cost a few seconds in total, however many there are.
+ * Collects the facts for one health check. It contacts every broker directly and in
+ * parallel, so dead and unresponsive nodes cost a few seconds in total, however many there are.
  */
 export class Inspector {
   readonly #context: InspectionContext;
@@ -84,8 +85,8 @@ export class Inspector {
       const message = "No broker responds at its advertised address (see advertised.listeners)";
       return { name: "cluster", error: new ConnectionError(message) };
     }
-    const call = { name: "inspectCluster", request, timeoutMs: inspectionCallMs } as const;
-    const inspectAt = (node: Node) => settled("cluster", callAt(this.#context.brokers, node, call));
+    const call = { name: "inspectCluster", request, workMs: inspectionWaitMs } as const;
+    const inspectAt = (node: Node) => surveyCall(this.#context.brokers, node, call);
     const isCurrent = (each: Outcome<Inspection>) => each.error === null && each.value.isCurrent;
     const outcome = await inspectAt(first);
     if (isCurrent(outcome)) return outcome;
@@ -99,10 +100,8 @@ export class Inspector {
   }
 
   #reportOf(node: Node): Promise<Outcome<Report>> {
-    const call = { name: "inspectBroker", request: {}, timeoutMs: surveyCallMs } as const;
-    const report =
-      this.#reports.get(node.nodeId) ??
-      settled("broker", callAt(this.#context.brokers, node, call));
+    const call = { name: "inspectBroker", request: {} } as const;
+    const report = this.#reports.get(node.nodeId) ?? surveyCall(this.#context.brokers, node, call);
     this.#reports.set(node.nodeId, report);
     return report;
   }

@@ -87,7 +87,7 @@ export function sendInChunks<Item, Value>(
   return inChunks(items, countMax, async (chunk) => {
     try {
       if (failure !== null) throw failure;
-      const outcomes = await send([...chunk]);
+      const outcomes = await sendWhileProgressing([...chunk], nameOf, send);
       isFirst = false;
       return outcomes;
     } catch (error) {
@@ -96,6 +96,45 @@ export function sendInChunks<Item, Value>(
       return [...new Set(chunk.map(nameOf))].map((name) => ({ name, error }));
     }
   });
+}
+
+/**
+ * Sends the items with a transient error again, for example if Kafka's mutation quota ran out in
+ * the middle of the request (KIP-599). `send` itself retries if all items have such an error.
+ */
+async function sendWhileProgressing<Item, Value>(
+  items: Item[],
+  nameOf: (item: Item) => string,
+  send: (chunk: Item[]) => Promise<readonly Outcome<Value>[]>,
+): Promise<readonly Outcome<Value>[]> {
+  const outcomes = await send(items);
+  // A change that timed out may have taken effect.
+  const refused = outcomes.filter(
+    ({ error }) => isTransient(error) && error.code !== "REQUEST_TIMED_OUT",
+  );
+  const names = new Set(refused.map(({ name }) => name));
+  const remaining = items.filter((item) => names.has(nameOf(item)));
+  if (remaining.length === 0 || remaining.length === items.length) return outcomes;
+  const again = await settled("items", sendWhileProgressing(remaining, nameOf, send));
+  const retried =
+    again.error === null ? again.value : refused.map(({ name }) => ({ ...again, name }));
+  const byName = new Map(retried.map((outcome) => [outcome.name, outcome]));
+  return outcomes.map((outcome) => byName.get(outcome.name) ?? outcome);
+}
+
+/** Kafka calls these errors retriable, but for an admin call they are the result. */
+const findings = new Set([
+  "UNKNOWN_TOPIC_OR_PARTITION",
+  "UNKNOWN_TOPIC_ID",
+  "INCONSISTENT_TOPIC_ID",
+  "ELECTION_NOT_NEEDED",
+  "ELIGIBLE_LEADERS_NOT_AVAILABLE",
+  "PREFERRED_LEADER_NOT_AVAILABLE",
+]);
+
+/** Returns whether an admin call should be retried after this error. */
+export function isTransient(error: unknown): error is SordiniError {
+  return error instanceof SordiniError && error.retriable && !findings.has(error.code);
 }
 
 /** Returns the translated values. If any item failed, throws the first error with `items` set. */

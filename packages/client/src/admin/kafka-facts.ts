@@ -1,7 +1,7 @@
 import type { BrokerFacts, BrokerProbe, ClusterFacts, PartitionGroup } from "@sordini/model/health";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
-import { inspectionCallMs, surveyCallMs } from "../limits.ts";
+import { inspectionWaitMs } from "../limits.ts";
 import type { Admin, BrokerDescription, BrokerLogDirs } from "../types/admin.ts";
 import { within } from "../waiting.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
@@ -31,7 +31,7 @@ export async function inspectKafka(
   const [quorum, minIsrs, described] = await Promise.all([
     withShortTimeout(context, "DescribeQuorum", admin.describeQuorum()),
     withShortTimeout(context, "DescribeConfigs", minIsrsOf(context, [...visible.topics.keys()])),
-    Promise.all(running.map((each) => describeLogDirs(context.brokers, each, surveyCallMs))),
+    Promise.all(running.map((each) => describeLogDirs(context.brokers, each))),
   ]);
   const partitions = [...visible.topics].flatMap(([topic, groups]) => {
     const minIsr = minIsrs.error === null ? minIsrs.value.get(topic) : undefined;
@@ -66,12 +66,12 @@ export async function inspectKafka(
 
 /** Awaits a call only briefly, so that a health check also finishes soon during an outage. */
 async function withShortTimeout<Value>(
-  { runtime }: LeadersContext,
+  { runtime, brokers }: LeadersContext,
   name: string,
   call: Promise<Value>,
 ): Promise<Outcome<Value>> {
   const outcome = settled(name, call);
-  if (await within(runtime, outcome, inspectionCallMs)) return outcome;
+  if (await within(runtime, outcome, inspectionWaitMs + brokers.surveyTimeoutMs)) return outcome;
   return { name, error: new TimeoutError(`No broker responded to ${name} in time`) };
 }
 

@@ -3,7 +3,6 @@ import { type Api, apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { sdkSoftware } from "../connection/broker-connection.ts";
-import { surveyCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { pause } from "../waiting.ts";
 import { settled } from "./items.ts";
@@ -40,7 +39,7 @@ export async function awaitPropagation(
   live: readonly Address[],
 ): Promise<void> {
   const { runtime, brokers } = context;
-  const times = { isReadOnly: true, timeoutMs: surveyCallMs };
+  const times = { isReadOnly: true, timeoutMs: brokers.surveyTimeoutMs };
   const quorum = await settled("quorum", brokers.request(apis.describeQuorum, metadataLog, times));
   const log = quorum.error === null ? quorum.value.topics[0]?.partitions[0] : undefined;
   // The caller may lack the permission, or the cluster may use ZooKeeper.
@@ -67,14 +66,13 @@ export async function awaitPropagation(
 
 /** Returns the running brokers, and lets later requests use them. */
 export async function fetchLiveBrokers({ brokers, wait }: Context) {
-  const options = { isReadOnly: true, onFailed: wait?.failed.bind(wait) };
-  const response = await brokers.request(apis.metadata, { topics: [] }, options);
-  brokers.setBrokers(response.brokers);
-  return response.brokers;
+  const live = await brokers.fetchLive({ onFailed: wait?.failed.bind(wait) });
+  brokers.setBrokers(live);
+  return live;
 }
 
 /** Returns a broker's current features (KIP-584), which `Capabilities` never refreshes. */
 export function fetchFeatures({ brokers }: Context, address: Address) {
-  const request = { api: apis.apiVersions, body: sdkSoftware, timeoutMs: surveyCallMs };
+  const request = { api: apis.apiVersions, body: sdkSoftware, timeoutMs: brokers.surveyTimeoutMs };
   return brokers.connections.request(address, request);
 }

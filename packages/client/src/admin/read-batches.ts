@@ -18,7 +18,7 @@ import {
 } from "../cluster/leader-calls.ts";
 import { partitionName, sortPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
 import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
-import { batchReadMs, responseBytesMax, surveyCallMs, surveyRetryMs } from "../limits.ts";
+import { brokerWaitMs, responseBytesMax } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import { checkArray, checkNumbers, checkOptions } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
@@ -58,7 +58,7 @@ export async function readBatches(
   const partitionMaxBytes = Math.min(Math.ceil(bytesMax / positions.length), chunkBytesMax);
   const readCommitted = isolation !== "read_uncommitted";
   return callLeaders<BatchPosition, Received, StoredBatches>(
-    { ...context, retryMs: surveyRetryMs },
+    { ...context, isSurvey: true },
     positions,
     {
       send: (address, routed) =>
@@ -86,7 +86,7 @@ async function readFromLeader(context: LeadersContext, read: LeaderRead): Promis
   let maxBytes = Math.min(partitionMaxBytes * routed.length, responseBytesMax / 2);
   while (received.size < routed.length && maxBytes > 0) {
     const left = routed.filter((each) => !received.has(each));
-    const maxWaitMs = received.size === 0 ? batchReadMs : 0;
+    const maxWaitMs = received.size === 0 ? brokerWaitMs : 0;
     const results = await fetchOnce(context, { ...read, routed: left }, { maxBytes, maxWaitMs });
     if (results.size === 0) break;
     for (const [each, result] of results) {
@@ -96,7 +96,7 @@ async function readFromLeader(context: LeadersContext, read: LeaderRead): Promis
   }
   if (received.size === 0) {
     const target = targetOf(context.runtime, read.address);
-    throw new TimeoutError(`${target} sent no batches within ${batchReadMs} ms`);
+    throw new TimeoutError(`${target} sent no batches within ${brokerWaitMs} ms`);
   }
   return routed.map((each) => received.get(each) ?? nothingReceived);
 }
@@ -117,7 +117,7 @@ async function fetchOnce(
   const response = await brokers.connections.request(address, {
     api: apis.fetch,
     body: { ...limits, minBytes: 1, isolationLevel: Number(readCommitted), topics },
-    timeoutMs: batchReadMs + surveyCallMs,
+    timeoutMs: brokerWaitMs + brokers.surveyTimeoutMs,
     maxVersion: fetchVersionMax(topics.map(({ topicId }) => topicId)),
   });
   if (response.errorCode !== 0) throw errorOf(response.errorCode, null);

@@ -6,7 +6,6 @@ import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { SchedulerRoute } from "../cluster/scheduler-route.ts";
 import { SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Admin } from "../types/admin.ts";
 
 const commitWaitMs = 15_000;
@@ -42,7 +41,7 @@ async function append(
   const [result] = await callLeaders(context, [request], {
     async send(address, [routed]) {
       const body = { ...request, leaderEpoch: routed?.leaderEpoch ?? -1, timeoutMs: commitWaitMs };
-      const timeoutMs = commitWaitMs + attemptTimeoutMsMax;
+      const timeoutMs = commitWaitMs + context.brokers.surveyTimeoutMs;
       return [await connections.request(address, { api: restoreRecords, body, timeoutMs })];
     },
     toResult: (_, { logEnd }): number | SordiniError => logEnd,

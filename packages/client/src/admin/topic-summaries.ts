@@ -1,6 +1,5 @@
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
-import { surveyCallMs } from "../limits.ts";
 import type { LagSummary, TopicSummaries, TopicSummary } from "../types/health-admin.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
 import { surveyGroups, totalLag } from "./group-survey.ts";
@@ -14,7 +13,7 @@ type Topic = ClusterMetadata["topics"][number];
 /** See `Admin.summarizeTopics`. */
 export async function summarizeTopics(context: LeadersContext): Promise<TopicSummaries> {
   const { brokers, wait } = context;
-  const options = { isReadOnly: true, onFailed: wait?.failed.bind(wait) };
+  const options = { onFailed: wait?.failed.bind(wait) };
   const metadata = await fetchMetadata(brokers, null, options);
   const warnings = new Warnings();
   const [sizes, lags] = await Promise.all([
@@ -58,9 +57,7 @@ async function sizesOfTopics(
   warnings: Warnings,
 ): Promise<Map<string, number | null>> {
   const live = metadata.brokers.filter(({ fenced }) => !fenced);
-  const described = await Promise.all(
-    live.map((each) => describeLogDirs(brokers, each, surveyCallMs)),
-  );
+  const described = await Promise.all(live.map((each) => describeLogDirs(brokers, each)));
   const replicas = described.flatMap(({ logDirs }) => logDirs).flatMap((each) => each.replicas);
   const largest = new Map<string, number>();
   for (const replica of replicas) {

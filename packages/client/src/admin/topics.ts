@@ -41,7 +41,7 @@ export async function createTopics(
   const fields = { validateOnly: is.boolean, ifNotExists: is.boolean };
   checkOptions(options, { subject: "a change", fields });
   const { validateOnly = false, ifNotExists = false } = options;
-  const outcomes = await sendMutations(newTopics.map(toCreation), topicChunks, async (topics) => {
+  const outcomes = await sendInChunks(newTopics.map(toCreation), topicChunks, async (topics) => {
     const response = await change(context, {
       api: apis.createTopics,
       body: { topics, validateOnly },
@@ -74,7 +74,7 @@ export async function deleteTopics(
   names: readonly string[],
 ): Promise<void> {
   checkNames(names, "topics to delete");
-  const deleted = await sendMutations(names, nameChunks, async (topicNames) => {
+  const deleted = await sendInChunks(names, nameChunks, async (topicNames) => {
     // Later versions only add deletion by id.
     const request = { api: apis.deleteTopics, body: { topicNames }, maxVersion: 5 };
     return topicOutcomes(topicNames, (await change(context, request)).responses);
@@ -114,7 +114,7 @@ export async function createPartitions(
 ): Promise<void> {
   checkArray(increases, "topics to add partitions to");
   const validateOnly = isValidateOnly(options);
-  const outcomes = await sendMutations(increases.map(toIncrease), topicChunks, async (topics) => {
+  const outcomes = await sendInChunks(increases.map(toIncrease), topicChunks, async (topics) => {
     const request = { api: apis.createPartitions, body: { topics, validateOnly } };
     return topicOutcomes(topics.map(nameOf), (await change(context, request)).results);
   });
@@ -136,31 +136,6 @@ export async function fetchPartitions(context: RequestContext, wanted: readonly 
   const topics = names.length === 0 ? [] : await fetchTopics(context, names);
   const byName = new Map(topics.map(({ name, partitions }) => [name, partitions]));
   return ({ topic, partition }: TopicPartition) => byName.get(topic)?.[partition];
-}
-
-/**
- * Like `sendInChunks`, but sends a topic again if Kafka's mutation quota ran out in the middle of
- * the request (KIP-599). `change` retries a request whose topics were all refused.
- */
-async function sendMutations<Item, Value>(
-  items: readonly Item[],
-  chunks: { readonly countMax: number; readonly nameOf: (item: Item) => string },
-  send: (chunk: Item[]) => Promise<readonly Outcome<Value>[]>,
-): Promise<Outcome<Value>[]> {
-  const outcomes = await sendInChunks(items, chunks, send);
-  const throttled = new Set(
-    outcomes.filter(({ error }) => error?.code === "THROTTLING_QUOTA_EXCEEDED").map(nameOf),
-  );
-  const remaining = items.filter((item) => throttled.has(chunks.nameOf(item)));
-  if (remaining.length === 0 || remaining.length === items.length) return outcomes;
-  try {
-    const retried = await sendMutations(remaining, chunks, send);
-    const byName = new Map(retried.map((outcome) => [outcome.name, outcome]));
-    return outcomes.map((outcome) => byName.get(outcome.name) ?? outcome);
-  } catch (error) {
-    if (!(error instanceof SordiniError)) throw error;
-    return outcomes.map((each) => (throttled.has(each.name) ? { name: each.name, error } : each));
-  }
 }
 
 function topicOutcomes<Result extends ItemResponse & { readonly name: string | null }>(

@@ -1,21 +1,19 @@
 import { historyAgesMs, mergeHistory } from "@sordini/model/history";
 import type { Brokers } from "../cluster/brokers.ts";
-import { callAt, requireSordini } from "../cluster/calls.ts";
-import { attemptTimeoutMsMax, surveyCallMs } from "../limits.ts";
+import { requireSordini } from "../cluster/calls.ts";
 import type { BrokerDescription } from "../types/admin.ts";
 import type { BrokerTraffic, ClusterHistory, HistoryQuery } from "../types/traffic-admin.ts";
-import { settled } from "./items.ts";
+import { surveyCall } from "./survey.ts";
 
-/** Reads one broker's counters. Does not retry: a failure is part of the result. */
+/** Reads one broker's counters. A failure is part of the result. */
 export async function describeTraffic(
   brokers: Brokers,
   { nodeId, host, port }: BrokerDescription,
   request: { readonly includeTopics: boolean },
 ): Promise<BrokerTraffic> {
   await requireSordini(brokers, "describeTraffic");
-  const timeoutMs = Math.min(attemptTimeoutMsMax, brokers.requestTimeoutMs);
-  const call = { name: "describeTraffic", request, timeoutMs } as const;
-  const response = await settled(`broker ${nodeId}`, callAt(brokers, { host, port }, call));
+  const call = { name: "describeTraffic", request } as const;
+  const response = await surveyCall(brokers, { host, port }, call);
   if (response.error !== null) return { nodeId, traffic: null, error: response.error };
   return { nodeId, traffic: response.value.sample, error: null };
 }
@@ -27,10 +25,10 @@ export async function describeHistory(
   request: HistoryQuery,
 ): Promise<ClusterHistory> {
   await requireSordini(brokers, "describeHistory");
-  const call = { name: "describeHistory", request, timeoutMs: surveyCallMs } as const;
+  const call = { name: "describeHistory", request } as const;
   const parts = await Promise.all(
     all.map(async ({ nodeId, host, port }) => {
-      const response = await settled(`broker ${nodeId}`, callAt(brokers, { host, port }, call));
+      const response = await surveyCall(brokers, { host, port }, call);
       const series = response.error === null ? response.value.series : null;
       return { nodeId, series, error: response.error };
     }),

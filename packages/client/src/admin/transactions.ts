@@ -4,7 +4,7 @@ import { apis } from "@sordini/wire";
 import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { sortPartitions } from "../cluster/topic-partitions.ts";
-import { changesPerRequestMax, coordinatorCallMs } from "../limits.ts";
+import { changesPerRequestMax } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { Address } from "../runtime/address.ts";
@@ -30,20 +30,23 @@ export async function listTransactions(
   const states = statesOf(filter);
   const isWanted = ({ state }: TransactionDescription) =>
     states.length === 0 || states.includes(state);
-  const list = async (broker: Address, partitions: number[]) => {
+  const list = async (broker: Address, partitions: number[], timeoutMs: number) => {
     const body = { stateFilters: states, producerIdFilters: [], partitions };
-    const request = { api: apis.listTransactions, body, timeoutMs: coordinatorCallMs };
+    const request = { api: apis.listTransactions, body, timeoutMs };
     const response = await context.brokers.connections.request(broker, request);
     const ids = response.transactionStates.map(({ transactionalId }) => transactionalId);
     // A transaction may have changed its state since it was listed.
-    return { ...response, items: (await describeAt(context, broker, ids)).filter(isWanted) };
+    return {
+      ...response,
+      items: (await describeAt(context, broker, { ids, timeoutMs })).filter(isWanted),
+    };
   };
   const { lists, error } = await listFromCoordinators<TransactionDescription>(context, {
     topic: stateTopic,
-    async send(broker, partitions) {
-      if (partitions.length === 0) return [await list(broker, [])];
+    async send(broker, partitions, timeoutMs) {
+      if (partitions.length === 0) return [await list(broker, [], timeoutMs)];
       // Each partition has its own request, so that no broker has to encode all of its ids at once.
-      return Promise.all(partitions.map((partition) => list(broker, [partition])));
+      return Promise.all(partitions.map((partition) => list(broker, [partition], timeoutMs)));
     },
     idOf: ({ transactionalId }) => transactionalId,
   });
@@ -58,8 +61,8 @@ export async function describeTransaction(
   transactionalId: string,
 ): Promise<TransactionDescription> {
   checkId(transactionalId);
-  const [found] = await withCoordinator(context, { transactionalId }, (address) =>
-    describeAt(context, address, [transactionalId]),
+  const [found] = await withCoordinator(context, { transactionalId }, (address, timeoutMs) =>
+    describeAt(context, address, { ids: [transactionalId], timeoutMs }),
   );
   if (found !== undefined) return found;
   const message = `Transactional id ${quoted(transactionalId)} not found`;
@@ -93,10 +96,9 @@ export async function abortTransaction(
 async function describeAt(
   { brokers }: LeadersContext,
   coordinator: Address,
-  ids: readonly string[],
+  { ids, timeoutMs }: { readonly ids: readonly string[]; readonly timeoutMs: number },
 ): Promise<TransactionDescription[]> {
   if (ids.length === 0) return [];
-  const timeoutMs = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
   return inChunks(ids, changesPerRequestMax, async (transactionalIds) => {
     const request = { api: apis.describeTransactions, body: { transactionalIds }, timeoutMs };
     return (await brokers.connections.request(coordinator, request)).transactionStates

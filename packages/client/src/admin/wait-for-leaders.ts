@@ -1,6 +1,7 @@
 import { readinessWaitMsMax } from "@sordini/base";
 import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { within } from "../waiting.ts";
 import type { Outcome } from "./items.ts";
 
 /**
@@ -16,7 +17,8 @@ export async function waitForLeaders(
   if (names.length === 0) return;
   const backoff = new Backoff({ runtime }, readinessWaitMsMax);
   while (!backoff.isExpired) {
-    if (await metadata.haveLeaders(names)) return;
+    const haveLeaders = metadata.haveLeaders(names);
+    if (!(await within(runtime, haveLeaders, readinessWaitMsMax)) || (await haveLeaders)) return;
     await backoff.pause();
   }
 }

@@ -69,6 +69,15 @@ export class Brokers {
     return Math.min(ms, this.requestTimeoutMs);
   }
 
+  /** Returns the time for all attempts of a call to a leader or a coordinator. */
+  callTimeoutMs({ isSurvey }: { readonly isSurvey?: boolean }): number {
+    return isSurvey ? this.surveyTimeoutMs : this.requestTimeoutMs;
+  }
+
+  get runtime(): Runtime {
+    return this.#options.runtime;
+  }
+
   get connections(): Connections {
     return this.#options.connections;
   }
@@ -122,9 +131,15 @@ export class Brokers {
     );
   }
 
+  /** Returns the running brokers. */
+  async fetchLive(options: CallOptions) {
+    const read = { ...options, isReadOnly: true };
+    return (await this.request(apis.metadata, { topics: [] }, read)).brokers;
+  }
+
   /** Returns what the cluster supports, according to the latest connection to any broker. */
   async capabilities(onFailed?: OnFailed): Promise<Capabilities> {
-    while (this.connections.latestCapabilities === null) await this.#connect(onFailed);
+    while (this.connections.latestCapabilities === null) await this.fetchLive({ onFailed });
     return this.connections.latestCapabilities;
   }
 
@@ -143,7 +158,7 @@ export class Brokers {
     const { timeoutMs = requestTimeoutMs, retryMs = timeoutMs, isReadOnly = false } = options;
     const { onFailed, errorIn } = options;
     // A write spends its whole timeout on one broker, so find a reachable broker first.
-    if (!this.#hasConnected && !isReadOnly) await this.#connect(onFailed);
+    if (!this.#hasConnected && !isReadOnly) await this.fetchLive({ onFailed });
     let hasAvoided = false;
     const served = await new AnyBrokerCall({
       runtime,
@@ -169,10 +184,6 @@ export class Brokers {
     if (isReadOnly) this.#responseTime.record(served.afterMs);
     if (hasAvoided) this.#prefer(served.address);
     return served.response;
-  }
-
-  async #connect(onFailed: OnFailed | undefined): Promise<void> {
-    await this.request(apis.metadata, { topics: [] }, { isReadOnly: true, onFailed });
   }
 
   #prefer(address: Address): void {

@@ -1,15 +1,18 @@
 import { apis } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
-import { errorOf, SordiniError } from "../errors.ts";
-import { coordinatorCallMs } from "../limits.ts";
+import { retry } from "../backoff.ts";
+import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
+import { silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
-import { abortable } from "../waiting.ts";
+import type { Deadline } from "../runtime/deadline.ts";
+import { abortable, within } from "../waiting.ts";
+import type { OnFailed } from "./attempts.ts";
 import { type Brokers, lookupCall } from "./brokers.ts";
 import type { LeadersContext } from "./leader-calls.ts";
+import { unlessReplaced } from "./replacement.ts";
 
 export type CoordinatorContext = Pick<
   LeadersContext,
-  "runtime" | "brokers" | "signal" | "wait" | "retryMs"
+  "runtime" | "brokers" | "signal" | "wait" | "isSurvey"
 >;
 
 type RetryingContext = CoordinatorContext & { readonly onRetry?: (error: SordiniError) => void };
@@ -29,7 +32,7 @@ export type CoordinatorKey = { readonly groupId: string } | { readonly transacti
  * client could otherwise overload a slow broker.
  */
 export async function findCoordinator(
-  { brokers, signal }: CoordinatorContext,
+  { brokers, signal, wait }: CoordinatorContext,
   of: CoordinatorKey,
 ): Promise<Address> {
   const lookup =
@@ -37,7 +40,8 @@ export async function findCoordinator(
   const id = `${lookup.keyType} ${lookup.key}`;
   const searches = brokers.coordinatorSearches;
   const search =
-    searches.get(id) ?? searchCoordinator(brokers, lookup).finally(() => searches.delete(id));
+    searches.get(id) ??
+    searchCoordinator(brokers, lookup, wait?.failed.bind(wait)).finally(() => searches.delete(id));
   searches.set(id, search);
   return abortable(search, signal);
 }
@@ -45,10 +49,11 @@ export async function findCoordinator(
 async function searchCoordinator(
   brokers: Brokers,
   lookup: { readonly keyType: number; readonly key: string },
+  onFailed: OnFailed | undefined,
 ): Promise<Address> {
   // Since version 4, the request and the response have lists.
   const body = { ...lookup, coordinatorKeys: [lookup.key] };
-  const response = await brokers.request(apis.findCoordinator, body, lookupCall);
+  const response = await brokers.request(apis.findCoordinator, body, { ...lookupCall, onFailed });
   const { host, port } = throwIfError(response.coordinators[0] ?? response);
   return { host, port };
 }
@@ -64,24 +69,34 @@ export async function withCoordinator<Result>(
   send: (address: Address, timeoutMs: number) => Promise<Result>,
 ): Promise<Result> {
   const { runtime, brokers, signal, wait } = context;
-  const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
-  const backoff = new Backoff(context, retryMs);
-  const timeoutMs = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
-  for (;;) {
-    try {
-      return await abortable(send(await findCoordinator(context, key), timeoutMs), signal);
-    } catch (error) {
-      if (!isRetriableError(error) || backoff.isExpired) throw error;
-      wait?.failed(error);
-      runtime.log?.debug(
-        { attempt: backoff.attempt, err: error },
-        "Retrying a request to a coordinator",
-      );
-      context.onRetry?.(error);
-      brokers.rotate();
-    }
-    await backoff.pause();
-  }
+  const onRetry = (error: SordiniError, attempt: number): void => {
+    wait?.failed(error);
+    runtime.log?.debug({ attempt, err: error }, "Retrying a request to a coordinator");
+    context.onRetry?.(error);
+    brokers.rotate();
+  };
+  const locate = () => findCoordinator(context, key);
+  return retry(
+    context,
+    { timeoutMs: brokers.callTimeoutMs(context), onRetry },
+    async (deadline) => {
+      const address = await locateInTime(brokers, locate(), deadline);
+      const pending = abortable(send(address, brokers.attemptTimeoutMs(deadline)), signal);
+      return unlessReplaced(brokers, { address, locate }, pending);
+    },
+  );
+}
+
+/** Awaits a lookup, which other calls may share, but not for much longer than this call has. */
+export async function locateInTime(
+  brokers: Brokers,
+  lookup: Promise<Address>,
+  deadline: Deadline,
+): Promise<Address> {
+  // The margin lets a lookup fail with its own error, which names the addresses.
+  const ms = brokers.attemptTimeoutMs(deadline) + silentBrokerMs;
+  if (await within(brokers.runtime, lookup, ms)) return lookup;
+  throw new TimeoutError("No broker responded in time to the lookup of a coordinator");
 }
 
 /** Returns the response, or throws the error that it carries. */

@@ -5,12 +5,14 @@ import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { bulkRetryDelayMs } from "../waiting.ts";
+import { abortable, bulkRetryDelayMs, within } from "../waiting.ts";
 import type { Wait } from "../wait-reporter.ts";
 import type { Address } from "../runtime/address.ts";
+import { Deadline } from "../runtime/deadline.ts";
 import type { Brokers } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
 import type { LeaderHint, Metadata, TopicInfo } from "./metadata.ts";
+import { unlessReplaced } from "./replacement.ts";
 
 export interface LeadersContext {
   /** Set for the lookups of a running consumer. Other calls retry only retriable errors. */
@@ -23,8 +25,8 @@ export interface LeadersContext {
   readonly autoCreateTopics?: boolean;
   /** If true, offset lookups treat the last stable offset as the end of a partition. */
   readonly readsCommitted?: boolean;
-  /** How long a call is retried, if that should be less than the request timeout. */
-  readonly retryMs?: number;
+  /** If true, a call ends after `Brokers.surveyTimeoutMs` instead of the request timeout. */
+  readonly isSurvey?: boolean;
   readonly signal?: AbortSignal | undefined;
   /** Tracks what the call is waiting for, for `onWaiting`. */
   readonly wait?: Wait | undefined;
@@ -49,6 +51,7 @@ export interface LeaderCall<Query, Result extends LeaderResult, Value> {
   send(
     address: Address,
     routed: readonly RoutedQuery<Query>[],
+    timeoutMs: number,
   ): Promise<readonly (Result | undefined)[]>;
   toResult(routedQuery: RoutedQuery<Query>, result: Result): Value;
   /** Handles an error that is not retriable or outlasted requestTimeoutMs. May throw. */
@@ -66,9 +69,21 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
   queries: readonly Query[],
   leaderCall: LeaderCall<Query, Result, A>,
 ): Promise<A[]> {
-  const { brokers, metadata, runtime, signal, wait } = context;
-  const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
-  const backoff = new Backoff({ runtime, signal }, retryMs);
+  const deadline = new Deadline(context.runtime, context.brokers.callTimeoutMs(context));
+  return callInRounds({ ...context, deadline }, queries, leaderCall).finally(() =>
+    deadline.cancel(),
+  );
+}
+
+type CallContext = LeadersContext & { readonly deadline: Deadline };
+
+async function callInRounds<Query extends TopicPartition, Result extends LeaderResult, A>(
+  context: CallContext,
+  queries: readonly Query[],
+  leaderCall: LeaderCall<Query, Result, A>,
+): Promise<A[]> {
+  const { brokers, metadata, runtime, deadline, wait } = context;
+  const backoff = new Backoff(context);
   const found = new Map<Query, A>();
   const fail = (query: Query, error: SordiniError): void => {
     found.set(query, leaderCall.onError(query, error));
@@ -78,7 +93,7 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
     const open = queries.filter((query) => !found.has(query));
     if (lastError !== null) {
       const ignoresDeadline = leaderCall.onRound?.(found) ?? false;
-      if (!ignoresDeadline && backoff.isExpired) {
+      if (!ignoresDeadline && deadline.isExpired && !backoff.allowsLateRetry(lastError)) {
         for (const query of open) fail(query, lastError);
         break;
       }
@@ -88,16 +103,18 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
         "Retrying a request to partition leaders",
       );
       await backoff.pause({ minMs: bulkRetryDelayMs(open.length) });
-      lastError = await metadata.tryRefresh();
+      const refresh = abortable(metadata.tryRefresh(), context.signal);
+      if (!(await within(runtime, refresh, brokers.attemptTimeoutMs(deadline)))) continue;
+      lastError = await refresh;
     }
     if (wait !== undefined) wait.targets = uniquePartitions(open);
     const { byLeader, leaderless } = await groupByLeader(context, { queries: open, fail });
     const calls = [...byLeader.values()].map(({ address, routed }) =>
       inChunks(routed, partitionsPerRequestMax, (chunk) =>
-        callLeader(metadata, { address, routed: chunk, leaderCall }),
+        callLeader(context, { address, routed: chunk, leaderCall }),
       ),
     );
-    for (const outcomes of await Promise.all(calls)) {
+    for (const outcomes of await abortable(Promise.all(calls), context.signal)) {
       for (const { query, value } of outcomes) {
         if (!(value instanceof SordiniError)) found.set(query, value);
         else if (isRetried(context, value)) lastError = value;
@@ -168,7 +185,7 @@ interface Outcome<Query, A> {
 }
 
 async function callLeader<Query extends TopicPartition, Result extends LeaderResult, A>(
-  metadata: Metadata,
+  { brokers, metadata, deadline }: CallContext,
   {
     address,
     routed,
@@ -179,9 +196,18 @@ async function callLeader<Query extends TopicPartition, Result extends LeaderRes
     readonly leaderCall: LeaderCall<Query, Result, A>;
   },
 ): Promise<Outcome<Query, A>[]> {
+  const locate = async (): Promise<Address | undefined> => {
+    await metadata.refresh();
+    const leaders = routed.flatMap(({ query }) => {
+      const topic = metadata.topic(query.topic);
+      return (topic && metadata.leaderOf(topic, query.partition)?.address) ?? [];
+    });
+    return leaders.find((leader) => formatEndpoint(leader) !== formatEndpoint(address));
+  };
   let results: readonly (Result | undefined)[];
   try {
-    results = await leaderCall.send(address, routed);
+    const pending = leaderCall.send(address, routed, brokers.attemptTimeoutMs(deadline));
+    results = await unlessReplaced(brokers, { address, locate }, pending);
   } catch (error) {
     return routed.map(({ query }) => ({ query, value: error as SordiniError }));
   }

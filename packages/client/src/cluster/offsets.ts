@@ -1,7 +1,6 @@
 import { apis } from "@sordini/wire";
 import type { Response } from "../connection/request.ts";
 import { SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
 import { formatValue } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { Address } from "../runtime/address.ts";
@@ -90,7 +89,7 @@ function listOffsetsCall<Fallback>(
   onError: (query: OffsetQuery, error: SordiniError) => Fallback,
 ): LeaderCall<OffsetQuery, ListedOffset, FoundOffset | Fallback> {
   return {
-    send: (address, routed) => sendListOffsets(context, address, routed),
+    send: (address, routed, timeoutMs) => sendListOffsets(context, { address, timeoutMs }, routed),
     toResult: ({ query: { topic, partition }, topicId }, listed) => {
       const { offset, timestamp: timestampMs, leaderEpoch } = listed;
       return { topic, partition, topicId, offset, timestampMs, leaderEpoch };
@@ -107,12 +106,11 @@ type Routed = RoutedQuery<OffsetQuery>;
  */
 async function sendListOffsets(
   { brokers, readsCommitted = false }: LeadersContext,
-  address: Address,
+  { address, timeoutMs }: { readonly address: Address; readonly timeoutMs: number },
   routed: readonly Routed[],
 ): Promise<(ListedOffset | undefined)[]> {
   const levels = Map.groupBy(routed, ({ query }) => readsCommitted && !query.readsUncommitted);
   const listed = new Map<Routed | undefined, ListedOffset>();
-  const timeoutMs = 5 * attemptTimeoutMsMax;
   for (const [isCommitted, ofLevel] of levels) {
     for (const round of inRounds(ofLevel)) {
       const topics = toTopics([...round.values()]);

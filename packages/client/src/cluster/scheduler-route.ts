@@ -1,14 +1,15 @@
-import { alterSchedule, apis, describeSchedule } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
+import { alterSchedule, describeSchedule } from "@sordini/wire";
+import { Backoff, retry } from "../backoff.ts";
 import type { Body, Response } from "../connection/request.ts";
-import { errorOf, isUnknownTopic } from "../errors.ts";
-import { coordinatorCallMs } from "../limits.ts";
+import { errorOf, isUnknownTopic, type SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
+import type { Deadline } from "../runtime/deadline.ts";
 import { abortable } from "../waiting.ts";
 import { lookupCall } from "./brokers.ts";
 import { needsSordini } from "./calls.ts";
-import { isRetriableError, type Outcome } from "./coordinators.ts";
+import { locateInTime, type Outcome } from "./coordinators.ts";
 import type { LeadersContext } from "./leader-calls.ts";
+import { unlessReplaced } from "./replacement.ts";
 
 type Routed = Outcome & { readonly coordinatorId: number };
 type Send<R> = (address: Address, timeoutMs: number) => Promise<R>;
@@ -32,8 +33,10 @@ export class SchedulerRoute {
 
   /** Sends AlterSchedule. The coordinator recognizes a retry by its sequence number. */
   alter(request: Omit<Body<typeof alterSchedule>, "timeoutMs">) {
-    const { connections } = this.#context.brokers;
-    return this.#retry((address, timeoutMs) => {
+    const { connections, requestTimeoutMs } = this.#context.brokers;
+    return this.#retry((address, leftMs) => {
+      // The other half is for a second attempt, in case the connection was dropped silently.
+      const timeoutMs = Math.min(leftMs, requestTimeoutMs / 2);
       const body = { ...request, timeoutMs: Math.ceil(timeoutMs * 0.8) };
       return connections.request(address, { api: alterSchedule, body, timeoutMs });
     });
@@ -50,30 +53,31 @@ export class SchedulerRoute {
   };
 
   async #retry<R extends Routed>(send: Send<R>): Promise<R> {
-    const { brokers, signal, wait, topicTimeoutMs, retryMs = Infinity } = this.#context;
+    const { brokers, signal, wait, topicTimeoutMs } = this.#context;
     const { isSordini } = await abortable(brokers.capabilities(), signal);
     if (!isSordini) throw needsSordini("Delayed delivery");
-    const timeoutMs = Math.min(brokers.requestTimeoutMs, retryMs, retryMsMax);
-    const backoff = new Backoff(this.#context, timeoutMs);
-    const topicSearch = new Backoff(this.#context, topicTimeoutMs);
-    for (;;) {
-      try {
-        return await abortable(this.#attempt(send), signal);
-      } catch (error) {
-        if (!isRetriableError(error)) throw error;
-        if (backoff.isExpired || (isUnknownTopic(error) && topicSearch.isExpired)) throw error;
-        wait?.failed(error);
-        if (this.#coordinator === undefined) brokers.rotate();
-      }
-      await backoff.pause();
-    }
+    const timeoutMs = Math.min(brokers.callTimeoutMs(this.#context), retryMsMax);
+    // Unlike the deadline, this limit also counts the time in which the process was frozen.
+    const writer = new Backoff(this.#context, retryMsMax);
+    let topicSearch: Backoff | undefined;
+    const onRetry = (error: SordiniError): void => {
+      if (isUnknownTopic(error)) topicSearch ??= new Backoff(this.#context, topicTimeoutMs);
+      if (writer.isExpired || (isUnknownTopic(error) && topicSearch?.isExpired)) throw error;
+      wait?.failed(error);
+      if (this.#coordinator === undefined) brokers.rotate();
+    };
+    return retry(this.#context, { timeoutMs, onRetry }, (deadline) =>
+      abortable(this.#attempt(send, deadline), signal),
+    );
   }
 
-  async #attempt<R extends Routed>(send: Send<R>): Promise<R> {
+  async #attempt<R extends Routed>(send: Send<R>, deadline: Deadline): Promise<R> {
     const { brokers } = this.#context;
-    const address = this.#coordinator ?? (await this.#lookUp());
+    const locate = () => this.#lookUp();
+    const address = this.#coordinator ?? (await locateInTime(brokers, locate(), deadline));
     this.#coordinator = undefined;
-    const response = await send(address, Math.min(coordinatorCallMs, brokers.requestTimeoutMs));
+    const pending = send(address, brokers.attemptTimeoutMs(deadline));
+    const response = await unlessReplaced(brokers, { address, locate }, pending);
     const { errorCode, errorMessage } = response;
     this.#coordinator = errorCode === 0 ? address : await this.#addressIn(response);
     if (errorCode !== 0) throw errorOf(errorCode, errorMessage, { topic: this.#topic });
@@ -92,11 +96,7 @@ export class SchedulerRoute {
   async #addressIn({ coordinatorId }: Routed): Promise<Address | undefined> {
     if (coordinatorId < 0) return undefined;
     // A cached address may be out of date, and redirections are rare.
-    const { brokers } = await this.#context.brokers.request(
-      apis.metadata,
-      { topics: [] },
-      lookupCall,
-    );
+    const brokers = await this.#context.brokers.fetchLive(lookupCall);
     return brokers.find(({ nodeId }) => nodeId === coordinatorId);
   }
 }

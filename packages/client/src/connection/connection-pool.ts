@@ -1,7 +1,7 @@
 import { ConnectError } from "@sordini/security";
 import { type Api, apis } from "@sordini/wire";
 import { TimeoutError } from "../errors.ts";
-import { pooledConnectionsMax } from "../limits.ts";
+import { keepAliveMs, pooledConnectionsMax } from "../limits.ts";
 import { Deadline, within } from "../runtime/deadline.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { type BrokerConnection, sdkSoftware } from "./broker-connection.ts";
@@ -26,6 +26,7 @@ export class ConnectionPool {
   /** The most recently used connection is last. */
   #idle: BrokerConnection[] = [];
   #lentCount = 0;
+  #usedAtMs = 0;
   readonly #responseTime = new ResponseTime();
   readonly #waiting = new Set<() => void>();
 
@@ -35,6 +36,7 @@ export class ConnectionPool {
 
   /** Rejects like `BrokerConnection.request`. */
   async request<A extends Api>(request: Request<A>): Promise<Response<A>> {
+    const { clock } = this.#options.runtime;
     let { timeoutMs } = request;
     if (this.#lentCount < pooledConnectionsMax) this.#lentCount += 1;
     else timeoutMs = Math.max(1, await this.#awaitConnection(timeoutMs));
@@ -48,7 +50,8 @@ export class ConnectionPool {
         connection = served.connection;
         return served.response;
       }
-      if (kind === "change" && connection.capabilities !== null) {
+      const wasIdle = clock.monotonicMs() - this.#usedAtMs > keepAliveMs;
+      if ((kind === "change" || wasIdle) && connection.capabilities !== null) {
         const deadline = new Deadline(this.#options.runtime, timeoutMs);
         const test = { api: apis.apiVersions, body: sdkSoftware, timeoutMs };
         ({ connection } = await this.#read(connection, test).finally(() => deadline.cancel()));
@@ -56,6 +59,7 @@ export class ConnectionPool {
       }
       return await connection.request({ ...request, timeoutMs });
     } finally {
+      this.#usedAtMs = clock.monotonicMs();
       // Whatever has broken this connection may have broken the idle ones silently.
       if (connection?.isClosed) this.closeIdle();
       else if (connection !== undefined) this.#idle.push(connection);

@@ -5,8 +5,8 @@ import { alterSchedule, type Api, apis, describeSchedule, restoreRecords } from 
  *
  * - "read": it changes nothing, so after a silence it is also sent on a new connection.
  * - "change": it must not be sent twice, so the connection is tested first.
- * - "data": a test would halve its throughput. The broker recognizes a repetition, and the caller
- *   leaves time for one.
+ * - "data": a test would halve its throughput, so there is one only after a long idle time. The
+ *   broker recognizes a repetition, and the caller leaves time for one.
  */
 export type RequestKind = "read" | "change" | "data";
 

@@ -1,22 +1,22 @@
-import { formatEndpoint } from "@sordini/base";
 import {
   type RegistryLeaderOperation,
   type RegistryRequest,
   type RegistryResponse,
   schemasTopic,
 } from "@sordini/model/schemas";
+import { retry } from "../backoff.ts";
 import { type Brokers, lookupCall } from "../cluster/brokers.ts";
 import { callAny, callAt } from "../cluster/calls.ts";
-import { isRetriableError } from "../cluster/coordinators.ts";
-import { SordiniError } from "../errors.ts";
-import { silentBrokerMs } from "../limits.ts";
+import { isRetriableError, locateInTime } from "../cluster/coordinators.ts";
+import { unlessReplaced } from "../cluster/replacement.ts";
+import type { SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { RegistryCallOptions, SchemaRegistryOptions } from "../types/schema-registry.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
-import { abortable, pause, retryDelayMs, within } from "../waiting.ts";
+import { abortable } from "../waiting.ts";
 import { checkRequest } from "./requests.ts";
 
 export interface RegistryContext {
@@ -83,53 +83,31 @@ export class RegistryCalls {
     { signal, onRetry }: CallOptions,
   ): Promise<unknown> {
     const { runtime, brokers, rest } = this.#context;
-    const leftMs = () => wait.sinceMs + brokers.requestTimeoutMs - runtime.clock.monotonicMs();
-    for (let attempt = 1; ; attempt++) {
-      const delayMs = retryDelayMs(runtime.rng, attempt);
-      try {
-        if (rest !== undefined) {
-          const timeoutMs = Math.max(1, Math.ceil(leftMs()));
-          return await this.#sendOverRest(rest, { ...operation, timeoutMs }, signal);
-        }
-        const address = this.#address ?? (await abortable(this.#find(), signal));
-        const timeoutMs = Math.max(1, Math.ceil(leftMs()));
-        const response = await this.#send(address, { ...operation, timeoutMs }, signal);
-        this.#address = address;
-        return response;
-      } catch (error) {
-        if (!isRetriableError(error)) throw error;
-        this.#address = null;
-        if (leftMs() <= delayMs) throw error;
+    const policy = {
+      timeoutMs: brokers.requestTimeoutMs,
+      onRetry(error: SordiniError, attempt: number): void {
         wait.failed(error);
         runtime.log?.debug({ attempt, err: error }, "Retrying a request to the schema registry");
         onRetry?.();
         // The broker that named this address may have stale metadata.
         if (rest === undefined) brokers.rotate();
+      },
+    };
+    const locate = () => abortable(this.#find(), signal);
+    return retry({ runtime, signal }, policy, async (deadline) => {
+      const attempt = () => ({ ...operation, timeoutMs: brokers.attemptTimeoutMs(deadline) });
+      if (rest !== undefined) return this.#sendOverRest(rest, attempt(), signal);
+      const address = this.#address ?? (await locateInTime(brokers, locate(), deadline));
+      try {
+        const pending = abortable(callAt(brokers, address, attempt()), signal);
+        const response = await unlessReplaced(brokers, { address, locate }, pending);
+        this.#address = address;
+        return response;
+      } catch (error) {
+        if (isRetriableError(error)) this.#address = null;
+        throw error;
       }
-      await pause(runtime, delayMs, signal);
-    }
-  }
-
-  /**
-   * Checking a large schema can take seconds, so a silent broker is not necessarily dead. The
-   * attempt ends early only if the registry has moved to another broker.
-   */
-  async #send(
-    address: Address,
-    attempt: RegistryAttempt,
-    signal: AbortSignal | undefined,
-  ): Promise<unknown> {
-    const { runtime, brokers } = this.#context;
-    const pending = abortable(callAt(brokers, address, attempt), signal);
-    const target = formatEndpoint(address);
-    while (!(await within(runtime, pending, silentBrokerMs))) {
-      // If the lookup fails, the request itself may still succeed.
-      const current = this.#find().then(formatEndpoint, () => target);
-      if ((await Promise.race([current, pending.then(() => target)])) !== target) {
-        throw new SordiniError("NOT_COORDINATOR", `${target} no longer serves the schema registry`);
-      }
-    }
-    return pending;
+    });
   }
 
   async #sendOverRest(

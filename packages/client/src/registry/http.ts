@@ -1,7 +1,9 @@
 import { type IncomingMessage, request as requestHttp } from "node:http";
 import { type RequestOptions, request as requestHttps } from "node:https";
 import { bounded, errorName } from "@sordini/base";
+import { systemClock, systemTimers } from "@sordini/platform/system";
 import { AuthenticationError, ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
+import { Deadline } from "../runtime/deadline.ts";
 import type { SchemaRegistryOptions } from "../types/schema-registry.ts";
 import type { Secret } from "../types/security.ts";
 import { abortable } from "../waiting.ts";
@@ -28,16 +30,24 @@ export async function requestJson(
 ): Promise<unknown> {
   // The origin has no credentials, so it is safe to log.
   const target = `The schema registry at ${new URL(registry.url).origin}`;
-  const timeout = AbortSignal.timeout(request.timeoutMs);
-  const signal = AbortSignal.any([request.signal, timeout]);
-  const { status, text } = await abortable(
-    exchange(registry, { ...request, signal }),
-    signal,
-  ).catch((cause: unknown) => {
-    request.signal.throwIfAborted();
-    if (timeout.aborted) throw new TimeoutError(`${target} did not respond in time`);
-    throw retriableIfProven(registry, toTransportError(cause, target));
-  });
+  const timeout = new AbortController();
+  const abortAfter = (ms: number) =>
+    new Deadline({ clock: systemClock, timers: systemTimers }, ms, () => timeout.abort());
+  let deadline = abortAfter(request.timeoutMs);
+  // An idle connection may have been dropped silently, so leave time for a second attempt.
+  const onReused = (): void => {
+    deadline.cancel();
+    deadline = abortAfter(deadline.leftMs / 2);
+  };
+  const signal = AbortSignal.any([request.signal, timeout.signal]);
+  const pending = abortable(exchange(registry, { ...request, signal }, onReused), signal);
+  const { status, text } = await pending
+    .finally(() => deadline.cancel())
+    .catch((cause: unknown) => {
+      request.signal.throwIfAborted();
+      if (timeout.signal.aborted) throw new TimeoutError(`${target} did not respond in time`);
+      throw retriableIfProven(registry, toTransportError(cause, target));
+    });
   const body = parse(text);
   if (status < 300 && body !== undefined) {
     provenSettings.add(registry);
@@ -58,7 +68,11 @@ function retriableIfProven(registry: SchemaRegistryOptions, error: SordiniError)
   return new ConnectionError(error.message, { cause: error });
 }
 
-async function exchange({ url, auth, tls = {} }: SchemaRegistryOptions, request: HttpRequest) {
+async function exchange(
+  { url, auth, tls = {} }: SchemaRegistryOptions,
+  request: HttpRequest,
+  onReused: () => void,
+) {
   const { method, path, body, signal } = request;
   const base = new URL(url);
   const { verifyHostname = true, ...certificates } = tls;
@@ -75,6 +89,7 @@ async function exchange({ url, auth, tls = {} }: SchemaRegistryOptions, request:
       ...(auth && { authorization: await authorizationOf(auth) }),
     },
   });
+  if (outgoing.reusedSocket && !signal.aborted) onReused();
   outgoing.end(body && JSON.stringify(body));
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     outgoing.on("response", resolve).on("error", reject);

@@ -1,6 +1,6 @@
 import { connect, type OnReadOpts, type Socket as NetSocket } from "node:net";
 import { systemClock, systemTimers } from "@sordini/platform/system";
-import { type ClientSecurity, ConnectError } from "@sordini/security";
+import { type ClientSecurity, ConnectError, secureStepMsMax } from "@sordini/security";
 import { apis, encodeRequest } from "@sordini/wire";
 import { keepAliveMs, silentBrokerMs } from "../limits.ts";
 import type { Address } from "./address.ts";
@@ -12,6 +12,7 @@ export interface NodeSocketsOptions extends Pick<ClientSecurity, "tls"> {
   readonly connectTimeoutMs: number;
 }
 
+const systemTime = { clock: systemClock, timers: systemTimers };
 const readBufferBytes = 256 << 10;
 /** All sockets share it, because Node fills it and calls back in one synchronous step. */
 let readBuffer: Uint8Array | undefined;
@@ -34,10 +35,8 @@ function open(
   let socket = tcpSocket;
   let isClosed = false;
   const onClosed = (cause?: unknown): void => handlers.onClosed(reasonOf(cause));
-  const deadline = new Deadline(
-    { clock: systemClock, timers: systemTimers },
-    connectTimeoutMs,
-    () => onClosed(new Error(`no connection within ${connectTimeoutMs} ms`)),
+  const deadline = new Deadline(systemTime, connectTimeoutMs, () =>
+    onClosed(new Error(`no connection within ${connectTimeoutMs} ms`)),
   );
   const start = (connected: NetSocket): void => {
     socket = connected.unref().on("data", (chunk: Buffer) => handlers.onData(chunk));
@@ -51,8 +50,10 @@ function open(
     const onOutcome = (reason: ConnectError | null): void => {
       if (socket !== tcpSocket) onClosed(reason);
     };
+    const startTimer = (onLate: () => void) =>
+      new Deadline(systemTime, Math.max(connectTimeoutMs, secureStepMsMax), onLate);
     import("@sordini/security/tls-client")
-      .then(({ startTls }) => startTls(tcpSocket, { host, tls }, onOutcome))
+      .then(({ startTls }) => startTls(tcpSocket, { host, tls, startTimer }, onOutcome))
       .then(start, async (cause: unknown) => {
         const isUnexplained = !isClosed && reasonOf(cause).problem === null;
         if (!isUnexplained || !(await respondsInPlaintext({ host, port }))) return onClosed(cause);

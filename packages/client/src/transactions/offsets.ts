@@ -112,28 +112,26 @@ export class OffsetSender {
     await manager.includeGroup(groupId, signal);
     for (const offsets of splitIntoRequests(all)) {
       const request = this.#requestFor({ ...group, offsets });
-      await withCoordinator(
-        { ...this.#options, onRetry },
-        { groupId },
-        async (address, timeoutMs) => {
-          const { connections } = brokers;
-          const version = connections.latestCapabilities?.versionOf(request.api, request) ?? 0;
-          const namesTopics = version < topicIdsSince;
-          if (namesTopics) {
-            const current = await withoutRecreated(offsets, (body) =>
-              connections.request(address, { api: apis.metadata, body, timeoutMs }),
-            );
-            if (current.length < offsets.length) throw partitionsLost();
-          }
-          const { clusterId } = metadata;
-          const { log } = this.#options.runtime;
-          await sendWithOrigins(offsets, { clusterId, namesTopics, log }, async (sent) => {
-            signal?.throwIfAborted();
-            const commit = { ...this.#requestFor({ ...group, offsets: sent }), timeoutMs };
-            await this.#check(await connections.request(address, commit), group);
-          });
-        },
-      );
+      await withCoordinator({ ...this.#options, onRetry }, { groupId }, async (address, leftMs) => {
+        // The other half is for a second attempt, in case the connection was dropped silently.
+        const timeoutMs = Math.min(leftMs, brokers.requestTimeoutMs / 2);
+        const { connections } = brokers;
+        const version = connections.latestCapabilities?.versionOf(request.api, request) ?? 0;
+        const namesTopics = version < topicIdsSince;
+        if (namesTopics) {
+          const current = await withoutRecreated(offsets, (body) =>
+            connections.request(address, { api: apis.metadata, body, timeoutMs }),
+          );
+          if (current.length < offsets.length) throw partitionsLost();
+        }
+        const { clusterId } = metadata;
+        const { log } = this.#options.runtime;
+        await sendWithOrigins(offsets, { clusterId, namesTopics, log }, async (sent) => {
+          signal?.throwIfAborted();
+          const commit = { ...this.#requestFor({ ...group, offsets: sent }), timeoutMs };
+          await this.#check(await connections.request(address, commit), group);
+        });
+      });
     }
     // From now on, the next owner waits for these offsets. Until now, this member could rejoin with
     // the same epoch and start from the old offsets, which the coordinator cannot detect.

@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
-import type { ConsumerOptions, Waiting } from "../../src/index.ts";
+import { Client, type ConsumerOptions, type Waiting } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
-import { clientWithClock } from "../fake/client-with-clock.ts";
+
+/** This is shorter than the time until `onWaiting` is first called. */
+const requestTimeoutMs = 800;
 
 /** Creates topic `t` with one record in each of three partitions. Partition 1 has no leader. */
 async function setUp() {
@@ -10,19 +12,16 @@ async function setUp() {
   cluster.createTopic("t", 3);
   for (const partition of [0, 1, 2]) cluster.log("t", partition).write([{ value: "x" }]);
   cluster.moveLeader("t", 1, -1);
-  const { client, advanceClock } = clientWithClock({ bootstrap: cluster.bootstrap });
+  const client = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs });
   return {
     cluster,
     client,
-    advanceClock,
     [Symbol.asyncDispose]: async () => {
       await client.close({ timeoutMs: 0 });
       cluster.close();
     },
   };
 }
-
-const longerThanAnyDeadlineMs = 100_000;
 
 test.each(["earliest", { timestampMs: 1 }] as const)(
   "from %j: a leaderless partition is awaited without blocking the others",
@@ -33,7 +32,6 @@ test.each(["earliest", { timestampMs: 1 }] as const)(
     const records = consumer.subscribe(["t"]);
     const first = [await records.next(), await records.next()];
     expect(new Set(first.map(({ value }) => value?.partition))).toEqual(new Set([0, 2]));
-    w.advanceClock(longerThanAnyDeadlineMs);
     const next = records.next();
     await expect
       .poll(() => reports.at(-1), { timeout: 10_000 })
@@ -54,8 +52,7 @@ test("stopAtEnd delivers the readable partitions before it fails", async () => {
   const options: ConsumerOptions = { from: "earliest", stopAtEnd: true };
   const records = w.client.consumer(options).subscribe(["t"]);
   const first = await records.next();
-  w.advanceClock(longerThanAnyDeadlineMs);
-  await sleep(300); // Meanwhile, the lookup of the leaderless partition fails.
+  await sleep(requestTimeoutMs); // Meanwhile, the lookup of the leaderless partition fails.
   const both = [first, await records.next()];
   expect(new Set(both.map(({ value }) => value?.partition))).toEqual(new Set([0, 2]));
   await expect(records.next()).rejects.toMatchObject({
@@ -67,7 +64,7 @@ test("stopAtEnd delivers the readable partitions before it fails", async () => {
 test("a partition that two calls wait for is counted once", async () => {
   await using w = await setUp();
   const reports = Promise.withResolvers<Waiting>();
-  const { client } = clientWithClock({
+  const client = new Client({
     bootstrap: w.cluster.bootstrap,
     onWaiting: reports.resolve,
   });
@@ -83,8 +80,5 @@ test("a partition that two calls wait for is counted once", async () => {
 test("listOffsets fails with the name of the leaderless partition", async () => {
   await using w = await setUp();
   const listed = w.client.admin().listOffsets(["t"], "latest");
-  const { metadataRequests } = w.cluster;
-  await expect.poll(() => w.cluster.metadataRequests).toBeGreaterThan(metadataRequests + 1);
-  w.advanceClock(longerThanAnyDeadlineMs);
   await expect(listed).rejects.toThrow(/^No leader is known for t-1$/);
 });

@@ -8,6 +8,7 @@ import {
   type PeerCertificate,
   type TLSSocket,
 } from "node:tls";
+import type { Timer } from "@sordini/base";
 import { runtimeSupports } from "@sordini/platform";
 import type { Pem, TlsOptions } from "../client-options.ts";
 import { ConnectError, secureStepMsMax } from "../connect-error.ts";
@@ -26,6 +27,8 @@ export interface HandshakeOptions {
   readonly checkCertificate?: CertificateCheck | undefined;
   /** The application protocols to offer (ALPN). Kafka's protocol has none. */
   readonly protocols?: string[];
+  /** Starts the time limit of the handshake. Default: a timer of `secureStepMsMax`. */
+  readonly startTimer?: (onLate: () => void) => Timer;
 }
 
 /**
@@ -43,7 +46,7 @@ export async function startTls(
   try {
     const prepared = prepare(options);
     const { hasCertificate } = prepared;
-    const socket = await handshake(tcpSocket, prepared);
+    const socket = await handshake(tcpSocket, prepared, options.startTimer);
     const onEnded = (): void => {
       onOutcome(socket.bytesRead > 0 ? null : clientCertificateError(hasCertificate));
     };
@@ -138,26 +141,27 @@ function runCheck(
 function handshake(
   tcpSocket: Socket,
   { connectionOptions, hasCertificate, verify }: Prepared,
+  startTimer = startDefaultTimer,
 ): Promise<TLSSocket> {
   const closed = new ConnectError(null, "the connection was closed during the TLS handshake");
   if (tcpSocket.destroyed) return Promise.reject(closed);
   return new Promise((resolve, reject) => {
     const socket = connect({ ...connectionOptions, socket: tcpSocket });
-    const timer = setTimeout(() => {
-      const message = `the TLS handshake did not complete within ${secureStepMsMax} ms`;
+    const timer = startTimer(() => {
+      const message = "the TLS handshake did not complete in time";
       socket.destroy(new ConnectError(null, message));
-    }, secureStepMsMax).unref();
+    });
     socket.on("error", (error: Error) => {
       // Node sets `authorizationError` only if it has rejected the server's certificate.
       const isUntrusted = Boolean(socket.authorizationError);
       reject(classify(error, { isUntrusted, hasCertificate }));
     });
     socket.once("close", () => {
-      clearTimeout(timer);
+      timer.cancel();
       reject(closed);
     });
     socket.once("secureConnect", () => {
-      clearTimeout(timer);
+      timer.cancel();
       const refusal = verify?.(socket);
       if (refusal === undefined) resolve(socket);
       else socket.destroy(refusal);
@@ -199,4 +203,9 @@ function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return "unknown error";
   const { code, reason } = error as { readonly code?: string; readonly reason?: string };
   return reason ?? (code?.startsWith("ERR_INVALID_ARG") ? code : error.message);
+}
+
+function startDefaultTimer(onLate: () => void): Timer {
+  const timer = setTimeout(onLate, secureStepMsMax).unref();
+  return { cancel: () => clearTimeout(timer) };
 }

@@ -1,11 +1,9 @@
 import type { MoveProgress as ReportedMove } from "@sordini/model/calls";
-import { callAt } from "../../cluster/calls.ts";
 import { indexByPartition, partitionName } from "../../cluster/topic-partitions.ts";
-import { attemptTimeoutMsMax } from "../../limits.ts";
 import type { BrokerDescription } from "../../types/admin.ts";
 import type { MoveWait, PartitionMove } from "../../types/move-admin.ts";
 import { describeLogDirs } from "../describe-log-dirs.ts";
-import { settled } from "../items.ts";
+import { surveyCall } from "../survey.ts";
 import type { MoveContext } from "./context.ts";
 import { copyProgressOf } from "./progress.ts";
 import type { ListedMove, Snapshot } from "./snapshot.ts";
@@ -32,14 +30,13 @@ export async function describeMoves(
   return moves.map((move) => toMove(move, reports.get(move.leaderId) ?? noLeader(move)));
 }
 
-/** Does not retry: a failure is part of the result. */
+/** A failure is part of the result. */
 async function requestReport(
   { brokers }: MoveContext,
   { nodeId, host, port }: BrokerDescription,
 ): Promise<LeaderReport> {
-  const timeoutMs = Math.min(2 * attemptTimeoutMsMax, brokers.requestTimeoutMs);
-  const call = { name: "describeMoves", request: {}, timeoutMs } as const;
-  const response = await settled(`broker ${nodeId}`, callAt(brokers, { host, port }, call));
+  const call = { name: "describeMoves", request: {} } as const;
+  const response = await surveyCall(brokers, { host, port }, call);
   if (response.error === null) return indexByPartition(response.value.moves);
   const message = `Broker ${nodeId} has not reported its progress: ${response.error.message}`;
   return { reason: "leaderUnreachable", message };
@@ -53,7 +50,7 @@ async function compareLogSizes(
   const involved = new Set(moves.flatMap(({ leaderId, adding }) => [leaderId, ...adding]));
   const running = cluster.brokers.filter(({ nodeId, fenced }) => involved.has(nodeId) && !fenced);
   const requests = running.map(async (broker) => {
-    const { logDirs } = await describeLogDirs(brokers, broker, 2 * attemptTimeoutMsMax);
+    const { logDirs } = await describeLogDirs(brokers, broker);
     return [broker.nodeId, indexByPartition(logDirs.flatMap(({ replicas }) => replicas))] as const;
   });
   const logs = new Map(await Promise.all(requests));

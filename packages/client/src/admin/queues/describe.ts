@@ -9,7 +9,7 @@ import {
   sortPartitions,
 } from "../../cluster/topic-partitions.ts";
 import { errorOf, SordiniError } from "../../errors.ts";
-import { concurrentGroupsMax, surveyRetryMs } from "../../limits.ts";
+import { concurrentGroupsMax } from "../../limits.ts";
 import { checkOptionNames } from "../../options.ts";
 import type {
   DescribeQueueOptions,
@@ -47,13 +47,13 @@ export async function describeQueue(
     throw new SordiniError("GROUP_ID_NOT_FOUND", message);
   }
   if (topics !== undefined) await expandPartitions(context, topics);
-  const [queue] = await measure({ ...context, retryMs: surveyRetryMs }, [found], topics);
+  const [queue] = await measure({ ...context, isSurvey: true }, [found], topics);
   return queue as QueueDescription;
 }
 
 /** See `Admin.listQueues`. */
 export async function listQueues(callerContext: LeadersContext): Promise<QueueListing> {
-  const context = { ...callerContext, retryMs: surveyRetryMs };
+  const context = { ...callerContext, isSurvey: true };
   const { lists, error } = await listMatchingGroups(
     context,
     ({ type }) => (type as string) === "share",

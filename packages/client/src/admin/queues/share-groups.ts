@@ -18,7 +18,7 @@ import type { ResetOffset } from "../../types/group-admin.ts";
 import type { QueueWorker } from "../../types/queue-admin.ts";
 import type { TopicPartition } from "../../types/topic.ts";
 import { checkGroup, errorOfGroup, identityOf, toAssignment } from "../groups.ts";
-import { matchOutcomes, partitionOutcomes, throwIfFailed } from "../items.ts";
+import { isTransient, matchOutcomes, partitionOutcomes, throwIfFailed } from "../items.ts";
 import type { OffsetStore } from "../reset-offsets.ts";
 
 // The requests to the coordinator of a share group (KIP-932).
@@ -109,13 +109,15 @@ export async function deleteQueueOffsets(
   await checkRequest(context, groupId);
   const items = [...new Set(topics)].map((topic) => ({ name: topic, topic }));
   const body = { groupId, topics: items.map(({ name }) => ({ topicName: name })) };
-  const responses = await withCoordinator(context, { groupId }, async (address, timeoutMs) => {
+  const deleted = await withCoordinator(context, { groupId }, async (address, timeoutMs) => {
     const request = { api: apis.deleteShareGroupOffsets, body, timeoutMs };
     const response = await context.brokers.connections.request(address, request);
     if (response.errorCode) throw errorOfGroup(response.errorCode, groupId, response.errorMessage);
-    return response.responses;
+    const outcomes = matchOutcomes(items, response.responses, ({ topicName }) => topicName);
+    for (const { error } of outcomes) if (isTransient(error)) throw error;
+    return outcomes;
   });
-  throwIfFailed(matchOutcomes(items, responses, ({ topicName }) => topicName));
+  throwIfFailed(deleted);
 }
 
 /** Throws unless the value is an array of strings. */
