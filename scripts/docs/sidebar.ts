@@ -100,6 +100,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Slow and dead nodes": "design/slow-and-dead-nodes",
     "Commit metadata": "design/commit-metadata",
     "Groups in the SDK": "design/sdk-groups",
+    "Timeouts in the SDK": "design/sdk-timeouts",
     "Full disks": "design/full-disks",
     "Paused work": "design/pauses",
     "The quarantine": "design/quarantine",

@@ -24,6 +24,7 @@ export * from "./progress.ts";
 export * from "./timeouts.ts";
 export * from "./quoted.ts";
 export * from "./rate-limited-logger.ts";
+export * from "./retry.ts";
 export * from "./steps.ts";
 export * from "./types.ts";
 export * from "./waiting.ts";

@@ -1,17 +1,17 @@
-import type { Millis } from "@sordini/base";
+import { type DelayRange, type Millis, retry } from "@sordini/base";
 import { ConnectionError, SordiniError, TimeoutError } from "./errors.ts";
 import { Deadline } from "./runtime/deadline.ts";
 import type { Runtime } from "./runtime/runtime.ts";
-import { type DelayRange, pause, retryDelayMs } from "./waiting.ts";
+import { pause, retryDelayMs } from "./waiting.ts";
 
 export interface BackoffContext {
   readonly runtime: Pick<Runtime, "clock" | "timers" | "rng">;
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface RetryPolicy extends DelayRange {
-  /** The time for all attempts together. Default: no limit. */
-  readonly timeoutMs?: number;
+export interface RetryPolicy {
+  /** The time for all attempts together. */
+  readonly timeoutMs: number;
   /** Selects the SordiniErrors that are retried. Default: the retriable ones. */
   readonly isRetried?: (error: SordiniError) => boolean;
   /** Called before each pause. It may throw to end the retries. */
@@ -19,36 +19,38 @@ export interface RetryPolicy extends DelayRange {
 }
 
 /**
- * Calls `attempt` until it resolves. Rejects with an error that is not retried, with the last error
+ * Runs `retry` with a deadline. Rejects with an error that is not retried, with the last error
  * after the deadline, or with the reason of an aborted signal. An attempt must limit its own time.
  *
- * @example await retry(context, { timeoutMs }, ({ leftMs }) => send(leftMs));
+ * @example await retryCall(context, { timeoutMs }, ({ leftMs }) => send(leftMs));
  */
-export async function retry<Result>(
+export async function retryCall<Result>(
   context: BackoffContext,
   policy: RetryPolicy,
   attempt: (deadline: Deadline) => Promise<Result>,
 ): Promise<Result> {
-  const { timeoutMs = Infinity, isRetried = (error) => error.retriable, onRetry } = policy;
+  const { timeoutMs, isRetried = (error) => error.retriable, onRetry } = policy;
   const deadline = new Deadline(context.runtime, timeoutMs);
-  const backoff = new Backoff(context);
+  const { timers, rng } = context.runtime;
+  const onError = (error: unknown, count: number): void => {
+    if (!(error instanceof SordiniError && isRetried(error))) throw error;
+    if (!hasTimeToRetry(deadline, error, count)) throw error;
+    onRetry?.(error, count);
+  };
   try {
-    for (;;) {
-      try {
-        return await attempt(deadline);
-      } catch (error) {
-        if (!(error instanceof SordiniError && isRetried(error))) throw error;
-        if (deadline.isExpired && !backoff.allowsLateRetry(error)) throw error;
-        onRetry?.(error, backoff.attempt);
-      }
-      await backoff.pause(policy);
-    }
+    return await retry({ timers, rng, signal: context.signal, onError }, () => attempt(deadline));
   } finally {
     deadline.cancel();
   }
 }
 
-/** Counts and spaces the attempts of `retry`, and of loops that poll or that never end. */
+/** A broker that has responded gets a second attempt, even if the first took all the time. */
+export function hasTimeToRetry(deadline: Deadline, error: SordiniError, attempt: number): boolean {
+  const hasResponded = !(error instanceof TimeoutError || error instanceof ConnectionError);
+  return !deadline.isExpired || (attempt === 1 && hasResponded);
+}
+
+/** Counts and spaces the rounds of a loop that polls, makes partial progress, or never ends. */
 export class Backoff {
   readonly #context: BackoffContext;
   readonly #deadlineMs: Millis;
@@ -66,12 +68,6 @@ export class Backoff {
 
   get isExpired(): boolean {
     return this.#context.runtime.clock.monotonicMs() >= this.#deadlineMs;
-  }
-
-  /** A broker that has responded gets a second attempt, even if the first took all the time. */
-  allowsLateRetry(error: SordiniError): boolean {
-    const hasResponded = !(error instanceof TimeoutError || error instanceof ConnectionError);
-    return this.#attempt === 1 && hasResponded;
   }
 
   /** Waits until the next attempt may start. Rejects with the reason of an aborted signal. */

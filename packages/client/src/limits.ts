@@ -49,8 +49,6 @@ export const lagMsMax = 10_000;
 export const namesPerRequestMax = 2_000;
 /** Partitions per request. Brokers allow 10,000. */
 export const partitionsPerRequestMax = 5_000;
-/** How long an admin request that changes nothing waits for one broker. */
-export const adminReadMs = 5_000;
 /** Topics or config resources per admin request. */
 export const changesPerRequestMax = 500;
 /** Moves per request, which is 300 kB with the longest topic names. */

@@ -1,33 +1,17 @@
-import { quickRetryMs, retryBackoffMs, type Rng, sleep } from "@sordini/base";
+import { backoffMs, type DelayRange, type Rng, sleep, withJitter } from "@sordini/base";
 import { retriedPartitionsPerMs, bulkRetryDelayMsMax } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 
-export { abortable } from "@sordini/base";
+export { abortable, withJitter } from "@sordini/base";
 export { within } from "./runtime/deadline.ts";
 
 // Helpers for backoff, timeouts and abort signals.
 
 type WithTimers = Pick<Runtime, "timers">;
 
-/** The bounds of a backoff. By default, it grows from 10 to 100 ms. */
-export interface DelayRange {
-  readonly minMs?: number;
-  readonly maxMs?: number;
-}
-
-/**
- * Returns the backoff before retry number `attempt`, counted from 1, with jitter. It grows by a
- * factor of 1.5, because doubling would overshoot a leader election (50 to 200 ms) by half.
- */
-export function retryDelayMs(rng: Rng, attempt: number, range: DelayRange = {}): number {
-  const { minMs = 0, maxMs = retryBackoffMs } = range;
-  const delay = Math.min(quickRetryMs * 1.5 ** (attempt - 1), maxMs);
-  return withJitter(rng, Math.max(delay, minMs));
-}
-
-/** Shortens a delay by up to 25%, so that clients that failed together do not retry together. */
-export function withJitter(rng: Rng, delayMs: number): number {
-  return delayMs * (0.75 + rng.uint32() / 2 ** 34);
+/** Returns the backoff before retry number `attempt`, counted from 1, with jitter. */
+export function retryDelayMs(rng: Rng, attempt: number, range?: DelayRange): number {
+  return withJitter(rng, backoffMs(attempt, range));
 }
 
 /** Returns the minimum backoff before retrying a request for this many partitions. */

@@ -6,11 +6,6 @@ export interface Waiter {
   readonly signal: AbortSignal;
 }
 
-/** Returns the delay before retry number `attempt`, counted from 1. It doubles up to `max`. */
-export function backoffMs(attempt: number, range: { min: number; max: number }): number {
-  return Math.min(range.min * 2 ** (attempt - 1), range.max);
-}
-
 export function isRetriable(error: unknown): error is SordiniError {
   return error instanceof SordiniError && error.retriable;
 }

@@ -1,8 +1,8 @@
 import { apis } from "@sordini/wire";
-import { splitMetadata } from "../cluster/commit-metadata.ts";
 import { errorCode, errorName, quoted } from "@sordini/base";
-import { throwIfError, withCoordinator } from "../cluster/coordinators.ts";
+import { withCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { commitOffsets, fetchOffsets } from "../cluster/offset-requests.ts";
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
 import { groupOffsetsPerRequestMax } from "../limits.ts";
@@ -35,22 +35,9 @@ export async function storedOffsets(
 }
 
 /** Like `storedOffsets`, with leader epochs and commit times. Kafka's commit times are all 0. */
-export function fetchGroupOffsets(context: LeadersContext, groupId: string) {
-  return withCoordinator(context, { groupId }, async (address, timeoutMs) => {
-    const body = { groups: [{ groupId, topics: null }] };
-    // Version 10 has no topic names.
-    const request = { api: apis.offsetFetch, body, timeoutMs, minVersion: 8, maxVersion: 9 };
-    const { groups } = await context.brokers.connections.request(address, request);
-    const topics = groups.flatMap((group) => throwIfError(group).topics);
-    return sortPartitions(flattenTopics(topics).map(throwIfError)).map((each) => ({
-      topic: each.topic,
-      partition: each.partition,
-      offset: each.committedOffset,
-      metadata: splitMetadata(each.metadata).metadata,
-      leaderEpoch: each.committedLeaderEpoch,
-      committedAtMs: each.committedAtMs ?? 0,
-    }));
-  });
+export async function fetchGroupOffsets(context: LeadersContext, groupId: string) {
+  const query = { groupId, partitions: null, requireStable: false };
+  return sortPartitions(await fetchOffsets(context, query));
 }
 
 export function isCommitted({ offset }: GroupOffset): boolean {
@@ -131,18 +118,16 @@ export function alterGroupOffsets<Change extends TopicPartition & { readonly off
   changes: readonly Change[],
 ): Promise<Change[]> {
   return changeOffsets(context, { groupId, changes }, async (chunk, address, timeoutMs) => {
-    const topics = groupByTopic(chunk, ({ offset }) => ({
-      committedOffset: offset,
-      committedMetadata: "",
-    }));
-    const body = { groupId, memberId: "", topics };
-    const request = { api: apis.offsetCommit, body, timeoutMs, maxVersion: 9 };
-    const response = await context.brokers.connections.request(address, request);
-    const results = flattenTopics(response.topics);
-    if (results.some((each) => errorName(each.errorCode) === "UNKNOWN_MEMBER_ID")) {
+    const offsets = chunk.map(({ topic, partition, offset }) => {
+      return { topic, partition, offset, leaderEpoch: -1, metadata: "" };
+    });
+    const topics = await commitOffsets({ groupId, memberId: "" }, offsets, (request) =>
+      context.brokers.connections.request(address, { ...request, timeoutMs }),
+    );
+    if (flattenTopics(topics).some((each) => errorName(each.errorCode) === "UNKNOWN_MEMBER_ID")) {
       throw errorOfGroup(errorCode("NON_EMPTY_GROUP"), groupId);
     }
-    return groupByTopic(results, (each) => ({ ...each, errorMessage: response.errorMessage }));
+    return topics;
   });
 }
 

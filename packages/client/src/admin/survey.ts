@@ -1,5 +1,5 @@
 import type { CallName, CallRequest, CallResponse } from "@sordini/model/calls";
-import { retry } from "../backoff.ts";
+import { retryCall } from "../backoff.ts";
 import type { Brokers } from "../cluster/brokers.ts";
 import { callAt } from "../cluster/calls.ts";
 import { wasNotSent } from "../connection/request.ts";
@@ -16,7 +16,7 @@ export function surveyBroker<Result>(
 ): Promise<Result> {
   const timeoutMs = brokers.surveyTimeoutMs;
   const isRetried = (error: unknown) => isTransient(error) && !wasNotSent(error);
-  return retry(brokers, { timeoutMs, isRetried }, () => send(timeoutMs));
+  return retryCall(brokers, { timeoutMs, isRetried }, () => send(timeoutMs));
 }
 
 interface SurveyCall<Name extends CallName> {

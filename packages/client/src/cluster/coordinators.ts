@@ -1,5 +1,5 @@
 import { apis } from "@sordini/wire";
-import { retry } from "../backoff.ts";
+import { retryCall } from "../backoff.ts";
 import { errorOf, SordiniError, TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
@@ -76,7 +76,7 @@ export async function withCoordinator<Result>(
     brokers.rotate();
   };
   const locate = () => findCoordinator(context, key);
-  return retry(
+  return retryCall(
     context,
     { timeoutMs: brokers.callTimeoutMs(context), onRetry },
     async (deadline) => {

@@ -1,5 +1,5 @@
 import { formatEndpoint } from "@sordini/base";
-import { Backoff } from "../backoff.ts";
+import { Backoff, hasTimeToRetry } from "../backoff.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
@@ -93,7 +93,7 @@ async function callInRounds<Query extends TopicPartition, Result extends LeaderR
     const open = queries.filter((query) => !found.has(query));
     if (lastError !== null) {
       const ignoresDeadline = leaderCall.onRound?.(found) ?? false;
-      if (!ignoresDeadline && deadline.isExpired && !backoff.allowsLateRetry(lastError)) {
+      if (!ignoresDeadline && !hasTimeToRetry(deadline, lastError, backoff.attempt)) {
         for (const query of open) fail(query, lastError);
         break;
       }

@@ -1,5 +1,5 @@
 import { alterSchedule, describeSchedule } from "@sordini/wire";
-import { Backoff, retry } from "../backoff.ts";
+import { Backoff, retryCall } from "../backoff.ts";
 import type { Body, Response } from "../connection/request.ts";
 import { errorOf, isUnknownTopic, type SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
@@ -66,7 +66,7 @@ export class SchedulerRoute {
       wait?.failed(error);
       if (this.#coordinator === undefined) brokers.rotate();
     };
-    return retry(this.#context, { timeoutMs, onRetry }, (deadline) =>
+    return retryCall(this.#context, { timeoutMs, onRetry }, (deadline) =>
       abortable(this.#attempt(send, deadline), signal),
     );
   }

@@ -1,8 +1,8 @@
 // Prepares a queue's group and dead-letter topic before a worker joins (docs/adr/0108).
 
+import { retry } from "@sordini/base";
 import { configResourceCodes } from "@sordini/model";
 import { apis } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
 import { needsSordini } from "../cluster/calls.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
 import type { TopicInfo } from "../cluster/metadata.ts";
@@ -46,18 +46,13 @@ export async function setUpQueue(
   const { brokers, metadata, topicTimeoutMs, signal, wait } = context;
   const lookup = { topicTimeoutMs, timeoutMs: brokers.requestTimeoutMs, signal, wait };
   const topic = await metadata.lookUp(context.topic.name, lookup);
-  const backoff = new Backoff(context);
-  for (;;) {
-    try {
-      return await configure(context, settings, topic);
-    } catch (error) {
-      throwIfFatal(context.runtime, error);
-      if (isUnknownTopic(error)) throw error;
-      wait?.failed(error);
-      brokers.rotate();
-      await backoff.pause();
-    }
-  }
+  const onError = (error: unknown): void => {
+    throwIfFatal(context.runtime, error);
+    if (isUnknownTopic(error)) throw error;
+    wait?.failed(error);
+    brokers.rotate();
+  };
+  return retry({ ...context.runtime, signal, onError }, () => configure(context, settings, topic));
 }
 
 async function configure(
@@ -136,7 +131,7 @@ export async function checkConfigsAt(
  */
 async function fitAttempts(
   context: QueueContext,
-  { attempts, retry }: WorkerSettings,
+  { attempts, retry: chosen }: WorkerSettings,
   { partitions }: TopicInfo,
 ): Promise<number> {
   const nodeId = partitions.find(({ leaderId }) => leaderId >= 0)?.leaderId;
@@ -144,7 +139,7 @@ async function fitAttempts(
   const configs = await configsOf(context, { type: "broker", name });
   const limit = Number(configs[`group.${limitKey}`]);
   if (attempts < limit) return attempts;
-  if (retry === undefined && limit > 1) return limit - 1;
+  if (chosen === undefined && limit > 1) return limit - 1;
   throw invalid(
     `attempts must be below the brokers' group.${limitKey} (${limit}), got ${attempts}`,
   );

@@ -4,7 +4,7 @@ import {
   type RegistryResponse,
   schemasTopic,
 } from "@sordini/model/schemas";
-import { retry } from "../backoff.ts";
+import { retryCall } from "../backoff.ts";
 import { type Brokers, lookupCall } from "../cluster/brokers.ts";
 import { callAny, callAt } from "../cluster/calls.ts";
 import { isRetriableError, locateInTime } from "../cluster/coordinators.ts";
@@ -94,7 +94,7 @@ export class RegistryCalls {
       },
     };
     const locate = () => abortable(this.#find(), signal);
-    return retry({ runtime, signal }, policy, async (deadline) => {
+    return retryCall({ runtime, signal }, policy, async (deadline) => {
       const attempt = () => ({ ...operation, timeoutMs: brokers.attemptTimeoutMs(deadline) });
       if (rest !== undefined) return this.#sendOverRest(rest, attempt(), signal);
       const address = this.#address ?? (await locateInTime(brokers, locate(), deadline));

@@ -23,6 +23,8 @@ function contextOf(describeQuorum = async () => quorum): never {
   return {
     runtime: systemRuntime({ connectTimeoutMs: 1_000 }),
     brokers: {
+      runtime: systemRuntime({ connectTimeoutMs: 1_000 }),
+      surveyTimeoutMs: 50,
       requestTimeoutMs: 1_000,
       capabilities: async () => ({ isSordini: false }),
       connections: { request },

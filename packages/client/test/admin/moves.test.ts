@@ -34,6 +34,8 @@ function adminOf({ leaders = [1], isr = [1, 2], waitingFor = "throttle", voters 
       command: async () => ({}),
     },
     brokers: {
+      runtime: systemRuntime({ connectTimeoutMs: 1_000 }),
+      surveyTimeoutMs: 50,
       requestTimeoutMs: 1_000,
       capabilities: async () => ({ isSordini: true }),
       connections: {

@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { bounded, type Endpoint, formatEndpoint, isSameEndpoint } from "@sordini/base";
+import { backoffMs, bounded, type Endpoint, formatEndpoint, isSameEndpoint } from "@sordini/base";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { KeyRange, StateAccess, StoreEntry, StorePartition } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
-import { backoffMs, isRetriable } from "../waiting.ts";
+import { isRetriable } from "../waiting.ts";
 import { isLoopback } from "./address.ts";
 import type { QueryClient } from "./client.ts";
 import { type LocalStores, queryLocally, remainderOf } from "./local.ts";
@@ -21,7 +21,7 @@ export interface RouterOptions {
   readonly timeoutMs: number;
 }
 
-const retryDelayMs = { min: 20, max: 250 };
+const retryDelays = { minMs: 20, maxMs: 250 };
 
 /** Runs each query on the instance that has its partition, and retries while the task moves. */
 export class QueryRouter implements StateAccess {
@@ -83,7 +83,7 @@ export class QueryRouter implements StateAccess {
         if (typeof result !== "string") return result;
         reason = result;
         owners.invalidate();
-        const delayMs = backoffMs(attempt, retryDelayMs);
+        const delayMs = backoffMs(attempt, retryDelays);
         await sleep(delayMs, undefined, { signal }).catch(() => undefined);
         this.#checkOpen();
         const page = await queryLocally(local, query);

@@ -1,4 +1,4 @@
-import { abortable, type Clock, sleep, type Timers } from "@sordini/base";
+import { abortable, type Clock, retry, type Timers } from "@sordini/base";
 import {
   type Admin,
   type ClientApi,
@@ -11,7 +11,6 @@ import {
 import type { CopyStamp } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
-import { backoffMs } from "../waiting.ts";
 
 /** The state of one changelog partition. */
 export interface Changelog {
@@ -41,7 +40,7 @@ export const barrierKey = "!barrier";
 
 /** The `delete.retention.ms` with which changelogs are created. */
 const deleteRetentionMsDefault = 24 * 3_600_000;
-const retryDelayMs = { min: 50, max: 1_000 };
+const retryDelays = { minMs: 50, maxMs: 1_000 };
 
 /** Looks up the offsets and settings of changelog partitions, and writes their barriers. */
 export class Changelogs {
@@ -99,19 +98,15 @@ export class Changelogs {
   async #retry<T>(target: TopicPartition, signal: AbortSignal, call: () => Promise<T>): Promise<T> {
     const { clock, timers, logger, topicTimeoutMs } = this.#options;
     let unknownSinceMs = Infinity;
-    for (let attempt = 1; ; attempt++) {
-      signal.throwIfAborted();
-      try {
-        return await abortable(call(), signal);
-      } catch (error) {
-        if (isFatal(error)) throw error;
-        const nowMs = clock.monotonicMs();
-        unknownSinceMs = isMissingTopic(error) ? Math.min(unknownSinceMs, nowMs) : Infinity;
-        if (nowMs - unknownSinceMs >= topicTimeoutMs) throw deletedError(target.topic, error);
-        logger?.warn({ ...target, err: error }, "Retrying a request for a changelog");
-      }
-      await sleep(timers, backoffMs(attempt, retryDelayMs), signal);
-    }
+    signal.throwIfAborted();
+    const onError = (error: unknown): void => {
+      if (isFatal(error)) throw error;
+      const nowMs = clock.monotonicMs();
+      unknownSinceMs = isMissingTopic(error) ? Math.min(unknownSinceMs, nowMs) : Infinity;
+      if (nowMs - unknownSinceMs >= topicTimeoutMs) throw deletedError(target.topic, error);
+      logger?.warn({ ...target, err: error }, "Retrying a request for a changelog");
+    };
+    return retry({ ...retryDelays, timers, signal, onError }, () => abortable(call(), signal));
   }
 
   async #lookUp(target: TopicPartition): Promise<Changelog> {

@@ -1,7 +1,7 @@
-import { type Clock, type Rng, sleep, type Timers } from "@sordini/base";
+import { backoffMs, type Clock, type Rng, sleep, type Timers, withJitter } from "@sordini/base";
 import { type ClientLogger, isFatal } from "@sordini/client";
-import { backoffMs, type Waiter } from "../waiting.ts";
-import { retryDelayMs } from "./limits.ts";
+import type { Waiter } from "../waiting.ts";
+import { retryDelays } from "./limits.ts";
 
 /** What all parts of one instance share. */
 export interface InstanceContext {
@@ -17,10 +17,10 @@ export interface InstanceContext {
   readonly fail: (error: unknown) => void;
 }
 
-/** Sleeps before retry number `attempt`, counted from 1. The delay doubles, and has jitter. */
+/** Sleeps before retry number `attempt`, counted from 1. The delay grows, and has jitter. */
 export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number): Promise<void> {
-  const delayMs = backoffMs(attempt, retryDelayMs);
-  return sleep(context.timers, delayMs * (0.75 + context.rng.uint32() / 2 ** 34), context.signal);
+  const delayMs = backoffMs(attempt, retryDelays);
+  return sleep(context.timers, withJitter(context.rng, delayMs), context.signal);
 }
 
 /** Throws an error that must stop the instance, and logs any other. */

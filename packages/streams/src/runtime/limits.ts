@@ -10,7 +10,7 @@ export const uncommittedBytesMax = 16 << 20;
 /** How many commits may follow each other without a pause when the tasks have caught up. */
 export const earlyCommitBurst = 16;
 /** The backoff between the attempts to commit, or to start a task. */
-export const retryDelayMs = { min: quickRetryMs, max: 1_000 } as const;
+export const retryDelays = { minMs: quickRetryMs, maxMs: 1_000 } as const;
 
 /** The stored size of all queued input. Each partition gets an equal share, within bounds. */
 export const queuedBytesMax = 64 << 20;

@@ -1,3 +1,4 @@
+import { retry } from "@sordini/base";
 import type { Consumer, TopicPartition } from "@sordini/client";
 import type { CommitMetadata } from "../contracts/commit-metadata.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
@@ -10,7 +11,8 @@ import type { TaskStatus } from "../types/app.ts";
 import { ActiveTask, ownsAll } from "./active-task.ts";
 import type { CommitCopies } from "./commit-copies.ts";
 import type { Committer } from "./committer.ts";
-import { backOff, type InstanceContext, throwIfFatal } from "./context.ts";
+import { type InstanceContext, throwIfFatal } from "./context.ts";
+import { retryDelays } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { StartedPartitions } from "./started-partitions.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
@@ -203,13 +205,12 @@ export class TaskManager {
 
   /** Repeats the step after each error that is not fatal. */
   async #retry(signal: AbortSignal, step: () => Promise<void>): Promise<void> {
-    for (let attempt = 1; !signal.aborted; attempt++) {
-      try {
-        return await step();
-      } catch (error) {
-        throwIfFatal(this.#context, error);
-      }
-      await backOff({ ...this.#context, signal }, attempt);
+    if (signal.aborted) return;
+    const onError = (error: unknown) => throwIfFatal(this.#context, error);
+    try {
+      await retry({ ...this.#context, ...retryDelays, signal, onError }, step);
+    } catch (error) {
+      if (!signal.aborted || error !== signal.reason) throw error;
     }
   }
 

@@ -1,0 +1,124 @@
+// OffsetFetch and OffsetCommit, for group members and for the admin client.
+
+import { errorName } from "@sordini/base";
+import { apis } from "@sordini/wire";
+import type { Body, Request, Response } from "../connection/request.ts";
+import { errorOf } from "../errors.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import { splitMetadata } from "./commit-metadata.ts";
+import { type CoordinatorContext, throwIfError, withCoordinator } from "./coordinators.ts";
+import { isRealTopicId } from "./topic-ids.ts";
+
+export type QueriedPartition = TopicPartition & { readonly topicId?: string };
+
+interface OffsetsQuery {
+  readonly groupId: string;
+  /** Null means every partition in which the group has an offset. */
+  readonly partitions: readonly QueriedPartition[] | null;
+  readonly requireStable: boolean;
+}
+
+/**
+ * Sends OffsetFetch with the retries of `withCoordinator`. The result omits partitions that do not
+ * exist. A negative offset means none, and Kafka's commit times are all 0.
+ */
+export function fetchOffsets(context: CoordinatorContext, query: OffsetsQuery) {
+  const { groupId, partitions, requireStable } = query;
+  const topics =
+    partitions &&
+    [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, ofTopic]) => ({
+      name,
+      topicId: ofTopic[0]?.topicId ?? "",
+      partitionIndexes: ofTopic.map(({ partition }) => partition),
+    }));
+  // Since version 8, the request and the response have a list of groups.
+  const body = { groupId, topics, groups: [{ groupId, topics }], requireStable };
+  const request = { api: apis.offsetFetch, body, minVersion: 7, ...versionsFor(partitions) };
+  return withCoordinator(context, { groupId }, async (address, timeoutMs) => {
+    const response = await context.brokers.connections.request(address, { ...request, timeoutMs });
+    const errorMessage = response.groups[0]?.errorMessage;
+    return throwIfError(response.groups[0] ?? response).topics.flatMap((received) => {
+      const { name: topic, topicId } = requestedTopic(topics ?? [], received);
+      return received.partitions
+        .filter(({ partitionIndex: partition, errorCode }) =>
+          checkPartition({ topic, partition, errorCode, errorMessage }),
+        )
+        .map((each) => ({
+          topic,
+          topicId,
+          partition: each.partitionIndex,
+          offset: each.committedOffset,
+          leaderEpoch: each.committedLeaderEpoch,
+          committedAtMs: "committedAtMs" in each ? Number(each.committedAtMs ?? 0) : 0,
+          ...splitMetadata(each.metadata),
+        }));
+    });
+  });
+}
+
+type CommitApi = typeof apis.offsetCommit;
+
+interface NewOffset extends QueriedPartition {
+  readonly offset: number;
+  readonly leaderEpoch: number;
+  readonly metadata: string;
+}
+
+/** Sends one OffsetCommit with `send`, and returns each partition's error fields by topic name. */
+export async function commitOffsets(
+  committer: Omit<Body<CommitApi>, "topics">,
+  offsets: readonly NewOffset[],
+  send: (request: Omit<Request<CommitApi>, "timeoutMs">) => Promise<Response<CommitApi>>,
+) {
+  const byTopic = Map.groupBy(offsets, ({ topic, topicId }) => topicId ?? topic);
+  const topics = [...byTopic.values()].map((ofTopic) => ({
+    name: ofTopic[0]?.topic ?? "",
+    topicId: ofTopic[0]?.topicId ?? "",
+    partitions: ofTopic.map((each) => ({
+      partitionIndex: each.partition,
+      committedOffset: each.offset,
+      committedLeaderEpoch: each.leaderEpoch,
+      committedMetadata: each.metadata,
+    })),
+  }));
+  const body = { ...committer, topics };
+  const response = await send({ api: apis.offsetCommit, body, ...versionsFor(offsets) });
+  const { errorMessage } = response;
+  return response.topics.map((received) => ({
+    name: requestedTopic(topics, received).name,
+    partitions: received.partitions.map((each) => ({ ...each, errorMessage })),
+  }));
+}
+
+/** Since this version, both APIs name topics by id. */
+export const topicIdsSince = 10;
+
+/** Returns the versions that can name these partitions. */
+export function versionsFor(partitions: readonly QueriedPartition[] | null) {
+  const hasIds = partitions?.every(
+    ({ topicId }) => topicId !== undefined && isRealTopicId(topicId),
+  );
+  return hasIds ? {} : { maxVersion: topicIdsSince - 1 };
+}
+
+function requestedTopic(
+  requested: readonly { readonly name: string; readonly topicId: string }[],
+  { name, topicId = "" }: { readonly name: string; readonly topicId?: string },
+) {
+  const found = requested.find((each) => (name ? each.name === name : each.topicId === topicId));
+  return found ?? { name, topicId };
+}
+
+interface PartitionOutcome extends TopicPartition {
+  readonly errorCode: number;
+  readonly errorMessage?: string | null | undefined;
+}
+
+/** Returns false if the partition does not exist, and throws any other error. */
+export function checkPartition(outcome: PartitionOutcome): boolean {
+  const { topic, partition, errorCode, errorMessage } = outcome;
+  if (errorCode === 0) return true;
+  const code = errorName(errorCode);
+  if (code === "UNKNOWN_TOPIC_ID" || code === "UNKNOWN_TOPIC_OR_PARTITION") return false;
+  throw errorOf(errorCode, errorMessage, { topic, partition });
+}
