@@ -54,7 +54,9 @@ export class Inspector {
 
   #getMetadata(request: { readonly allTopics: boolean }): Promise<Outcome<ClusterMetadata>> {
     const { brokers } = this.#context;
-    const options = { retryMs: brokers.surveyTimeoutMs };
+    const retryMs = Math.min(2 * brokers.surveyTimeoutMs, brokers.requestTimeoutMs);
+    // A client that has had no response yet cannot know what silence is unusual.
+    const options = brokers.hasConnected ? { timeoutMs: retryMs } : { retryMs };
     return settled("metadata", fetchMetadata(brokers, request.allTopics ? null : [], options));
   }
 

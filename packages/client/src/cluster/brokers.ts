@@ -43,7 +43,6 @@ export class Brokers {
   #live = new Set<string>();
   #index = 0;
   readonly #responseTime = new ResponseTime();
-  /** Whether any broker has ever responded. */
   #hasConnected = false;
 
   constructor(options: BrokersOptions) {
@@ -72,6 +71,11 @@ export class Brokers {
   /** Returns the time for all attempts of a call to a leader or a coordinator. */
   callTimeoutMs({ isSurvey }: { readonly isSurvey?: boolean }): number {
     return isSurvey ? this.surveyTimeoutMs : this.requestTimeoutMs;
+  }
+
+  /** Whether any broker has ever responded. */
+  get hasConnected(): boolean {
+    return this.#hasConnected;
   }
 
   get runtime(): Runtime {
