@@ -101,6 +101,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Commit metadata": "design/commit-metadata",
     "Groups in the SDK": "design/sdk-groups",
     "Timeouts in the SDK": "design/sdk-timeouts",
+    "The SDK's producer": "design/sdk-producer",
     "Full disks": "design/full-disks",
     "Paused work": "design/pauses",
     "The quarantine": "design/quarantine",

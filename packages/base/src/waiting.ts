@@ -27,12 +27,32 @@ export async function abortable<T>(promise: Promise<T>, signal?: AbortSignalLike
   const aborted = Promise.withResolvers<never>();
   const onAbort = (): void => aborted.reject(signal.reason);
   if (signal.aborted) onAbort();
-  signal.addEventListener("abort", onAbort, { once: true });
+  const waits = abortableWaitsOf(signal);
+  if (waits.callbacks.size === 0) signal.addEventListener("abort", waits.listener, { once: true });
+  waits.callbacks.add(onAbort);
   try {
     return await Promise.race([promise, aborted.promise]);
   } finally {
-    signal.removeEventListener("abort", onAbort);
+    waits.callbacks.delete(onAbort);
+    if (waits.callbacks.size === 0) signal.removeEventListener("abort", waits.listener);
   }
+}
+
+/** The waits for a signal share one listener, because Node searches all listeners to add one. */
+const abortableWaits = new WeakMap<AbortSignalLike, AbortableWaits>();
+
+interface AbortableWaits {
+  readonly callbacks: Set<() => void>;
+  readonly listener: () => void;
+}
+
+function abortableWaitsOf(signal: AbortSignalLike): AbortableWaits {
+  const known = abortableWaits.get(signal);
+  if (known !== undefined) return known;
+  const callbacks = new Set<() => void>();
+  const waits = { callbacks, listener: () => callbacks.forEach((callback) => callback()) };
+  abortableWaits.set(signal, waits);
+  return waits;
 }
 
 /** Resolves to true once `promise` resolves, or to false after `ms`, whichever is first. */

@@ -1,4 +1,4 @@
-import { requestTimeoutMsDefault } from "@sordini/base";
+import { BoundedMap, requestTimeoutMsDefault } from "@sordini/base";
 import { parseBootstrap } from "./runtime/address.ts";
 import { Brokers } from "./cluster/brokers.ts";
 import { Connections } from "./cluster/connections.ts";
@@ -11,14 +11,24 @@ import {
   requestTimeoutMsMax,
   connectTimeoutMsDefault,
   metadataMaxAgeMsDefault,
+  scheduledTopicsMax,
   topicTimeoutMsDefault,
 } from "./limits.ts";
 import { lazyAdmin } from "./lazy-admin.ts";
 import { guardedLogger, withWaitsLogged } from "./logger.ts";
-import { checkNumbers, closeTimeoutMs, consumerSettings, producerSettings } from "./options.ts";
+import {
+  checkNumbers,
+  closeTimeoutMs,
+  consumerSettings,
+  producerSettings,
+  type ProducerSettings,
+} from "./options.ts";
 import { Preparations } from "./preparation/preparations.ts";
-import { type ProducerContext, RecordProducer } from "./producer/producer.ts";
-import { JobQueue } from "./queue/job-queue.ts";
+import type { ClusterContext } from "./producer/accumulator.ts";
+import { RecordProducer } from "./producer/producer.ts";
+import { ProducerPool } from "./producer/producer-pool.ts";
+import { type ClientQueues, JobQueue } from "./queue/job-queue.ts";
+import { ScheduledRecords } from "./queue/scheduled.ts";
 import { checkQueue } from "./queue/settings.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import { createSchemaRegistry } from "./registry/schema-registry.ts";
@@ -55,13 +65,15 @@ export class ClusterClient implements ClientApi {
   readonly #metadata: Metadata;
   readonly #requestTimeoutMs: number;
   readonly #onWaiting: OnWaiting | undefined;
-  readonly #producers = new Set<Producer | TransactionalProducer>();
+  readonly #producers: ProducerPool;
   readonly #consumers = new Set<RecordConsumer>();
-  readonly #queues = new Set<Pick<JobQueue<Topic>, "stopWorkers" | "close">>();
+  readonly #queues: ClientQueues = { busy: new Set(), state: "open" };
+  readonly #schedules = new BoundedMap<string, ScheduledRecords>(scheduledTopicsMax);
   readonly #preparations = new Preparations(() => this.#registry());
   readonly #restRegistry: ClientOptions["schemaRegistry"];
   readonly #closed = new AbortController();
   #schemaRegistry: SchemaRegistry | null = null;
+  #queueAdmin: Admin | null = null;
   #isClosed = false;
 
   /**
@@ -98,6 +110,7 @@ export class ClusterClient implements ClientApi {
     });
     this.#brokers = brokers;
     this.#metadata = new Metadata({ brokers, runtime, maxAgeMs: metadataMaxAgeMs });
+    this.#producers = new ProducerPool(this.#clusterContext());
   }
 
   producer(options: TransactionalProducerOptions): TransactionalProducer;
@@ -107,13 +120,13 @@ export class ClusterClient implements ClientApi {
     if (isTransactional(options)) {
       return this.#transactionalProducer(transactionalSettings(options));
     }
-    return this.#plainProducer(options);
+    return this.#plainProducer(producerSettings(options));
   }
 
   consumer(options: ConsumerOptions = {}): Consumer {
     this.#throwIfClosed();
     const settings = this.#withOnWaiting(consumerSettings(options));
-    const consumer = new RecordConsumer({
+    return new RecordConsumer({
       runtime: this.#runtime,
       connections: this.#connections,
       metadata: this.#metadata,
@@ -128,27 +141,28 @@ export class ClusterClient implements ClientApi {
       newProducer: (producerOptions) => this.producer(producerOptions),
       newTransactionalProducer: (producer) =>
         this.#transactionalProducer(producer, { tracesSends: false }),
-      onClosed: (closed) => this.#consumers.delete(closed),
+      iterating: this.#consumers,
+      throwIfClientClosed: () => this.#throwIfClosed(),
     });
-    this.#consumers.add(consumer);
-    return consumer;
   }
 
   queue<const T extends Topic>(topic: T, options: QueueOptions): Queue<T> {
     this.#throwIfClosed();
-    const queue: JobQueue<T> = new JobQueue({
+    const definition = checkQueue(topic, options);
+    const settings = producerSettings(options.producer ?? {});
+    return new JobQueue({
       ...this.#leaders(topicTimeoutMsDefault),
-      topic: checkQueue(topic, options),
+      topic: definition,
       group: options.group,
-      producer: this.#plainProducer(options.producer ?? {}),
+      producer: this.#plainProducer(settings),
+      deliveryTimeoutMs: settings.deliveryTimeoutMs,
+      scheduledRecords: () => this.#scheduledRecords(definition.name),
       preparations: this.#preparations,
-      admin: this.admin(),
+      admin: (this.#queueAdmin ??= this.admin()),
       onWaiting: withWaitsLogged(this.#runtime.log, this.#onWaiting),
-      newProducer: (producerOptions: ProducerOptions) => this.#plainProducer(producerOptions),
-      onClosed: () => this.#queues.delete(queue),
+      newProducer: (given: ProducerOptions) => this.#plainProducer(producerSettings(given)),
+      queues: this.#queues,
     });
-    this.#queues.add(queue);
-    return queue;
   }
 
   /** @internal Lets a restore send its private requests on this client's connections. */
@@ -175,14 +189,16 @@ export class ClusterClient implements ClientApi {
   /** Calling this again with a shorter timeout also shortens the wait of the earlier call. */
   async close(options: CloseOptions = {}): Promise<void> {
     const timeoutMs = closeTimeoutMs(options);
+    if (!this.#isClosed) this.#queues.state = "stopping";
     this.#isClosed = true;
     // Consumers close first, because their handlers may still send. One failure must not keep the
     // rest open.
     await Promise.allSettled([
       ...[...this.#consumers].map((consumer) => consumer.close({ timeoutMs })),
-      ...[...this.#queues].map((queue) => queue.stopWorkers(timeoutMs)),
+      ...[...this.#queues.busy].map((queue) => queue.stopWorkers(timeoutMs)),
     ]);
-    const senders = [...this.#queues, ...this.#producers];
+    this.#queues.state = "closed";
+    const senders = [...this.#queues.busy, this.#producers];
     await Promise.allSettled(senders.map((sender) => sender.close({ timeoutMs })));
     this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The client is closed"));
     this.#connections.close();
@@ -192,28 +208,36 @@ export class ClusterClient implements ClientApi {
     return this.close();
   }
 
-  #plainProducer(options: ProducerOptions): Producer {
-    const producer = new RecordProducer({
-      ...this.#producerContext(),
-      settings: this.#withOnWaiting(producerSettings(options)),
-      onClosed: (closed) => this.#producers.delete(closed),
+  #plainProducer(settings: ProducerSettings): Producer {
+    const { partitioner, onWaiting = this.#onWaiting } = settings;
+    return new RecordProducer({
+      runtime: this.#runtime,
+      accumulator: this.#producers.accumulatorFor(settings),
+      preparations: this.#preparations,
+      settings: { partitioner, onWaiting },
+      tracesSends: true,
     });
-    this.#producers.add(producer);
-    return producer;
   }
 
   #transactionalProducer(
     settings: TransactionalSettings,
     { tracesSends } = { tracesSends: true },
   ): TransactionalRecordProducer {
-    const producer: TransactionalRecordProducer = new TransactionalRecordProducer({
-      ...this.#producerContext(),
+    return new TransactionalRecordProducer({
+      ...this.#clusterContext(),
+      preparations: this.#preparations,
       tracesSends,
-      settings: this.#withOnWaiting(settings),
-      onClosed: () => this.#producers.delete(producer),
+      settings: { ...settings, onWaiting: settings.onWaiting ?? this.#onWaiting },
+      pool: this.#producers,
     });
-    this.#producers.add(producer);
-    return producer;
+  }
+
+  /** The queues of a topic share one writer, because the broker keeps state for each writer. */
+  #scheduledRecords(topic: string): ScheduledRecords {
+    const context = { ...this.#leaders(topicTimeoutMsDefault), signal: this.#closed.signal };
+    const records = this.#schedules.get(topic) ?? new ScheduledRecords(context, topic);
+    this.#schedules.set(topic, records);
+    return records;
   }
 
   /** It also works while the client is closing, because waiting sends still need it. */
@@ -228,15 +252,13 @@ export class ClusterClient implements ClientApi {
     return this.#schemaRegistry;
   }
 
-  #producerContext(): Omit<ProducerContext, "settings" | "onClosed"> {
+  #clusterContext(): ClusterContext {
     return {
       runtime: this.#runtime,
       connections: this.#connections,
       metadata: this.#metadata,
       brokers: this.#brokers,
       requestTimeoutMs: this.#requestTimeoutMs,
-      preparations: this.#preparations,
-      tracesSends: true,
     };
   }
 

@@ -83,6 +83,24 @@ export const concurrentProduceRequestsMax = 64;
 export const serialProduceRequestsMax = 5;
 /** How long a partition may delay the responses for others before it changes connections. */
 export const slowPartitionMs = 1_000;
+/** How long a response may be overdue before an idempotent producer also sends on a new socket. */
+export const overdueProduceMs = 4_000;
+/** A request is not overdue while a link of this speed would still be transmitting it. */
+export const slowLinkBytesPerMs = 32;
+/** How much of one pause of the event loop counts towards the deadline of a send. */
+export const countedPauseMsMax = 1_000;
+/** A batch expires with its oldest record, so it takes records for this share of the timeout. */
+export const batchSpanShare = 1 / 20;
+/** How long a topic may acknowledge nothing before the memory of its waiting sends is limited. */
+export const stalledTopicMs = 5_000;
+/** The estimated memory of a waiting send, apart from its key, value and headers. */
+export const waitingSendOverheadBytes = 1_024;
+/** The idle accumulators and transactional producers that stay connected when another is added. */
+export const idleProducersMax = 8;
+/** For how many different sets of producer options a client remembers the accumulator. */
+export const producerOptionSetsMax = 32;
+/** For how many topics a client remembers the writer of their delayed jobs. */
+export const scheduledTopicsMax = 1_000;
 /** Idle batch buffers that are kept for reuse. */
 export const spareBuildersMax = 32;
 /** How often the sender checks for expired batches and silent leaders. */
@@ -92,6 +110,8 @@ export const throttleLogIntervalMs = 60_000;
 
 /** For one serde, how many topics a client keeps prepared for sending. */
 export const preparedTopicsMax = 10_000;
+/** How many schema ids a client remembers for serdes that are created again for each send. */
+export const sharedFramersMax = 1_000;
 /** For one serde, how many pairs of a topic and a schema a client keeps prepared for reading. */
 export const preparedDecodersMax = 1_000;
 

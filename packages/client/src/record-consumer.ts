@@ -59,7 +59,9 @@ export interface ConsumerContext extends Omit<IterationContext, "provider" | "si
   readonly newTransactionalProducer: (
     settings: TransactionalSettings,
   ) => TransactionalRecordProducer;
-  readonly onClosed: (consumer: RecordConsumer) => void;
+  /** The consumers that the client must close. One that is not iterating holds no resources. */
+  readonly iterating: Set<RecordConsumer>;
+  readonly throwIfClientClosed: () => void;
 }
 
 interface Running {
@@ -79,6 +81,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
   #latestWork: ActiveWork | null = null;
   readonly #onEnd = (): void => {
     this.#running = null;
+    this.#context.iterating.delete(this);
   };
 
   constructor(context: ConsumerContext) {
@@ -248,7 +251,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     this.#closing.abort(new SordiniError("CLIENT_CLOSED", "The consumer is closed"));
     this.#running?.iteration.stop();
     await this.#running?.membership?.leave(timeoutMs);
-    this.#context.onClosed(this);
+    this.#context.iterating.delete(this);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -274,6 +277,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
       onEnd: this.#onEnd,
     });
     this.#running = { iteration, membership: null };
+    this.#context.iterating.add(this);
     return this.#running;
   }
 
@@ -292,11 +296,13 @@ export class RecordConsumer implements Consumer, OffsetSource {
     this.#latestWork = membership.activeWork;
     const running = { iteration: membership.iteration, membership };
     this.#running = running;
+    this.#context.iterating.add(this);
     return running;
   }
 
   #throwIfBusy(): void {
     this.#closing.signal.throwIfAborted();
+    this.#context.throwIfClientClosed();
     if (this.#running === null || this.#running.membership?.isAbortedEarly === true) return;
     const message =
       "The consumer is already iterating. End that iteration or use another consumer.";
@@ -308,6 +314,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     const membership = this.#running?.membership;
     if (membership) return membership;
     this.#closing.signal.throwIfAborted();
+    this.#context.throwIfClientClosed();
     const message =
       "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
     throw new SordiniError("INVALID_REQUEST", message);

@@ -70,18 +70,18 @@ describe.concurrent("while no broker is reachable", () => {
   });
 
   test("each record has its own deadline", async () => {
-    const { client, advanceClock } = clientWithClock({ bootstrap: `127.0.0.1:${closedPort}` });
+    const { client, passTime } = clientWithClock({ bootstrap: `127.0.0.1:${closedPort}` });
     const producer = client.producer({ deliveryTimeoutMs: 600_000 });
     const failed: string[] = [];
     const send = (value: string): Promise<unknown> =>
       producer.send("t", { value }).catch(() => failed.push(value));
     const first = send("a");
-    advanceClock(400_000);
+    passTime(400_000);
     const second = send("b");
-    advanceClock(300_000);
+    passTime(300_000);
     await first;
     expect(failed).toEqual(["a"]);
-    advanceClock(400_000);
+    passTime(400_000);
     await second;
     expect(failed).toEqual(["a", "b"]);
     await client.close();

@@ -99,6 +99,13 @@ export class Metadata {
     return this.#topics.get(name);
   }
 
+  /** Includes a cached topic in every later refresh. Returns false if it needs a `lookUp`. */
+  follow(name: string): boolean {
+    if (!this.#topics.has(name)) return false;
+    this.#interests.add(name);
+    return true;
+  }
+
   /** The number of known brokers, and at least 1. */
   get brokerCount(): number {
     return Math.max(1, this.#addresses.size);

@@ -1,5 +1,5 @@
 import { BoundedMap } from "@sordini/base";
-import { preparedDecodersMax, preparedTopicsMax } from "../limits.ts";
+import { preparedDecodersMax, preparedTopicsMax, sharedFramersMax } from "../limits.ts";
 import type { SchemaRegistry } from "../types/schema-registry.ts";
 import type { Decoder, Framer, RecordSide, SchemaId, SerdePreparation } from "../types/serde.ts";
 import type { Topic } from "../types/topic.ts";
@@ -26,6 +26,7 @@ interface Results {
 export class Preparations {
   readonly #registry: () => SchemaRegistry;
   readonly #results = new WeakMap<SerdePreparation<unknown>, Results>();
+  readonly #framersByKey = new BoundedMap<string, Prepared<Framer>>(sharedFramersMax);
 
   constructor(registry: () => SchemaRegistry) {
     this.#registry = registry;
@@ -64,9 +65,12 @@ export class Preparations {
     const framers = this.#resultsOf(preparation).framers[use.side];
     const known = framers.get(use.topic);
     if (known !== undefined) return known;
-    const framer = new Prepared(() =>
-      preparation.prepareFramer({ ...use, registry: this.#registry() }),
-    );
+    const key = preparation.framerKey?.(use);
+    const shared = key === undefined ? undefined : this.#framersByKey.get(key);
+    const framer =
+      shared ??
+      new Prepared(() => preparation.prepareFramer({ ...use, registry: this.#registry() }));
+    if (key !== undefined) this.#framersByKey.set(key, framer);
     framers.set(use.topic, framer);
     return framer;
   }

@@ -1,9 +1,10 @@
 import { assert } from "@sordini/base";
 import type { ProducerStamp } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
-import type { OnDelivery, RecordMetadata } from "../types/producer.ts";
+import type { RecordMetadata } from "../types/producer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { callBack } from "../waiting.ts";
+import { Deliveries } from "./deliveries.ts";
+import type { Owner } from "./owner.ts";
 
 /** The delivery result of a batch, or of one of its records. */
 export type Outcome =
@@ -15,12 +16,10 @@ export type Outcome =
     }
   | { readonly error: SordiniError; readonly offset: -1 };
 
-/**
- * Records that are sent and acknowledged together. Each record either has a callback or waits on
- * the batch's shared promise.
- */
+/** Records that are sent and acknowledged together. They may come from several producers. */
 export class Batch {
   readonly topicPartition: TopicPartition;
+  /** When the call of the first record was made, on the `RunningClock`. */
   readonly createdMs: number;
   /** The number of records. */
   count = 0;
@@ -36,13 +35,11 @@ export class Batch {
   isInDoubt = false;
   /** The uncompressed batch, while the thread pool is compressing it. */
   plain: Uint8Array | null = null;
-  /** One entry per record. Null marks a record that is awaited instead. */
-  readonly #callbacks: (OnDelivery | null)[] = [];
+  readonly #deliveries: Deliveries[] = [];
+  #latest: Deliveries | null = null;
   #outcome: Outcome | null = null;
   /** The outcome of each record. Set only if the batch was split. */
   #outcomes: readonly Outcome[] | null = null;
-  #shared: PromiseWithResolvers<void> | null = null;
-  #waiting: (() => void)[] = [];
   /** The indexes of records with an explicit partition, or null if there are none. */
   #pinned: Set<number> | null = null;
 
@@ -55,23 +52,17 @@ export class Batch {
     return this.#outcome !== null;
   }
 
-  /** Registers a record whose result goes to `callback`. */
-  add(callback: OnDelivery | null): void {
-    this.count++;
-    this.#callbacks.push(callback);
+  /** Returns where the next record is registered, which belongs to `owner`. */
+  deliveriesFor(owner: Owner): Deliveries {
+    if (this.#latest?.owner === owner) return this.#latest;
+    this.#latest = new Deliveries(this, owner);
+    this.#deliveries.push(this.#latest);
+    return this.#latest;
   }
 
-  /** Registers a record and returns a promise for its result. */
-  addAwaited(): Promise<RecordMetadata> {
-    const index = this.count;
-    this.add(null);
-    this.#shared ??= Promise.withResolvers<void>();
-    // A promise from `then` costs half as much as one with its own resolver functions.
-    return this.#shared.promise.then(() => {
-      const error = this.errorOf(index);
-      if (error !== null) throw error;
-      return this.metadataOf(index);
-    });
+  /** Returns the owner of each record. */
+  owners(): Owner[] {
+    return this.#deliveries.flatMap(({ owner, count }) => Array<Owner>(count).fill(owner));
   }
 
   /** Marks the next record as having an explicit partition. */
@@ -90,14 +81,7 @@ export class Batch {
     this.#outcome = outcome;
     this.bytes = null;
     this.plain = null;
-    this.#shared?.resolve();
-    for (const [index, callback] of this.#callbacks.entries()) {
-      if (callback === null) continue;
-      const own = this.#outcomes?.[index] ?? outcome;
-      const leaderEpoch = own.error === null ? own.leaderEpoch : undefined;
-      callBack(() => callback(own.error, this.metadataOf(index), leaderEpoch));
-    }
-    for (const wake of this.#waiting) wake();
+    for (const deliveries of this.#deliveries) deliveries.report();
   }
 
   /** Settles a batch that was split, with the outcome of each record. */
@@ -107,14 +91,14 @@ export class Batch {
     this.settle(outcomes.find(({ error }) => error !== null) ?? (outcomes[0] as Outcome));
   }
 
-  /** Returns the record's error, or null if it was stored. The batch must be settled. */
-  errorOf(index: number): SordiniError | null {
+  /** Returns the record's outcome. The batch must be settled. */
+  outcomeOf(index: number): Outcome {
     const outcome = this.#outcomes?.[index] ?? this.#outcome;
     assert(outcome !== null, "the batch is not settled yet");
-    return outcome.error;
+    return outcome;
   }
 
-  /** Returns the record's partition and offset. The batch must be settled. */
+  /** Returns the record's partition and offset, which is -1 unless it is known to be stored. */
   metadataOf(index: number): RecordMetadata {
     const { topic, partition } = this.topicPartition;
     const own = this.#outcomes?.[index];
@@ -122,11 +106,5 @@ export class Batch {
     if (own?.error === null) return { topic, partition: own.partition, offset: own.offset };
     const first = own === undefined && this.#outcome !== null ? this.#outcome.offset : -1;
     return { topic, partition, offset: first < 0 ? -1 : first + index };
-  }
-
-  /** Resolves once the batch has succeeded or failed. */
-  whenSettled(): Promise<void> {
-    if (this.isSettled) return Promise.resolve();
-    return new Promise((resolve) => this.#waiting.push(resolve));
   }
 }

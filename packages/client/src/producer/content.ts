@@ -1,6 +1,7 @@
 import { type Clock, escapedBytesOf } from "@sordini/base";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
+import { waitingSendOverheadBytes } from "../limits.ts";
 import { suggestOption } from "../option-hints.ts";
 import { formatValue, loneSurrogateProblem, notASerde } from "../options.ts";
 import type { OutgoingRecord } from "../types/producer.ts";
@@ -62,6 +63,18 @@ export function copyOf({ key, value, headers }: RecordContent): RecordContent {
     value: copied(value),
     headers: headers?.map((header) => ({ key: header.key, value: copied(header.value) })),
   };
+}
+
+/** Estimates the memory of a waiting record. Only bytes and strings have a known size. */
+export function waitingBytesOf(record: AnyRecord | RecordContent | undefined): number {
+  let bytes = waitingSendOverheadBytes + lengthOf(record?.key) + lengthOf(record?.value);
+  if (!Array.isArray(record?.headers)) return bytes;
+  for (const header of record.headers) bytes += lengthOf(header?.value);
+  return bytes;
+}
+
+function lengthOf(part: unknown): number {
+  return isBytes(part) ? part.length : 0;
 }
 
 function copied<T>(bytes: T): T | Uint8Array {

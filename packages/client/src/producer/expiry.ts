@@ -3,6 +3,7 @@ import { silentBrokerMs } from "../limits.ts";
 import type { PartitionQueue } from "./partition-queue.ts";
 
 export interface ExpiryTimes {
+  /** The time on the `RunningClock`. */
   readonly now: number;
   readonly deliveryTimeoutMs: number;
   readonly topicTimeoutMs: number;

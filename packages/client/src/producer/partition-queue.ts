@@ -28,10 +28,14 @@ import {
   unknownOutcomeError,
   withSizeAdvice,
 } from "./rejections.ts";
+import type { RunningClock } from "./running-clock.ts";
 import type { Sequence, TransactionSequence } from "./sequence.ts";
 
 export interface QueueContext {
   readonly clock: Clock;
+  readonly runningClock: RunningClock;
+  /** The longest time between the calls of the first and the last record of a batch. */
+  readonly batchSpanMs: Millis;
   readonly builders: BuilderPool;
   readonly compression: CompressionCodec;
   readonly space: BufferSpace;
@@ -70,7 +74,7 @@ export class PartitionQueue {
   readonly #sequence: Sequence | TransactionSequence;
   /** Whether the leader has acknowledged a batch, and so knows the current sequence. */
   #isSequenceConfirmed = false;
-  #acknowledgedAtMs: Millis = 0;
+  acknowledgedAtMs: Millis = 0;
   /** Bytes of records that are queued or in flight. */
   bufferedBytes = 0;
   /** Total bytes ever appended. */
@@ -84,7 +88,7 @@ export class PartitionQueue {
   lastError: SordiniError | null = null;
   /** When progress stopped: the first failure, or the start of an unanswered request. */
   #stuckSinceMs: Millis | null = null;
-  /** When brokers started to report that the topic does not exist. */
+  /** When brokers started to report that the topic does not exist, on the running clock. */
   unknownSinceMs: number | null = null;
   /** Whether the leader is slow to commit batches. It changes only while none is in flight. */
   isSlow = false;
@@ -162,20 +166,22 @@ export class PartitionQueue {
   }
 
   /** Appends the record and returns its batch. Throws MESSAGE_TOO_LARGE. */
-  append(content: RecordContent, timestampMs: Millis): Batch {
-    const open = this.#open ?? this.#begin();
+  append(content: RecordContent, timestampMs: Millis, sinceMs?: Millis): Batch {
+    const { runningClock, batchSpanMs } = this.#context;
+    const open = this.#open ?? this.#begin(sinceMs ?? runningClock.nowMs());
+    const isRecent = (sinceMs ?? runningClock.recentMs) - open.batch.createdMs <= batchSpanMs;
     const before = open.builder.sizeBytes;
-    if (open.builder.append(content, timestampMs)) {
+    if (isRecent && open.builder.append(content, timestampMs)) {
       this.#count(open.batch, open.builder.sizeBytes - before);
       return open.batch;
     }
     if (open.builder.count === 0) {
       this.#discardOpen();
-      return this.#appendAlone(content, timestampMs);
+      return this.#appendAlone(content, timestampMs, open.batch);
     }
     this.close();
     this.#context.onReady();
-    return this.append(content, timestampMs);
+    return this.append(content, timestampMs, sinceMs);
   }
 
   /** Closes the open batch, so that the next record starts a new one. */
@@ -197,7 +203,7 @@ export class PartitionQueue {
     // A leader that has expired this producer accepts any sequence number. It could refuse this
     // batch and store the next ones, which would then be renumbered and stored again.
     const sentMs = this.#context.clock.monotonicMs();
-    const idleMs = sentMs - this.#acknowledgedAtMs;
+    const idleMs = sentMs - this.acknowledgedAtMs;
     if (!this.isInFlight && idleMs > sequenceConfirmedMsMax) this.#isSequenceConfirmed = false;
     const attempt = { queue: this, batch, bytes: this.#seal(batch), topic, leader, sentMs };
     this.#inFlight.push(attempt);
@@ -213,12 +219,25 @@ export class PartitionQueue {
     this.#inFlight = this.#inFlight.filter((other) => other !== attempt);
     this.#recovered();
     this.#isSequenceConfirmed = this.#sequence.isIdempotent;
-    this.#acknowledgedAtMs = now;
+    this.acknowledgedAtMs = now;
     if (this.isInFlight) this.#stuckSinceMs = now;
     // The retry of a stored batch is quick even in a slow partition.
     else if (!batch.isInDoubt && now - sentMs < slowPartitionMs) this.isSlow = false;
     const { partition } = this.topicPartition;
     this.#settle(batch, { error: null, offset, partition, leaderEpoch: attempt.leader.epoch });
+  }
+
+  /**
+   * Completes a requeued batch whose earlier attempt has been acknowledged after all. It must be
+   * the oldest batch, with the same leader and sequence number. Otherwise its retry decides.
+   */
+  succeedLate(attempt: Attempt, offset: number): void {
+    const { batch, bytes, leader } = attempt;
+    const retry = this.firstInFlight;
+    if (batch !== (retry?.batch ?? this.#closed[0]) || leader.epoch !== this.leaderEpoch) return;
+    if (batch.bytes !== bytes || batch.stamp !== batch.sealedWith) return;
+    if (retry === undefined) this.#closed.shift();
+    this.succeed(retry ?? attempt, offset);
   }
 
   /** Moves everything in flight back to the front of the queue, in the same order. */
@@ -299,12 +318,6 @@ export class PartitionQueue {
     this.#recovered();
   }
 
-  /** Returns all unsettled batches in order. */
-  unsettled(): readonly Batch[] {
-    const open = this.#open === null ? [] : [this.#open.batch];
-    return [...this.#inFlight.map(({ batch }) => batch), ...this.#closed, ...open];
-  }
-
   /** Resets the leader and sequence state after the topic was recreated. */
   restart(): void {
     this.leaderEpoch = -1;
@@ -343,8 +356,8 @@ export class PartitionQueue {
     );
   }
 
-  #begin(): { readonly batch: Batch; readonly builder: BatchBuilder } {
-    const batch = new Batch(this.topicPartition, this.#context.clock.monotonicMs());
+  #begin(sinceMs: Millis): { readonly batch: Batch; readonly builder: BatchBuilder } {
+    const batch = new Batch(this.topicPartition, sinceMs);
     this.#open = { batch, builder: this.#context.builders.take() };
     return this.#open;
   }
@@ -355,13 +368,12 @@ export class PartitionQueue {
   }
 
   /** Puts a record that exceeds the batch size into a batch of its own. */
-  #appendAlone(content: RecordContent, timestampMs: Millis): Batch {
+  #appendAlone(content: RecordContent, timestampMs: Millis, batch: Batch): Batch {
     const builder = new BatchBuilder({ bytesMax: recordBatchBytesMax });
     if (!builder.append(content, timestampMs)) {
       const message = `The record exceeds the limit of ${recordBatchBytesMax} bytes`;
       throw new SordiniError("MESSAGE_TOO_LARGE", message, this.topicPartition);
     }
-    const batch = new Batch(this.topicPartition, this.#context.clock.monotonicMs());
     this.#count(batch, builder.sizeBytes);
     this.#closed.push(batch);
     this.#encode(batch, builder);

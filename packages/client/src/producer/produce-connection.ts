@@ -6,11 +6,17 @@ import { isRealTopicId } from "../cluster/topic-ids.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import type { Response } from "../connection/request.ts";
 import { ConnectionError, errorOf, SordiniError } from "../errors.ts";
-import { concurrentProduceRequestsMax, serialProduceRequestsMax } from "../limits.ts";
+import {
+  concurrentProduceRequestsMax,
+  overdueProduceMs,
+  serialProduceRequestsMax,
+  slowLinkBytesPerMs,
+} from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { Attempt } from "./partition-queue.ts";
 import type { ProduceFailure } from "./rejections.ts";
+import type { RunningClock } from "./running-clock.ts";
 
 type ProduceResponse = Response<typeof apis.produce>;
 type PartitionResponse = ProduceResponse["responses"][number]["partitionResponses"][number];
@@ -28,6 +34,9 @@ export interface ProduceConnectionEvents {
 
 export interface ProduceConnectionOptions {
   readonly clock: Clock;
+  readonly runningClock: RunningClock;
+  readonly idempotent: boolean;
+  readonly deliveryTimeoutMs: Millis;
   readonly guard: Guard;
   readonly connections: Connections;
   readonly leader: Leader;
@@ -56,8 +65,10 @@ export class ProduceConnection {
   readonly leader: Leader;
   readonly #options: ProduceConnectionOptions;
   readonly #connection: BrokerConnection;
-  /** The batches of each request that awaits its response, oldest first. */
-  readonly #unanswered = new Set<readonly Attempt[]>();
+  /** The batches of each request that awaits its response, oldest first, and its timeout. */
+  readonly #unanswered = new Map<readonly Attempt[], Millis>();
+  /** When the wait for the next response began, on the running clock. */
+  #silentSinceMs: Millis = 0;
   /** The pause that the latest response has imposed because of a quota (KIP-219). */
   throttle: { readonly untilMs: Millis; readonly error: SordiniError } | null = null;
 
@@ -68,7 +79,7 @@ export class ProduceConnection {
     this.#connection = connections.open(leader.address, {
       onReady: guard.wrap(() => events.onConnected()),
       onClosed: guard.wrap((error) => {
-        const unanswered = [...this.#unanswered].flat();
+        const { unanswered } = this;
         this.#unanswered.clear();
         events.onClosed(error, unanswered);
       }),
@@ -81,6 +92,25 @@ export class ProduceConnection {
     if (capabilities === null) return false;
     const limit = capabilities.isSordini ? concurrentProduceRequestsMax : serialProduceRequestsMax;
     return this.#unanswered.size < (this.throttle === null ? limit : 1);
+  }
+
+  get unanswered(): readonly Attempt[] {
+    return [...this.#unanswered.keys()].flat();
+  }
+
+  /**
+   * Whether the connection may have been dropped silently. Half of the delivery timeout is kept for
+   * a second attempt. An idempotent producer makes it sooner, since it cannot cause a duplicate.
+   */
+  get isOverdue(): boolean {
+    const { runningClock, deliveryTimeoutMs, idempotent, acks } = this.#options;
+    const [oldest] = this.#unanswered;
+    if (oldest === undefined || acks === 0 || this.throttle !== null) return false;
+    const [attempts, timeoutMs] = oldest;
+    const silentMs = runningClock.nowMs() - this.#silentSinceMs;
+    if (silentMs > deliveryTimeoutMs / 2) return true;
+    const sizeBytes = attempts.reduce((sum, { bytes }) => sum + bytes.length, 0);
+    return idempotent && silentMs > timeoutMs + sizeBytes / slowLinkBytesPerMs + overdueProduceMs;
   }
 
   /**
@@ -100,7 +130,8 @@ export class ProduceConnection {
       topicData: topicDataOf(attempts),
     };
     const request = { api: apis.produce, body, timeoutMs: responseTimeoutMs, maxVersion };
-    this.#unanswered.add(attempts);
+    if (this.#unanswered.size === 0) this.#silentSinceMs = this.#options.runningClock.nowMs();
+    this.#unanswered.set(attempts, timeoutMs);
     const onError = guard.wrap((error: SordiniError) => {
       this.close(error);
       // The connection had already closed while this request was being assembled.
@@ -140,6 +171,7 @@ export class ProduceConnection {
     if (!this.#unanswered.delete(attempts)) return;
     const { events, clock } = this.#options;
     const { throttleTimeMs } = response;
+    this.#silentSinceMs = this.#options.runningClock.nowMs();
     this.throttle = null;
     if (throttleTimeMs > 0) {
       const message = `Broker ${this.leader.nodeId} is throttling this client because of a quota`;

@@ -2,6 +2,7 @@ import type { RecordView } from "@sordini/records";
 import type { TopicInfo } from "../cluster/metadata.ts";
 import { faultOf } from "../runtime/guard.ts";
 import type { Batch } from "./batch.ts";
+import type { Owner } from "./owner.ts";
 import { type Part, rerouteBatch, type Target } from "./regroup.ts";
 import type { Sender } from "./sender.ts";
 import type { TopicWriter } from "./topic-writer.ts";
@@ -44,10 +45,14 @@ export function moveToRecreated(
 }
 
 function partsOf(batch: Batch, writer: TopicWriter): readonly Part[] {
-  const targetOf = (record: RecordView, isPinned: boolean): Target => {
+  const targetOf = (record: RecordView, isPinned: boolean, owner: Owner): Target => {
     const { topic, partition } = batch.topicPartition;
+    const { partitioner } = owner.settings;
     try {
-      return { topic, partition: writer.partitionOf(record.key, { partition, isPinned }) };
+      return {
+        topic,
+        partition: writer.partitionOf(record.key, { partition, isPinned }, partitioner),
+      };
     } catch (error) {
       return faultOf(error); // The partition no longer exists, or the custom partitioner threw.
     }

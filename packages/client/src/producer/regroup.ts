@@ -8,8 +8,10 @@ import {
   type RecordView,
 } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
+import type { OnDelivery } from "../types/producer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Batch, type Outcome } from "./batch.ts";
+import type { Owner } from "./owner.ts";
 
 /** A new batch built from some records of another batch, with its builder. */
 export interface Part {
@@ -39,10 +41,10 @@ export function splitBatch(batch: Batch): readonly Part[] {
  */
 export function rerouteBatch(
   batch: Batch,
-  targetOf: (record: RecordView, isPinned: boolean) => Target,
+  targetOf: (record: RecordView, isPinned: boolean, owner: Owner) => Target,
 ): readonly Part[] {
-  return regroup(batch, (record, index) => {
-    const target = targetOf(record, batch.isPinned(index));
+  return regroup(batch, (record, index, owner) => {
+    const target = targetOf(record, batch.isPinned(index), owner);
     return { group: "code" in target ? -1 : target.partition, target };
   });
 }
@@ -56,7 +58,7 @@ interface Route {
 /** Builds the parts. They report each record's result to `batch` and share its buffer space. */
 function regroup(
   batch: Batch,
-  routeOf: (record: RecordView, index: number) => Route,
+  routeOf: (record: RecordView, index: number, owner: Owner) => Route,
 ): readonly Part[] {
   const outcomes: Outcome[] = [];
   let reported = 0;
@@ -67,8 +69,10 @@ function regroup(
   };
   const parts = new Map<number, Part>();
   const failed: (() => void)[] = [];
+  const owners = batch.owners();
   for (const [index, record] of recordsOf(batch).entries()) {
-    const { group, target } = routeOf(record, index);
+    const owner = owners[index] as Owner;
+    const { group, target } = routeOf(record, index, owner);
     if ("code" in target) {
       failed.push(() => report(index, { error: target, offset: -1 }));
       continue;
@@ -82,12 +86,12 @@ function regroup(
     const fits = part.builder.append({ key, value, headers }, timestamp);
     assert(fits, "a part of a batch is not larger than the batch");
     if (batch.isPinned(index)) part.batch.pinNext();
-    part.batch.add((error, { partition, offset }, leaderEpoch) =>
+    const onDelivery: OnDelivery = (error, { partition, offset }, leaderEpoch) =>
       report(
         index,
         error === null ? { error, offset, partition, leaderEpoch } : { error, offset: -1 },
-      ),
-    );
+      );
+    part.batch.deliveriesFor(owner.forParts()).add(onDelivery);
   }
   shareSpace(batch, [...parts.values()]);
   // Report failures last, so that an exception above leaves the original batch untouched.

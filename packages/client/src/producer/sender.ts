@@ -14,14 +14,17 @@ import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
 import type { WaitReporter } from "../wait-reporter.ts";
 import { expireBatches } from "./expiry.ts";
+import { LeaderConnections } from "./leader-connections.ts";
 import type { Attempt, PartitionQueue } from "./partition-queue.ts";
 import { ProduceConnection, type ProduceTransaction } from "./produce-connection.ts";
 import type { ProducerIdManager } from "./producer-id-manager.ts";
 import type { ProduceFailure } from "./rejections.ts";
+import type { RunningClock } from "./running-clock.ts";
 
 export interface SenderOptions {
   /** A runtime whose timers are wrapped by `guard`. */
   readonly runtime: Runtime;
+  readonly runningClock: RunningClock;
   readonly guard: Guard;
   readonly waits: WaitReporter;
   readonly connections: Connections;
@@ -69,9 +72,8 @@ export class Sender {
   readonly #listed = new Set<PartitionQueue>();
   /** Queues with unsettled batches. */
   readonly #busy = new Set<PartitionQueue>();
-  /** By node id. */
-  readonly #connections = new Map<number, ProduceConnection>();
-  readonly #slowConnections = new Map<number, ProduceConnection>();
+  readonly #connections = new LeaderConnections();
+  readonly #slowConnections = new LeaderConnections();
   readonly #broken = new Map<number, Broken>();
   #isDispatchScheduled = false;
   #wake: { readonly timer: Timer; readonly atMs: Millis } | null = null;
@@ -79,7 +81,6 @@ export class Sender {
   /** The number of running flushes. Batches do not linger while it is above 0. */
   #flushCount = 0;
   #throttleLogDueMs = Number.NEGATIVE_INFINITY;
-  #isClosed = false;
 
   constructor(options: SenderOptions) {
     this.#options = options;
@@ -115,13 +116,11 @@ export class Sender {
     }
   }
 
-  /** Disables lingering until all current batches and `alsoWaiting` are settled. */
-  async flush(alsoWaiting: readonly Promise<unknown>[]): Promise<void> {
-    const batches = [...this.#busy].flatMap((queue) => queue.unsettled());
+  /** Disables lingering until `settled` resolves. */
+  async flush(settled: Promise<unknown>): Promise<void> {
     this.#flushCount++;
     this.#dispatchSoon();
-    await Promise.all(batches.map((batch) => batch.whenSettled()));
-    await Promise.allSettled(alsoWaiting);
+    await settled;
     this.#flushCount--;
   }
 
@@ -142,19 +141,12 @@ export class Sender {
     }
   }
 
-  /** Fails all unsettled batches and closes the connections. */
-  close(error: () => SordiniError): void {
-    this.#isClosed = true;
-    this.#wake?.timer.cancel();
-    this.#ticking?.cancel();
-    const connections = [...this.#connections.values(), ...this.#slowConnections.values()];
-    for (const connection of connections) connection.close(error());
-    for (const queue of this.#busy) {
-      queue.requeueInFlight();
-      queue.failWaiting(error, () => true);
-    }
-    this.#busy.clear();
-    this.#listed.clear();
+  /** Fails all unsettled batches and closes the connections. A later batch opens them again. */
+  reset(error: SordiniError): void {
+    this.#connections.closeAll(error);
+    this.#slowConnections.closeAll(error);
+    this.discard(error);
+    this.#onIdle();
   }
 
   /** Forgets a queue until it is listed again. */
@@ -187,19 +179,18 @@ export class Sender {
 
   readonly #dispatch = (): void => {
     this.#isDispatchScheduled = false;
-    if (this.#isClosed) return;
     const now = this.#clock.monotonicMs();
     const requests = new Map<ProduceConnection, Request>();
     for (const queue of this.#listed) {
       if (queue.isEmpty || !queue.canSend) this.#unlist(queue);
       else this.#consider(queue, now, requests);
     }
-    for (const [connection, { attempts }] of requests) this.#send(connection, attempts, now);
+    for (const [connection, { attempts }] of requests) this.#send(connection, attempts);
   };
 
   #consider(queue: PartitionQueue, now: number, requests: Map<ProduceConnection, Request>): void {
     if (now < queue.retryAtMs) return this.#wakeAt(queue.retryAtMs);
-    const lingersUntil = this.#lingersUntil(queue);
+    const lingersUntil = now + this.#lingerLeftMs(queue);
     if (now < lingersUntil) return this.#wakeAt(lingersUntil);
     const leader = this.#leaderOf(queue);
     if (leader === undefined) return this.#backOff(queue, noLeader(queue), now);
@@ -218,7 +209,7 @@ export class Sender {
     this.#unlist(queue);
     let request = requests.get(connection) ?? { attempts: [], bytes: 0 };
     if (request.bytes + attempt.bytes.length > requestBytes && request.bytes > 0) {
-      this.#send(connection, request.attempts, now);
+      this.#send(connection, request.attempts);
       request = { attempts: [], bytes: 0 };
     }
     request.attempts.push(attempt);
@@ -226,13 +217,14 @@ export class Sender {
     requests.set(connection, request);
   }
 
-  #lingersUntil(queue: PartitionQueue): number {
-    const { lingerMs } = this.#options;
+  #lingerLeftMs(queue: PartitionQueue): number {
+    const { lingerMs, runningClock } = this.#options;
     if (lingerMs === 0 || this.#flushCount > 0 || queue.hasClosed) return 0;
-    return (queue.oldestMs ?? 0) + lingerMs;
+    return (queue.oldestMs ?? 0) + lingerMs - runningClock.nowMs();
   }
 
-  #send(connection: ProduceConnection, attempts: readonly Attempt[], now: number): void {
+  #send(connection: ProduceConnection, attempts: readonly Attempt[]): void {
+    const now = this.#options.runningClock.nowMs();
     const { requestTimeoutMs, deliveryTimeoutMs, idempotent, transactions } = this.#options;
     let timeoutMs = requestTimeoutMs;
     for (const { queue, batch } of attempts) {
@@ -246,33 +238,34 @@ export class Sender {
   #connectionTo(leader: Leader, queue: PartitionQueue, now: number): ProduceConnection | null {
     const { nodeId } = leader;
     const open = queue.isSlow ? this.#slowConnections : this.#connections;
-    const known = open.get(nodeId);
-    if (known !== undefined && hasSameAddress(known.leader, leader)) return known;
-    known?.close(new ConnectionError(`Broker ${nodeId} changed its address`));
+    const known = open.get(leader);
+    if (known !== undefined) return known;
     const retryAtMs = this.#broken.get(nodeId)?.retryAtMs ?? 0;
     if (now < retryAtMs) {
       this.#wakeAt(retryAtMs);
       return null;
     }
     const { requestTimeoutMs, deliveryTimeoutMs } = this.#options;
-    const connection = new ProduceConnection({
+    const connection: ProduceConnection = new ProduceConnection({
       ...this.#options,
       clock: this.#clock,
       leader,
       // A live broker always responds within the request's timeout.
       responseTimeoutMs: Math.min(requestTimeoutMs, deliveryTimeoutMs) + silentBrokerMs,
       events: {
-        onStored: (attempt, baseOffset) => this.#onStored(attempt, baseOffset),
+        onStored: (attempt, baseOffset) => {
+          if (open.isCurrent(connection)) this.#onStored(attempt, baseOffset);
+          else this.#onStoredLate(attempt, baseOffset);
+        },
         onFailed: (attempt, failure) => this.#onFailed(attempt, failure),
         onCompleted: (throttleTimeMs) => this.#onCompleted(nodeId, throttleTimeMs),
         onConnected: () => this.#dispatchSoon(),
         onClosed: (error, unanswered) => {
-          open.delete(nodeId);
-          if (!this.#isClosed) this.#onClosed(nodeId, error, unanswered);
+          if (open.delete(connection)) this.#onClosed(nodeId, error, unanswered);
         },
       },
     });
-    open.set(nodeId, connection);
+    open.add(connection);
     return connection;
   }
 
@@ -332,6 +325,13 @@ export class Sender {
     this.#reschedule(queue);
   }
 
+  #onStoredLate(attempt: Attempt, baseOffset: number): void {
+    const { queue, topic } = attempt;
+    if (this.#options.topicOf(topic.name).topicId !== topic.topicId) return;
+    queue.succeedLate(attempt, baseOffset);
+    this.#reschedule(queue);
+  }
+
   #onFailed(attempt: Attempt, failure: ProduceFailure): void {
     const { queue, topic, leader } = attempt;
     const { error, currentLeader } = failure;
@@ -360,7 +360,7 @@ export class Sender {
     this.#options.runtime.log?.debug(fields, "A produce request failed");
     // The topic counts as deleted only if brokers report that without interruption.
     if (!isUnknownTopic(error)) queue.unknownSinceMs = null;
-    else queue.unknownSinceMs ??= this.#clock.monotonicMs();
+    else queue.unknownSinceMs ??= this.#options.runningClock.nowMs();
     queue.retryAtMs = this.#clock.monotonicMs() + (delayMs ?? this.#retryDelayMs(queue.failures));
     queue.requeueInFlight();
     // Check the deadline now, because the batch may be in flight again at every tick.
@@ -394,7 +394,15 @@ export class Sender {
       this.#busy.delete(queue);
       this.#unlist(queue); // The next record adds it back.
     }
-    if (this.#busy.size > 0) return;
+    if (this.#busy.size === 0) this.#onIdle();
+  }
+
+  /** Cancels everything that would keep the process alive. */
+  #onIdle(): void {
+    this.#connections.closeOverdue();
+    this.#slowConnections.closeOverdue();
+    this.#wake?.timer.cancel();
+    this.#wake = null;
     this.#ticking?.cancel();
     this.#ticking = null;
   }
@@ -417,6 +425,7 @@ export class Sender {
 
   /** Schedules the periodic check, which runs while any batch is unsettled. */
   #tickLater(): void {
+    this.#options.runningClock.tick();
     this.#ticking = this.#options.runtime.timers.after(senderTickMs, () => {
       this.#ticking = null;
       this.#tick();
@@ -427,6 +436,12 @@ export class Sender {
   #tick(): void {
     const now = this.#clock.monotonicMs();
     const { metadata } = this.#options;
+    for (const open of [this.#connections, this.#slowConnections]) {
+      for (const attempt of open.replaceOverdue()) {
+        if (attempt.queue.isAwaited(attempt)) attempt.queue.requeueInFlight();
+        this.#dispatchSoon();
+      }
+    }
     for (const queue of this.#busy) {
       this.#expire(queue);
       this.#reschedule(queue);
@@ -441,8 +456,8 @@ export class Sender {
   }
 
   #expire(queue: PartitionQueue): void {
-    const { deliveryTimeoutMs, topicTimeoutMs } = this.#options;
-    expireBatches(queue, { now: this.#clock.monotonicMs(), deliveryTimeoutMs, topicTimeoutMs });
+    const { deliveryTimeoutMs, topicTimeoutMs, runningClock } = this.#options;
+    expireBatches(queue, { now: runningClock.nowMs(), deliveryTimeoutMs, topicTimeoutMs });
   }
 
   #hasNewLeader(queue: PartitionQueue): boolean {
@@ -456,10 +471,6 @@ export class Sender {
     const leader = this.#options.metadata.leaderOf(topic, topicPartition.partition);
     return leader !== undefined && leader.epoch >= leaderEpoch ? leader : undefined;
   }
-}
-
-function hasSameAddress(a: Leader, b: Leader): boolean {
-  return a.address.host === b.address.host && a.address.port === b.address.port;
 }
 
 function noLeader({ topicPartition }: PartitionQueue): SordiniError {

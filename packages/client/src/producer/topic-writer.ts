@@ -11,7 +11,6 @@ import { PartitionQueue, type QueueContext } from "./partition-queue.ts";
 
 export interface TopicWriterOptions {
   readonly queueContext: QueueContext;
-  readonly partitioner: Partitioner | undefined;
   readonly rng: Rng;
   /** How many bytes of records without a key go to one partition before switching. */
   readonly stickyBytes: number;
@@ -56,11 +55,12 @@ export class TopicWriter {
   partitionOf(
     key: Bytes | null,
     { partition, isPinned }: { readonly partition: number; readonly isPinned: boolean },
+    partitioner: Partitioner | undefined,
   ): number {
     const exists = partition < this.queues.length;
     if (isPinned && !exists) throw noPartition({ topic: this.info.name, partition });
-    const stays = isPinned || (exists && key === null && this.#options.partitioner === undefined);
-    return stays ? partition : this.#choose(key);
+    const stays = isPinned || (exists && key === null && partitioner === undefined);
+    return stays ? partition : this.#choose(key, partitioner);
   }
 
   /** Frees the buffer space of a batch that is no longer in any queue. */
@@ -69,15 +69,18 @@ export class TopicWriter {
   }
 
   /** Returns the record's queue. Throws UNKNOWN_TOPIC_OR_PARTITION for a missing partition. */
-  queueFor(content: RecordContent, requested: number | undefined): PartitionQueue {
-    const partition = requested ?? this.#choose(content.key ?? null);
+  queueFor(
+    content: RecordContent,
+    requested: number | undefined,
+    partitioner: Partitioner | undefined,
+  ): PartitionQueue {
+    const partition = requested ?? this.#choose(content.key ?? null, partitioner);
     const queue = this.queues[partition];
     if (queue === undefined) throw noPartition({ topic: this.info.name, partition });
     return queue;
   }
 
-  #choose(key: Bytes | null): number {
-    const { partitioner } = this.#options;
+  #choose(key: Bytes | null, partitioner: Partitioner | undefined): number {
     if (partitioner !== undefined) return this.#chooseBy(partitioner, key);
     return key === null ? this.#chooseSticky() : partitionOfKey(key, this.queues.length);
   }

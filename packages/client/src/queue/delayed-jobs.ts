@@ -1,32 +1,38 @@
 import { randomUuid } from "@sordini/base";
-import { SerializationError, SordiniError } from "../errors.ts";
+import { SerializationError, SordiniError, TimeoutError } from "../errors.ts";
 import type { Framing } from "../preparation/framing.ts";
 import { type AnyRecord, contentOf, copyOf } from "../producer/content.ts";
 import { SendTrace } from "../producer/send-trace.ts";
 import { sendChannel } from "../runtime/channels.ts";
+import { Deadline } from "../runtime/deadline.ts";
 import type { SendOptions } from "../types/producer.ts";
 import type { AddedJob, AddJobOptions, AddJobsOptions } from "../types/queue.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
+import { abortable } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
-import { ScheduledRecords } from "./scheduled.ts";
+import type { ScheduledRecords } from "./scheduled.ts";
+
+export interface DelayedJobsContext extends QueueContext {
+  readonly deliveryTimeoutMs: number;
+  /** Returns the writer that the client's queues of this topic share. */
+  readonly scheduledRecords: () => ScheduledRecords;
+}
 
 /** `addMany` waits for its jobs whenever it has serialized this many, or this many bytes. */
 const pendingMax = { jobs: 2_000, bytes: 16 << 20 };
 
 /** Serializes and traces delayed jobs as a producer would, and schedules them in call order. */
 export class DelayedJobs {
-  readonly #context: QueueContext;
-  readonly #scheduled: ScheduledRecords;
+  readonly #context: DelayedJobsContext;
+  #scheduled: ScheduledRecords | null = null;
   readonly #closed = new AbortController();
   /** The pending preparation of the serdes. Every call awaits it, which keeps calls in order. */
   #preparing: Promise<void> | null = null;
   #framing: Framing | null = null;
   #pendingBytes = 0;
 
-  constructor(context: QueueContext) {
+  constructor(context: DelayedJobsContext) {
     this.#context = context;
-    const { signal } = this.#closed;
-    this.#scheduled = new ScheduledRecords({ ...context, signal }, context.topic.name);
   }
 
   async add(record: AnyRecord, options: AddJobOptions): Promise<AddedJob> {
@@ -47,11 +53,12 @@ export class DelayedJobs {
     try {
       const framing = (this.#framing ??= preparations.framingOf(topic));
       if (framing?.isReady === false) this.#preparing ??= this.#prepare(framing);
-      if (this.#preparing !== null) await this.#preparing;
-      const traced = trace?.withAddedHeaders(content) ?? content;
-      const { key, value, headers: framed } = framing?.apply(traced) ?? traced;
-      const headers = framed?.map((header) => ({ ...header, key: header.key as string }));
-      await this.#scheduled.schedule({ ...target, key, value, headers }, { signal });
+      await this.#call((scheduled, isAbandoned) => {
+        const traced = trace?.withAddedHeaders(content) ?? content;
+        const { key, value, headers: framed } = framing?.apply(traced) ?? traced;
+        const headers = framed?.map((header) => ({ ...header, key: header.key as string }));
+        return scheduled.schedule({ ...target, key, value, headers }, { signal, isAbandoned });
+      });
       trace?.end({});
       return { id };
     } catch (error) {
@@ -77,14 +84,33 @@ export class DelayedJobs {
     return added;
   }
 
-  async cancel(id: string, options: SendOptions): Promise<boolean> {
-    if (this.#preparing !== null) await this.#preparing;
-    return this.#scheduled.cancel(id, options);
+  cancel(id: string, { signal }: SendOptions): Promise<boolean> {
+    return this.#call((scheduled, isAbandoned) => scheduled.cancel(id, { signal, isAbandoned }));
   }
 
   /** Fails the calls that are still pending. */
   close(): void {
     this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The queue is closed"));
+  }
+
+  /** Runs a call after the serdes are prepared, within the deadline that a send has. */
+  async #call<T>(
+    send: (to: ScheduledRecords, isAbandoned: () => boolean) => Promise<T>,
+  ): Promise<T> {
+    const { runtime, deliveryTimeoutMs, scheduledRecords, topic } = this.#context;
+    const { signal } = this.#closed;
+    const scheduled = (this.#scheduled ??= scheduledRecords());
+    let isExpired = false;
+    const start = (): Promise<T> => send(scheduled, () => isExpired || signal.aborted);
+    const result = this.#preparing === null ? start() : this.#preparing.then(start);
+    const { promise, resolve, reject } = Promise.withResolvers<T>();
+    const deadline = new Deadline(runtime, deliveryTimeoutMs, () => {
+      isExpired = true;
+      const message = `Not acknowledged within ${deliveryTimeoutMs} ms`;
+      reject(new TimeoutError(message, { topic: topic.name }));
+    });
+    result.then(resolve, reject);
+    return abortable(promise, signal).finally(() => deadline.cancel());
   }
 
   #prepare(framing: Framing): Promise<void> {

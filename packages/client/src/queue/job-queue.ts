@@ -20,16 +20,25 @@ import type {
 } from "../types/queue.ts";
 import type { Topic } from "../types/topic.ts";
 import { abortable, within } from "../waiting.ts";
-import type { QueueContext } from "./context.ts";
-import { DelayedJobs } from "./delayed-jobs.ts";
+import { DelayedJobs, type DelayedJobsContext } from "./delayed-jobs.ts";
 import { checkJobId, isDelayed, workerSettings } from "./settings.ts";
 import { Shutdown } from "./shutdown.ts";
 import type { runWorker, WorkerOptions } from "./worker.ts";
 
-export interface JobQueueOptions extends QueueContext {
+/** A stopping queue still accepts jobs, because running handlers may add some. */
+type State = "open" | "stopping" | "closed";
+
+/** What a client shares with all of its queues. */
+export interface ClientQueues {
+  /** The queues with workers or delayed calls. The others hold nothing that must be closed. */
+  readonly busy: Set<Pick<JobQueue<Topic>, "stopWorkers" | "close">>;
+  state: State;
+}
+
+export interface JobQueueOptions extends DelayedJobsContext {
   /** Adds the jobs that have no delay. */
   readonly producer: Producer;
-  readonly onClosed: () => void;
+  readonly queues: ClientQueues;
 }
 
 /** Null until `loadQueueWorker` has finished. */
@@ -47,8 +56,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   readonly #delayed: DelayedJobs;
   readonly #delayedCalls = new Set<Promise<unknown>>();
   readonly #workers = new Map<Shutdown, Promise<void>>();
-  /** A stopping queue still accepts jobs, because running handlers may add some. */
-  #state: "open" | "stopping" | "closed" = "open";
+  #state: State = "open";
 
   constructor(options: JobQueueOptions) {
     this.#context = options;
@@ -56,7 +64,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   }
 
   async add(job: RecordFor<T>, options?: AddJobOptions): Promise<AddedJob> {
-    if (this.#state === "closed") throw queueClosed();
+    this.#throwIfClosed();
     if (typeof job === "string") throw invalid("A job has no name. Call add({ value }, options)");
     if (options !== undefined && isDelayed(options, "add")) {
       return this.#track(this.#delayed.add(job, options), options);
@@ -66,7 +74,7 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   }
 
   async addMany(jobs: Iterable<RecordFor<T>>, options: AddJobsOptions = {}): Promise<AddedJob[]> {
-    if (this.#state === "closed") throw queueClosed();
+    this.#throwIfClosed();
     checkIterable(jobs, "jobs");
     if (isDelayed(options, "addMany")) {
       return this.#track(this.#delayed.addMany(jobs, options), options);
@@ -76,13 +84,13 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   }
 
   async cancel(id: string, options: SendOptions = {}): Promise<boolean> {
-    if (this.#state === "closed") throw queueClosed();
+    this.#throwIfClosed();
     checkJobId(id);
     return this.#track(this.#delayed.cancel(id, options), options);
   }
 
   async run(handler: Handler<Job<T>>, options: QueueRunOptions = {}): Promise<void> {
-    if (this.#state !== "open") throw queueClosed();
+    if (this.#state !== "open" || this.#context.queues.state !== "open") throw queueClosed();
     checkTypes({ handler: handler ?? null }, { handler: is.callback });
     const context = this.#context;
     const settings = workerSettings(options);
@@ -94,10 +102,12 @@ export class JobQueue<T extends Topic> implements Queue<T> {
     const worker = { context, settings, shutdown, handler } as WorkerOptions;
     const running = loadQueueWorker().then((run) => run(worker));
     this.#workers.set(shutdown, running);
+    this.#updateBusy();
     try {
       await running;
     } finally {
       this.#workers.delete(shutdown);
+      this.#updateBusy();
       signal?.removeEventListener("abort", stop);
     }
     shutdown.throwIfFailed();
@@ -131,14 +141,13 @@ export class JobQueue<T extends Topic> implements Queue<T> {
   }
 
   async close(options: CloseOptions = {}): Promise<void> {
-    const { runtime, producer, onClosed } = this.#context;
+    const { runtime, producer } = this.#context;
     const timeoutMs = closeTimeoutMs(options);
     await this.stopWorkers(timeoutMs);
     this.#state = "closed";
     const scheduled = within(runtime, Promise.allSettled(this.#delayedCalls), timeoutMs);
     await Promise.all([producer.close({ timeoutMs }), scheduled]);
     this.#delayed.close();
-    onClosed();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -147,7 +156,21 @@ export class JobQueue<T extends Topic> implements Queue<T> {
 
   #track<Result>(call: Promise<Result>, { signal }: SendOptions): Promise<Result> {
     this.#delayedCalls.add(call);
-    return abortable(call, signal).finally(() => this.#delayedCalls.delete(call));
+    this.#updateBusy();
+    return abortable(call, signal).finally(() => {
+      this.#delayedCalls.delete(call);
+      this.#updateBusy();
+    });
+  }
+
+  #updateBusy(): void {
+    const { busy } = this.#context.queues;
+    if (this.#workers.size + this.#delayedCalls.size > 0) busy.add(this);
+    else busy.delete(this);
+  }
+
+  #throwIfClosed(): void {
+    if (this.#state === "closed" || this.#context.queues.state === "closed") throw queueClosed();
   }
 }
 

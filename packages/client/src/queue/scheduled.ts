@@ -24,6 +24,8 @@ export interface RecordToSchedule {
 interface CallOptions {
   /** Rejects the call at once. A change that has already been sent may still take effect. */
   readonly signal?: AbortSignal | undefined;
+  /** Whether the caller has stopped waiting. An unsent change is then dropped without a result. */
+  readonly isAbandoned?: (() => boolean) | undefined;
 }
 
 type Change = Body<typeof alterSchedule>["changes"][number];
@@ -89,7 +91,7 @@ export class ScheduledRecords {
     return this.#enqueue({ id, isCancel: true }, options);
   }
 
-  #enqueue(change: Change, { signal }: CallOptions): Promise<boolean> {
+  #enqueue(change: Change, { signal, isAbandoned }: CallOptions): Promise<boolean> {
     signal?.throwIfAborted();
     if (this.#waitingBytes >= waitingBytesMax) {
       throw new SordiniError(
@@ -102,7 +104,7 @@ export class ScheduledRecords {
     const { promise, resolve, reject } = Promise.withResolvers<boolean>();
     const sizeBytes = sizeOf(change);
     const queuedMs = this.#context.runtime.clock.monotonicMs();
-    this.#waiting.push({ change, sizeBytes, queuedMs, signal, resolve, reject });
+    this.#waiting.push({ change, sizeBytes, queuedMs, signal, isAbandoned, resolve, reject });
     this.#waitingBytes += sizeBytes;
     if (!this.#isSending) void this.#sendAll();
     return signal === undefined ? promise : abortable(promise, signal);
@@ -125,7 +127,7 @@ export class ScheduledRecords {
     for (let next = this.#waiting.first; next !== undefined; next = this.#waiting.first) {
       if (bytes > 0 && bytes + next.sizeBytes > requestBytesMax) break;
       this.#shift();
-      if (next.signal?.aborted) continue;
+      if (next.signal?.aborted || next.isAbandoned?.()) continue;
       calls.push(next);
       bytes += next.sizeBytes;
     }

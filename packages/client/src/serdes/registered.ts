@@ -34,6 +34,11 @@ export function registeredPreparation<Received>(
 ): SerdePreparation<Received> {
   return {
     payloadLayout: format.payloadLayout,
+    framerKey(use) {
+      const { useLatest, autoRegister, normalize } = options;
+      if (useLatest === true) return undefined;
+      return JSON.stringify([subjectOf(options, use), autoRegister, normalize, format.local]);
+    },
     prepareFramer: (context) => prepareFramer(format, options, context),
     prepareDecoder: (id, context) => prepareDecoder(format, id, context),
     schemaIdOf(bytes, headers, side) {
@@ -48,9 +53,8 @@ async function prepareFramer(
   options: RegistryOptions,
   { registry, topic, side }: SerdeContext,
 ): Promise<Framer> {
-  const { subject: given = `${topic}-${side}`, useLatest } = options;
-  const subject = typeof given === "string" ? given : given({ topic, side });
-  if (useLatest !== true) {
+  const subject = subjectOf(options, { topic, side });
+  if (options.useLatest !== true) {
     const { id } = await new Registration(registry, options).versionOf(subject, format.local);
     return (serialized) => writeFrame(id, toBytes(serialized));
   }
@@ -63,6 +67,10 @@ async function prepareFramer(
     const message = `Cannot write with version ${latest.version} of "${subject}": ${cause.message}`;
     throw new SordiniError("INCOMPATIBLE_SCHEMA", message, { topic, cause });
   }
+}
+
+function subjectOf({ subject }: RegistryOptions, use: { topic: string; side: RecordSide }): string {
+  return typeof subject === "function" ? subject(use) : (subject ?? `${use.topic}-${use.side}`);
 }
 
 /** Finds or registers one schema, after the schemas that it refers to. */

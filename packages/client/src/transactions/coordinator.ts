@@ -41,6 +41,7 @@ export class CoordinatorClient {
   #broker: CoordinatorBroker | null = null;
   /** Whether a request has failed, so that `#broker` may no longer be the coordinator. */
   #needsLookup = false;
+  #isChecking = false;
   #heardAtMs: Millis = 0;
   /** The connection of the accepted session. It is null while there is none. */
   #session: BrokerConnection | null = null;
@@ -64,8 +65,8 @@ export class CoordinatorClient {
     request: Omit<Request<A>, "timeoutMs">,
     read: (response: Response<A>) => Result,
   ): Promise<Result> {
-    const { brokers, connections } = this.#options;
-    const timeoutMs = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
+    const { connections } = this.#options;
+    const timeoutMs = this.#attemptMs;
     const pending = connections.request(broker.address, { ...request, timeoutMs });
     return this.#awaitResponse(broker, pending.then(read));
   }
@@ -132,17 +133,25 @@ export class CoordinatorClient {
    * that it has been replaced.
    */
   async checkIfReplaced(): Promise<void> {
-    if (this.#broker === null) return;
+    if (this.#broker === null || this.#isChecking) return;
     if (this.#options.runtime.clock.monotonicMs() - this.#heardAtMs < silentBrokerMs) return;
     this.#options.brokers.avoid([this.#broker.address]);
+    this.#isChecking = true;
     // If the lookup fails, the producer stays with the current coordinator.
     await this.#lookUp().catch(() => null);
+    this.#isChecking = false;
   }
 
   close(reason: SordiniError): void {
     this.#closing.abort(reason);
     this.#broker?.givenUp.abort(reason);
     this.closeSession();
+  }
+
+  /** Half of a call's time is kept for a second attempt, unless the first would be too short. */
+  get #attemptMs(): Millis {
+    const { requestTimeoutMs } = this.#options.brokers;
+    return Math.max(requestTimeoutMs / 2, Math.min(coordinatorCallMs, requestTimeoutMs));
   }
 
   async #lookUp(): Promise<CoordinatorBroker> {

@@ -160,6 +160,13 @@ export class TransactionManager {
     return (await this.#until(isSettled, undefined)) ?? this.failure;
   }
 
+  /** Closes the session between transactions. `prepare` opens it again. */
+  suspend(): void {
+    this.#coordinator.closeSession();
+    this.#watching?.cancel();
+    this.#watching = null;
+  }
+
   /** Stops permanently, and makes all waiting calls return. */
   fail(error: SordiniError): void {
     if (this.#state.kind === "failed") return;
@@ -178,7 +185,8 @@ export class TransactionManager {
     return this.#onLost === null || this.#participants?.needsRequest !== true;
   }
 
-  get #isNeeded(): boolean {
+  /** Whether a transaction is open or a caller is waiting. */
+  get isNeeded(): boolean {
     return this.failure === null && (this.#onLost !== null || this.#waiting.size > 0);
   }
 
@@ -191,7 +199,7 @@ export class TransactionManager {
     void this.#run();
     try {
       const done = this.#changes.until(
-        () => isDone() || !this.#waiting.has(wait) || !this.#isNeeded,
+        () => isDone() || !this.#waiting.has(wait) || !this.isNeeded,
       );
       const inTime = within(runtime, abortable(done, signal), brokers.requestTimeoutMs);
       if (await waits.during(wait, inTime)) return null;
@@ -213,7 +221,7 @@ export class TransactionManager {
     try {
       this.#watch();
       const backoff = new Backoff({ runtime, signal: this.#closing.signal });
-      while (this.#isNeeded && !this.#isIdle) {
+      while (this.isNeeded && !this.#isIdle) {
         const error = await this.#step().then(() => null, faultOf);
         this.#changes.notify();
         if (error === null) {
@@ -402,10 +410,10 @@ export class TransactionManager {
 
   /** Checks every second, for as long as the coordinator is needed, whether it was replaced. */
   #watch(): void {
-    if (this.#watching !== null || !this.#isNeeded) return;
+    if (this.#watching !== null || !this.isNeeded) return;
     this.#watching = this.#options.runtime.timers.after(silentBrokerMs, () => {
       this.#watching = null;
-      if (this.#isNeeded) void this.#coordinator.checkIfReplaced();
+      if (this.isNeeded) void this.#coordinator.checkIfReplaced();
       this.#watch();
     });
   }

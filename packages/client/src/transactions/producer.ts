@@ -1,9 +1,12 @@
 import { assert } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/model";
-import { SordiniError } from "../errors.ts";
+import type { SordiniError } from "../errors.ts";
+import { withWaitsLogged } from "../logger.ts";
 import * as is from "../option-schemas.ts";
 import { checkOptions, closeTimeoutMs } from "../options.ts";
+import { Accumulator, type ClusterContext, producerClosed } from "../producer/accumulator.ts";
 import { type ProducerContext, RecordProducer } from "../producer/producer.ts";
+import type { Pooled, ProducerPool } from "../producer/producer-pool.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { CloseOptions, SendOptions } from "../types/producer.ts";
@@ -16,19 +19,21 @@ import type { TransactionalSettings } from "./settings.ts";
 import { ProducerTransaction } from "./transaction.ts";
 
 export interface TransactionalProducerContext
-  extends Omit<ProducerContext, "transactions" | "onClosed"> {
+  extends ClusterContext,
+    Omit<ProducerContext, "accumulator"> {
   readonly settings: TransactionalSettings;
-  readonly onClosed: () => void;
+  readonly pool: ProducerPool;
 }
 
 /**
- * Implements `TransactionalProducer`. A `RecordProducer` batches and sends the records, and a
+ * Implements `TransactionalProducer`. An `Accumulator` of its own batches the records, and a
  * `TransactionManager` talks to the coordinator.
  */
-export class TransactionalRecordProducer implements TransactionalProducer {
+export class TransactionalRecordProducer implements TransactionalProducer, Pooled {
   readonly transactionalId: string;
   readonly #context: TransactionalProducerContext;
   readonly #runtime: Runtime;
+  readonly #accumulator: Accumulator;
   readonly #records: RecordProducer;
   readonly #manager: TransactionManager;
   /** The open transaction, or else the most recent one. */
@@ -50,10 +55,10 @@ export class TransactionalRecordProducer implements TransactionalProducer {
       transactionalId,
       transactionTimeoutMs,
       topicTimeoutMs: context.settings.topicTimeoutMs,
-      onAdded: guard.wrap(() => this.#records.wake()),
-      waits: new WaitReporter(runtime, onWaiting),
+      onAdded: guard.wrap(() => this.#accumulator.sender.wake()),
+      waits: new WaitReporter(runtime, withWaitsLogged(runtime.log, onWaiting)),
     });
-    this.#records = new RecordProducer({
+    this.#accumulator = new Accumulator({
       ...context,
       transactions: {
         transactionalId,
@@ -61,8 +66,18 @@ export class TransactionalRecordProducer implements TransactionalProducer {
         include: (partition) => this.#manager.include(partition),
         producer: () => this.#producer(),
       },
-      onClosed: (_, reason) => this.#manager.fail(reason),
+      onEnded: (reason) => this.#manager.fail(reason),
     });
+    this.#records = new RecordProducer({ ...context, accumulator: this.#accumulator });
+  }
+
+  get isIdle(): boolean {
+    return !this.#isBeginning && this.#latest?.isOver !== false && !this.#manager.isNeeded;
+  }
+
+  suspend(): void {
+    this.#accumulator.suspend();
+    this.#manager.suspend();
   }
 
   get bufferedBytes(): number {
@@ -81,6 +96,7 @@ export class TransactionalRecordProducer implements TransactionalProducer {
     }
     const { transactionalId } = this;
     const manager = this.#manager;
+    this.#context.pool.use(this);
     this.#isBeginning = true;
     try {
       const producer = await manager.prepare(options.signal);
@@ -108,9 +124,9 @@ export class TransactionalRecordProducer implements TransactionalProducer {
         await within(this.#runtime, this.#latest[Symbol.asyncDispose](), timeoutMs);
       }
     } finally {
-      this.#manager.fail(closedError());
-      await this.#records.close({ timeoutMs: 0 });
-      this.#context.onClosed();
+      this.#manager.fail(producerClosed());
+      await this.#accumulator.close({ timeoutMs: 0 });
+      this.#context.pool.delete(this);
     }
   }
 
@@ -138,12 +154,8 @@ export class TransactionalRecordProducer implements TransactionalProducer {
   }
 
   #throwIfClosed(): void {
-    if (this.#isClosed) throw closedError();
+    if (this.#isClosed) throw producerClosed();
   }
-}
-
-function closedError(): SordiniError {
-  return new SordiniError("CLIENT_CLOSED", "The producer is closed");
 }
 
 function outsideTransaction(method: string): SordiniError {

@@ -64,7 +64,10 @@ export interface ClientOptions {
 export interface ClientApi extends AsyncDisposable {
   /** Creates a producer that sends in transactions. Throws if an option is unknown or invalid. */
   producer(options: TransactionalProducerOptions): TransactionalProducer;
-  /** Creates a producer. Throws if an option is unknown or invalid. */
+  /**
+   * Creates a producer, which is cheap and need not be closed: producers with equal options share
+   * their buffer and connections. Throws if an option is unknown or invalid.
+   */
   producer(options?: ProducerOptions): Producer;
   /** Creates a consumer. Throws `INVALID_CONFIG` or `INVALID_GROUP_ID` for an invalid option. */
   consumer(options?: ConsumerOptions): Consumer;

@@ -85,12 +85,16 @@ export interface ProducerOptions {
   readonly batchBytes?: number;
   /** The maximum size of one produce request. Default: 1 MiB. Maximum: 32 MiB. */
   readonly requestBytes?: number;
-  /** The memory for unacknowledged records. `send` waits while it is full. Default: 32 MiB. */
+  /**
+   * The memory for unacknowledged records, which producers with equal options share. `send` waits
+   * while it is full. In an outage, once as much again (at least 32 MiB) is waiting, further sends
+   * fail at once with THROTTLING_QUOTA_EXCEEDED. Default: 32 MiB.
+   */
   readonly bufferBytes?: number;
   /**
-   * How long a record may stay unacknowledged after it enters the buffer, including retries. The
-   * same limit applies to waiting for topic metadata while no broker responds, and to waiting for
-   * the schema registry. Default: 120 s.
+   * How long a send may take, counted from the call. It includes retries and the waits for
+   * metadata, schemas and buffer space, but not the time for which the process is frozen or its
+   * event loop is blocked. Default: 120 s.
    */
   readonly deliveryTimeoutMs?: number;
   /**
@@ -172,7 +176,7 @@ export interface Producer extends AsyncDisposable {
    * Sends several records, and resolves to their metadata in order once all are acknowledged.
    * Rejects with the first failure. Later sends to the topic wait behind these records. The
    * producer reads them only as buffer space becomes free, so do not modify them until the promise
-   * settles.
+   * settles. Each acknowledgement restarts the delivery timeout of the records not yet read.
    */
   sendMany<const T extends Topic>(
     topic: T,
@@ -197,10 +201,11 @@ export interface Producer extends AsyncDisposable {
 
   /**
    * Flushes for up to `timeoutMs`, then fails the remaining records and closes the producer. Failed
-   * records reject their own promises, not this one.
+   * records reject their own promises, not this one, and may still be stored. The records of other
+   * producers are not affected.
    */
   close(options?: CloseOptions): Promise<void>;
 
-  /** The total size of the records that are not yet acknowledged. */
+  /** The total size of this producer's records that are not yet acknowledged. */
   readonly bufferedBytes: number;
 }

@@ -10,7 +10,7 @@ export interface QueueOptions {
    * limit and the dead-letter topic belong to the group, so give each queue a group of its own.
    */
   readonly group: string;
-  /** Options for the producer that adds the jobs without a delay, such as `compression`. */
+  /** Options such as `compression`. Only `deliveryTimeoutMs` also applies to delayed jobs. */
   readonly producer?: BatchingOptions | undefined;
 }
 

@@ -33,6 +33,11 @@ export interface SerdePreparation<Received> {
    */
   prepareFramer(context: SerdeContext): Promise<Framer>;
   /**
+   * Serdes that return the same key share the result of `prepareFramer` within a client, so that a
+   * serde that is created for each send does not call the registry each time.
+   */
+  framerKey?(use: Pick<SerdeContext, "topic" | "side">): string | undefined;
+  /**
    * Returns the id of the schema that a received key or value was written with, or null to have it
    * decoded by `deserialize`. Throws if the bytes are invalid.
    */

@@ -7,12 +7,13 @@ import { clientWithClock } from "../fake/client-with-clock.ts";
 
 let cluster: FakeCluster;
 let client: ClientApi;
+let passTime: (ms: number) => void;
 let advanceClock: (ms: number) => void;
 
 beforeEach(async () => {
   cluster = await FakeCluster.start(2);
   cluster.createTopic("t", 1);
-  ({ client, advanceClock } = clientWithClock({ bootstrap: cluster.bootstrap }));
+  ({ client, advanceClock, passTime } = clientWithClock({ bootstrap: cluster.bootstrap }));
 });
 
 afterEach(async () => {
@@ -35,8 +36,8 @@ async function sendEach(producer: Producer, values: readonly string[]): Promise<
   for (const value of values) await producer.send("t", { value });
 }
 
-test("each producer has its own id and sequence", async () => {
-  const [a, b] = [client.producer(), client.producer()];
+test("producers with different options have their own ids and sequences", async () => {
+  const [a, b] = [client.producer(), client.producer({ lingerMs: 1 })];
   await sendEach(a, ["a0", "a1"]);
   await sendEach(b, ["b0"]);
   await sendEach(a, ["a2"]);
@@ -65,7 +66,7 @@ test("a record waits for a producer id, and its timeout reports the cause", asyn
   const producer = client.producer({ deliveryTimeoutMs: 60_000 });
   const failed = producer.send("t", { value: "x" });
   await expect.poll(() => cluster.metadataRequests).toBeGreaterThan(1);
-  advanceClock(60_000);
+  passTime(60_000);
   await expect(failed).rejects.toThrow("fake COORDINATOR_LOAD_IN_PROGRESS");
   const sent = producer.send("t", { value: "y" });
   cluster.producersRefused = null;
@@ -152,7 +153,7 @@ test("starts a new epoch after a batch times out", async () => {
   cluster.onProduce = () => "drop";
   const lost = producer.send("t", { value: "lost" });
   await expect.poll(() => cluster.broker(0).requestCount).toBeGreaterThan(1);
-  advanceClock(10_000);
+  passTime(10_000);
   await expect(lost).rejects.toMatchObject({ code: "REQUEST_TIMED_OUT" });
   cluster.onProduce = () => "append";
   await sendEach(producer, ["b"]);

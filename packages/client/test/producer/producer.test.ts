@@ -17,20 +17,20 @@ interface Fixture extends AsyncDisposable {
   readonly client: ClientApi;
   readonly producer: Producer;
   /** Advances the client's clock. */
-  readonly advanceClock: (ms: number) => void;
+  readonly passTime: (ms: number) => void;
 }
 
 async function setUp(options: ProducerOptions = {}, partitions = 1): Promise<Fixture> {
   const cluster = await FakeCluster.start(3);
   cluster.createTopic("t", partitions);
   const settings = { bootstrap: cluster.bootstrap, requestTimeoutMs: 2_000 };
-  const { client, advanceClock } = clientWithClock(settings);
+  const { client, passTime } = clientWithClock(settings);
   const producer = client.producer(options);
   return {
     cluster,
     client,
     producer,
-    advanceClock,
+    passTime,
     [Symbol.asyncDispose]: async () => {
       await client.close({ timeoutMs: 0 });
       cluster.close();
@@ -307,7 +307,7 @@ describe("delivery failures", () => {
     let requests = 0;
     w.cluster.onProduce = () => {
       requests++;
-      if (requests === 3) w.advanceClock(5000);
+      if (requests === 3) w.passTime(5000);
       if (requests > 3) return "append";
       return { error: requests === 1 ? "UNKNOWN_TOPIC_ID" : "NOT_ENOUGH_REPLICAS" };
     };
@@ -319,7 +319,7 @@ describe("delivery failures", () => {
     await w.producer.send("t", { value: "x" });
     const leader = w.cluster.broker(0);
     const comeBack = (): void => {
-      w.advanceClock(5000);
+      w.passTime(5000);
       void leader.listen();
     };
     w.cluster.onProduce = () => {
@@ -338,7 +338,7 @@ describe("delivery failures", () => {
     w.cluster.moveLeader("t", 0, -1);
     for (const value of ["y", "z", "w"]) {
       const sent = w.producer.send("t", { value });
-      w.advanceClock(100_000);
+      w.passTime(100_000);
       await expect(sent).rejects.toBeInstanceOf(TimeoutError);
     }
   });
@@ -346,7 +346,7 @@ describe("delivery failures", () => {
   test("a delivery timeout reports the last error", async () => {
     await using w = await setUp({ deliveryTimeoutMs: 100_000 });
     w.cluster.onProduce = ({ requestNumber }) => {
-      if (requestNumber === 2) w.advanceClock(100_000); // so that the first error has arrived
+      if (requestNumber === 2) w.passTime(100_000); // so that the first error has arrived
       return { error: "NOT_ENOUGH_REPLICAS" };
     };
     const error = await w.producer.send("t", { value: "x" }).catch((e: unknown) => e);
@@ -418,7 +418,8 @@ describe("back pressure", () => {
     w.cluster.produceThrottleMs = 60_000;
     await w.producer.send("t", { value: "a" });
     const sent = w.producer.send("t", { value: "b" });
-    w.advanceClock(10_000);
+    await new Promise(setImmediate); // The sender finds the connection throttled.
+    w.passTime(10_000);
     await expect(sent).rejects.toMatchObject({ cause: { code: "THROTTLING_QUOTA_EXCEEDED" } });
     expect(w.cluster.broker(0).requestCount).toBe(1);
   });

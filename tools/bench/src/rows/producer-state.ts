@@ -1,4 +1,4 @@
-import { Client } from "@sordini/client";
+import { Client, type ClientOptions } from "@sordini/client";
 import { createTopic, withCluster } from "../bench-cluster.ts";
 import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 
@@ -22,7 +22,7 @@ function measure(scale: number): Promise<Metrics> {
       const shape = { partitions: 1, replicationFactor: 1, durability: "page-cache" } as const;
       const topic = await createTopic(client, shape);
       for (let remaining = producerCount * scale; remaining > 0; remaining -= concurrentProducers) {
-        await Promise.all(Array.from({ length: concurrentProducers }, () => write(client, topic)));
+        await Promise.all(Array.from({ length: concurrentProducers }, () => write(cluster, topic)));
       }
       const node = cluster.node(1);
       await node.kill();
@@ -43,7 +43,12 @@ function measure(scale: number): Promise<Metrics> {
   );
 }
 
-async function write(client: Client, topic: string): Promise<void> {
+/** Uses a client of its own, because the producers of one client share their id. */
+async function write(
+  { bootstrap }: Pick<ClientOptions, "bootstrap">,
+  topic: string,
+): Promise<void> {
+  await using client = new Client({ bootstrap });
   await using producer = client.producer({ batchBytes: 128 });
   const value = "x".repeat(60); // Two such records do not fit into one batch.
   await producer.sendMany(

@@ -56,13 +56,13 @@ export class SdkLoad {
     const idempotent = !this.#chance.isHit(0.2);
     this.#producer = {
       number: recorder.newProducer({ repeats: !idempotent }),
-      sdk: this.#sdk.producer({
+      options: {
         idempotent,
         deliveryTimeoutMs: this.#chance.pick(deliveryTimeoutsMs),
         lingerMs: this.#chance.pick([0, 5]),
         compression: this.#chance.pick(loadCodecs),
         ...this.#chance.pick(sizes),
-      }),
+      },
     };
     this.#burstMax = this.#chance.pick([3, 3, 40]);
   }
@@ -88,10 +88,12 @@ export class SdkLoad {
 
   async #sendOne(key: string | null): Promise<void> {
     const { recorder } = this.#options;
-    const { number, sdk } = this.#producer;
+    const { number, options } = this.#producer;
     const name = recorder.sent(number);
     recorder.pending += 1;
     try {
+      // Producers with equal options must keep the order of their calls, as one producer does.
+      const sdk = this.#sdk.producer(options);
       const { partition, offset } = await sdk.send(permanentTopic, { key, value: `${name}` });
       recorder.recordAcknowledged(name, this.#partition(partition), offset);
     } catch (error) {
