@@ -103,6 +103,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Timeouts in the SDK": "design/sdk-timeouts",
     "The SDK's producer": "design/sdk-producer",
     "Full disks": "design/full-disks",
+    "The NestJS transport": "design/nestjs-transport",
     "Paused work": "design/pauses",
     "The quarantine": "design/quarantine",
     "Quorum recovery": "design/quorum-recovery",

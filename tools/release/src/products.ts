@@ -66,7 +66,13 @@ export const client: Product = {
   },
   optionalDependencies: nativeModules,
   // The user's code imports them too, and their types are part of our API (docs/adr/0059).
-  peers: ["@bufbuild/protobuf", "@nestjs/common", "@nestjs/core", "@opentelemetry/api"],
+  peers: [
+    "@bufbuild/protobuf",
+    "@nestjs/common",
+    "@nestjs/microservices",
+    "@opentelemetry/api",
+    "rxjs",
+  ],
   // Only servers use this. Tree shaking would drop its code, but not the file that it refers to.
   stubs: {
     "packages/compression/src/inspector-thread.ts": "export let InspectorThread;",

@@ -114,18 +114,20 @@ test.each(nestVersions)("NestJS %i and OpenTelemetry work in both module systems
   const libraries = [
     `@nestjs/common@${major}`,
     `@nestjs/core@${major}`,
+    `@nestjs/microservices@${major}`,
     "@opentelemetry/instrumentation@0.203",
     "@opentelemetry/sdk-trace-node@2",
     "@types/node@22",
   ];
-  shell.runCleanly("npm", "install", ...pathsOf(...products), ...libraries);
+  // Nest 10 has an install script, about which npm would warn.
+  shell.runCleanly("npm", "install", "--ignore-scripts", ...pathsOf(...products), ...libraries);
   const { files, compilerOptions } = programs.strictProject;
   const forNest = { experimentalDecorators: true, emitDecoratorMetadata: true, skipLibCheck: true };
   shell.write("tsconfig.json", { files, compilerOptions: { ...compilerOptions, ...forNest } });
   for (const file of files) shell.write(file, programs.frameworksProgram);
   shell.runCleanly(process.execPath, tsc);
   for (const file of ["typed.mjs", "typed.cjs"]) {
-    expect(shell.runCleanly("node", file)).toBe("violin\nsend orders\nprocess orders\n");
+    expect(shell.runCleanly("node", file)).toBe("violin\nVIOLA\nsend orders\nprocess orders\n");
   }
 });
 

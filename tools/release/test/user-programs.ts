@@ -144,14 +144,17 @@ export const strictProject = {
 
 /** A traced Nest application, which compiles both as an ES module and as CommonJS. */
 export const frameworksProgram = `
-import { Injectable, Module } from "@nestjs/common";
+import { Controller, Inject, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
+import * as nest from "@nestjs/microservices";
 import { registerInstrumentations } from "@opentelemetry/instrumentation";
 import * as tracing from "@opentelemetry/sdk-trace-node";
-import { Client, type Producer, type RecordsOf, string } from "@sordini/client";
-import { Consume, InjectProducer, SordiniModule } from "@sordini/client/nestjs";
+import { Client, type Producer, string } from "@sordini/client";
+import { InjectProducer, SordiniModule } from "@sordini/client/nestjs";
+import { SordiniClientProxy, SordiniServer } from "@sordini/client/nestjs";
 import { SordiniInstrumentation } from "@sordini/client/opentelemetry";
 import { startCluster } from "@sordini/testing";
+import { lastValueFrom } from "rxjs";
 
 const exporter = new tracing.InMemorySpanExporter();
 const spanProcessors = [new tracing.SimpleSpanProcessor(exporter)];
@@ -162,8 +165,10 @@ const orders = { name: "orders", value: string };
 let onOrder: (item: string | null) => void;
 const received = new Promise((resolve) => (onOrder = resolve));
 
-@Injectable()
+@Controller()
 class Shop {
+  @Inject("KAFKA") kafka!: nest.ClientKafka;
+
   constructor(private client: Client, @InjectProducer() private producer: Producer) {}
 
   async onModuleInit() {
@@ -171,20 +176,32 @@ class Shop {
     await this.producer.send(orders, { value: "violin" });
   }
 
-  @Consume(orders, { group: "shop", from: "earliest" })
-  handle({ value }: RecordsOf<typeof orders>) {
-    onOrder(value);
+  @nest.EventPattern("orders")
+  handle(@nest.Payload() item: string) {
+    onOrder(item);
+  }
+
+  @nest.MessagePattern("shout", nest.Transport.KAFKA)
+  shout(@nest.Payload() text: string) {
+    return text.toUpperCase();
   }
 }
 
 void startCluster({ brokers: 1 }).then(async (cluster) => {
-  const useFactory = async () => ({ bootstrap: cluster.bootstrap });
-  @Module({ imports: [SordiniModule.forRootAsync({ useFactory })], providers: [Shop] })
+  const client = { bootstrap: cluster.bootstrap };
+  const proxy = { name: "KAFKA", customClass: SordiniClientProxy, options: { client } };
+  const sdk = SordiniModule.forRootAsync({ useFactory: async () => client });
+  @Module({ imports: [sdk, nest.ClientsModule.register([proxy])], controllers: [Shop] })
   class App {}
-  const app = await NestFactory.createApplicationContext(App, { logger: ["error"] });
+  const app = await NestFactory.createMicroservice<nest.MicroserviceOptions>(App, {
+    strategy: new SordiniServer({ client, consumer: { groupId: "shop", from: "earliest" } }),
+    logger: ["error"],
+  });
+  await app.listen();
   console.log(await received);
+  console.log(await lastValueFrom(app.get(Shop).kafka.send("shout", "viola")));
   await app.close();
   await cluster.close();
-  for (const { name } of exporter.getFinishedSpans()) console.log(name);
+  for (const { name } of exporter.getFinishedSpans()) if (/orders/.test(name)) console.log(name);
 });
 `;

@@ -1,4 +1,3 @@
-import { Injectable, Scope, type Provider } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { SpanStatusCode, trace } from "@opentelemetry/api";
 import {
@@ -9,7 +8,7 @@ import {
 import { startCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { Client, NonRetriableError, type Producer, string } from "../../src/index.ts";
-import { Consume, InjectProducer, SordiniModule } from "../../src/integrations/nestjs.ts";
+import { producerToken, SordiniModule } from "../../src/integrations/nestjs.ts";
 import { SordiniInstrumentation } from "../../src/integrations/opentelemetry.ts";
 
 let cluster: Awaited<ReturnType<typeof startCluster>>;
@@ -20,72 +19,25 @@ const traced = { name: "traced", value: string };
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 });
   client = new Client({ bootstrap: cluster.bootstrap });
-  await client.admin().createTopics([orders, traced, { name: "invoices" }]);
-  await client.producer().send(orders, { value: "violin" });
+  await client.admin().createTopics([orders, traced]);
 });
 afterAll(async () => {
   await client.close();
   await cluster.close();
 });
 
-/** Node cannot run decorator syntax, so this calls the decorators. The packed tests compile it. */
-function serviceOf(group: string, action: (producer: Producer) => unknown) {
-  class Billing {
-    declare readonly producer: Producer;
-    handle(): unknown {
-      return action(this.producer);
-    }
-  }
-  const { prototype } = Billing;
-  InjectProducer()(prototype, "producer");
-  const descriptor = Object.getOwnPropertyDescriptor(prototype, "handle")!;
-  Consume(orders, { group, from: "earliest" })(prototype, "handle", descriptor);
-  return Billing;
-}
-
-function startApp(providers: Provider[], options = {}) {
-  const imports = [SordiniModule.forRoot({ bootstrap: cluster.bootstrap, ...options })];
-  return NestFactory.createApplicationContext(
-    { module: class App extends Object {}, imports, providers },
-    { logger: false, abortOnError: false },
-  );
-}
-
 function reject(): never {
   throw new NonRetriableError("The order is invalid");
 }
 
-test("Nest's shutdown waits for a handler that sends, and closes the client", async () => {
-  const started = Promise.withResolvers<void>();
-  const closing = Promise.withResolvers<void>();
-  const sent: unknown[] = [];
-  const service = serviceOf("billing", async (producer) => {
-    started.resolve();
-    await closing.promise;
-    sent.push(await producer.send("invoices", { value: "bill" }));
-  });
-  const app = await startApp([
-    service,
-    { provide: "hook", useValue: { onModuleDestroy: closing.resolve } },
-  ]);
+test("the Nest module provides a client and a producer until the shutdown", async () => {
+  const module = SordiniModule.forRoot({ bootstrap: cluster.bootstrap, producer: { lingerMs: 1 } });
+  const app = await NestFactory.createApplicationContext(module, { logger: false });
   const injected = app.get(Client);
-  await started.promise;
+  const sent = app.get<Producer>(producerToken).send(orders, { value: "violin" });
   await app.close();
-  expect(sent).toMatchObject([{ offset: 0 }]);
+  expect(await sent).toMatchObject({ offset: 0 });
   expect(() => injected.producer()).toThrow("closed");
-});
-
-test("a Nest handler that stops its consumer is reported by name", async () => {
-  const failed = Promise.withResolvers<Error>();
-  const app = await startApp([serviceOf("failing", reject)], { onConsumerError: failed.resolve });
-  expect((await failed.promise).message).toBe("The consumer of Billing.handle has stopped");
-  await app.close();
-});
-
-test("a request-scoped Nest handler fails the bootstrap", async () => {
-  const service = serviceOf("scoped", reject);
-  Injectable({ scope: Scope.REQUEST })(service);
-  await expect(startApp([service])).rejects.toThrow("must be a singleton");
 });
 
 test("a handler runs in a child span of the send, which records its failure", async () => {

@@ -1,0 +1,66 @@
+import {
+  type DynamicModule,
+  type FactoryProvider,
+  Inject,
+  type ModuleMetadata,
+} from "@nestjs/common";
+import { Client, type ClientOptions, type ProducerOptions } from "../../index.ts";
+import { createClient } from "./options.ts";
+
+/** The options of the `Client`, which logs through Nest's logger by default, and of the module. */
+export interface SordiniModuleOptions extends ClientOptions {
+  /** The options of the producer that `@InjectProducer()` injects. */
+  readonly producer?: ProducerOptions;
+}
+
+/** Computes the options from other providers, such as `ConfigService`. */
+export type SordiniModuleAsyncOptions = Pick<ModuleMetadata, "imports"> &
+  Pick<FactoryProvider<SordiniModuleOptions>, "inject" | "useFactory">;
+
+/** The injection token of the shared producer, for `inject` and `overrideProvider`. */
+export const producerToken: symbol = Symbol("SordiniProducer");
+const optionsToken = Symbol("SordiniModuleOptions");
+
+/** Injects the application's shared `Producer`. */
+export function InjectProducer(): PropertyDecorator & ParameterDecorator {
+  return Inject(producerToken);
+}
+
+/** A global module that provides the SDK's `Client` and a producer. The transport needs neither. */
+// oxlint-disable-next-line typescript/no-extraneous-class -- Nest identifies a module by its class.
+export class SordiniModule {
+  /** Configures the module. Import the result once, in the root module. */
+  static forRoot(options: SordiniModuleOptions): DynamicModule {
+    return SordiniModule.forRootAsync({ useFactory: () => options });
+  }
+
+  /** Like `forRoot`, but a factory returns the options. */
+  static forRootAsync({ imports = [], ...factory }: SordiniModuleAsyncOptions): DynamicModule {
+    return {
+      module: SordiniModule,
+      global: true,
+      imports,
+      providers: [
+        { provide: optionsToken, ...factory },
+        {
+          provide: Client,
+          inject: [optionsToken],
+          useFactory: ({ producer: _producer, ...options }: SordiniModuleOptions) =>
+            createClient(options),
+        },
+        {
+          provide: producerToken,
+          inject: [Client, optionsToken],
+          useFactory: (client: Client, { producer }: SordiniModuleOptions) =>
+            client.producer(producer),
+        },
+        {
+          provide: Symbol("SordiniShutdown"),
+          inject: [Client],
+          useFactory: (client: Client) => ({ onApplicationShutdown: () => client.close() }),
+        },
+      ],
+      exports: [Client, producerToken],
+    };
+  }
+}

@@ -1,0 +1,186 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { type KafkaStatus, ServerKafka, type WritePacket } from "@nestjs/microservices";
+import type * as kafkajs from "@nestjs/microservices/external/kafka.interface.js";
+import type { Observable, Subscription } from "rxjs";
+import { type Client, type ConsumedRecord, type Consumer, SordiniError } from "../../index.ts";
+import { maxProcessingMsDefault } from "../../limits.ts";
+import { checkNumbers, invalid } from "../../options.ts";
+import { ConsumerAdapter } from "./consumer-adapter.ts";
+import { toMessage } from "./messages.ts";
+import {
+  checkTransportOptions,
+  createTransportClient,
+  type SordiniServerOptions,
+} from "./options.ts";
+import { createProducer, ProducerAdapter } from "./producer-adapter.ts";
+import { ReplyWriter } from "./reply-writer.ts";
+
+const gracePeriodDefault = 10_000;
+const deadLetterAttempts = 5;
+/** How long `listen` waits for partitions after joining. A group may have none for this member. */
+const assignmentWaitMs = 5000;
+const joinPollMs = 20;
+
+/**
+ * A transport strategy that replaces `Transport.KAFKA`. It inherits Nest's routing and record
+ * format, and reads and writes with the SDK. A server listens only once.
+ *
+ * @example
+ * app.connectMicroservice({
+ *   strategy: new SordiniServer({ client: { bootstrap }, consumer: { groupId: "billing" } }),
+ * });
+ */
+export class SordiniServer extends ServerKafka {
+  readonly #options: SordiniServerOptions;
+  readonly #client: Client;
+  readonly #consumer: Consumer;
+  readonly #adapter: ConsumerAdapter;
+  readonly #replies = new Set<ReplyWriter>();
+  #wasAssigned = false;
+  #closed: Promise<void> | null = null;
+
+  /** Throws `INVALID_CONFIG` if an option is unknown or invalid. */
+  constructor(options: SordiniServerOptions) {
+    super(toNestOptions(options));
+    const { groupId: _groupId, ...consumer } = options.consumer ?? {};
+    this.#options = options;
+    this.#client = createTransportClient(options, "-server");
+    this.#consumer = this.#client.consumer({
+      autoCreateTopics: true,
+      ...consumer,
+      group: this.groupId,
+      onAssigned: (partitions) => {
+        this.#wasAssigned = true;
+        this.#adapter.applyPauses(partitions);
+        return consumer.onAssigned?.(partitions);
+      },
+    });
+    this.#adapter = new ConsumerAdapter(this.#consumer);
+    // Nest sends its replies with this producer, and puts both into each `KafkaContext`.
+    const producer = new ProducerAdapter(createProducer(this.#client, options));
+    this.producer = producer as unknown as kafkajs.Producer;
+    this.consumer = this.#adapter as unknown as kafkajs.Consumer;
+  }
+
+  /** Calls `callback` once the server has joined its group, or with the error that prevents it. */
+  override async listen(callback: (error?: unknown) => void): Promise<void> {
+    try {
+      if (this.messageHandlers.size > 0) await this.#start();
+    } catch (error) {
+      await this.close();
+      return callback(error);
+    }
+    this.#setStatus("connected");
+    callback();
+  }
+
+  /** Finishes the running handlers, commits, leaves the group and sends the remaining replies. */
+  override close(): Promise<void> {
+    this.#closed ??= this.#close();
+    return this.#closed;
+  }
+
+  /** Returns the SDK's `Client`. */
+  override unwrap<T = Client>(): T {
+    return this.#client as T;
+  }
+
+  /** Sends a handler's replies. Nest 10's own method can drop some, and cannot be awaited. */
+  override send(
+    values: Observable<unknown>,
+    respond: (packet: WritePacket) => unknown,
+  ): Subscription {
+    const writer = new ReplyWriter(values, respond);
+    this.#replies.add(writer);
+    void writer.done.then(() => this.#replies.delete(writer));
+    return writer.subscription;
+  }
+
+  /**
+   * Before Nest 12, the constructor loads kafkajs into a variable that all Kafka servers share. The
+   * load is deferred, so that only a process that also runs Nest's own server needs the package.
+   */
+  protected override loadPackage<T>(name: string, context: string, loader?: () => unknown): T {
+    const load = () => super.loadPackage(name, context, loader) as object;
+    return new Proxy({}, { get: (_, key) => Reflect.get(load(), key) }) as T;
+  }
+
+  async #start(): Promise<void> {
+    const { run, onConsumerError } = this.#options;
+    const retry = { attempts: run?.deadLetter === undefined ? Infinity : deadLetterAttempts };
+    const topics = [...this.messageHandlers.keys()];
+    const running = this.#consumer.run(topics, (record) => this.#handle(record), { retry, ...run });
+    await Promise.race([running, this.#joined()]);
+    if (this.#closed !== null) {
+      throw new SordiniError("CLIENT_CLOSED", "The server was closed before it joined its group");
+    }
+    void running.catch((cause: unknown) => {
+      // A final commit that fails must not interrupt the application's other shutdown hooks.
+      if (this.#closed !== null) return this.logger.error(cause);
+      this.#setStatus("crashed");
+      const error = new Error(`The consumer of group "${this.groupId}" has stopped`, { cause });
+      if (onConsumerError === undefined) throw error;
+      onConsumerError(error);
+    });
+  }
+
+  /** Waits for the start offsets too, so that a new group gets an event sent after `listen`. */
+  async #joined(): Promise<void> {
+    let waitedMs = 0;
+    while (!this.#wasAssigned && waitedMs < assignmentWaitMs && this.#closed === null) {
+      await sleep(joinPollMs);
+      if (this.#consumer.member !== undefined) waitedMs += joinPollMs;
+    }
+  }
+
+  async #handle(record: ConsumedRecord): Promise<void> {
+    const { topic, partition, offset } = record;
+    // The SDK sends its heartbeats in the background.
+    const payload = { topic, partition, message: toMessage(record), heartbeat: async () => {} };
+    try {
+      await this.handleMessage(payload as kafkajs.EachMessagePayload);
+    } catch (error) {
+      // A handler that pauses and then throws expects its record again only after `resume`.
+      if (this.#adapter.isPaused(record))
+        await this.#consumer.seek({ topic, partition, to: offset });
+      throw error;
+    }
+  }
+
+  async #close(): Promise<void> {
+    const { consumer, gracePeriod = gracePeriodDefault } = this.#options;
+    await this.#consumer.close({ timeoutMs: consumer?.maxProcessingMs ?? maxProcessingMsDefault });
+    const timer = setTimeout(() => {
+      for (const writer of this.#replies) writer.interrupt();
+    }, gracePeriod);
+    await Promise.all([...this.#replies].map(({ done }) => done));
+    clearTimeout(timer);
+    await this.#client.close();
+    this.#setStatus("disconnected");
+  }
+
+  #setStatus(status: `${KafkaStatus}`): void {
+    this._status$?.next(status as KafkaStatus); // Nest 10 has no status.
+  }
+}
+
+/** Validates the options, and returns those that Nest's own class interprets. */
+function toNestOptions(options: SordiniServerOptions) {
+  checkTransportOptions(options, "SordiniServer", [
+    "consumer",
+    "run",
+    "gracePeriod",
+    "onConsumerError",
+  ]);
+  const { client: _client, producer: _producer, run = {}, consumer = {}, ...rest } = options;
+  checkNumbers({ gracePeriod: rest.gracePeriod ?? gracePeriodDefault }, { gracePeriod: 0 });
+  if ("group" in consumer) {
+    throw invalid(
+      'Use consumer.groupId instead of group. As in Nest, "-server" is appended to it.',
+    );
+  }
+  if ("transactionalId" in run) {
+    throw invalid("The Nest transport cannot use a transactionalId. Use the SDK for transactions.");
+  }
+  return { ...rest, consumer: { groupId: consumer.groupId ?? "nestjs-group" } };
+}
