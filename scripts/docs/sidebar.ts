@@ -14,6 +14,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   SDK: {
     Guide: "sdk/guide",
     "With Apache Kafka": "sdk/kafka",
+    "Hosted services": "sdk/hosted",
     "Typed topics": "sdk/typed-topics",
     "Avro, Protobuf and JSON Schema": "sdk/schemas",
     "Job queues": "sdk/queues",

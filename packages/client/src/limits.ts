@@ -72,7 +72,8 @@ export const groupOffsetsPerRequestMax = 1_000;
 export const itemsInMessageMax = 5;
 
 export const batchBytesDefault = 256 << 10;
-export const requestBytesDefault = 1 << 20;
+/** Azure Event Hubs closes a connection whose request exceeds 1,046,528 bytes. */
+export const requestBytesDefault = 1_000_000;
 export const bufferBytesDefault = 32 << 20;
 export const deliveryTimeoutMsDefault = 120_000;
 /** The maximum uncompressed size of a multi-record batch, and of a multi-batch request. */

@@ -109,8 +109,9 @@ function checkSasl(sasl: SaslOptions): void {
   checkMechanism(sasl.mechanism);
   const subject = `sasl with the mechanism "${sasl.mechanism}"`;
   if (sasl.mechanism === "oauthbearer") {
-    const known = ["mechanism", "token"];
-    checkOptionNames(sasl, { subject, known, required: known });
+    const required = ["mechanism", "token"];
+    checkOptionNames(sasl, { subject, known: [...required, "extensions"], required });
+    if (sasl.extensions !== undefined) checkExtensions(sasl.extensions);
     return checkSecret(sasl.token, "sasl.token");
   }
   const known = ["mechanism", "username", "password"];
@@ -118,6 +119,22 @@ function checkSasl(sasl: SaslOptions): void {
   checkTypes(sasl, { username: is.string });
   if (sasl.username === "") throw invalid("sasl.username must not be empty");
   checkSecret(sasl.password, "sasl.password");
+}
+
+/** The syntax is that of RFC 7628, section 3.1. */
+function checkExtensions(extensions: unknown): void {
+  if (!isObject(extensions)) {
+    throw invalid(`sasl.extensions must be an object, got ${typeOf(extensions)}`);
+  }
+  for (const [name, value] of Object.entries(extensions)) {
+    if (!/^[A-Za-z]+$/.test(name) || name === "auth") {
+      const given = formatValue(name);
+      throw invalid(`A name in sasl.extensions must be letters other than "auth", got ${given}`);
+    }
+    if (typeof value !== "string" || !/^[ -~]+$/.test(value)) {
+      throw invalid(`sasl.extensions.${name} must be a string of printable ASCII characters`);
+    }
+  }
 }
 
 function checkMechanism(given: unknown): void {

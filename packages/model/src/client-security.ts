@@ -37,8 +37,10 @@ export interface SaslPasswordOptions {
 export interface SaslTokenOptions {
   /** The token is sent to the broker, so use this mechanism only with `tls`. */
   readonly mechanism: "oauthbearer";
-  /** A signed JWT. Pass a function, because tokens expire. */
+  /** The token, such as a signed JWT. Pass a function, because tokens expire. */
   readonly token: Secret;
+  /** Values to send with the token (KIP-342), such as Confluent Cloud's `logicalCluster`. */
+  readonly extensions?: Readonly<Record<string, string>> | undefined;
 }
 
 /**

@@ -12,12 +12,7 @@ import { fetchTopics } from "./topics.ts";
 
 /** See `Admin.describeCluster`. */
 export async function describeCluster(context: RequestContext): Promise<ClusterDescription> {
-  const body = {
-    includeClusterAuthorizedOperations: false,
-    includeFencedBrokers: true,
-    includeDetails: true,
-  };
-  const response = await read(context, { api: apis.describeCluster, body });
+  const response = await fetchCluster(context);
   const { clusterId, controllerId, metadataVersion = 0, offlinePartitions = null } = response;
   const brokers = response.brokers.map((broker) => ({
     nodeId: broker.brokerId,
@@ -40,6 +35,35 @@ export async function describeCluster(context: RequestContext): Promise<ClusterD
     offlinePartitions,
   };
   return offlinePartitions === null ? withKafkaDetails(context, cluster) : cluster;
+}
+
+/** Redpanda and Event Hubs may lack DescribeCluster. Metadata then lists the running brokers. */
+async function fetchCluster(context: RequestContext) {
+  const body = {
+    includeClusterAuthorizedOperations: false,
+    includeFencedBrokers: true,
+    includeDetails: true,
+  };
+  const described = await settled("cluster", read(context, { api: apis.describeCluster, body }));
+  if (described.error === null) return described.value;
+  if (described.error.code !== "UNSUPPORTED_VERSION") throw described.error;
+  const response = await read(context, { api: apis.metadata, body: { topics: [] } });
+  const brokers = response.brokers.map((each) => ({
+    ...each,
+    brokerId: each.nodeId,
+    isFenced: false,
+    hostId: null,
+    mode: "active",
+    partitions: 0,
+    leaders: 0,
+  }));
+  return {
+    clusterId: response.clusterId ?? "",
+    controllerId: response.controllerId,
+    brokers,
+    metadataVersion: 0,
+    offlinePartitions: null,
+  };
 }
 
 /** See `Admin.unregisterBroker`. */

@@ -83,7 +83,7 @@ export interface ProducerOptions {
   readonly lingerMs?: number;
   /** The size at which a batch is full, before compression. Default: 256 KiB. Maximum: 32 MiB. */
   readonly batchBytes?: number;
-  /** The maximum size of one produce request. Default: 1 MiB. Maximum: 32 MiB. */
+  /** The maximum size of one produce request. Default: 1 MB. Maximum: 32 MiB. */
   readonly requestBytes?: number;
   /**
    * The memory for unacknowledged records, which producers with equal options share. `send` waits

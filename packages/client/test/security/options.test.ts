@@ -37,6 +37,8 @@ test.each<[object, string]>([
   [{ sasl: { ...plain, password: Buffer.from(secret) } }, "must be a string or a function"],
   [{ sasl: { ...plain, username: "" } }, "sasl.username must not be empty"],
   [{ sasl: { mechanism: "oauthbearer", oauthBearerProvider: secret } }, "pass token, a function"],
+  [{ sasl: { mechanism: "oauthbearer", token: "t", extensions: { auth: secret } } }, 'got "auth"'],
+  [{ sasl: { mechanism: "oauthbearer", token: secret, extensions: { a: "\x01" } } }, "printable"],
 ])("invalid security option %# is explained without its secret", (options, message) => {
   const error = errorOf(options);
   expect(error).toMatchObject({

@@ -60,7 +60,9 @@ export async function startLogin(
   options: SaslOptions,
   crypto: SaslCrypto = systemCrypto,
 ): Promise<LoginExchange> {
-  if (options.mechanism === "oauthbearer") return tokenLogin(await read("token", options.token));
+  if (options.mechanism === "oauthbearer") {
+    return tokenLogin(await read("token", options.token), options.extensions);
+  }
   const user = {
     username: await read("username", options.username),
     password: await read("password", options.password),
@@ -103,11 +105,15 @@ function plainLogin({ username, password }: User): LoginExchange {
  * OAUTHBEARER (RFC 7628) has an empty reply on success. Any other reply is an error, which the
  * client must acknowledge before the server fails the login.
  */
-function tokenLogin(token: string): LoginExchange {
+function tokenLogin(
+  token: string,
+  extensions: Readonly<Record<string, string>> = {},
+): LoginExchange {
+  const pairs = Object.entries(extensions).map(([name, value]) => `${name}=${value}\x01`);
   let isRefused = false;
   return {
     mechanism: "OAUTHBEARER",
-    firstMessage: Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`),
+    firstMessage: Buffer.from(`n,,\x01auth=Bearer ${token}\x01${pairs.join("")}\x01`),
     step(serverMessage) {
       if (isRefused) return Promise.reject(new LoginError("The server has refused the token"));
       isRefused = serverMessage.length > 0;
