@@ -45,7 +45,12 @@ export function sdkPage(): string {
     Consuming: ["./types/consumer.ts"],
     "Consumer groups": ["./types/group.ts"],
     "Job queues": ["./types/queue.ts"],
-    "Topics and serdes": ["./types/topic.ts", "./types/serde.ts", "./serializers.ts"],
+    "Topics and serdes": [
+      "./types/topic.ts",
+      "./types/serde.ts",
+      "./serializers.ts",
+      "./types/standard-schema.ts",
+    ],
     "Schema registry": ["./types/schema-registry.ts", "@sordini/model/schemas"],
     Transactions: ["./types/transaction.ts"],
     Administration: ["./types/admin.ts", "./types/change-options.ts"],

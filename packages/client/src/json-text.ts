@@ -90,13 +90,14 @@ export function findDifference(
   if (typeof value !== "object" || typeof other !== "object" || value === null || other === null) {
     return { path: [], value };
   }
+  if (Object.getPrototypeOf(value) !== Object.getPrototypeOf(other)) return { path: [], value };
   if (hasToJson(value)) {
-    const isEqual = hasToJson(other) && stringifyWithBigints(value) === stringifyWithBigints(other);
+    const contentOf = value instanceof Date ? Number : stringifyWithBigints;
+    const isEqual = Object.is(contentOf(value), contentOf(other));
     return isEqual ? null : { path: [], value };
   }
   if (value instanceof Map || value instanceof Set) {
-    if (!(other instanceof Map || other instanceof Set)) return { path: [], value };
-    return findDifference([...value], [...other], ancestors);
+    return findDifference([...value], [...(other as Iterable<unknown>)], ancestors);
   }
   // A transform may return a circular structure.
   if (ancestors.includes(value)) return null;

@@ -16,6 +16,7 @@ import {
 import { loneSurrogateProblem } from "./options.ts";
 import { type SchemaRunner, withDefaults } from "./serdes/defaults.ts";
 import type { Serde } from "./types/serde.ts";
+import type { SchemaIssue, SchemaResult, StandardSchema } from "./types/standard-schema.ts";
 import { deleteUnknownKeys } from "./unknown-keys.ts";
 
 /**
@@ -66,25 +67,6 @@ export function json(schema?: StandardSchema): Serde<unknown> {
   };
 }
 
-/** The subset of the Standard Schema interface (version 1) that `json` uses. */
-export interface StandardSchema<Input = unknown, Output = Input> {
-  readonly "~standard": {
-    readonly version: 1;
-    readonly vendor: string;
-    readonly validate: (value: unknown) => SchemaResult<Output> | Promise<SchemaResult<Output>>;
-    readonly types?: { readonly input: Input; readonly output: Output } | undefined;
-  };
-}
-
-type SchemaResult<Output> =
-  | { readonly value: Output; readonly issues?: undefined }
-  | { readonly issues: readonly SchemaIssue[] };
-
-interface SchemaIssue {
-  readonly message: string;
-  readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
-}
-
 type TypesOf<S extends StandardSchema> = NonNullable<S["~standard"]["types"]>;
 type InputOf<S extends StandardSchema> = TypesOf<S>["input"];
 type OutputOf<S extends StandardSchema> = TypesOf<S>["output"];
@@ -103,7 +85,7 @@ function fromJson(bytes: Uint8Array): unknown {
 
 function toValidatedJson(schema: StandardSchema, value: unknown): string {
   const sent = outputOf(validate(schema, value));
-  if (isPlainJson(sent) && findDifference(sent, value) === null) return encode(schema, value, sent);
+  if (findDifference(sent, value) === null) return encode(schema, value, sent);
   return encode(schema, withDefaults(schema, value, runner), sent);
 }
 

@@ -105,7 +105,10 @@ import { startCluster } from "@sordini/testing";
 
 const Order = { type: "record", name: "Order", fields: [{ name: "id", type: "long" }] } as const;
 const asAvro = { name: "t", value: avro(Order, { subject: "a" }) };
-const asJson = { name: "t", value: jsonSchema<{ id: number }>({ type: "object" }, { subject: "j" }) };
+const asJson = {
+  name: "t",
+  value: jsonSchema<{ id: number }>({ type: "object" }, { subject: "j" }),
+};
 const asProtobuf = { name: "t", value: protobuf(DurationSchema, { subject: "p" }) };
 try {
   avro("unknown");

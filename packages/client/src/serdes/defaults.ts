@@ -3,7 +3,7 @@
 import { quoted } from "@sordini/base";
 import { SerializationError } from "../errors.ts";
 import { findDifference, hasToJson, isRecord } from "../json-text.ts";
-import type { StandardSchema } from "../serializers.ts";
+import type { StandardSchema } from "../types/standard-schema.ts";
 import { branchOf, isZod, merged } from "./zod.ts";
 
 type Path = readonly (string | number)[];
@@ -67,7 +67,7 @@ interface Structure {
 interface Default {
   readonly inner: StandardSchema;
   readonly generate: () => unknown;
-  /** Whether the value bypasses `inner`, as that of Zod's `.default()` does. */
+  /** Whether the value bypasses `inner`, as that of Zod 4's `.default()` does. */
   readonly isOutput: boolean;
 }
 
@@ -125,7 +125,10 @@ function storedDefault(schema: StandardSchema, { inner, generate, isOutput }: De
 
 function structureOf(schema: StandardSchema, value: unknown, runner: SchemaRunner): Structure {
   if (schema["~standard"].vendor === "valibot") return valibotStructure(schema, value, runner);
-  if (!isZod(schema)) return {};
+  if (!isZod(schema)) {
+    const isZod3 = schema["~standard"].vendor === "zod" && "_def" in schema;
+    return isZod3 ? zod3Structure(schema._def as Zod3Definition, value, runner) : {};
+  }
   const { def, innerType: lazyTarget } = schema._zod;
   if ("defaultValue" in def && def.innerType && value === undefined) {
     const isOutput = def.type === "default";
@@ -138,6 +141,36 @@ function structureOf(schema: StandardSchema, value: unknown, runner: SchemaRunne
     properties: def.shape,
     items: def.items,
     rest: def.element ?? def.rest ?? def.catchall ?? def.valueType,
+  };
+}
+
+type Zod3Child = "innerType" | "schema" | "in" | "type" | "left" | "right" | "rest" | "valueType";
+
+interface Zod3Definition extends Partial<Record<Zod3Child, Child>> {
+  readonly typeName: string;
+  readonly effect?: { readonly type: string };
+  readonly items?: Structure["items"];
+  readonly options?: readonly StandardSchema[];
+  readonly defaultValue?: () => unknown;
+  readonly shape?: () => Structure["properties"];
+  readonly getter?: () => StandardSchema;
+}
+
+function zod3Structure(def: Zod3Definition, value: unknown, runner: SchemaRunner): Structure {
+  const { typeName, innerType, defaultValue, options } = def;
+  if (value === undefined && defaultValue && innerType) {
+    return { default: { inner: innerType, generate: defaultValue, isOutput: false } };
+  }
+  if (value === undefined && typeName === "ZodOptional") return {};
+  if (def.effect?.type === "preprocess") return {};
+  if (typeName === "ZodArray") return { rest: def.type };
+  if (typeName === "ZodIntersection") return { inner: [def.left, def.right] };
+  const branch = options?.find((option) => runner.outputFor(option, value) !== null);
+  return {
+    inner: [branch ?? innerType ?? def.schema ?? def.in ?? def.type ?? def.getter?.()],
+    properties: def.shape?.(),
+    items: def.items,
+    rest: def.rest ?? def.valueType,
   };
 }
 

@@ -15,6 +15,7 @@ const ValibotEvent = v.object({
   id: v.optional(v.pipe(v.string(), v.transform(tagged)), uuid),
   atMs: v.nullish(v.number(), now),
 });
+const opaque = (schema: StandardSchema) => ({ "~standard": schema["~standard"] });
 const Tagged = z.discriminatedUnion("is", [Event.extend({ is: z.literal(1) })]);
 
 test.each<[string, StandardSchema, unknown]>([
@@ -30,7 +31,8 @@ test.each<[string, StandardSchema, unknown]>([
   ["a preprocessed object", z.preprocess((each) => each, Event), {}],
   ["a catch", z.object({ id: z.string().catch(uuid) }), {}],
   ["Valibot", v.array(v.union([v.string(), ValibotEvent])), [{}, { atMs: null }]],
-  ["another library", z3.array(z3.object({ atMs: z3.number().default(now) })), [{}]],
+  ["Zod 3", z3.array(z3.object({ atMs: z3.number().default(now).transform(String) })), [{}]],
+  ["another library", opaque(z.array(Event)), [{}]],
 ])("every read gives the same defaults in %s", (_name, schema, value) => {
   vi.useFakeTimers({ toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());
@@ -61,7 +63,8 @@ test.each<StandardSchema>([
   z.object({ f: z.date().default(() => new Date()) }),
   z.object({ f: z.string().transform(tagged).default(uuid) }),
   z.object({}).transform(() => ({ f: uuid() })),
-  z3.object({ f: z3.string().default(uuid).transform(tagged) }),
+  z3.object({ f: z3.date().default(() => new Date()) }),
+  opaque(z.object({ f: id.transform(tagged) })),
 ])("a generated value that cannot be stored is refused (%#)", (schema) => {
   expect(() => json(schema).serialize({})).toThrow('generates a value at "f"');
 });
