@@ -17,8 +17,8 @@ export const responseBytesMax = 300 << 20;
 export const keepAliveMs = 10_000;
 export const metadataMaxAgeMsDefault = 60_000;
 export const topicTimeoutMsDefault = 2_000;
-/** How long a small request waits for one broker before the client gives up on that broker. */
-export const attemptTimeoutMsMax = 1_000;
+/** How long a member that is closing waits for the response to its last request. */
+export const leaveWaitMs = 1_000;
 /** After this silence, the client also tries another broker. It keeps waiting for the first. */
 export const silentBrokerMs = 1_000;
 /**

@@ -185,7 +185,7 @@ export class Brokers {
         return { address, response, afterMs: runtime.clock.monotonicMs() - startMs };
       },
     }).run();
-    if (isReadOnly) this.#responseTime.record(served.afterMs);
+    if (isReadOnly) this.#responseTime.record(served.afterMs, { timeoutMs });
     if (hasAvoided) this.#prefer(served.address);
     return served.response;
   }

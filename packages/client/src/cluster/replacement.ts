@@ -27,7 +27,8 @@ export async function unlessReplaced<Result>(
   while (!(await within(runtime, pending, silentBrokerMs))) {
     brokers.avoid([address]);
     // If the lookup fails, the request itself may still succeed.
-    const current = await Promise.race([locate().catch(() => address), pending.then(() => address)]);
+    const lookup = locate().catch(() => address);
+    const current = await Promise.race([lookup, pending.then(() => address)]);
     const successor = targetOf(runtime, current ?? address);
     if (successor === target) continue;
     throw new TimeoutError(`${target} did not respond, and ${successor} has replaced it`);

@@ -82,7 +82,7 @@ export class ConnectionPool {
     const sendOn = async (connection: BrokerConnection, timeoutMs: number) => {
       const startMs = runtime.clock.monotonicMs();
       const response = await connection.request<A>({ ...request, timeoutMs });
-      this.#responseTime.record(runtime.clock.monotonicMs() - startMs);
+      this.#responseTime.record(runtime.clock.monotonicMs() - startMs, request);
       return { connection, response };
     };
     const pending = sendOn(first, request.timeoutMs);

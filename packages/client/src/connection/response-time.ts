@@ -10,7 +10,9 @@ export class ResponseTime {
     return Math.ceil(silentBrokerMs + 4 * this.#slowestMs);
   }
 
-  record(ms: number): void {
+  record(ms: number, { timeoutMs }: { readonly timeoutMs: number }): void {
+    // A response outlasts its timeout only if the client was frozen or throttled.
+    if (ms > timeoutMs) return;
     this.#slowestMs = Math.max(ms, this.#slowestMs * 0.75);
   }
 }

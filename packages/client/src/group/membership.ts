@@ -4,7 +4,7 @@ import { checkOffsetToCommit } from "../cluster/offset-commits.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
-import { attemptTimeoutMsMax, coordinatorCallMs, waitingAfterMs } from "../limits.ts";
+import { leaveWaitMs, coordinatorCallMs, waitingAfterMs } from "../limits.ts";
 import { checkArray, invalid } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -288,7 +288,7 @@ export class Membership {
     await Promise.race([this.#reconcileLoop, this.#overdue.promise]);
     this.#isDone = true;
     this.#session.leave({ keepsAssignment: !this.#isHanging });
-    await within(this.#runtime, this.#sessionLoop, attemptTimeoutMsMax);
+    await within(this.#runtime, this.#sessionLoop, leaveWaitMs);
     // Kafka would wait a whole session for a member that gave up on a slow coordinator.
     if (this.#session.isHealthy) {
       const ended = Promise.race([this.#sessionLoop, this.#overdue.promise]);

@@ -5,7 +5,7 @@ import { findCoordinator, throwIfError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
 import { CoordinatorChannel } from "../group/coordinator-channel.ts";
-import { attemptTimeoutMsMax } from "../limits.ts";
+import { leaveWaitMs } from "../limits.ts";
 import { Wait } from "../wait-reporter.ts";
 import { abortable, pause } from "../waiting.ts";
 import type { QueueContext } from "./context.ts";
@@ -91,7 +91,7 @@ export class ShareMember {
     const { connection } = this.#channel;
     const body = { groupId: group, memberId: this.id, memberEpoch: -1 };
     await connection
-      .request({ api: apis.shareGroupHeartbeat, body, timeoutMs: attemptTimeoutMsMax })
+      .request({ api: apis.shareGroupHeartbeat, body, timeoutMs: leaveWaitMs })
       .catch((err: unknown) => runtime.log?.debug({ group, err }, "Could not leave a share group"));
     connection.close();
   }

@@ -7,7 +7,7 @@ import type { Response } from "../connection/request.ts";
 import { errorOf, type SordiniError } from "../errors.ts";
 import { isFatal } from "../fatal-errors.ts";
 import {
-  attemptTimeoutMsMax,
+  leaveWaitMs,
   fetchResponseBytesMax,
   fetchWaitMsDefault,
   shortFetchWaitMs,
@@ -169,7 +169,7 @@ export class ShareSession {
     if (isIdle) {
       const { context, memberId } = this.#host;
       const body = { groupId: context.group, memberId, shareSessionEpoch: -1, topics: [] };
-      const request = { api: apis.shareAcknowledge, body, timeoutMs: attemptTimeoutMsMax };
+      const request = { api: apis.shareAcknowledge, body, timeoutMs: leaveWaitMs };
       // If this fails, the end of the connection closes the session.
       await connection?.request(request).catch(() => {});
     }

@@ -7,7 +7,7 @@ import type { Claim, Work } from "../group/claim.ts";
 import { type Commits, dueOf } from "../group/commit-queue.ts";
 import type { Membership } from "../group/membership.ts";
 import { fetchCommitted } from "../group/committed-offsets.ts";
-import { attemptTimeoutMsMax, heldOutputBytesMax } from "../limits.ts";
+import { leaveWaitMs, heldOutputBytesMax } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { isTransient, throwIfReleased } from "../transactions/failures.ts";
 import type { TransactionalRecordProducer } from "../transactions/producer.ts";
@@ -147,7 +147,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
 
   async close(): Promise<void> {
     this.#closing.abort(new SordiniError("CLIENT_CLOSED", "The consumer is closed"));
-    await this.#options.producer.close({ timeoutMs: attemptTimeoutMsMax });
+    await this.#options.producer.close({ timeoutMs: leaveWaitMs });
     this.#commitSoon();
     await this.#loop;
   }
