@@ -105,6 +105,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "The SDK's producer": "design/sdk-producer",
     "Full disks": "design/full-disks",
     "The NestJS transport": "design/nestjs-transport",
+    "Dispatch in the SDK": "design/sdk-dispatch",
     "Paused work": "design/pauses",
     "The quarantine": "design/quarantine",
     "Quorum recovery": "design/quorum-recovery",

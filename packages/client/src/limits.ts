@@ -162,8 +162,12 @@ export const maxProcessingMsDefault = 300_000;
 export const backoffMsDefault = [100, 10_000] as const;
 /** How many records handlers may run ahead of a partition's first unfinished record. */
 export const openRecordsMax = 1_000;
-/** A partition is paused when its handler backlog reaches this fraction of `fetchBytes`. */
-export const backlogShareMax = 1 / 4;
+/** How long a consumer's buffer may stay full before it is divided among the partitions. */
+export const bufferStallMs = 500;
+/** Handlers are slow if they take less than this fraction of `fetchBytes` in `bufferStallMs`. */
+export const slowHandlersFraction = 1 / 16;
+/** How long a loop over records stays in one batch while other partitions have records. */
+export const batchSliceMs = 100;
 
 export const transactionTimeoutMsDefault = 60_000;
 export const commitIntervalMsDefault = 100;

@@ -93,7 +93,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     options: IterationOptions = {},
   ): AsyncIterableIterator<RecordsOf<S>> {
     const { iteration, membership } = this.#beginLoop(listOf(sources), options);
-    const records = new RecordIteration(iteration);
+    const records = new RecordIteration(iteration, this.#context.runtime);
     const loop: AsyncIterableIterator<unknown> =
       membership === null
         ? records

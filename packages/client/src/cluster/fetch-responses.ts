@@ -18,6 +18,7 @@ export interface RecordSet {
   /** The offset after the last readable batch, and that batch's leader epoch. Both may be -1. */
   readonly nextOffset: number;
   readonly lastEpoch: number;
+  readonly largestBatchBytes: number;
   /** False if `bytes` ends with a malformed batch or with messages in an old format. */
   readonly isReadable: boolean;
 }
@@ -36,6 +37,7 @@ export function recordSetOf({ records }: Pick<FetchedPartition, "records">): Rec
   let position = 0;
   let nextOffset = -1;
   let lastEpoch = -1;
+  let largestBatchBytes = 0;
   try {
     while (position + magicAtByte < bytes.length) {
       if (bytes[position + magicAtByte] !== 2) throw new MalformedError("the magic is not 2");
@@ -43,13 +45,20 @@ export function recordSetOf({ records }: Pick<FetchedPartition, "records">): Rec
       if (end > bytes.length) break;
       nextOffset = nextOffsetAt(bytes, position);
       lastEpoch = leaderEpochAt(bytes, position);
+      largestBatchBytes = Math.max(largestBatchBytes, end - position);
       position = end;
     }
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;
-    return { bytes, nextOffset, lastEpoch, isReadable: false };
+    return { bytes, nextOffset, lastEpoch, largestBatchBytes, isReadable: false };
   }
-  return { bytes: bytes.subarray(0, position), nextOffset, lastEpoch, isReadable: true };
+  return {
+    bytes: bytes.subarray(0, position),
+    nextOffset,
+    lastEpoch,
+    largestBatchBytes,
+    isReadable: true,
+  };
 }
 
 /** Returns an error if the entry at `position` predates record batches. */

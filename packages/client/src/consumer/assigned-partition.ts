@@ -3,10 +3,12 @@ import { latestEpochs } from "../cluster/commit-metadata.ts";
 import type { SordiniError } from "../errors.ts";
 import type { TopicDefinition, TopicPartition } from "../types/topic.ts";
 import type { Stuck } from "../wait-reporter.ts";
+import { ReadAhead } from "./read-ahead.ts";
 
 /** The fetch loop that delivers a partition's batches. */
 interface BatchSource {
   unassign(partition: AssignedPartition): void;
+  onDemandChanged(partition: AssignedPartition): void;
 }
 
 /** The topic id and leader epoch with which a partition is fetched. */
@@ -23,10 +25,10 @@ export interface ReplicaChoice {
 }
 
 /**
- * Why a partition is paused: a `pause` call, a rebalance, or a large handler backlog. The wait for
- * the commit of a start offset counts as a rebalance, even after an offset reset.
+ * Why a partition is paused: a `pause` call or a rebalance. The wait for the commit of a start
+ * offset counts as a rebalance, even after an offset reset.
  */
-export type PauseReason = "application" | "rebalance" | "backlog";
+export type PauseReason = "application" | "rebalance";
 
 /** How many leader epochs a partition remembers. */
 const epochsMax = 64;
@@ -58,7 +60,7 @@ export class AssignedPartition implements TopicPartition {
   epochs = EpochHistory.empty;
   /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
   endOffset: number;
-  /** Increases with each seek or leader change. Batches with an older id are stale. */
+  /** Increases with each seek or leader change. Lookups with an older id are stale. */
   assignmentId = 0;
   /** Increases when the rest of the current batch must be discarded. */
   version = 0;
@@ -66,6 +68,9 @@ export class AssignedPartition implements TopicPartition {
   seeks = 0;
   /** The partition is fetched only while this set is empty. */
   readonly pauses = new Set<PauseReason>();
+  readonly readAhead = new ReadAhead();
+  /** Whether it waits in the `ChunkBuffer` for its next batch to be read. */
+  isQueued = false;
   /** The fetch loop that delivers its batches, or null while it is not attached to one. */
   source: BatchSource | null = null;
   /** How it was last attached to a fetch loop. */

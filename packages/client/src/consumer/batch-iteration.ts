@@ -11,12 +11,13 @@ import { checkTypes, type ConsumerSettings, outOfRangePolicyOf } from "../option
 import type { Preparations } from "../preparation/preparations.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import { TimeSlice } from "../runtime/time-slice.ts";
 import type { IterationOptions, StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { AssignedPartition, PauseReason } from "./assigned-partition.ts";
 import { BatchDecoders, needsDecoders } from "./batch-decoders.ts";
-import type { Chunk } from "./chunk.ts";
+import { ChunkBuffer } from "./chunk-buffer.ts";
 import { Fetcher } from "./fetcher.ts";
 import { ProgressReporter } from "./progress-reporter.ts";
 import type { FetchedBatch } from "./record.ts";
@@ -57,18 +58,28 @@ export interface IterationContext {
   readonly onEnd: () => void;
 }
 
+export interface BatchListener {
+  /**
+   * Called synchronously when a batch leaves the buffer. The promise from `next` resolves later,
+   * and by then a seek may have moved the partition.
+   */
+  onTaken(batch: FetchedBatch, partition: AssignedPartition): void;
+  /** Called when a partition is moved, paused, resumed or removed. */
+  onChanged?(partition: AssignedPartition): void;
+}
+
 /**
  * An async iterator over fetched batches. It starts at the first `next` and ends on `return`, an
- * error, an abort or `stop`. Buffered batches are returned without waiting.
+ * error, an abort or `stop`. The partitions that have batches alternate.
  */
 export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #context: IterationContext;
-  readonly #chunks: Chunk[] = [];
-  #onTaken: (batch: FetchedBatch, partition: AssignedPartition) => void = () => undefined;
+  readonly #chunks = new ChunkBuffer();
+  readonly #slice: TimeSlice;
+  #listener: BatchListener | null = null;
   #fetcher: Fetcher | null = null;
   readonly #partitions = new Map<string, AssignedPartition>();
   #isStarted = false;
-  #chunk: Chunk | null = null;
   /** Whether the next batch is waiting for the thread pool or a schema. Later batches wait too. */
   #isBatchPending = false;
   #failure: { readonly reason: unknown } | null = null;
@@ -93,6 +104,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     const { runtime, settings, onProgress } = context;
     this.#context = context;
     this.#runtime = { ...runtime, timers: this.#guard.timers(runtime.timers) };
+    this.#slice = new TimeSlice(this.#runtime);
     this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
     checkTypes(context, { signal: is.signal, onProgress: is.callback });
     const { timers } = this.#runtime;
@@ -107,12 +119,17 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     return [...this.#partitions.values()];
   }
 
-  /**
-   * Calls `listener` synchronously when a batch leaves the buffer. The promise from `next` resolves
-   * later, and by then a seek may have moved the partition.
-   */
-  listen(listener: (batch: FetchedBatch, partition: AssignedPartition) => void): void {
-    this.#onTaken = listener;
+  get partitionCount(): number {
+    return this.#partitions.size;
+  }
+
+  /** Whether a partition other than that of the latest batch may have a batch. */
+  get hasWaiting(): boolean {
+    return this.#chunks.hasWaiting;
+  }
+
+  listen(listener: BatchListener): void {
+    this.#listener = listener;
   }
 
   /** Whether the iteration has ended or failed. */
@@ -121,6 +138,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   next(): Promise<IteratorResult<FetchedBatch, undefined>> {
+    if (!this.#slice.hasTime()) return this.#slice.ended.then(() => this.next());
     try {
       const batch = this.isOver ? null : this.#nextBuffered();
       if (batch === null) return this.#nextLater();
@@ -145,8 +163,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     this.#context.signal?.removeEventListener("abort", this.#onAbort);
     this.#fetcher?.close();
     this.#fetcher = null;
-    this.#chunks.length = 0;
-    this.#chunk = null;
+    this.#chunks.clear();
     this.wake();
     this.#context.provider.onOver?.();
     this.#context.onEnd();
@@ -181,6 +198,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
     partition.moveTo(partition.position);
     this.#fetcher?.unassign(partition);
     this.#partitions.delete(partitionName(partition));
+    this.#listener?.onChanged?.(partition);
     if (this.#isBatchPending) this.wake();
   }
 
@@ -194,6 +212,24 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   /** Rewinds to a record that did not reach the application, so that it is delivered again. */
   putBack(partition: AssignedPartition, offset: number): void {
     this.#fetchFrom(partition, offset);
+  }
+
+  /** Like `putBack` for an offset in the latest batch, but keeps the partition's buffer. */
+  putBackRest(partition: AssignedPartition, offset: number): void {
+    const chunk = this.#chunks.current;
+    if (chunk?.partition !== partition) return this.#fetchFrom(partition, offset);
+    partition.moveTo(offset);
+    chunk.rewind();
+  }
+
+  /** A busy partition delivers no batches. Unlike a paused one, it keeps its buffer. */
+  setBusy(partition: AssignedPartition, isBusy: boolean): void {
+    if (partition.readAhead.isBusy === isBusy) return;
+    partition.readAhead.isBusy = isBusy;
+    partition.source?.onDemandChanged(partition);
+    if (isBusy) return;
+    this.#chunks.offer(partition);
+    this.wake();
   }
 
   pause(partition: AssignedPartition, reason: PauseReason): void {
@@ -227,6 +263,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   #fetch(partition: AssignedPartition): void {
     if (partition.pauses.size > 0 || partition.isFinished) this.#fetcher?.unassign(partition);
     else this.#fetcher?.assign(partition);
+    this.#listener?.onChanged?.(partition);
     this.wake();
   }
 
@@ -234,26 +271,24 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   #nextBuffered(): FetchedBatch | Promise<FetchedBatch | null> | null {
     if (this.#isBatchPending) return null;
     for (;;) {
+      const moved = this.#chunks.settle();
+      if (moved !== null) this.#progress?.onMoved(moved);
       this.#progress?.report();
-      this.#chunk ??= this.#chunks.shift() ?? null;
-      if (this.#chunk === null) return null;
-      const chunk = this.#chunk;
+      const chunk = this.#chunks.next();
+      if (chunk === null) return null;
       const { partition } = chunk;
-      const batch = chunk.isStale || partition.isFinished ? null : chunk.next(this.#onSkipped);
+      const batch = chunk.next(this.#onSkipped);
       // Stop fetching a finished partition, so that deleting its topic cannot fail the iteration.
       if (partition.isFinished) this.#fetcher?.unassign(partition);
       if (batch instanceof Promise) return this.#takenLater(batch, partition);
       if (batch !== null) return this.#takenWithDecoders(batch, partition);
-      chunk.release();
-      this.#progress?.onMoved(partition);
-      this.#chunk = null;
     }
   }
 
   /** Marks the batch as delivered, so that a following pause or seek sees the new position. */
   #taken(batch: FetchedBatch, partition: AssignedPartition): FetchedBatch {
     partition.position = batch.nextOffset;
-    this.#onTaken(batch, partition);
+    this.#listener?.onTaken(batch, partition);
     return batch;
   }
 
@@ -331,6 +366,10 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       if (this.#isEnded) return { done: true, value: undefined };
       if (!this.#isStarted) void provider.start?.(this);
       this.#isStarted = true;
+      if (!this.#slice.hasTime()) {
+        await this.#slice.ended;
+        continue;
+      }
       const buffered = this.#tryNextBuffered();
       if (buffered instanceof Promise) return this.#awaitPending(buffered);
       if (buffered !== null) return { done: false, value: buffered };
@@ -380,8 +419,11 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       progress: this.#progress,
       events: {
         onChunk: (chunk) => {
-          this.#chunks.push(chunk);
+          this.#chunks.add(chunk);
           this.wake();
+        },
+        onUnassigned: (partition) => {
+          if (this.#chunks.discard(partition)) this.#progress?.onMoved(partition);
         },
         onOutOfRange: (partition, error) => void this.#reset(partition, error),
         onDiverged: (partition, result) => this.#rewind(partition, result),

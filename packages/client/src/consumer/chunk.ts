@@ -1,4 +1,4 @@
-import { MalformedError } from "@sordini/base";
+import { MalformedError, type Millis } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import {
   type BatchHeader,
@@ -20,35 +20,43 @@ export interface ChunkOptions {
   readonly partition: AssignedPartition;
   readonly loop: FetchLoop;
   readonly bytes: Uint8Array;
-  readonly result: FetchedPartition;
+  readonly result: Pick<
+    FetchedPartition,
+    "highWatermark" | "lastStableOffset" | "abortedTransactions"
+  >;
   readonly decompressedBytesMax: number;
+  readonly fetchedAtMs: Millis;
 }
 
 /** The batches of one partition from one response, which are read in order. */
 export class Chunk {
   readonly partition: AssignedPartition;
   readonly #options: ChunkOptions;
-  readonly #assignmentId: number;
   /** Null if the response has no aborted batches. */
   readonly #aborted: AbortedBatchFilter | null;
   #position = 0;
+  #lastBatchPosition = 0;
 
   constructor(options: ChunkOptions) {
     this.partition = options.partition;
     this.#options = options;
-    this.#assignmentId = options.partition.assignmentId;
     const aborted = options.result.abortedTransactions ?? [];
     this.#aborted = aborted.length === 0 ? null : new AbortedBatchFilter(aborted);
   }
 
-  /** Whether the chunk predates a seek or a leader change and must be discarded. */
-  get isStale(): boolean {
-    return this.partition.assignmentId !== this.#assignmentId;
+  get isRead(): boolean {
+    return this.#position >= this.#options.bytes.length;
+  }
+
+  /** Makes `next` return its last batch again, from the partition's `nextOffset`. */
+  rewind(): void {
+    this.#position = this.#lastBatchPosition;
   }
 
   /** Lets the fetch loop replace the chunk's bytes. Call it exactly once. */
   release(): void {
-    this.#options.loop.release(this.#options.bytes.length);
+    const { loop, partition, bytes, fetchedAtMs } = this.#options;
+    loop.release(partition, { bytes: bytes.length, fetchedAtMs, isRead: this.isRead });
   }
 
   /**
@@ -62,9 +70,11 @@ export class Chunk {
     onSkipped: (partition: AssignedPartition) => void,
   ): FetchedBatch | Promise<FetchedBatch | null> | null {
     const { bytes, partition } = this.#options;
+    partition.readAhead.wasServed = true;
     while (this.#position < bytes.length && !partition.isFinished) {
       const position = this.#position;
       const header = this.#readHeader(position);
+      this.#lastBatchPosition = position;
       this.#position += header.sizeBytes;
       const isAborted = this.#aborted?.check(header) ?? false;
       const firstOffset = Math.max(header.baseOffset, partition.nextOffset);

@@ -11,6 +11,7 @@ import type { LeaderHint } from "../cluster/metadata.ts";
 import type { BrokerConnection } from "../connection/broker-connection.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import {
+  bufferStallMs,
   fetchResponseBytesMax,
   fetchWaitMsMax,
   partitionFetchBytesMax,
@@ -29,6 +30,8 @@ export interface FetchLoopEvents {
   onFetched(partition: AssignedPartition, result: FetchedPartition, bytes: Uint8Array): void;
   /** Reports an error, a diverging epoch or a redirect. The partition has been unassigned. */
   onRefused(partition: AssignedPartition, result: FetchedPartition, hint: LeaderHint | null): void;
+  /** The partition's chunks must be released, and the partition assigned again. */
+  onEvicted(partition: AssignedPartition): void;
   /** Called once when the loop ends for any reason other than `close`. */
   onClosed(error: SordiniError): void;
 }
@@ -51,11 +54,14 @@ export interface FetchLoopOptions {
 
 interface Position extends FetchPosition {
   readonly assigned: AssignedPartition;
+  /** False while the partition has read ahead far enough. */
+  isInSession: boolean;
 }
 
 /**
  * Fetches from one broker on a connection of its own, one request at a time, and ahead of the
- * application for as long as the buffer has capacity (docs/adr/0093).
+ * application for as long as the buffer has capacity (docs/adr/0093). A buffer that stays full is
+ * divided among the partitions (docs/design/sdk-dispatch.md).
  */
 export class FetchLoop {
   readonly #options: FetchLoopOptions;
@@ -69,6 +75,8 @@ export class FetchLoop {
   #isCollecting = false;
   #shortWaitsUntilMs: Millis = -Infinity;
   #reconnectTimer: Timer | null = null;
+  /** Runs while a full buffer prevents the next request. */
+  #stallTimer: Timer | null = null;
   #isThrottled = false;
 
   constructor(options: FetchLoopOptions) {
@@ -97,16 +105,25 @@ export class FetchLoop {
       currentLeaderEpoch: attachment.leaderEpoch,
       fetchOffset: nextOffset,
       lastFetchedEpoch: checkableEpoch(leaderEpoch, attachment.leaderEpoch),
+      partitionMaxBytes: assigned.readAhead.requestBytes,
+      isInSession: false,
     };
     this.#positions.set(assigned, position);
+    this.onDemandChanged(assigned);
+  }
+
+  /** Adds the partition to the next requests or omits it, as its `readAhead` says. */
+  onDemandChanged(assigned: AssignedPartition): void {
+    const position = this.#positions.get(assigned);
+    if (position === undefined) return;
+    const { wantsFetch, requestBytes } = assigned.readAhead;
+    if (position.partitionMaxBytes !== requestBytes) this.#session.resize(position);
+    position.partitionMaxBytes = requestBytes;
+    if (position.isInSession === wantsFetch) return;
+    position.isInSession = wantsFetch;
+    if (!wantsFetch) return this.#session.remove(position);
     this.#session.put(position);
-    if (this.#isCollecting) return;
-    this.#isCollecting = true;
-    this.#options.runtime.timers.soon(() => {
-      this.#isCollecting = false;
-      this.#interrupt();
-      this.#fetch();
-    });
+    this.#fetchSoon();
   }
 
   unassign(assigned: AssignedPartition): void {
@@ -118,8 +135,17 @@ export class FetchLoop {
   }
 
   /** Frees the buffer of bytes that were read or dropped. */
-  release(bytes: number): void {
-    this.#unreadBytes -= bytes;
+  release(
+    assigned: AssignedPartition,
+    chunk: { readonly bytes: number; readonly fetchedAtMs: Millis; readonly isRead: boolean },
+  ): void {
+    const { readAhead } = assigned;
+    this.#unreadBytes -= chunk.bytes;
+    readAhead.unreadBytes -= chunk.bytes;
+    if (readAhead.unreadBytes === 0) readAhead.wasServed = false;
+    const ageMs = this.#options.runtime.clock.monotonicMs() - chunk.fetchedAtMs;
+    if (chunk.isRead && ageMs < bufferStallMs) readAhead.limitBytes *= 2;
+    this.onDemandChanged(assigned);
     this.#fetch();
   }
 
@@ -128,6 +154,7 @@ export class FetchLoop {
     this.#connection = null;
     this.#inFlight = null;
     this.#reconnectTimer?.cancel();
+    this.#stallTimer?.cancel();
     connection?.close(new SordiniError("CLIENT_CLOSED", "The fetch was cancelled"));
   }
 
@@ -142,15 +169,63 @@ export class FetchLoop {
     return connection;
   }
 
+  /** With half of the buffer per response, the next one arrives while the application reads. */
+  get #responseBytes(): number {
+    return Math.min(Math.ceil(this.#options.bufferBytes / 2), fetchResponseBytesMax);
+  }
+
+  get #isFull(): boolean {
+    return this.#unreadBytes + this.#responseBytes > this.#options.bufferBytes;
+  }
+
+  /** Limits each partition to an equal share, and evicts the rest if a partition has nothing. */
+  #divideBuffer(): void {
+    const { bufferBytes, events } = this.#options;
+    const { partitions } = this;
+    this.#stallTimer = null;
+    this.#fetchSoon();
+    if (!partitions.some(({ readAhead }) => readAhead.isStarved)) return;
+    const limitBytes = Math.ceil(bufferBytes / 2 / partitions.length);
+    const batchBytes = partitions.reduce(
+      (max, each) => Math.max(max, each.readAhead.batchBytes),
+      0,
+    );
+    for (const assigned of partitions) {
+      assigned.readAhead.limitBytes = limitBytes;
+      assigned.readAhead.batchBytes ||= batchBytes;
+      if (assigned.readAhead.hasExcess) events.onEvicted(assigned);
+      else this.onDemandChanged(assigned);
+    }
+    // If even one batch of each partition is too much, those that were served give way.
+    for (const assigned of partitions) {
+      if (this.#isFull && assigned.readAhead.wasServed) events.onEvicted(assigned);
+    }
+  }
+
+  #fetchSoon(): void {
+    if (this.#isCollecting) return;
+    this.#isCollecting = true;
+    this.#options.runtime.timers.soon(() => {
+      this.#isCollecting = false;
+      this.#interrupt();
+      this.#fetch();
+    });
+  }
+
   #fetch(): void {
-    if (this.#inFlight !== null || this.#isCollecting || this.#positions.size === 0) return;
-    const { settings, bufferBytes, rack, guard, runtime, requestTimeoutMs } = this.#options;
-    // With half of the buffer per response, the next one arrives while the application reads.
-    const maxBytes = Math.min(Math.ceil(bufferBytes / 2), fetchResponseBytesMax);
-    if (!this.#connection?.capabilities || this.#unreadBytes + maxBytes > bufferBytes) return;
+    if (this.#inFlight !== null || this.#isCollecting || this.#session.isEmpty) return;
+    const { settings, rack, guard, runtime, requestTimeoutMs } = this.#options;
+    if (!this.#connection?.capabilities) return;
+    if (this.#isFull) {
+      this.#stallTimer ??= runtime.timers.after(bufferStallMs, () => this.#divideBuffer());
+      return;
+    }
+    this.#stallTimer?.cancel();
+    this.#stallTimer = null;
+    const maxBytes = this.#responseBytes;
     const isShort = runtime.clock.monotonicMs() < this.#shortWaitsUntilMs;
     const maxWaitMs = Math.min(settings.maxWaitMs, isShort ? shortFetchWaitMs : fetchWaitMsMax);
-    const session = this.#session.nextRequest(partitionFetchBytesMax);
+    const session = this.#session.nextRequest();
     const body = {
       maxWaitMs,
       minBytes: Math.max(1, Math.min(settings.minBytes, maxBytes, partitionFetchBytesMax)),
@@ -232,16 +307,19 @@ export class FetchLoop {
       events.onRefused(assigned, result, leaderHintOf(result, response));
       return;
     }
-    const { bytes, nextOffset, lastEpoch, isReadable } = recordSetOf(result);
+    const { bytes, nextOffset, lastEpoch, largestBatchBytes, isReadable } = recordSetOf(result);
     if (!isReadable) {
       // The iteration fails when it reaches these bytes, after it has delivered the earlier ones.
       this.unassign(assigned);
     } else if (nextOffset > position.fetchOffset) {
       position.fetchOffset = nextOffset;
       position.lastFetchedEpoch = checkableEpoch(lastEpoch, position.currentLeaderEpoch);
-      this.#session.put(position);
+      if (position.isInSession) this.#session.put(position);
+      assigned.readAhead.batchBytes = largestBatchBytes;
     }
     this.#unreadBytes += bytes.length;
+    assigned.readAhead.unreadBytes += bytes.length;
+    this.onDemandChanged(assigned);
     events.onFetched(assigned, result, bytes);
   }
 

@@ -13,6 +13,7 @@ export interface FetchPosition extends TopicPartition {
   fetchOffset: number;
   /** The leader epoch of the batch before `fetchOffset`, or -1. */
   lastFetchedEpoch: number;
+  partitionMaxBytes: number;
 }
 
 /** A partition as the broker's session has it. */
@@ -46,6 +47,15 @@ export class FetchSession<P extends FetchPosition> {
     return this.#epoch > 0;
   }
 
+  get isEmpty(): boolean {
+    return this.#wanted.size === 0;
+  }
+
+  /** Notes a partition's new size limit, and keeps the order. */
+  resize(position: P): void {
+    this.#changed.add(partitionKey(position));
+  }
+
   /** Adds a partition or notes its new offset, and moves it to the back of a full request. */
   put(position: P): void {
     this.remove(position);
@@ -64,7 +74,7 @@ export class FetchSession<P extends FetchPosition> {
   }
 
   /** Returns the session's fields of the next request. `accept` or `restart` must follow. */
-  nextRequest(partitionMaxBytes: number) {
+  nextRequest() {
     if (this.#hasRecreatedTopic()) this.restart();
     if (!this.isIncremental) {
       this.#sent.clear();
@@ -90,7 +100,8 @@ export class FetchSession<P extends FetchPosition> {
       sessionId: this.#id,
       sessionEpoch: this.#epoch,
       topics: toTopics(updated, (position) => {
-        const { partition, currentLeaderEpoch, fetchOffset, lastFetchedEpoch } = position;
+        const { partition, currentLeaderEpoch, fetchOffset, lastFetchedEpoch, partitionMaxBytes } =
+          position;
         return { partition, currentLeaderEpoch, fetchOffset, lastFetchedEpoch, partitionMaxBytes };
       }),
       forgottenTopicsData: toTopics(forgotten, ({ partition }) => partition),

@@ -23,6 +23,8 @@ import type { ProgressReporter } from "./progress-reporter.ts";
 
 export interface FetcherEvents {
   onChunk(chunk: Chunk): void;
+  /** The partition's chunks are stale, and must be released. */
+  onUnassigned(partition: AssignedPartition): void;
   /** The fetch offset is outside the log. The partition has been unassigned. */
   onOutOfRange(partition: AssignedPartition, error: SordiniError): void;
   /** The leader's log differs from the fetched batches. The partition has been unassigned. */
@@ -79,6 +81,7 @@ export class Fetcher {
     partition.assignmentId = ++this.#lastAssignmentId;
     partition.source?.unassign(partition);
     this.#detached.delete(partition);
+    this.#options.events.onUnassigned(partition);
     this.#options.progress?.onDetached(partition);
   }
 
@@ -178,8 +181,23 @@ export class Fetcher {
           progress?.onFetched(partition, result);
           if (bytes.length === 0) return;
           partition.isAtStart = false;
-          events.onChunk(new Chunk({ partition, loop, bytes, result, decompressedBytesMax }));
+          // A small chunk that waits for a slow handler must not keep a large response in memory.
+          const isSmall = bytes.length < bytes.buffer.byteLength / 4;
+          const chunk = new Chunk({
+            partition,
+            loop,
+            bytes: isSmall ? Uint8Array.prototype.slice.call(bytes) : bytes,
+            result: {
+              highWatermark: result.highWatermark,
+              lastStableOffset: result.lastStableOffset,
+              abortedTransactions: result.abortedTransactions,
+            },
+            decompressedBytesMax,
+            fetchedAtMs: this.#nowMs,
+          });
+          events.onChunk(chunk);
         },
+        onEvicted: (partition) => this.assign(partition),
         onRefused: (partition, result, hint) => this.#onRefused(partition, result, hint),
         onClosed: (error) => {
           this.#loops.delete(key);

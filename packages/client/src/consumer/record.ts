@@ -87,7 +87,39 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
     return new FetchedBatch({ ...this.#source, decoders });
   }
 
-  [Symbol.iterator](): Iterator<FetchedRecord, undefined> {
+  /**
+   * Returns a copy of the first records, as many as fit into `bytesMax` but at least one. It does
+   * not keep the rest in memory. Throws CORRUPT_MESSAGE for a corrupt batch.
+   */
+  head(bytesMax: number): FetchedBatch {
+    const { header, recordBytes, firstOffset } = this.#source;
+    const reader = new ByteReader(recordBytes);
+    let { nextOffset } = header;
+    let recordCount = 0;
+    let start = 0;
+    let end = 0;
+    try {
+      for (let left = header.recordCount; left > 0; left--) {
+        const { offset } = new RecordView(reader, header);
+        if (recordCount > 0 && reader.position - start > bytesMax) {
+          nextOffset = offset;
+          break;
+        }
+        end = reader.position;
+        if (offset < firstOffset) start = end;
+        else recordCount++;
+      }
+    } catch (error) {
+      throw toCorruptError(this.#source, error);
+    }
+    return new FetchedBatch({
+      ...this.#source,
+      header: { ...header, recordCount, nextOffset },
+      recordBytes: Uint8Array.prototype.slice.call(recordBytes, start, end),
+    });
+  }
+
+  [Symbol.iterator](): RecordIterator {
     return new RecordIterator(this.#source);
   }
 
@@ -103,7 +135,7 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
 }
 
 /** Parses the records of a batch. A generator would double the cost of reading a small record. */
-class RecordIterator implements Iterator<FetchedRecord, undefined> {
+export class RecordIterator implements Iterator<FetchedRecord, undefined> {
   readonly #source: BatchSource;
   readonly #reader: ByteReader;
   #left: number;
@@ -112,6 +144,15 @@ class RecordIterator implements Iterator<FetchedRecord, undefined> {
     this.#source = source;
     this.#reader = new ByteReader(source.recordBytes);
     this.#left = source.header.recordCount;
+  }
+
+  get isDone(): boolean {
+    return this.#left === 0;
+  }
+
+  /** The average size of the batch's records after decompression. */
+  get bytesPerRecord(): number {
+    return this.#source.recordBytes.length / this.#source.header.recordCount;
   }
 
   next(): IteratorResult<FetchedRecord, undefined> {

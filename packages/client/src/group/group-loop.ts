@@ -38,8 +38,7 @@ async function* deliver<Item extends TopicPartition>(
   try {
     await membership.join();
     for (;;) {
-      const tick = membership.yieldIfDue();
-      if (tick !== null) await tick;
+      while (!membership.slice.hasTime()) await membership.slice.ended;
       while (!membership.mayDeliver && !iteration.isOver) await changes.next();
       const next = await items.next();
       if (next.done === true) break;

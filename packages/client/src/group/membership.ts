@@ -1,4 +1,4 @@
-import { type Millis, timeSliceMs } from "@sordini/base";
+import type { Millis } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
 import { checkOffsetToCommit } from "../cluster/offset-commits.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
@@ -8,12 +8,12 @@ import { leaveWaitMs, coordinatorCallMs, waitingAfterMs } from "../limits.ts";
 import { checkArray, invalid } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import { TimeSlice } from "../runtime/time-slice.ts";
 import type { GroupOffsets } from "../transactions/offsets.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { inSeconds, pause, within } from "../waiting.ts";
 import { type Stuck, WaitReporter } from "../wait-reporter.ts";
-import type { Claim } from "./claim.ts";
 import { Claims, notOwned } from "./claims.ts";
 import { type CommitEntry, CommitQueue, type Commits, dueOf, offsetOf } from "./commit-queue.ts";
 import { Hooks } from "./hooks.ts";
@@ -44,8 +44,8 @@ export class Membership {
   readonly changes = new Notifier();
   /** Returns true while handlers have unprocessed batches, which keeps the iteration open. */
   hasBacklog: () => boolean = () => false;
-  /** Moves the claim past offsets without records. `run` first lets its backlog catch up. */
-  skip = (claim: Claim, offset: number): void => claim.skipTo(offset);
+  /** The time that the application's handlers or loop may take in one event-loop tick. */
+  readonly slice: TimeSlice;
   readonly #options: MembershipOptions;
   readonly #runtime: Runtime;
   readonly #session: Session;
@@ -70,7 +70,6 @@ export class Membership {
   #watchedAtMs: Millis = 0;
   /** When the process last continued after a long freeze. */
   #resumedAtMs: Millis = 0;
-  #yieldAtMs: Millis = 0;
 
   constructor(options: MembershipOptions) {
     const { settings, group } = options;
@@ -78,6 +77,7 @@ export class Membership {
     const commits = this.#commits;
     this.#options = options;
     this.#runtime = { ...options.runtime, timers: guard.timers(options.runtime.timers) };
+    this.slice = new TimeSlice(this.#runtime);
     this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
     this.#starts = new Starts({ ...options, groupId: group.group });
     this.#hooks = new Hooks(group, this.#runtime);
@@ -98,10 +98,7 @@ export class Membership {
           const claim = this.claims.find(assigned);
           if (claim !== undefined && options.transactions !== undefined) this.claims.restart(claim);
         },
-        onSkipped: (assigned) => {
-          const claim = this.claims.find(assigned);
-          if (claim !== undefined) this.skip(claim, assigned.position);
-        },
+        onSkipped: (assigned) => this.claims.find(assigned)?.skipTo(assigned.position),
         onOver: () => this.changes.notify(),
       },
       // The consumer can start another iteration only after the member has left.
@@ -154,20 +151,6 @@ export class Membership {
   /** Whether a record may be delivered now. Recheck after `changes` is notified. */
   get mayDeliver(): boolean {
     return !this.claims.isExclusive && this.#nowMs < this.#session.leaseUntilMs;
-  }
-
-  /**
-   * Returns a promise for the next event-loop tick if the time slice is used up, and otherwise
-   * null. Delivering buffered records involves no I/O, so it could starve heartbeats and commits.
-   */
-  yieldIfDue(): Promise<void> | null {
-    if (this.#nowMs < this.#yieldAtMs) return null;
-    return new Promise((resolve) => {
-      this.#runtime.timers.soon(() => {
-        this.#yieldAtMs = this.#nowMs + timeSliceMs;
-        resolve();
-      });
-    });
   }
 
   /** Starts to join the group once `ready` has resolved. Any error fails the iteration. */

@@ -1,9 +1,10 @@
-import type { Millis } from "@sordini/base";
+import { Fifo, type Millis } from "@sordini/base";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { NonRetriableError, SordiniError } from "../errors.ts";
-import { processChannel } from "../runtime/channels.ts";
+import { Notifier } from "../notifier.ts";
+import { Dispatcher, traced } from "../run/dispatcher.ts";
 import { faultOf } from "../runtime/guard.ts";
-import type { ProcessEvent } from "../types/diagnostics.ts";
+import { TimeSlice } from "../runtime/time-slice.ts";
 import type { Handler } from "../types/group.ts";
 import { readAcquired } from "./acquired-records.ts";
 import { Attempt } from "./attempt.ts";
@@ -28,19 +29,30 @@ export class JobRunner {
   readonly #failedJobs: FailedJobs;
   /** The locks whose records are being decompressed or wait for their schemas. */
   readonly #reading = new Set<readonly Lock[]>();
-  readonly #waiting = new Set<Attempt>();
+  readonly #waiting = new Fifo<Attempt>();
   /** The attempts that hold a slot. */
   readonly #active = new Set<Attempt>();
+  readonly #changes = new Notifier();
+  readonly #dispatcher: Dispatcher<Attempt>;
   #startsJobs = true;
 
   constructor(options: JobRunnerOptions) {
     this.#options = options;
     this.#failedJobs = new FailedJobs(options);
+    this.#dispatcher = new Dispatcher({
+      concurrency: options.settings.concurrency,
+      slice: new TimeSlice(options.context.runtime),
+      changes: this.#changes,
+      isOver: () => !this.#startsJobs,
+      take: () => this.#take(),
+      start: (attempt) => void this.#run(attempt),
+    });
+    this.#dispatcher.run().catch(options.onFailed);
   }
 
   /** The number of jobs that hold a slot or will need one. */
   get size(): number {
-    let size = this.#active.size + this.#waiting.size;
+    let size = this.#active.size + this.#waiting.length;
     for (const locks of this.#reading) size += locks.length;
     return size;
   }
@@ -55,7 +67,7 @@ export class JobRunner {
       for (const lock of locks) {
         const record = records[index];
         if (record?.offset === lock.offset) {
-          this.#waiting.add(new Attempt(lock, record));
+          this.#waiting.push(new Attempt(lock, record));
           index++;
         } else lock.owner.settle(lock, outcomes.gap);
       }
@@ -64,16 +76,9 @@ export class JobRunner {
       if (!context.signal.aborted) onFailed(faultOf(error));
     }
     this.#reading.delete(locks);
-    this.startWaiting();
+    if (this.#startsJobs) this.#changes.notify();
+    else this.#stopStarting();
     onChange();
-  }
-
-  /** Starts as many waiting jobs as there are free slots. */
-  startWaiting(): void {
-    for (const attempt of this.#waiting) {
-      if (!this.#startsJobs || attempt.lock.isLost) this.#end(attempt, outcomes.unstarted);
-      else if (this.#active.size < this.#options.settings.concurrency) void this.#run(attempt);
-    }
   }
 
   /** Fails the jobs that have timed out, and releases those that waited too long for a slot. */
@@ -87,11 +92,15 @@ export class JobRunner {
       attempt.controller.abort(error);
       void this.#fail(attempt, error);
     }
-    this.startWaiting();
-    // Kafka would count the release of a job as a failed attempt.
-    if (!policy.isSordini) return;
-    for (const attempt of this.#waiting) {
-      if (nowMs - attempt.sinceMs >= surplusWaitMs) this.#end(attempt, outcomes.unstarted);
+    const freeSlots = settings.concurrency - this.#dispatcher.running;
+    for (const attempt of this.#waiting.drain()) {
+      // A job that has a slot and only waits for a time slice keeps its lock.
+      const isSurplus =
+        this.#waiting.length >= freeSlots && nowMs - attempt.sinceMs >= surplusWaitMs;
+      // Kafka would count the release of a job as a failed attempt.
+      if (attempt.lock.isLost || (isSurplus && policy.isSordini)) {
+        this.#end(attempt, outcomes.unstarted);
+      } else this.#waiting.push(attempt);
     }
   }
 
@@ -108,44 +117,50 @@ export class JobRunner {
 
   /** Starts no more jobs, except on Kafka, where an acquired job has used an attempt already. */
   stop(): void {
-    if (this.#options.policy.isSordini) this.#startsJobs = false;
+    if (this.#options.policy.isSordini) this.#stopStarting();
   }
 
   /** Releases the unfinished jobs to other workers. Sordini does not count that as an attempt. */
   async abandon(reason: SordiniError): Promise<void> {
-    this.#startsJobs = false;
-    for (const attempt of [...this.#waiting, ...this.#active]) {
+    this.#stopStarting();
+    for (const attempt of this.#active) {
       this.#end(attempt, outcomes.unstarted);
       attempt.controller.abort(reason);
     }
     await this.#failedJobs.close();
   }
 
+  #stopStarting(): void {
+    this.#startsJobs = false;
+    this.#changes.notify();
+    for (const attempt of this.#waiting.drain()) this.#end(attempt, outcomes.unstarted);
+  }
+
+  #take(): Attempt | null {
+    for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
+      if (this.#waiting.length === 0) this.#options.onChange();
+      if (!next.lock.isLost) return next;
+      this.#end(next, outcomes.unstarted);
+    }
+    return null;
+  }
+
   async #run(attempt: Attempt): Promise<void> {
-    const { context, policy } = this.#options;
-    this.#waiting.delete(attempt);
+    const { context, policy, handler } = this.#options;
+    const { record, lock } = attempt;
     this.#active.add(attempt);
     attempt.state = "running";
     attempt.sinceMs = context.runtime.clock.monotonicMs();
     try {
-      if (attempt.lock.attempt > policy.attempts) {
+      if (lock.attempt > policy.attempts) {
         throw new NonRetriableError("The job's last attempt lost its worker or its lock");
       }
-      await this.#handle(attempt);
+      const event = { group: context.group, record, attempt: lock.attempt };
+      await traced(event, () => handler(record, attempt.context()));
       if (attempt.state === "running") this.#end(attempt, outcomes.accept);
     } catch (error) {
       if (attempt.state === "running") await this.#fail(attempt, error);
     }
-  }
-
-  #handle(attempt: Attempt): unknown {
-    const { handler, context } = this.#options;
-    const { record, lock } = attempt;
-    if (!processChannel.hasSubscribers) return handler(record, attempt.context());
-    // The function is async so that `asyncEnd` is published even if the handler throws at once.
-    const handle = async (): Promise<unknown> => handler(record, attempt.context());
-    const event: ProcessEvent = { group: context.group, record, attempt: lock.attempt };
-    return processChannel.tracePromise(() => event.wrapHandler?.(handle) ?? handle(), event);
   }
 
   async #fail(attempt: Attempt, error: unknown): Promise<void> {
@@ -161,9 +176,10 @@ export class JobRunner {
   }
 
   #end(attempt: Attempt, outcome: Outcome): void {
-    (attempt.state === "waiting" ? this.#waiting : this.#active).delete(attempt);
+    if (this.#active.delete(attempt)) this.#dispatcher.freeSlot();
     attempt.state = "ended";
     attempt.lock.owner.settle(attempt.lock, outcome);
-    this.#options.onChange();
+    // Quick jobs of one fetch share a request. The worker's timer acknowledges the slow ones.
+    if (this.#waiting.length === 0) this.#options.onChange();
   }
 }

@@ -145,7 +145,6 @@ class Worker {
   readonly #step = this.#guard.wrap((): void => {
     const { settings, shutdown } = this.#options;
     this.#isStepDue = false;
-    this.#jobs.startWaiting();
     if (!shutdown.signal.aborted)
       return this.#sessions.send(settings.concurrency - this.#jobs.size);
     this.#changes.notify();

@@ -1,10 +1,12 @@
 import { Fifo } from "@sordini/base";
-import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
+import type { FetchedBatch, FetchedRecord, RecordIterator } from "../consumer/record.ts";
 import type { Claim, Work } from "../group/claim.ts";
 import { openRecordsMax } from "../limits.ts";
 import type { RunSettings } from "./settings.ts";
 
 export interface Task {
+  readonly backlog: Backlog;
+  readonly batch: HeldBatch;
   readonly record: FetchedRecord;
   readonly work: Work;
   /** Tasks with the same order key run sequentially. Null means that there is no ordering. */
@@ -12,70 +14,69 @@ export interface Task {
   readonly round: number;
 }
 
-interface QueuedBatch {
+/** Counts the decompressed bytes of batches, each until its last record has started. */
+export interface Account {
+  bytes: number;
+}
+
+interface HeldBatch {
   readonly bytes: number;
-  readonly records: Iterator<FetchedRecord, undefined>;
-  /** The offset after the markers and aborted batches that follow this batch, if any do. */
-  skipTo: number | null;
+  readonly account: Account;
+  readonly records: RecordIterator;
+  /** The batch's tasks that have not started. */
+  waiting: number;
 }
 
 /** Holds one partition's records that are waiting for a handler, and enforces their order. */
 export class Backlog {
   readonly claim: Claim;
-  /** The size of the batches that still have records. */
+  readonly topic: string;
+  isQueued = false;
+  /** The size of the batches that have records which have not started. */
   bytes = 0;
   readonly #orderBy: RunSettings["orderBy"];
-  readonly #batches = new Fifo<QueuedBatch>();
+  readonly #held = new Set<HeldBatch>();
+  /** The batch whose records have not all become tasks. */
+  #unread: HeldBatch | null = null;
   /** For each order key with a running or ready task, the tasks that are queued behind it. */
-  readonly #queuesByKey = new Map<string, Fifo<Task>>();
+  readonly #queuesByKey = new Map<string, Fifo<Task> | null>();
   readonly #ready = new Fifo<Task>();
   #round: number;
 
   constructor(claim: Claim, orderBy: RunSettings["orderBy"]) {
     this.claim = claim;
+    this.topic = claim.topic;
     this.#orderBy = orderBy;
     this.#round = claim.round;
   }
 
   /** False while tasks from before a seek remain, because they still block their order keys. */
   get isEmpty(): boolean {
-    return this.#batches.length === 0 && this.claim.openCount === 0 && this.#queuesByKey.size === 0;
+    return this.#unread === null && this.claim.openCount === 0 && this.#queuesByKey.size === 0;
   }
 
-  add(batch: FetchedBatch): void {
+  get hasUnread(): boolean {
+    return this.#unread !== null;
+  }
+
+  /** Adds the next batch. Requires that `hasUnread` is false. */
+  add(batch: FetchedBatch, account: Account): void {
     this.#forgetIfMoved();
     const bytes = batch.uncompressedBytes;
-    this.#batches.push({ bytes, records: batch[Symbol.iterator](), skipTo: null });
+    this.#unread = { bytes, account, records: batch[Symbol.iterator](), waiting: 0 };
+    this.#held.add(this.#unread);
     this.bytes += bytes;
-  }
-
-  /** Moves the claim to `offset` once all records that were added before are finished. */
-  skipTo(offset: number): void {
-    this.#forgetIfMoved();
-    const { last } = this.#batches;
-    if (last === undefined) this.claim.skipTo(offset);
-    else last.skipTo = offset;
+    account.bytes += bytes;
   }
 
   /** Returns a task that may start now, or null. Throws CORRUPT_MESSAGE for a corrupt batch. */
   take(): Task | null {
     this.#forgetIfMoved();
-    for (let task = this.#ready.shift(); task !== undefined; task = this.#ready.shift()) {
-      if (task.round === this.#round) return task;
-      this.end(task);
-    }
-    const openMax = this.#orderBy === "partition" ? 1 : openRecordsMax;
-    while (this.claim.openCount < openMax) {
-      const task = this.#nextTask();
-      if (task === null || task.orderKey === null) return task;
-      const waiting = this.#queuesByKey.get(task.orderKey);
-      if (waiting === undefined) {
-        this.#queuesByKey.set(task.orderKey, new Fifo());
-        return task;
-      }
-      waiting.push(task);
-    }
-    return null;
+    const task = this.#nextReady();
+    if (task === null) return null;
+    task.batch.waiting -= 1;
+    if (task.batch.waiting === 0 && task.batch !== this.#unread) this.#release(task.batch);
+    return task;
   }
 
   /** Unblocks the next task with the same order key. */
@@ -86,18 +87,51 @@ export class Backlog {
     else this.#ready.push(next);
   }
 
-  #nextTask(): Task | null {
-    for (let batch = this.#batches.first; batch !== undefined; batch = this.#batches.first) {
-      const { value: record } = batch.records.next();
-      if (record !== undefined) {
-        const work = this.claim.open({ offset: record.offset, nextOffset: record.offset + 1 });
-        return { record, work, orderKey: this.#orderKeyOf(record), round: this.#round };
+  /** Drops the batches. */
+  clear(): void {
+    this.#unread = null;
+    for (const batch of this.#held) this.#release(batch);
+  }
+
+  #nextReady(): Task | null {
+    for (let task = this.#ready.shift(); task !== undefined; task = this.#ready.shift()) {
+      if (task.round === this.#round) return task;
+      this.end(task);
+    }
+    const openMax = this.#orderBy === "partition" ? 1 : openRecordsMax;
+    while (this.claim.openCount < openMax) {
+      const task = this.#nextTask();
+      if (task === null || task.orderKey === null) return task;
+      if (!this.#queuesByKey.has(task.orderKey)) {
+        this.#queuesByKey.set(task.orderKey, null);
+        return task;
       }
-      this.#batches.shift();
-      this.bytes -= batch.bytes;
-      if (batch.skipTo !== null) this.claim.skipTo(batch.skipTo);
+      const waiting = this.#queuesByKey.get(task.orderKey) ?? new Fifo();
+      this.#queuesByKey.set(task.orderKey, waiting);
+      waiting.push(task);
     }
     return null;
+  }
+
+  #nextTask(): Task | null {
+    const batch = this.#unread;
+    if (batch === null) return null;
+    const { value: record } = batch.records.next();
+    if (batch.records.isDone) this.#unread = null;
+    if (record === undefined) {
+      this.#release(batch); // Compaction has removed all records after the fetch offset.
+      return null;
+    }
+    batch.waiting += 1;
+    const work = this.claim.open({ offset: record.offset, nextOffset: record.offset + 1 });
+    const orderKey = this.#orderKeyOf(record);
+    return { backlog: this, batch, record, work, orderKey, round: this.#round };
+  }
+
+  #release(batch: HeldBatch): void {
+    if (!this.#held.delete(batch)) return;
+    this.bytes -= batch.bytes;
+    batch.account.bytes -= batch.bytes;
   }
 
   #orderKeyOf(record: FetchedRecord): string | null {
@@ -109,7 +143,6 @@ export class Backlog {
   #forgetIfMoved(): void {
     if (this.#round === this.claim.round) return;
     this.#round = this.claim.round;
-    this.#batches.drain();
-    this.bytes = 0;
+    this.clear();
   }
 }

@@ -1,15 +1,11 @@
-import { Notifier } from "../notifier.ts";
-import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
 import { NonRetriableError, SerializationError } from "../errors.ts";
 import type { Claim } from "../group/claim.ts";
 import type { Membership } from "../group/membership.ts";
-import { backlogShareMax } from "../limits.ts";
-import { processChannel } from "../runtime/channels.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { ProcessEvent } from "../types/diagnostics.ts";
-import type { HandlerContext } from "../types/group.ts";
 import { pause, withJitter } from "../waiting.ts";
-import { Backlog, type Task } from "./backlog.ts";
+import type { Task } from "./backlog.ts";
+import { Backlogs } from "./backlogs.ts";
+import { Dispatcher, traced } from "./dispatcher.ts";
 import type { Processor } from "./processor.ts";
 import type { RunSettings } from "./settings.ts";
 
@@ -18,30 +14,29 @@ export interface RunnerOptions<Output> extends RunSettings {
   readonly groupId: string;
   readonly membership: Membership;
   readonly processor: Processor<Output>;
-  /** The limit for all backlogs together. */
+  /** See `BacklogsOptions.bytesMax`. */
   readonly backlogBytesMax: number;
 }
 
-/**
- * Implements `consumer.run`. It takes batches from the iteration only while a handler is idle, so
- * slow handlers apply backpressure to the brokers. A partition with a large backlog is paused so
- * that it cannot use up the buffer of the others.
- */
+/** Implements `consumer.run`: it passes records to the processor, and retries those that fail. */
 export class Runner<Output> {
   readonly #options: RunnerOptions<Output>;
-  /** In round-robin order. */
-  readonly #backlogs = new Map<Claim, Backlog>();
-  readonly #demand = new Notifier();
-  #wantsBatches = false;
-  #running = 0;
+  readonly #backlogs: Backlogs;
+  readonly #dispatcher: Dispatcher<Task>;
 
   constructor(options: RunnerOptions<Output>) {
-    const { membership, processor } = options;
+    const { runtime, membership, processor, orderBy, backlogBytesMax: bytesMax } = options;
     this.#options = options;
-    membership.hasBacklog = () =>
-      [...this.#backlogs.values()].some(({ isEmpty }) => !isEmpty) || !processor.drain();
-    membership.skip = (claim, offset) => (this.#backlogs.get(claim) ?? claim).skipTo(offset);
-    membership.iteration.listen((batch) => this.#add(batch));
+    this.#backlogs = new Backlogs({ timers: runtime.timers, membership, orderBy, bytesMax });
+    this.#dispatcher = new Dispatcher({
+      concurrency: options.concurrency,
+      slice: membership.slice,
+      changes: membership.changes,
+      isOver: () => membership.iteration.isOver,
+      take: () => this.#take(),
+      start: (task) => void this.#work(task),
+    });
+    membership.hasBacklog = () => !this.#backlogs.isEmpty || !processor.drain();
   }
 
   /** See `Consumer.run`. */
@@ -49,7 +44,8 @@ export class Runner<Output> {
     const { membership, processor } = this.#options;
     try {
       await membership.join((signal) => processor.prepare(signal));
-      await Promise.all([this.#fetch(), this.#dispatch()]);
+      const dispatched = this.#dispatcher.run().finally(() => this.#backlogs.close());
+      await Promise.all([this.#backlogs.fill(), dispatched]);
     } finally {
       await membership.leave();
       await processor.close();
@@ -57,85 +53,25 @@ export class Runner<Output> {
     }
   }
 
-  async #fetch(): Promise<void> {
-    const { iteration } = this.#options.membership;
-    do await this.#demand.until(() => this.#wantsBatches || iteration.isOver);
-    while ((await iteration.next()).done !== true);
+  #take(): Task | null {
+    const { membership, processor } = this.#options;
+    if (!membership.mayDeliver || processor.isBlocked) return null;
+    const task = this.#backlogs.take();
+    // With `stopAtEnd`, the iteration ends once everything has been handled.
+    if (task === null && this.#dispatcher.running === 0) membership.iteration.wake();
+    return task;
   }
 
-  #add(batch: FetchedBatch): void {
-    const { membership, orderBy } = this.#options;
-    const claim = membership.claims.find(batch);
-    if (claim === undefined) return;
-    const backlog = this.#backlogs.get(claim) ?? new Backlog(claim, orderBy);
-    this.#backlogs.set(claim, backlog);
-    backlog.add(batch);
-    this.#wantsBatches = false;
-    membership.changes.notify();
-  }
-
-  async #dispatch(): Promise<void> {
-    const { membership, processor, concurrency } = this.#options;
-    while (!membership.iteration.isOver) {
-      const tick = membership.yieldIfDue();
-      if (tick !== null) {
-        await tick;
-        continue;
-      }
-      if (this.#running < concurrency && membership.mayDeliver && !processor.isBlocked) {
-        if (this.#beginTask()) continue;
-        this.#updateDemand();
-      }
-      await membership.changes.next();
-    }
-    this.#demand.notify();
-  }
-
-  /** Starts one task. Returns false if none is ready. */
-  #beginTask(): boolean {
-    for (const [claim, backlog] of this.#backlogs) {
-      if (claim.isRevoked) this.#backlogs.delete(claim);
-      if (claim.isRevoked || claim.assigned.pauses.has("application")) continue;
-      const task = backlog.take();
-      if (task === null) continue;
-      this.#backlogs.delete(claim);
-      this.#backlogs.set(claim, backlog);
-      void this.#work(backlog, task);
-      return true;
-    }
-    return false;
-  }
-
-  #updateDemand(): void {
-    const { membership, backlogBytesMax } = this.#options;
-    const { iteration } = membership;
-    const shareBytes = backlogBytesMax * backlogShareMax;
-    let heldBytes = 0;
-    for (const { claim, bytes, isEmpty } of this.#backlogs.values()) {
-      // Drop empty backlogs, because `#beginTask` scans them all and most partitions are idle.
-      if (isEmpty) this.#backlogs.delete(claim);
-      // Ignore partitions that the application paused, as it may need other records first.
-      if (!claim.assigned.pauses.has("application")) heldBytes += bytes;
-      if (bytes > shareBytes) iteration.pause(claim.assigned, "backlog");
-      else if (bytes <= shareBytes / 2) iteration.resume(claim.assigned, "backlog");
-    }
-    this.#wantsBatches = heldBytes < backlogBytesMax;
-    this.#demand.notify();
-    if (this.#running === 0) iteration.wake();
-  }
-
-  async #work(backlog: Backlog, task: Task): Promise<void> {
+  async #work(task: Task): Promise<void> {
     const { membership } = this.#options;
-    this.#running += 1;
     try {
       await this.#process(task);
     } catch (error) {
       membership.fail(error);
     }
-    this.#running -= 1;
-    backlog.end(task);
+    this.#backlogs.end(task);
     membership.activeWork.end(task.work);
-    membership.changes.notify();
+    this.#dispatcher.freeSlot();
   }
 
   /** Finishes the record, unless a rebalance, seek or shutdown intervenes. */
@@ -147,7 +83,8 @@ export class Runner<Output> {
       membership.activeWork.begin(work);
       try {
         const context = claim.contextOf(attempt);
-        return processor.finish(work, await this.#handle(record, context));
+        const event = { group: groupId, record, attempt };
+        return processor.finish(work, await traced(event, () => processor.handle(record, context)));
       } catch (error) {
         const isLast = attempt >= attempts || !isRetriable(error);
         const { topic, partition, offset } = record;
@@ -166,28 +103,23 @@ export class Runner<Output> {
         }
       }
       await this.#backOff(claim, attempt);
+      while (!claim.isRevoked) {
+        if (!membership.mayDeliver) await membership.changes.next();
+        else if (membership.slice.hasTime()) break;
+        else await membership.slice.ended;
+      }
     }
   }
 
-  #handle(record: FetchedRecord, context: HandlerContext): Output | Promise<Output> {
-    const { processor, groupId: group } = this.#options;
-    if (!processChannel.hasSubscribers) return processor.handle(record, context);
-    // The function is async so that `asyncEnd` is published even if the handler throws at once.
-    const handle = async (): Promise<Output> => processor.handle(record, context);
-    const event: ProcessEvent = { group, record, attempt: context.attempt };
-    return processChannel.tracePromise(() => event.wrapHandler?.(handle) ?? handle(), event);
-  }
-
-  /** Waits until the next attempt may start or the partition is revoked. */
+  /** Waits until the next attempt is due or the partition is revoked. */
   async #backOff(claim: Claim, attempt: number): Promise<void> {
-    const { runtime, membership, backoffMsFirst, backoffMsMax } = this.#options;
+    const { runtime, backoffMsFirst, backoffMsMax } = this.#options;
     const delayMs = Math.min(backoffMsFirst * 2 ** Math.min(attempt - 1, 53), backoffMsMax);
     await pause(runtime, withJitter(runtime.rng, delayMs), claim.revoked.signal).catch(
       (error: unknown) => {
         if (!claim.isRevoked) throw error;
       },
     );
-    await membership.changes.until(() => claim.isRevoked || membership.mayDeliver);
   }
 }
 

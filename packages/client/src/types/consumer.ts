@@ -111,6 +111,8 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
   readonly timestampType: "createTime" | "logAppendTime";
   /** The stored size of the batch, after compression. */
   readonly sizeBytes: number;
+  /** The size of the records after decompression, which is what the batch holds in memory. */
+  readonly uncompressedBytes: number;
 }
 
 /** Which records of transactions a consumer reads. See `ConsumerOptions`. */
@@ -150,7 +152,10 @@ export interface ConsumerOptions extends GroupOptions {
    * consumer then logs a warning and continues at the first offset that was replaced (KIP-320).
    */
   readonly outOfRange?: OutOfRangePolicy | ((missing: PartitionPosition) => OutOfRangePolicy);
-  /** The maximum bytes of fetched but unread batches. Default: 16 MiB. */
+  /**
+   * The maximum bytes of fetched but unread batches. `run` holds up to twice as much again after
+   * decompression. Default: 16 MiB.
+   */
   readonly fetchBytes?: number;
   /**
    * The consumer's rack or availability zone, like Kafka's `client.rack`. If the brokers set

@@ -85,7 +85,7 @@ export type RunResult = "busy" | "waiting" | "idle";
 /** A batch without records only moves the offset past markers and aborted records. */
 export interface InputBatch extends Iterable<InputRecord> {
   readonly nextOffset: number;
-  readonly sizeBytes: number;
+  readonly uncompressedBytes: number;
 }
 
 /** What one transaction must commit for a task. It may be sent again after an abort. */

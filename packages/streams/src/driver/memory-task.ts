@@ -160,7 +160,7 @@ export class MemoryTask {
       const records = recordsOf(topicName)
         .slice(offset, nextOffset)
         .map((stored) => consumedRecord(topic, stored));
-      task.append(topicName, Object.assign(records, { nextOffset, sizeBytes: 0 }));
+      task.append(topicName, Object.assign(records, { nextOffset, uncompressedBytes: 0 }));
       task.setAtEnd(topicName, nextOffset === endOffset);
       positions.set(topicName, nextOffset);
       hasLag ||= nextOffset < endOffset;

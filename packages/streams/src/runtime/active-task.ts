@@ -125,7 +125,7 @@ export class ActiveTask {
       const noRecords = () => [][Symbol.iterator]();
       this.#task.append(topic, {
         nextOffset: position,
-        sizeBytes: 0,
+        uncompressedBytes: 0,
         [Symbol.iterator]: noRecords,
       });
     }

@@ -12,7 +12,7 @@ export const earlyCommitBurst = 16;
 /** The backoff between the attempts to commit, or to start a task. */
 export const retryDelays = { minMs: quickRetryMs, maxMs: 1_000 } as const;
 
-/** The stored size of all queued input. Each partition gets an equal share, within bounds. */
+/** The decompressed size of all queued input. Each partition gets an equal share, within bounds. */
 export const queuedBytesMax = 64 << 20;
 export const partitionQueueBytes = { min: 64 << 10, max: 4 << 20 } as const;
 /** How long the consumer waits for space in a full queue before it pauses that partition. */

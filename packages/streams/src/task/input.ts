@@ -49,7 +49,7 @@ export class Input {
 
   append(batch: InputBatch): void {
     this.#batches.push(batch);
-    this.#queuedBytes += batch.sizeBytes;
+    this.#queuedBytes += batch.uncompressedBytes;
   }
 
   /** Returns the head, or null if the queue is empty. */
@@ -89,7 +89,7 @@ export class Input {
   #finish(batch: InputBatch): void {
     this.#batches.shift();
     this.#records = null;
-    this.#queuedBytes -= batch.sizeBytes;
+    this.#queuedBytes -= batch.uncompressedBytes;
     this.#position = Math.max(this.#position, batch.nextOffset);
   }
 

@@ -55,7 +55,10 @@ export class TaskHarness {
     });
     const nextOffset = first + rows.length;
     this.#nextOffsets.set(topic, nextOffset);
-    this.task.append(topic, Object.assign(records, { nextOffset, sizeBytes: 10 * rows.length }));
+    this.task.append(
+      topic,
+      Object.assign(records, { nextOffset, uncompressedBytes: 10 * rows.length }),
+    );
   }
 
   /** Runs the task until it is idle, or waits for something that only the test can do. */

@@ -60,7 +60,7 @@ describe("inputs", () => {
     const { offsets, counts } = await harness.commit();
     expect([offsets.get("a"), counts.processed, counts.nullValue]).toEqual([1, 1, 1]);
     expect(harness.task.hasChanges).toBe(false);
-    harness.task.append("a", Object.assign([], { nextOffset: 7, sizeBytes: 0 }));
+    harness.task.append("a", Object.assign([], { nextOffset: 7, uncompressedBytes: 0 }));
     await harness.run();
     expect(harness.task.hasChanges).toBe(true);
     expect((await harness.commit()).offsets.get("a")).toBe(7);

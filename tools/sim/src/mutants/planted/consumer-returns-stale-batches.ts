@@ -12,8 +12,8 @@ export default {
   edits: [
     {
       file: "packages/client/src/consumer/batch-iteration.ts",
-      fragment: "chunk.isStale || partition.isFinished ? null",
-      replacement: "partition.isFinished ? null",
+      fragment: "if (this.#chunks.discard(partition))",
+      replacement: "if (partition.isFinished && this.#chunks.discard(partition))",
     },
   ],
 } satisfies Mutant;

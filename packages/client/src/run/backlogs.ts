@@ -1,0 +1,154 @@
+import type { Timer, Timers } from "@sordini/base";
+import type { AssignedPartition } from "../consumer/assigned-partition.ts";
+import type { FetchedBatch } from "../consumer/record.ts";
+import { RoundRobin } from "../consumer/round-robin.ts";
+import type { Membership } from "../group/membership.ts";
+import { bufferStallMs, slowHandlersFraction } from "../limits.ts";
+import { Notifier } from "../notifier.ts";
+import { type Account, Backlog, type Task } from "./backlog.ts";
+import type { RunSettings } from "./settings.ts";
+
+export interface BacklogsOptions extends Pick<RunSettings, "orderBy"> {
+  readonly timers: Timers;
+  readonly membership: Membership;
+  /** The limit for whole decompressed batches, and also the limit for the heads of batches. */
+  readonly bytesMax: number;
+}
+
+/**
+ * Keeps records of every partition ready for the handlers of `run`, and hands them out round robin.
+ *
+ * A partition gets one batch at a time. When those fill the memory and the handlers are slow, the
+ * other partitions get only the head of a batch. For example, 16 of 1,000 partitions hold a batch
+ * of 1 MiB, and each of the others holds 16 KiB of records (docs/design/sdk-dispatch.md).
+ */
+export class Backlogs {
+  readonly #options: BacklogsOptions;
+  readonly #backlogs = new Map<AssignedPartition, Backlog>();
+  /** The backlogs that may have a task. */
+  readonly #ready = new RoundRobin<Backlog>();
+  readonly #whole: Account = { bytes: 0 };
+  readonly #heads: Account = { bytes: 0 };
+  readonly #demand = new Notifier();
+  /** Measures the handlers' progress for as long as the memory for whole batches is full. */
+  #timer: Timer | null = null;
+  #startedBytes = 0;
+  #isSlow = false;
+
+  constructor(options: BacklogsOptions) {
+    this.#options = options;
+    options.membership.iteration.listen({
+      onTaken: (batch) => this.#add(batch),
+      onChanged: (partition) => {
+        const backlog = this.#backlogs.get(partition);
+        if (backlog !== undefined) this.#wake(backlog);
+      },
+    });
+  }
+
+  get isEmpty(): boolean {
+    for (const { isEmpty } of this.#backlogs.values()) if (!isEmpty) return false;
+    return true;
+  }
+
+  /** Takes batches until the iteration is over. Rejects with the iteration's failure. */
+  async fill(): Promise<void> {
+    const { iteration } = this.#options.membership;
+    do {
+      while (!this.#wantsBatch && !iteration.isOver) await this.#demand.next();
+    } while ((await iteration.next()).done !== true);
+  }
+
+  /** Lets `fill` end. Call it when the iteration is over. */
+  close(): void {
+    this.#timer?.cancel();
+    this.#demand.notify();
+  }
+
+  /** Returns the next task that may start, or null. Throws CORRUPT_MESSAGE for a corrupt batch. */
+  take(): Task | null {
+    let task: Task | null = null;
+    while (task === null && !this.#ready.isEmpty) {
+      task = this.#takeFrom(this.#ready.shift() as Backlog);
+    }
+    if (this.#wantsBatch) this.#demand.notify();
+    return task;
+  }
+
+  end(task: Task): void {
+    task.backlog.end(task);
+    this.#ready.add(task.backlog);
+  }
+
+  get #isFull(): boolean {
+    return this.#whole.bytes >= this.#options.bytesMax;
+  }
+
+  get #shareBytes(): number {
+    return this.#options.bytesMax / this.#options.membership.iteration.partitionCount;
+  }
+
+  get #wantsBatch(): boolean {
+    if (!this.#isFull) return true;
+    // A head has at least one record, so large records can exceed the sum of the shares.
+    return this.#isSlow && (this.#heads.bytes < this.#options.bytesMax || this.#ready.isEmpty);
+  }
+
+  #takeFrom(backlog: Backlog): Task | null {
+    const { membership, bytesMax, orderBy } = this.#options;
+    const { assigned, isRevoked } = backlog.claim;
+    if (isRevoked) {
+      backlog.clear();
+      if (this.#backlogs.get(assigned) === backlog) this.#backlogs.delete(assigned);
+      return null;
+    }
+    if (assigned.pauses.has("application")) return null;
+    const task = backlog.take();
+    // If records wait for their keys, the next batch may have other keys.
+    const wantsMore =
+      !backlog.hasUnread &&
+      (backlog.bytes < this.#shareBytes / 2 || this.#whole.bytes < bytesMax / 2);
+    if (wantsMore) membership.iteration.setBusy(assigned, false);
+    if (task === null) return null;
+    this.#startedBytes += task.batch.records.bytesPerRecord;
+    if (orderBy === "key") this.#ready.add(backlog);
+    return task;
+  }
+
+  #add(batch: FetchedBatch): void {
+    const { membership, orderBy } = this.#options;
+    const { claims, iteration } = membership;
+    const claim = claims.find(batch);
+    if (claim === undefined || iteration.isOver) return;
+    const { assigned } = claim;
+    const backlog = this.#backlogs.get(assigned) ?? new Backlog(claim, orderBy);
+    this.#backlogs.set(assigned, backlog);
+    iteration.setBusy(assigned, true);
+    if (this.#isFull) {
+      const head = batch.head(this.#shareBytes);
+      backlog.add(head, this.#heads);
+      if (head.nextOffset < batch.nextOffset) iteration.putBackRest(assigned, head.nextOffset);
+    } else {
+      backlog.add(batch, this.#whole);
+      if (this.#isFull && this.#timer === null) this.#measure();
+    }
+    this.#wake(backlog);
+  }
+
+  #wake(backlog: Backlog): void {
+    this.#ready.add(backlog);
+    this.#options.membership.changes.notify();
+  }
+
+  /** Quick handlers soon free the memory, and would only lose time by decompressing twice. */
+  #measure(): void {
+    const { timers, bytesMax } = this.#options;
+    this.#startedBytes = 0;
+    this.#timer = timers.after(bufferStallMs, () => {
+      this.#timer = null;
+      this.#isSlow = this.#isFull && this.#startedBytes < bytesMax * slowHandlersFraction;
+      if (this.#isFull) this.#measure();
+      this.#demand.notify();
+    });
+  }
+}

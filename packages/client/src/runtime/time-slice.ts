@@ -1,0 +1,46 @@
+import { type Millis, timeSliceMs } from "@sordini/base";
+import type { Runtime } from "./runtime.ts";
+
+/**
+ * After a tick of this length, the work pauses for one slice. An overdue request needs several
+ * ticks to get from its timer to the socket, and must not wait for another long handler in each.
+ */
+const longTickMs = 100;
+
+/**
+ * Limits the work of one event-loop tick. Delivering buffered records involves no I/O, so it could
+ * starve heartbeats, commits and fetches. Use it as `while (!slice.hasTime()) await slice.ended`.
+ */
+export class TimeSlice {
+  /** Resolves when the event loop has run, and another slice may begin. */
+  ended: Promise<void> = Promise.resolve();
+  readonly #runtime: Pick<Runtime, "clock" | "timers">;
+  #endMs: Millis | null = null;
+
+  constructor(runtime: Pick<Runtime, "clock" | "timers">) {
+    this.#runtime = runtime;
+  }
+
+  /** Returns true if more work may start. The first call in a tick begins the slice. */
+  hasTime(): boolean {
+    const nowMs = this.#runtime.clock.monotonicMs();
+    if (this.#endMs !== null) return nowMs < this.#endMs;
+    this.#begin(nowMs);
+    return true;
+  }
+
+  #begin(nowMs: Millis): void {
+    const { clock, timers } = this.#runtime;
+    this.#endMs = nowMs + timeSliceMs;
+    this.ended = new Promise((resolve) => {
+      const end = (): void => {
+        this.#endMs = null;
+        resolve();
+      };
+      timers.soon(() => {
+        if (clock.monotonicMs() - nowMs < longTickMs) end();
+        else timers.after(timeSliceMs, () => timers.soon(end));
+      });
+    });
+  }
+}
