@@ -156,7 +156,8 @@ describe("a client that has worked", () => {
     await producer.send(topic, { value: "x" });
     const values: string[] = [];
     for (const options of [{}, { group: topic }]) {
-      void collect(client.consumer({ ...options, from: "earliest" }).subscribe(topic), values);
+      const consumer = client.consumer({ ...options, from: "earliest" });
+      void failureOf(collect(consumer.subscribe(topic), values));
     }
     await expect.poll(() => values, eventually).toEqual(["x", "x"]);
     state.secret = sealed;
