@@ -68,7 +68,7 @@ export function sdkPage(): string {
     Events: ["./types/event-admin.ts", "./types/batch-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],
     "Dead letters": ["./redrive/redrive.ts", "./run/dead-letters.ts", "./types/redrive.ts"],
-    Errors: ["./errors.ts"],
+    Errors: ["./errors.ts", "./fatal-errors.ts"],
   });
 }
 

@@ -97,8 +97,8 @@ export class ConnectionError extends SordiniError {
 }
 
 /**
- * A connection could not be secured with TLS, or its login failed. The message names the fix. Only a
- * client that has never worked gets this error. Any other retries as for an unreachable broker,
+ * A connection could not be secured with TLS, or its login failed. The message names the fix. Only
+ * a client that has never worked gets this error. Any other retries as for an unreachable broker,
  * because a broker may be in the middle of changing a certificate or a password.
  */
 export class AuthenticationError extends SordiniError {

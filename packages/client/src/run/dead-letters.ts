@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { deadLetterHeaders, deadLetterPrefix } from "@sordini/model";
-import { Backoff } from "../backoff.ts";
+import { retryCall, type RetryPolicy } from "../backoff.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
 import { isFatal } from "../fatal-errors.ts";
@@ -80,18 +80,14 @@ export class DeadLetters {
   }
 
   /** Closing the producer ends the retries, because CLIENT_CLOSED is fatal. */
-  async #sendWithRetries(producer: Producer, letter: OutgoingRecord): Promise<unknown> {
+  #sendWithRetries(producer: Producer, letter: OutgoingRecord): Promise<unknown> {
     const { runtime, topic, groupId: group } = this.#options;
-    const backoff = new Backoff({ runtime });
-    for (;;) {
-      try {
-        return await producer.send(topic, letter);
-      } catch (err) {
-        if (isFatal(err) || isUnknownTopic(err as SordiniError)) throw err;
-        runtime.log?.warn({ group, topic, err }, "Could not write a dead letter");
-      }
-      await backoff.pause();
-    }
+    const policy: RetryPolicy = {
+      timeoutMs: Infinity,
+      isRetried: (error) => !isFatal(error) && !isUnknownTopic(error),
+      onRetry: (err) => runtime.log?.warn({ group, topic, err }, "Could not write a dead letter"),
+    };
+    return retryCall({ runtime }, policy, () => producer.send(topic, letter));
   }
 
   async #explained(problem: string, action: Promise<unknown>): Promise<void> {

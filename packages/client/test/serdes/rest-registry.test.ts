@@ -34,7 +34,7 @@ test("a registry needs neither GUIDs nor any other optional field", async () => 
   await expect(registry.clearMode("")).rejects.toHaveProperty("code", "INVALID_SUBJECT");
 });
 
-test("a busy registry is retried with a fresh token, and so is a login that has worked", async () => {
+test("a busy registry is retried with a fresh token, as is a login that has worked", async () => {
   const statuses = [401, 503, 429, 200, 401];
   let count = 0;
   const respond: Respond = ({ headers }) => [statuses.shift() ?? 200, [headers.authorization]];

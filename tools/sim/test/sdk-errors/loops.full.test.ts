@@ -237,7 +237,7 @@ test.each([
   },
 );
 
-test("with slow responses, long jobs keep their locks through an error, and others start", async () => {
+test("with slow responses, long jobs keep locks after an error, and others start", async () => {
   const endless: Loop = ({ sdk }, { seen }) =>
     sdk
       .queue(orders, { group: "g" })
