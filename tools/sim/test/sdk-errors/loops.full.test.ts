@@ -93,7 +93,7 @@ async function setUp(loop: Loop, options: ConstructorParameters<typeof FaultyCli
   const until = async (condition: () => boolean) => {
     for (let ms = 0; ms < 300_000 && !condition() && !state.ended; ms += 250) await pass(250);
     if (state.ended) throw state.ended;
-    expect(condition(), client.warnings.slice(-5).join("\n")).toBe(true);
+    if (!condition()) throw new Error(`The loop is stuck: ${client.warnings.slice(-5).join()}`);
   };
   const settle = async (action: Promise<unknown>) => {
     let isDone = false;
@@ -142,8 +142,10 @@ describe.each(loops)("$name", ({ loop, isExact, isKafka3 = false, api }) => {
     await pass(3_000);
     await roundTrip();
     expect([...counts.keys()].map((field) => field.split(".")[0])).toContain(api);
-    if (kind !== "a retriable code") expect(client.warnings.join()).toContain("unexpected error");
-    if (isExact) expect(repeats()).toBe(0);
+    expect(client.warnings.join()).toContain(
+      kind === "a retriable code" ? "is blocked" : "unexpected error",
+    );
+    expect(repeats()).toBeLessThanOrEqual(isExact ? 0 : Infinity);
   });
 
   test("ends when it loses a permission", async () => {
@@ -190,7 +192,7 @@ test.each(loops.filter(({ isKafka3 }) => !isKafka3))(
       client.connectError = null;
       await roundTrip();
     }
-    if (isExact) expect(repeats()).toBe(0);
+    expect(repeats()).toBeLessThanOrEqual(isExact ? 0 : Infinity);
   },
 );
 
