@@ -125,6 +125,7 @@ export const groupOptionNames: readonly (keyof GroupOptions)[] = [
   "instanceId",
   "assignor",
   "preferredPartitions",
+  "startAt",
   "autoCommitMs",
   "maxProcessingMs",
   "sessionTimeoutMs",

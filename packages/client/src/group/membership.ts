@@ -108,7 +108,8 @@ export class Membership {
       ...options,
       iteration: this.iteration,
       starts: this.#starts,
-      keepsWork: group.autoCommitMs !== false && options.transactions === undefined,
+      keepsWork:
+        group.autoCommitMs !== false && options.transactions === undefined && !group.startAt,
       commits: options.transactions ?? commits,
       activeWork: this.activeWork,
       hooks: this.#hooks,

@@ -24,6 +24,7 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
     group: is.string,
     instanceId: is.string,
     preferredPartitions: is.callback,
+    startAt: is.callback,
   });
   checkTypes(options, { groupProtocol: is.oneOf(["consumer", "classic"]) });
   checkTypes(options, { assignor: is.oneOf(["uniform", "range", "copartitioned"]) });

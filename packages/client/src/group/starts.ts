@@ -12,10 +12,13 @@ import { throwIfFatal } from "../fatal-errors.ts";
 import { abortable } from "../waiting.ts";
 import { Claim, type GroupPartition } from "./claim.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
+import type { GroupSettings } from "./settings.ts";
+import { applyStartAt } from "./start-at.ts";
 import type { Subscription } from "./subscription.ts";
 
 export interface StartsOptions {
   readonly groupId: string;
+  readonly group: GroupSettings;
   readonly settings: ConsumerSettings;
   readonly subscription: Subscription;
 }
@@ -96,7 +99,7 @@ export class Starts {
       leaderEpoch: each.leaderEpoch,
       epochs: each.epochs,
     }));
-    await findStarts(context, wanted, {
+    await findStarts(context, await applyStartAt(context, this.#options.group, wanted), {
       stopAtEnd: settings.stopAtEnd,
       outOfRange: settings.outOfRange,
       onFound: (found) => {

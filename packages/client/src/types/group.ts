@@ -62,6 +62,16 @@ export interface GroupOptions {
    */
   readonly sessionTimeoutMs?: number;
   /**
+   * Returns the offset at which to start a newly assigned partition, for offsets that you store in
+   * a database. It overrides the committed offset and `from`, unless it returns undefined.
+   *
+   * A call that throws or exceeds `maxProcessingMs` is reported to `onWaiting` and retried, without
+   * delaying rebalances. Throw a `NonRetriableError` to end the consumer instead.
+   */
+  readonly startAt?: (
+    partition: TopicPartition,
+  ) => number | undefined | Promise<number | undefined>;
+  /**
    * Called before the first record of newly assigned partitions. You can `seek` here. A loop
    * processes no records while this hook runs.
    */

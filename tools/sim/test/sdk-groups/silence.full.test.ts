@@ -93,6 +93,7 @@ describe("after a block beyond the session timeout", () => {
     ["a handler may have obeyed its signal", { isLate: true, readsSignal: true }, "0112"],
     ["a handler may have obeyed onLost", { isLate: true, options: { onLost() {} } }, "0112"],
     ["manual commits keep nothing", { options: { autoCommitMs: false } }, "01012"],
+    ["startAt decides instead", { options: { startAt: () => 0 } }, "01012"],
     ["transactions keep nothing", { runOptions: { transactionalId: "t" } }, "01012"],
   ])("%s", (_, { options, runOptions, isLate, readsSignal }, expected) =>
     withCluster(1, async (fixture) => {

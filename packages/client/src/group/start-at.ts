@@ -1,0 +1,58 @@
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { partitionName } from "../cluster/topic-partitions.ts";
+import { NonRetriableError, SordiniError } from "../errors.ts";
+import { warnIfUnexpected } from "../fatal-errors.ts";
+import { formatValue, invalid } from "../options.ts";
+import type { StartPosition } from "../types/consumer.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import { abortable, inSeconds, within } from "../waiting.ts";
+import type { GroupSettings } from "./settings.ts";
+
+/**
+ * Replaces the group's start positions with those from the `startAt` option. A partition whose call
+ * fails is reported and left out, so that the caller retries it and the others can start.
+ */
+export async function applyStartAt<Start extends TopicPartition & { readonly from: StartPosition }>(
+  context: LeadersContext,
+  { startAt, maxProcessingMs }: GroupSettings,
+  starts: readonly Start[],
+): Promise<readonly Start[]> {
+  if (startAt === undefined) return starts;
+  const { runtime, signal } = context;
+  const call = async ({ topic, partition }: Start) => {
+    const result = abortable(Promise.resolve(startAt({ topic, partition })), signal);
+    if (await within(runtime, result, maxProcessingMs)) return result;
+    throw new Error(`it did not return within ${inSeconds(maxProcessingMs)} (maxProcessingMs)`);
+  };
+  const results = starts.map((start) =>
+    call(start).then(
+      (offset) => [withOffset(start, offset)],
+      (cause: unknown) => {
+        if (signal?.aborted || cause instanceof NonRetriableError) throw cause;
+        report(context, start, cause);
+        return [];
+      },
+    ),
+  );
+  return (await Promise.all(results)).flat();
+}
+
+function withOffset<Start extends TopicPartition>(start: Start, offset: number | undefined): Start {
+  if (offset === undefined) return start;
+  if (!Number.isSafeInteger(offset) || offset < 0) {
+    throw invalid(
+      `startAt must return a non-negative integer or undefined, got ${formatValue(offset)} for ` +
+        `${partitionName(start)}. Convert a string or a bigint with Number().`,
+    );
+  }
+  // The group's leader epochs describe the records before its own offset, and not this one.
+  return { ...start, from: offset, leaderEpoch: -1, epochs: [] };
+}
+
+function report({ runtime, wait }: LeadersContext, failed: TopicPartition, cause: unknown): void {
+  const { topic, partition } = failed;
+  const message = `startAt failed for ${partitionName(failed)}: ${String(cause)}`;
+  const error = new SordiniError("UNKNOWN_SERVER_ERROR", message, { topic, partition, cause });
+  warnIfUnexpected(runtime, error);
+  wait?.failed(error);
+}
