@@ -171,6 +171,9 @@ export const batchSliceMs = 100;
 
 export const transactionTimeoutMsDefault = 60_000;
 export const commitIntervalMsDefault = 100;
+
+/** The size of a batch in `runBatches`, which is the default of Kafka's `max.poll.records`. */
+export const maxRecordsDefault = 500;
 /** Handlers pause while this much of their output is waiting for a transaction. */
 export const heldOutputBytesMax = 8 << 20;
 /** The estimated memory of a waiting record, apart from its key, value and headers. */

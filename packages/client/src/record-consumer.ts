@@ -26,7 +26,7 @@ import { deadLetterOptions, DeadLetters } from "./run/dead-letters.ts";
 import { ExactlyOnce } from "./run/exactly-once.ts";
 import { AtLeastOnce } from "./run/processor.ts";
 import { Runner } from "./run/runner.ts";
-import { exactlyOnceSettings, runSettings } from "./run/settings.ts";
+import { batchRunSettings, exactlyOnceSettings, runSettings } from "./run/settings.ts";
 import { type GroupOffsets, groupOffsetsOf, type OffsetSource } from "./transactions/offsets.ts";
 import type { TransactionalRecordProducer } from "./transactions/producer.ts";
 import { isTransactional, type TransactionalSettings } from "./transactions/settings.ts";
@@ -41,10 +41,12 @@ import type {
   StartPosition,
 } from "./types/consumer.ts";
 import type {
+  BatchRunOptions,
   ConsumerOffset,
   Handler,
   MemberIdentity,
   OffsetToCommit,
+  PartitionRecords,
   RunOptions,
   TransactionalHandler,
 } from "./types/group.ts";
@@ -124,12 +126,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     const { runtime, settings, newProducer } = this.#context;
     const group = this.#groupFor("run");
     this.#throwIfBusy();
-    if (typeof handler !== "function") {
-      const example = 'run("orders", (record) => { ... })';
-      throw invalid(
-        `The handler must be a function, got ${formatValue(handler)}. Example: ${example}`,
-      );
-    }
+    checkHandler(handler, 'run("orders", (record) => { ... })');
     const config = runSettings(options);
     const subscription = new Subscription(listOf(topics));
     const { signal } = options;
@@ -155,10 +152,35 @@ export class RecordConsumer implements Consumer, OffsetSource {
       return new Runner({ ...runner, membership: processor.membership, processor }).run();
     }
     const processor = new AtLeastOnce(
-      handler as unknown as Handler<FetchedRecord>,
+      (record, context) => (handler as unknown as Handler<FetchedRecord>)(record, context),
       deadLetters && { queue: deadLetters, producer: newProducer(deadLetterOptions) },
     );
     return new Runner({ ...runner, membership: this.#join(member).membership, processor }).run();
+  }
+
+  async runBatches<const S extends Topic | RegExp>(
+    topics: Sources<S>,
+    handler: Handler<PartitionRecords<RecordsOf<S>>>,
+    options: BatchRunOptions = {},
+  ): Promise<void> {
+    const { runtime, settings } = this.#context;
+    const group = this.#groupFor("runBatches");
+    this.#throwIfBusy();
+    checkHandler(handler, 'runBatches("orders", ({ records }) => { ... })');
+    const config = { ...batchRunSettings(options), backlogBytesMax: settings.fetchBytes };
+    const processor = new AtLeastOnce((first, context, batch = [first]) => {
+      const nextOffset = (batch.at(-1) ?? first).offset + 1;
+      // Each attempt gets a copy, because a handler that fails may have spliced the array.
+      const records = [...batch] as unknown as RecordsOf<S>[];
+      return handler(
+        { topic: first.topic, partition: first.partition, records, nextOffset },
+        context,
+      );
+    }, null);
+    const subscription = new Subscription(listOf(topics));
+    const { signal } = options;
+    const { membership } = this.#join({ group, subscription, signal, isLoop: false });
+    return new Runner({ ...config, runtime, groupId: group.group, membership, processor }).run();
   }
 
   get assignment(): readonly TopicPartition[] {
@@ -345,6 +367,11 @@ export class RecordConsumer implements Consumer, OffsetSource {
     const message = `${topic}-${partition} is not assigned to this consumer`;
     throw new SordiniError("INVALID_REQUEST", message, { topic, partition });
   }
+}
+
+function checkHandler(handler: unknown, example: string): void {
+  if (typeof handler === "function") return;
+  throw invalid(`The handler must be a function, got ${formatValue(handler)}. Example: ${example}`);
 }
 
 function listOf(sources: Sources<Source | RegExp>): readonly (Source | RegExp)[] {

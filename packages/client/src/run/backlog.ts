@@ -32,6 +32,8 @@ export class Backlog {
   readonly claim: Claim;
   readonly topic: string;
   isQueued = false;
+  /** Set while `Backlogs.gather` takes the records of each batch as it is added. */
+  onAdded: (() => void) | null = null;
   /** The size of the batches that have records which have not started. */
   bytes = 0;
   readonly #orderBy: RunSettings["orderBy"];
@@ -77,6 +79,17 @@ export class Backlog {
     task.batch.waiting -= 1;
     if (task.batch.waiting === 0 && task.batch !== this.#unread) this.#release(task.batch);
     return task;
+  }
+
+  /** Makes the next record part of the partition's only task. Returns null if none is held. */
+  extend({ work, round }: Task): { readonly record: FetchedRecord; readonly bytes: number } | null {
+    const batch = this.#unread;
+    if (batch === null || round !== this.claim.round) return null;
+    const { value: record } = batch.records.next();
+    if (batch.records.isDone) this.clear();
+    if (record === undefined) return null;
+    work.nextOffset = record.offset + 1;
+    return { record, bytes: batch.records.bytesPerRecord };
   }
 
   /** Unblocks the next task with the same order key. */

@@ -1,6 +1,6 @@
 import type { Timer, Timers } from "@sordini/base";
 import type { AssignedPartition } from "../consumer/assigned-partition.ts";
-import type { FetchedBatch } from "../consumer/record.ts";
+import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
 import { RoundRobin } from "../consumer/round-robin.ts";
 import type { Membership } from "../group/membership.ts";
 import { bufferStallMs, slowHandlersFraction } from "../limits.ts";
@@ -75,6 +75,37 @@ export class Backlogs {
     return task;
   }
 
+  /**
+   * Extends a task with the fetched records that follow it, and returns all of its records. It
+   * stops at a limit, or after an event-loop tick in which `fill` has added nothing.
+   */
+  async gather(task: Task, max: { records: number; bytes: number }): Promise<FetchedRecord[]> {
+    const { timers, membership } = this.#options;
+    const { backlog } = task;
+    const records = [task.record];
+    let bytes = task.batch.records.bytesPerRecord;
+    const wantsMore = () => records.length < max.records && bytes < max.bytes;
+    backlog.onAdded = () => {
+      while (wantsMore()) {
+        const next = backlog.extend(task);
+        if (next === null) break;
+        records.push(next.record);
+        bytes += next.bytes;
+        this.#startedBytes += next.bytes;
+      }
+      if (!backlog.hasUnread) membership.iteration.setBusy(backlog.claim.assigned, false);
+      this.#demand.notify();
+    };
+    backlog.onAdded();
+    let countBefore = 0;
+    while (wantsMore() && records.length > countBefore) {
+      countBefore = records.length;
+      await new Promise<void>((resolve) => timers.soon(resolve));
+    }
+    backlog.onAdded = null;
+    return records;
+  }
+
   end(task: Task): void {
     task.backlog.end(task);
     this.#ready.add(task.backlog);
@@ -132,6 +163,7 @@ export class Backlogs {
       backlog.add(batch, this.#whole);
       if (this.#isFull && this.#timer === null) this.#measure();
     }
+    backlog.onAdded?.();
     this.#wake(backlog);
   }
 

@@ -1,6 +1,6 @@
 import type { FetchedRecord } from "../consumer/record.ts";
 import type { Work } from "../group/claim.ts";
-import type { Handler, HandlerContext } from "../types/group.ts";
+import type { HandlerContext } from "../types/group.ts";
 import type { Producer } from "../types/producer.ts";
 import type { DeadLetters, HandlerFailure } from "./dead-letters.ts";
 
@@ -11,8 +11,12 @@ import type { DeadLetters, HandlerFailure } from "./dead-letters.ts";
 export interface Processor<Output> {
   /** Runs before the member joins its group, so that `run` fails at once if it cannot work. */
   prepare(signal: AbortSignal | undefined): Promise<void>;
-  /** Makes one attempt at the record. */
-  handle(record: FetchedRecord, context: HandlerContext): Output | Promise<Output>;
+  /** Makes one attempt at the record or, in `runBatches`, at the batch that starts with it. */
+  handle(
+    record: FetchedRecord,
+    context: HandlerContext,
+    batch?: readonly FetchedRecord[],
+  ): Output | Promise<Output>;
   /** Sends a record that has failed its last attempt to the dead-letter topic. */
   deadLetter(record: FetchedRecord, failure: HandlerFailure): Output | Promise<Output>;
   /** Marks the record as processed, so that its offset and its output can be committed. */
@@ -30,14 +34,14 @@ export interface Processor<Output> {
 /** A record is finished when its handler returns, and the member commits its offset later. */
 export class AtLeastOnce implements Processor<unknown> {
   readonly isBlocked = false;
-  readonly handle: Handler<FetchedRecord>;
+  readonly handle: Processor<unknown>["handle"];
   readonly #deadLetters: { readonly queue: DeadLetters; readonly producer: Producer } | null;
 
   constructor(
-    handler: Handler<FetchedRecord>,
+    handle: Processor<unknown>["handle"],
     deadLetters: { readonly queue: DeadLetters; readonly producer: Producer } | null,
   ) {
-    this.handle = (record, context) => handler(record, context);
+    this.handle = handle;
     this.#deadLetters = deadLetters;
   }
 

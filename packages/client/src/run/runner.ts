@@ -1,3 +1,4 @@
+import type { FetchedRecord } from "../consumer/record.ts";
 import { NonRetriableError, SerializationError } from "../errors.ts";
 import type { Claim } from "../group/claim.ts";
 import type { Membership } from "../group/membership.ts";
@@ -16,6 +17,8 @@ export interface RunnerOptions<Output> extends RunSettings {
   readonly processor: Processor<Output>;
   /** See `BacklogsOptions.bytesMax`. */
   readonly backlogBytesMax: number;
+  /** Set for `runBatches`, in which one task covers up to this many records. */
+  readonly maxRecords?: number;
 }
 
 /** Implements `consumer.run`: it passes records to the processor, and retries those that fail. */
@@ -63,9 +66,9 @@ export class Runner<Output> {
   }
 
   async #work(task: Task): Promise<void> {
-    const { membership } = this.#options;
+    const { membership, maxRecords } = this.#options;
     try {
-      await this.#process(task);
+      await this.#process(task, maxRecords ? await this.#gather(task, maxRecords) : undefined);
     } catch (error) {
       membership.fail(error);
     }
@@ -74,8 +77,16 @@ export class Runner<Output> {
     this.#dispatcher.freeSlot();
   }
 
-  /** Finishes the record, unless a rebalance, seek or shutdown intervenes. */
-  async #process({ record, work, round }: Task): Promise<void> {
+  async #gather(task: Task, records: number): Promise<FetchedRecord[]> {
+    const { membership, backlogBytesMax, concurrency } = this.#options;
+    const bytes = backlogBytesMax / concurrency;
+    const batch = await this.#backlogs.gather(task, { records, bytes });
+    await membership.changes.until(() => task.work.claim.isRevoked || membership.mayDeliver);
+    return batch;
+  }
+
+  /** Finishes the record or its batch, unless a rebalance, seek or shutdown intervenes. */
+  async #process({ record, work, round }: Task, batch?: FetchedRecord[]): Promise<void> {
     const { runtime, groupId, membership, processor, attempts, deadLetter, onError } =
       this.#options;
     const { claim } = work;
@@ -84,7 +95,8 @@ export class Runner<Output> {
       try {
         const context = claim.contextOf(attempt);
         const event = { group: groupId, record, attempt };
-        return processor.finish(work, await traced(event, () => processor.handle(record, context)));
+        const handle = () => processor.handle(record, context, batch);
+        return processor.finish(work, await traced(event, handle));
       } catch (error) {
         const isLast = attempt >= attempts || !isRetriable(error);
         const { topic, partition, offset } = record;

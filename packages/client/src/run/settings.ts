@@ -1,4 +1,4 @@
-import { backoffMsDefault, commitIntervalMsDefault } from "../limits.ts";
+import { backoffMsDefault, commitIntervalMsDefault, maxRecordsDefault } from "../limits.ts";
 import * as is from "../option-schemas.ts";
 import {
   checkNumbers,
@@ -14,7 +14,12 @@ import {
   type TransactionalSettings,
   transactionalSettings,
 } from "../transactions/settings.ts";
-import type { RetryOptions, RunOptions, TransactionalRunOptions } from "../types/group.ts";
+import type {
+  BatchRunOptions,
+  RetryOptions,
+  RunOptions,
+  TransactionalRunOptions,
+} from "../types/group.ts";
 
 export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "orderBy">> {
   readonly deadLetter: string | undefined;
@@ -57,6 +62,17 @@ export function runSettings(
   checkNumbers({ backoffMs: backoffMsFirst }, { backoffMs: 0 });
   checkNumbers({ backoffMs: backoffMsMax }, { backoffMs: backoffMsFirst });
   return { concurrency, orderBy, attempts, backoffMsFirst, backoffMsMax, deadLetter, onError };
+}
+
+/** Validates the options of `runBatches` and applies defaults. Throws INVALID_CONFIG. */
+export function batchRunSettings(
+  options: BatchRunOptions,
+): RunSettings & { readonly maxRecords: number } {
+  const known = ["maxRecords", "concurrency", "retry", "onError", "signal"];
+  checkOptionNames(options, { subject: "runBatches", known });
+  const { maxRecords = maxRecordsDefault, ...shared } = options;
+  checkNumbers({ maxRecords }, { maxRecords: 1 });
+  return { ...runSettings(shared), maxRecords };
 }
 
 /** Validates the options that `run` has with a `transactionalId`. Throws INVALID_CONFIG. */

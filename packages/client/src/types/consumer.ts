@@ -1,9 +1,11 @@
 import type {
+  BatchRunOptions,
   ConsumerOffset,
   GroupOptions,
   Handler,
   MemberIdentity,
   OffsetToCommit,
+  PartitionRecords,
   RunOptions,
   TransactionalHandler,
   TransactionalRunOptions,
@@ -276,6 +278,20 @@ export interface Consumer extends AsyncDisposable {
     topics: Sources<S>,
     handler: Handler<RecordsOf<S>>,
     options?: RunOptions,
+  ): Promise<void>;
+
+  /**
+   * Like `run`, but calls `handler` with many records of one partition, for example to write them
+   * in one database transaction. A batch has the records that are already fetched, however they
+   * were produced, and never waits for more. It is finished or retried as a whole, before the
+   * partition's next one starts. There are no dead letters, because an error names no record.
+   *
+   * @example await consumer.runBatches("orders", ({ records }) => insertAll(records));
+   */
+  runBatches<const S extends Topic | RegExp>(
+    topics: Sources<S>,
+    handler: Handler<PartitionRecords<RecordsOf<S>>>,
+    options?: BatchRunOptions,
   ): Promise<void>;
 
   /**

@@ -44,7 +44,10 @@ export interface SendEvent {
  */
 export interface ProcessEvent {
   readonly group: string;
-  /** Reading its `key` or `value` throws if the topic's serde rejects the bytes. */
+  /**
+   * Reading its `key` or `value` throws if the topic's serde rejects the bytes. For `runBatches`,
+   * this is the first record of the batch.
+   */
   readonly record: ConsumedRecord<unknown, unknown>;
   /** The attempt number, starting at 1. */
   readonly attempt: number;

@@ -158,6 +158,23 @@ export interface RunOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** Options for `consumer.runBatches()`. `onError` gets the offset of the batch's first record. */
+export interface BatchRunOptions extends Omit<RunOptions, "orderBy" | "deadLetter"> {
+  /**
+   * The maximum number of records in a batch. Default: 500. A batch also ends when it reaches the
+   * consumer's `fetchBytes` divided by `concurrency`.
+   */
+  readonly maxRecords?: number;
+}
+
+/** The batch that `consumer.runBatches()` passes to its handler. */
+export interface PartitionRecords<R> extends TopicPartition {
+  /** At least one record, in order. Transactions and compaction leave gaps between offsets. */
+  readonly records: readonly R[];
+  /** The offset after the last record. Store it with the results, and return it from `startAt`. */
+  readonly nextOffset: number;
+}
+
 /** The options of `consumer.run()` that process each record exactly once. */
 export interface TransactionalRunOptions extends RunOptions, TransactionOptions {
   /**

@@ -7,8 +7,12 @@ test(
   withCluster(2, async (fixture) => {
     await fixture.send(6);
     const read = async (...offsets: number[]) => {
-      await fixture.reader({ stopAtEnd: true, startAt: ({ partition }) => offsets[partition] }).ended;
-      return fixture.seen.splice(0).map(Number).toSorted((a, b) => a - b);
+      await fixture.reader({ stopAtEnd: true, startAt: ({ partition }) => offsets[partition] })
+        .ended;
+      return fixture.seen
+        .splice(0)
+        .map(Number)
+        .toSorted((a, b) => a - b);
     };
     expect(await read(2)).toEqual([1, 3, 4, 5]);
     expect(await read(1)).toEqual([2, 4]);
@@ -47,6 +51,8 @@ test(
     const { ended } = fixture.reader({ startAt: () => "7" as never });
     await expect(ended).rejects.toThrow("Convert a string or a bigint with Number()");
     const error = new NonRetriableError("the table is missing");
-    await expect(fixture.reader({ startAt: () => Promise.reject(error) }).ended).rejects.toBe(error);
+    await expect(fixture.reader({ startAt: () => Promise.reject(error) }).ended).rejects.toBe(
+      error,
+    );
   }),
 );
