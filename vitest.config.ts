@@ -30,7 +30,7 @@ const projects = [
   {
     name: "unit",
     include: [`${testDirectories}/*.test.ts`],
-    exclude: ["tools/sim/**", "**/*.{cluster,docker,packed,timers}.test.ts"],
+    exclude: ["tools/sim/**", "**/*.{cluster,docker,packed,postgres,timers}.test.ts"],
   },
   // These unit tests count all fake timers. Each file has its own process, because a connection
   // that an earlier file has closed may still start a timer.
@@ -54,10 +54,15 @@ const projects = [
   },
 ];
 
-/** These tests need a container engine or Prometheus, so each project is a mode of its own. */
+/** These tests need containers, Prometheus or PostgreSQL, so each project is a mode of its own. */
 export const externalProjects = [
   { name: "docker", include: ["tools/*/test/**/*.docker.test.ts"], fileParallelism: false },
   { name: "monitoring", include: ["scripts/monitoring/*.test.ts"] },
+  {
+    name: "postgres",
+    include: ["examples/*/test/**/*.postgres.test.ts"],
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+  },
 ];
 
 // `vitest run` runs the quick tier, and `vitest run --mode MODE` selects other tests. Vitest's
@@ -69,7 +74,9 @@ export default defineConfig(({ mode }) => {
   if (mode === "kafka") return kafkaConfig();
   const project = externalProjects.find(({ name }) => name === mode);
   if (project === undefined) {
-    throw new Error(`Unknown mode "${mode}". Use full, nightly, kafka, docker or monitoring.`);
+    throw new Error(
+      `Unknown mode "${mode}". Use full, nightly, kafka, docker, monitoring or postgres.`,
+    );
   }
   // The first run pulls the base images and builds ours.
   const timeouts = { testTimeout: 900_000, hookTimeout: 900_000 };

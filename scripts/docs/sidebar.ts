@@ -18,6 +18,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Typed topics": "sdk/typed-topics",
     "Avro, Protobuf and JSON Schema": "sdk/schemas",
     "Job queues": "sdk/queues",
+    "PostgreSQL and the outbox": "integrations/postgres",
     "Retries and dead letters": "sdk/dead-letters",
     "Errors that end a service": "sdk/errors",
     "Logging and tracing": "sdk/observability",

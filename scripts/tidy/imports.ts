@@ -236,7 +236,10 @@ export function dependenciesAreDeclared(repository: Repository): string[] {
       );
     const unused = [
       ...runtime.filter((name) => !usedBy(false).has(name)),
-      ...Object.keys(devDependencies).filter((name) => !usedBy(true).has(name)),
+      // An import of `pg` also uses `@types/pg`.
+      ...Object.keys(devDependencies).filter(
+        (name) => !usedBy(true).has(name.replace(/^@types\//, "")),
+      ),
     ];
     return [
       ...undeclared.map((use) => `${locationOf(use)}: ${use.specifier} is not declared`),

@@ -12,6 +12,7 @@ const parts: Readonly<Record<string, readonly Step[]>> = {
     { command: "npx vitest run --mode nightly" },
     { command: "npm run task fuzz -- --runs 1000000" },
     { command: "npm run task test:monitoring" },
+    { command: "npm run task test:postgres" },
   ],
   simulator: [
     { command: "npm run sim -- --minutes 60" },

@@ -1,0 +1,47 @@
+-- The tables of the service that takes payments.
+
+CREATE TABLE payments (
+  id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+  account text NOT NULL,
+  cents integer NOT NULL
+);
+
+-- A row stays here until the cluster has stored it. The sequence must keep its default of CACHE 1,
+-- so that a later insert gets a higher id in every session.
+CREATE TABLE outbox (
+  id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+  topic text NOT NULL,
+  key text NOT NULL,
+  value text NOT NULL,
+  -- A row that the broker refuses would block all later ones.
+  CONSTRAINT fits_in_a_record CHECK (octet_length(key) + octet_length(value) < 1000000)
+);
+
+-- The tables of the service that keeps balances, which may be in another database.
+
+CREATE TABLE balances (
+  account text PRIMARY KEY,
+  cents bigint NOT NULL,
+  payments bigint NOT NULL
+);
+
+CREATE TABLE consumer_offsets (
+  group_id text,
+  topic text,
+  partition integer,
+  next_offset bigint NOT NULL,
+  PRIMARY KEY (group_id, topic, partition)
+);
+
+-- The outbox rows that have been applied.
+CREATE TABLE inbox (
+  outbox_id text PRIMARY KEY,
+  received_at timestamptz NOT NULL DEFAULT now()
+);
+
+CREATE TABLE invalid_records (
+  topic text NOT NULL,
+  partition integer NOT NULL,
+  record_offset bigint NOT NULL,
+  value bytea
+);

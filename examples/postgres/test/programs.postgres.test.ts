@@ -1,0 +1,237 @@
+// `npm run task test:postgres` runs the programs against a real PostgreSQL and a real broker.
+
+import { beforeAll, describe, expect, test } from "vitest";
+import { addToBalances, payments } from "../src/balances.ts";
+import { transaction } from "../src/database.ts";
+import { StoredOffsets } from "../src/offsets.ts";
+import { addToOutbox } from "../src/outbox.ts";
+import { Fixture } from "./fixture.ts";
+import { PostgresServer, programs } from "./postgres-server.ts";
+
+if (programs === undefined) {
+  process.stderr.write(
+    "SKIPPED: all tests of examples/postgres, because neither pg_config nor the PATH leads to " +
+      "initdb. Install PostgreSQL's server.\n",
+  );
+}
+let server: PostgresServer;
+
+beforeAll(async () => {
+  server = new PostgresServer();
+  await server.start();
+  return () => server.close();
+});
+
+describe.runIf(programs)("the relay", () => {
+  test("publishes a row that commits after a row with a higher id was read", async () => {
+    const fixture = await Fixture.start(server);
+    await transaction(fixture.pool, async (db) => {
+      await addToOutbox(db, fixture.nextRow("slow"));
+      await fixture.pay(1, "quick");
+      // The relay reads row 2, and cannot delete it before row 1 has committed.
+      await db.query("LOCK outbox IN SHARE MODE");
+      fixture.spawn("relay");
+      await fixture.untilBlocked();
+    });
+    expect(await fixture.expectPublished()).toEqual({ duplicates: 0 });
+  });
+
+  test("keeps the order of each key with concurrent writers and three relays", async () => {
+    const fixture = await Fixture.start(server);
+    const relays = [1, 2, 3].map(() => fixture.spawn("relay"));
+    const { later } = await transaction(fixture.pool, async (db) => {
+      await addToOutbox(db, fixture.nextRow("ada"));
+      const blocked = fixture.pay(1, "ada");
+      await fixture.untilBlocked();
+      return { later: blocked };
+    });
+    await later;
+    await fixture.expectPublished();
+    await fixture.pay(2000);
+    expect(await fixture.expectPublished()).toEqual({ duplicates: 0 });
+    for (const relay of relays) await relay.kill();
+  });
+
+  test.for(["kill", "pause"] as const)(
+    "repeats one batch after a %s before its delete, and the sink removes the duplicates",
+    async (fault) => {
+      const fixture = await Fixture.start(server);
+      await fixture.pay(600);
+      const first = await fixture.whileLocked("outbox", async () => {
+        const relay = fixture.spawn("relay");
+        await fixture.untilBlocked();
+        await relay[fault]();
+        await fixture.discardBlocked();
+        return relay;
+      });
+      // The sink gets the two copies in different batches in one case, and in one in the other.
+      if (fault === "pause") await fixture.spawn("sink").printed("is stored");
+      const second = fixture.spawn("relay");
+      expect(await fixture.expectPublished()).toEqual({ duplicates: 500 });
+      await second.stop();
+      if (fault === "pause") {
+        first.resume();
+        await fixture.pay(20);
+      }
+      expect(await fixture.expectPublished()).toEqual({ duplicates: 500 });
+      fixture.spawn("sink");
+      await fixture.expectBalances();
+    },
+  );
+
+  test("survives a broker outage that outlasts its lock", async () => {
+    const fixture = await Fixture.start(server);
+    const relay = fixture.spawn("relay");
+    await fixture.pay(20);
+    await fixture.expectPublished();
+    await fixture.cluster.node(1).kill();
+    await fixture.pay(100);
+    await relay.printed("idle-in-transaction timeout");
+    await fixture.cluster.node(1).start();
+    expect(await fixture.expectPublished()).toEqual({ duplicates: 0 });
+    await relay.stop();
+  });
+});
+
+describe.runIf(programs)("a sink that is replaced", () => {
+  test.for(["kill", "pause"] as const)("stores nothing twice after a %s", async (fault) => {
+    const fixture = await Fixture.start(server);
+    const first = fixture.spawn("sink");
+    await fixture.send(100);
+    await fixture.expectBalances();
+    await fixture.whileLocked("balances", async () => {
+      await fixture.send(100);
+      await fixture.untilBlocked();
+      await first[fault]();
+    });
+    const second = fixture.spawn("sink");
+    await fixture.expectBalances();
+    if (fault === "kill") return;
+    first.resume();
+    await second.stop();
+    await fixture.send(100);
+    await fixture.expectBalances();
+    await first.stop();
+  });
+
+  test("cannot store its old batch during or after that of the new owner", async () => {
+    const fixture = await Fixture.start(server);
+    const ten = Array.from({ length: 10 }, () => ({ ...fixture.next(), partition: 0 }));
+    await fixture.client.producer().sendMany(payments, ten);
+    const all = await fixture.published();
+    const store = (nextOffset: number) => {
+      const batch = { topic: "payments", partition: 0, records: all.slice(0, nextOffset) };
+      const offsets = new StoredOffsets(fixture.pool, "balances");
+      return offsets.store({ ...batch, nextOffset }, addToBalances);
+    };
+    await store(2);
+    const both = await fixture.whileLocked("balances", async () => {
+      const pending = [store(6), store(10)];
+      await fixture.untilBlocked(2);
+      return pending;
+    });
+    await Promise.all(both);
+    expect(await store(6)).toBe(10);
+    await fixture.expectBalances();
+  });
+});
+
+describe.runIf(programs)("the sink", () => {
+  test("passes the gaps of transactions and compaction, and keeps invalid records", async () => {
+    const fixture = await Fixture.start(server, {
+      "cleanup.policy": "compact",
+      "min.cleanable.dirty.ratio": "0",
+      "segment.ms": "100",
+    });
+    const producer = fixture.client.producer({ transactionalId: "gaps" });
+    const write = async (end: "commit" | "abort", key: string, value: string) => {
+      await using tx = await producer.transaction();
+      await tx.send("payments", { key, value, partition: 0 });
+      await tx[end]();
+    };
+    const pay = (key: string) => write("commit", key, fixture.nextRow(key).value);
+    for (const key of ["ada", "bob"]) {
+      await write("commit", key, '{"cents":-1}');
+      await write("abort", `aborted-${key}`, '{"cents":-2}');
+      await write("commit", `invalid-${key}`, key === "ada" ? "{" : '{"cents":"many"}');
+      await pay(key);
+      const countAfterRoll = async () => {
+        await pay(`filler-${fixture.expected.length}`);
+        return (await fixture.published()).filter((record) => record.key === key).length;
+      };
+      await expect.poll(countAfterRoll).toBe(1);
+      const sink = fixture.spawn("sink");
+      await fixture.expectBalances();
+      await sink.kill();
+    }
+    expect(await fixture.count("FROM invalid_records")).toBe(2);
+  });
+
+  test("reads again what the database has lost, while running and after a restart", async () => {
+    const fixture = await Fixture.start(server);
+    const sink = fixture.spawn("sink");
+    await fixture.send(100);
+    await fixture.expectBalances();
+    await fixture.pool.query(`CREATE TABLE old_offsets AS TABLE consumer_offsets;
+      CREATE TABLE old_balances AS TABLE balances`);
+    const restore = `TRUNCATE consumer_offsets, balances;
+      INSERT INTO consumer_offsets TABLE old_offsets; INSERT INTO balances TABLE old_balances`;
+    await fixture.send(100);
+    await fixture.expectBalances();
+    await fixture.pool.query(restore);
+    await fixture.send(100);
+    await fixture.expectBalances();
+    await sink.stop();
+    await fixture.pool.query(restore);
+    fixture.spawn("sink");
+    await fixture.expectBalances();
+  });
+});
+
+describe.runIf(programs)("both programs", () => {
+  test("survive a crash of the database, and a rebalance while it is down", async () => {
+    const fixture = await Fixture.start(server);
+    const [relay, sink] = [fixture.spawn("relay"), fixture.spawn("sink")];
+    const crashInTransaction = fixture.whileLocked("balances", async () => {
+      await fixture.pay(100);
+      await fixture.untilBlocked();
+      await server.crash();
+    });
+    await expect(crashInTransaction).rejects.toThrow(/connection|EPIPE/i);
+    await fixture.send(100);
+    const joiner = fixture.spawn("sink");
+    await relay.printed("Cannot publish");
+    await sink.printed("Cannot store");
+    await joiner.printed("startAt");
+    await server.start();
+    await fixture.pay(100);
+    await expect.poll(() => fixture.count("FROM inbox")).toBe(200);
+    await expect.poll(() => fixture.count("FROM outbox")).toBe(0);
+    await fixture.expectBalances();
+    for (const program of [relay, sink, joiner]) await program.stop();
+  });
+
+  test("count each payment once under load, with repeated kills and rebalances", async () => {
+    const fixture = await Fixture.start(server);
+    const done = new AbortController();
+    const load = async () => {
+      while (!done.signal.aborted) await Promise.all([fixture.pay(5), fixture.send(5)]);
+    };
+    const faults = async () => {
+      let [relay, sink] = [fixture.spawn("relay"), fixture.spawn("sink")];
+      await sink.printed("is stored");
+      for (let round = 0; round < 6; round++) {
+        const old = { relay, sink };
+        [relay, sink] = [fixture.spawn("relay"), fixture.spawn("sink")];
+        await Promise.all([old.relay.printed("Published"), sink.printed("is stored")]);
+        await Promise.all([old.relay.kill(), round % 3 === 2 ? old.sink.stop() : old.sink.kill()]);
+      }
+    };
+    await Promise.all([load(), faults().finally(() => done.abort())]);
+    await expect.poll(() => fixture.count("FROM outbox")).toBe(0);
+    // A killed relay's open transaction hides later records until the coordinator aborts it.
+    const counted = `FROM balances HAVING sum(payments) >= ${fixture.expected.length}`;
+    await expect.poll(() => fixture.count(counted)).toBe(1);
+    await fixture.expectBalances();
+  });
+});
