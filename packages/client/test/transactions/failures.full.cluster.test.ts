@@ -11,7 +11,12 @@ let cluster: TestCluster;
 let client: Client;
 
 beforeAll(async () => {
-  const settings = { "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1" };
+  const settings = {
+    "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1",
+    // A worker that freezes, or dies with its coordinator, is replaced after this time.
+    "group.consumer.session.timeout.ms": "10000",
+    "group.consumer.min.session.timeout.ms": "10000",
+  };
   cluster = await startCluster({ brokers: 3, settings });
   client = new Client({ bootstrap: cluster.bootstrap });
 });

@@ -23,7 +23,7 @@ if (mode === "hold") {
       await setTimeout(5);
       process.stdout.write("handled\n");
     },
-    // On Kafka, the transaction of a killed worker stays open until it times out.
+    // The transaction of a frozen worker, and on Kafka of a killed one, must time out.
     { transactionalId, transactionTimeoutMs: 15_000, concurrency: 3, orderBy: "key" },
   );
 }
