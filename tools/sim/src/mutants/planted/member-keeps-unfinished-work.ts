@@ -4,8 +4,8 @@ export default {
   name: "member-keeps-unfinished-work",
   what: "A member that gets a lost partition back continues after the records that it had fetched.",
   focus: {
-    shape: { groups: 2, partitions: 5, thinkMs: 20, controllers: 1, brokers: 1, readers: 1 },
-    faults: ["slow links"],
+    shape: { groups: 2, partitions: 5, thinkMs: 80, controllers: 1, brokers: 1, readers: 1 },
+    faults: ["pause", "kill"],
     intervalMs: 500,
   },
   breaks: ["I41"],
