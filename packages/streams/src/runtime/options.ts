@@ -42,6 +42,7 @@ const startSchema = object<keyof StartOptions>({
     compression: oneOf(["none", "gzip", "snappy", "lz4", "zstd"]),
     batchBytes: integer(1, 32 << 20),
     bufferBytes: integer(1),
+    transactionTimeoutMs: integer(1, 2 ** 31 - 1),
   }),
 });
 

@@ -1,4 +1,4 @@
-import type { BatchingOptions, ClientLogger, Topic } from "@sordini/client";
+import type { ClientLogger, Topic, TransactionalProducerOptions } from "@sordini/client";
 import type { Readers } from "./queries.ts";
 
 /** The options that affect the results of a topology. */
@@ -37,7 +37,10 @@ export interface StartOptions extends ProcessingOptions {
   /** Where this instance serves the queries of other instances. */
   readonly queries?: QueryListenerOptions;
   /** Options for the producer that writes the results and the changelogs. */
-  readonly producer?: Pick<BatchingOptions, "compression" | "batchBytes" | "bufferBytes">;
+  readonly producer?: Pick<
+    TransactionalProducerOptions,
+    "compression" | "batchBytes" | "bufferBytes" | "transactionTimeoutMs"
+  >;
   /** Called when the restore of a store partition begins, once a second, and when it ends. */
   readonly onRestore?: (progress: RestoreProgress) => void;
   /** Receives the instance's log messages. Without it, warnings are discarded. */

@@ -25,6 +25,7 @@ beforeAll(async () => {
       "group.consumer.session.timeout.ms": "6000",
       "group.consumer.min.heartbeat.interval.ms": "500",
       "group.consumer.heartbeat.interval.ms": "1000",
+      "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1000",
     },
   });
   client = new Client({ bootstrap: cluster.bootstrap });

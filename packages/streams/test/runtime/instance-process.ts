@@ -8,7 +8,8 @@ import { wordCount } from "./word-count.ts";
 
 const [bootstrap = "", name = "", stateDir = ""] = process.argv.slice(2);
 await using client = new Client({ bootstrap });
-await using app = await wordCount(name).app.start(client, { stateDir });
+const producer = { transactionTimeoutMs: 10_000 };
+await using app = await wordCount(name).app.start(client, { stateDir, producer });
 while (!app.tasks.some(({ state }) => state === "running")) await setTimeout(10);
 process.stdout.write("running\n");
 await once(process.stdin.resume(), "end");
