@@ -25,12 +25,26 @@ export class Attempt {
 
   /** Returns the handler's second argument. Its `signal` is an own property, for spread syntax. */
   context(): HandlerContext {
-    const getSignal = (): AbortSignal => this.controller.signal;
-    return {
-      attempt: this.lock.attempt,
-      get signal() {
-        return getSignal();
-      },
-    };
+    return new JobContext(this);
+  }
+}
+
+class JobContext implements HandlerContext {
+  readonly attempt: number;
+  declare readonly signal: AbortSignal;
+  readonly #owner: Attempt;
+
+  // A getter in an object literal would be a new function for each job, which is slow in V8.
+  static readonly #lazySignal: PropertyDescriptor = {
+    enumerable: true,
+    get(this: JobContext): AbortSignal {
+      return this.#owner.controller.signal;
+    },
+  };
+
+  constructor(owner: Attempt) {
+    this.#owner = owner;
+    this.attempt = owner.lock.attempt;
+    Object.defineProperty(this, "signal", JobContext.#lazySignal);
   }
 }
