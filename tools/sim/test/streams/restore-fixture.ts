@@ -54,7 +54,13 @@ export class RestoreFixture {
       timers: process,
       stores: this.stores,
       partitionCounts: new Map([[subtopology as unknown as Subtopology, 2]]),
-      logger: { debug() {}, info() {}, warn: ({ reason }) => void this.rebuilds.push(reason) },
+      logger: {
+        debug() {},
+        info() {},
+        warn: ({ reason }, message) => {
+          if (message.includes("will be rebuilt")) this.rebuilds.push(reason);
+        },
+      },
       onError: (error) => this.errors.push(error),
       ...options,
     });
