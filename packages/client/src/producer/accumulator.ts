@@ -16,7 +16,7 @@ import { WaitReporter } from "../wait-reporter.ts";
 import { callBack, within } from "../waiting.ts";
 import { BufferSpace } from "./buffer-space.ts";
 import { BuilderPool } from "./builder-pool.ts";
-import type { Deliveries } from "./deliveries.ts";
+import type { Deliveries } from "./batch.ts";
 import type { Owner, OwnSettings } from "./owner.ts";
 import type { QueueContext } from "./partition-queue.ts";
 import type { ProduceTransaction } from "./produce-connection.ts";

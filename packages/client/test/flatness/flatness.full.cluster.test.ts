@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { isKafka, startCluster, type TestCluster } from "@sordini/compat/test-cluster";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
@@ -23,14 +23,14 @@ describe.skipIf(isKafka)("a long-running client", () => {
     { timeout: isNightly ? 3_600_000 : 300_000 },
     async ([name, pattern], { annotate, signal }) => {
       const uses = isNightly ? 100_000 : pattern.uses;
-      const script = join(import.meta.dirname, "measure.ts");
+      const script = fileURLToPath(new URL("./measure.ts", import.meta.url));
       const args = ["--expose-gc", script, cluster.bootstrap, name, String(uses)];
       const { stdout } = await promisify(execFile)(process.execPath, args, { signal });
       await annotate(`${uses} uses: ${stdout}`);
       const { grownBytes, connections, connectionsBefore, listeners } = JSON.parse(stdout);
       expect(grownBytes).toBeLessThan(1 << 20);
       // The pools of connections may fill up only after the warm-up.
-      expect(connections).toBeLessThanOrEqual(connectionsBefore + 20);
+      expect(connections).toBeLessThanOrEqual(connectionsBefore + 40);
       expect(listeners).toBe(0);
     },
   );

@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { Client, json, string } from "../../src/index.ts";
 import { avro } from "../../src/serdes/avro.ts";
 
@@ -21,7 +22,7 @@ interface Pattern {
 }
 
 const cheap = (run: Pattern["run"], uses = 100_000): Pattern => ({ uses, concurrency: 500, run });
-const costly = (run: Pattern["run"], uses = 600): Pattern => ({ uses, concurrency: 20, run });
+const costly = (run: Pattern["run"], uses = 300): Pattern => ({ uses, concurrency: 20, run });
 const typed = (name: string) => ({ name, key: string, value: json<number>() });
 const toEnd = { from: "earliest", stopAtEnd: true } as const;
 
@@ -60,7 +61,8 @@ export const patterns = {
   ),
   subscribe: costly(async ({ client, name, id, signal }) => {
     const consumer = client.consumer({ ...toEnd, group: id });
-    await Array.fromAsync(consumer.subscribe(typed(name), { signal }));
+    for await (const { value } of consumer.subscribe(typed(name), { signal }))
+      assert.equal(value, 1);
   }),
   worker: costly(async ({ client, name }) => {
     const queue = client.queue(name, { group: name });

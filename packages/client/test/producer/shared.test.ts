@@ -30,13 +30,13 @@ const errorOf = (sent: Promise<unknown>) =>
 
 /** Delays the responses to Produce until the returned function is called. */
 function hold(): () => void {
-  const held = Promise.withResolvers<"append">();
-  cluster.onProduce = () => held.promise;
-  return () => held.resolve("append");
+  const held = Promise.withResolvers<void>();
+  cluster.onProduce = () => held.promise.then(() => "append" as const);
+  return held.resolve;
 }
 
 describe("producers with equal options", () => {
-  test("share batches and a producer id, keep their order, and partition on their own", async () => {
+  test("share batches and a producer id, and keep their order and partitioners", async () => {
     cluster.createTopic("u", 2);
     const send = async (i: number) => {
       await using producer = client.producer({ partitioner: () => i % 2 });
