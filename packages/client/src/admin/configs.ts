@@ -80,8 +80,8 @@ export async function alterConfigs(
     routesBrokers: !(await isSordini(context)),
     async send(resources, address) {
       const body = { resources, validateOnly };
-      return (await change(context, { api: apis.incrementalAlterConfigs, body, address }))
-        .responses;
+      const request = { api: apis.incrementalAlterConfigs, body, address, isIdempotent: true };
+      return (await change(context, request)).responses;
     },
   });
   throwIfFailed(altered);

@@ -71,6 +71,7 @@ export async function change<A extends Api>(
       brokers.connections.request<A>(request.address ?? anyBroker, { ...request, body, timeoutMs }),
     {
       onFailed: wait?.failed.bind(wait),
+      isIdempotent: request.isIdempotent,
       errorIn: request.isIdempotent ? anyErrorIn : sharedErrorIn,
     },
   );

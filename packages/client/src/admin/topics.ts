@@ -45,6 +45,7 @@ export async function createTopics(
     const response = await change(context, {
       api: apis.createTopics,
       body: { topics, validateOnly },
+      isIdempotent: ifNotExists || validateOnly,
     });
     return topicOutcomes(topics.map(nameOf), response.topics);
   });

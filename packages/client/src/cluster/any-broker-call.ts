@@ -14,6 +14,7 @@ export interface AnyBrokerCallOptions<Result> {
   readonly timeoutMs: number;
   readonly retryMs: number;
   readonly isReadOnly: boolean;
+  readonly isIdempotent: boolean;
   /** Returns all addresses, starting with the one that the client prefers now. */
   readonly addresses: () => readonly Address[];
   readonly hasConnected: () => boolean;
@@ -119,8 +120,8 @@ export class AnyBrokerCall<Result> {
  */
 function isWorthRetrying(
   error: SordiniError,
-  { isReadOnly }: { readonly isReadOnly: boolean },
+  { isIdempotent }: { readonly isIdempotent: boolean },
 ): boolean {
-  if (error instanceof TimeoutError) return isReadOnly;
+  if (error instanceof TimeoutError) return isIdempotent;
   return error.retriable || error instanceof AuthenticationError;
 }

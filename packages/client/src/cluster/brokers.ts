@@ -26,6 +26,8 @@ export interface CallOptions<Result = unknown> {
   readonly retryMs?: number;
   /** Marks a call that may be repeated, and sent to several brokers at the same time. */
   readonly isReadOnly?: boolean;
+  /** Marks a change that may be repeated after a broker has responded with a timeout. */
+  readonly isIdempotent?: boolean | undefined;
   readonly onFailed?: OnFailed | undefined;
   /** Returns the error that a response carries, if any, so that the call can be retried. */
   readonly errorIn?: (response: Result) => SordiniError | null;
@@ -160,7 +162,7 @@ export class Brokers {
   ): Promise<Result> {
     const { requestTimeoutMs, runtime } = this.#options;
     const { timeoutMs = requestTimeoutMs, retryMs = timeoutMs, isReadOnly = false } = options;
-    const { onFailed, errorIn } = options;
+    const { onFailed, errorIn, isIdempotent = isReadOnly } = options;
     // A write spends its whole timeout on one broker, so find a reachable broker first.
     if (!this.#hasConnected && !isReadOnly) await this.fetchLive({ onFailed });
     let hasAvoided = false;
@@ -169,6 +171,7 @@ export class Brokers {
       timeoutMs,
       retryMs,
       isReadOnly,
+      isIdempotent,
       onFailed,
       addresses: () => this.#addresses.map((_, offset) => this.#current(offset)),
       hasConnected: () => this.#hasConnected,
