@@ -107,7 +107,7 @@ describe("after a block beyond the session timeout", () => {
           if (fixture.seen.push(value) !== 2) return;
           await block(fixture, { process }, 2 * sessionMs);
           if (isLate) await process.sleep(500);
-          if (readsSignal) expect(context.signal.aborted).toBe(true);
+          if (readsSignal && !context.signal.aborted) throw new Error("The loss came too late");
         },
         runOptions,
       );
