@@ -96,6 +96,28 @@ describe.concurrent.each([undefined, "classic"] as const)("groupProtocol %s", (g
     expect(second.seen).toHaveLength(1);
   });
 
+  test("runBatches starts where startAt says, and otherwise at the committed offset", async () => {
+    const group = await createTopic(1);
+    const values = Array.from({ length: 5 }, () => ({ value: "v" }));
+    await client.producer().sendMany(group, values);
+    const readFrom = async (start: number | undefined) => {
+      const batches: string[] = [];
+      const options = { group, groupProtocol, from: "earliest", stopAtEnd: true } as const;
+      await using consumer = client.consumer({ ...options, startAt: async () => start });
+      await consumer.runBatches(
+        group,
+        ({ records, nextOffset }) =>
+          batches.push(`${records.map(({ offset }) => offset).join()} next ${nextOffset}`),
+        { maxRecords: 3 },
+      );
+      return batches;
+    };
+    expect(await readFrom(3)).toEqual(["3,4 next 5"]);
+    expect(await readFrom(1)).toEqual(["1,2,3 next 4", "4 next 5"]);
+    await send(group, 1);
+    expect(await readFrom(undefined)).toEqual(["5 next 6"]);
+  });
+
   test("copartitioned keeps equal partition numbers together, as Streams needs", async () => {
     const topics = await Promise.all([5, 2, 5].map((count) => createTopic(count)));
     const options = { group: topics[0], groupProtocol, assignor: "copartitioned" } as const;
