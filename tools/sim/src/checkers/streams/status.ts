@@ -1,3 +1,4 @@
+import { decodeCommitNote } from "@sordini/model";
 import { InvariantViolation } from "../cluster-view.ts";
 import { appPartitions, appTopics, statusTopic } from "./app.ts";
 import type { ReadCommitted } from "./results.ts";
@@ -14,19 +15,15 @@ export function checkStatus(read: ReadCommitted, { topicId, commits }: SourceCom
     const name = `${appTopics.readings}-${partition}`;
     const records = read(appTopics.readings, partition);
     const commit = commits.findLast((each) => each.partition === partition);
-    const processed = fieldOf(commit?.metadata, "processed");
+    const processed = decodeCommitNote(commit?.metadata ?? "")?.streams?.fields.processed ?? 0;
     if (processed !== records.length) {
       const counts = `${records.length} records, but the app has counted ${processed}`;
       throw new InvariantViolation("I85", `${name} has ${counts}`);
     }
     const copy = read(statusTopic, 1).findLast(({ key }) => key === `${topicId}/${partition}`);
-    const offset = fieldOf(copy?.value, "offset");
+    const offset = decodeCommitNote(copy?.value ?? "")?.offset ?? 0;
     if (offset <= (records.at(-1)?.offset ?? -1)) {
       throw new InvariantViolation("I85", `the app would accept a rewind of ${name} to ${offset}`);
     }
   }
-}
-
-function fieldOf(metadata: string | null | undefined, name: "processed" | "offset"): number {
-  return Number(metadata?.match(` ${name}=(\\d+)`)?.[1] ?? 0);
 }
