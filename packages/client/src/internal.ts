@@ -12,3 +12,4 @@ export { loadAdmin } from "./lazy-admin.ts";
 export { loadQueueWorker } from "./queue/job-queue.ts";
 export { ExactConnection, type ExactConnectionOptions } from "./connection/exact-connection.ts";
 export { restoreTargetOf } from "./admin/restore-target.ts";
+export { fatalErrors } from "./fatal-errors.ts";

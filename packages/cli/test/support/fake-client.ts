@@ -119,6 +119,7 @@ export class FakeClient implements ClientApi {
         leaderEpoch: 0,
         timestampType: "createTime" as const,
         sizeBytes: 100,
+        uncompressedBytes: 100,
       });
     }
     if (this.#parts.waitsForMore !== true) return;

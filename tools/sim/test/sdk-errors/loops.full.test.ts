@@ -84,7 +84,7 @@ async function setUp(loop: Loop, options: ConstructorParameters<typeof FaultyCli
   const small = await SmallCluster.started({ configs });
   const f = new GroupFixture(small, 1);
   const client = new FaultyClient(small.cluster, options);
-  const state = { sent: 0, ended: null as unknown };
+  const state = { sent: 0, ended: null as Error | null };
   /** Each login awaits an import, which needs the real event loop. */
   const pass = async (ms: number) => {
     await small.pass(ms);
@@ -100,7 +100,8 @@ async function setUp(loop: Loop, options: ConstructorParameters<typeof FaultyCli
     await Promise.all([action.finally(() => (isDone = true)), until(() => isDone)]);
   };
   await settle(Promise.all([f.create(orders.name), f.create(output.name)]));
-  const end = (error: unknown) => (state.ended = error ?? new Error("The loop has returned"));
+  const end = (error: unknown) =>
+    (state.ended = (error as Error | undefined) ?? new Error("The loop has returned"));
   const readOutput = async () => {
     for await (const { value } of f.sdk.consumer({ from: "earliest" }).subscribe(output))
       f.seen.push(value);
