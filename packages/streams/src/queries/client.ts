@@ -6,8 +6,6 @@ import { deriveCertificates, serverName } from "./certificates.ts";
 import { type Query, queryPath, readBody, responseBytesMax, tlsOptions } from "./protocol.ts";
 
 const connectionsPerInstanceMax = 16;
-/** A request fails if it receives nothing for this long, which leaves time to find a new owner. */
-const socketTimeoutMs = 3_000;
 
 /** Sends queries to other instances, over connections that it keeps open. */
 export class QueryClient {
@@ -36,9 +34,8 @@ export class QueryClient {
     signal: AbortSignal,
   ): Promise<{ readonly status: number; readonly body: string }> {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      const options = { host, port, method: "POST", path: queryPath, timeout: socketTimeoutMs };
+      const options = { host, port, method: "POST", path: queryPath };
       const sent = request({ ...options, agent: this.#agent, signal }, resolve);
-      sent.on("timeout", () => sent.destroy(new Error(`No response within ${socketTimeoutMs} ms`)));
       sent.on("error", reject);
       sent.end(JSON.stringify(query));
     });

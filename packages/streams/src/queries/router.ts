@@ -1,10 +1,18 @@
-import { once } from "node:events";
+import { once, setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { backoffMs, bounded, type Endpoint, formatEndpoint, isSameEndpoint } from "@sordini/base";
+import {
+  backoffMs,
+  bounded,
+  type Endpoint,
+  formatEndpoint,
+  isSameEndpoint,
+  within,
+} from "@sordini/base";
+import { isFatal } from "@sordini/client";
+import { systemTimers } from "@sordini/platform/system";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { KeyRange, StateAccess, StoreEntry, StorePartition } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
-import { isRetriable } from "../waiting.ts";
 import { isLoopback } from "./address.ts";
 import type { QueryClient } from "./client.ts";
 import { type LocalStores, queryLocally, remainderOf } from "./local.ts";
@@ -22,6 +30,8 @@ export interface RouterOptions {
 }
 
 const retryDelays = { minMs: 20, maxMs: 250 };
+/** After this silence, a query looks up its owner and is sent again. The first response wins. */
+const silenceMs = 2_000;
 
 /** Runs each query on the instance that has its partition, and retries while the task moves. */
 export class QueryRouter implements StateAccess {
@@ -72,16 +82,26 @@ export class QueryRouter implements StateAccess {
     const { local, owners, timeoutMs } = this.#options;
     const controller = new AbortController();
     const { signal } = controller;
-    const aborted = once(signal, "abort").then(() => null);
+    setMaxListeners(0, signal);
+    // This resolves to the first page from any attempt, or to null when the query is aborted.
+    const outcome = Promise.withResolvers<Page | null>();
+    void once(signal, "abort").then(() => outcome.resolve(null));
+    let wasSilent = false;
     const timer = setTimeout(() => controller.abort(), timeoutMs);
     this.#pending.add(controller);
     let reason = "Neither its owner nor the group's coordinator has responded.";
     try {
       for (let attempt = 1; !signal.aborted; attempt++) {
-        const result = await Promise.race([this.#queryOwner(query, signal), aborted]);
-        if (result === null || signal.aborted) break;
-        if (typeof result !== "string") return result;
-        reason = result;
+        const sent = this.#queryOwner(query, signal).then((result) => {
+          if (typeof result !== "string") outcome.resolve(result);
+          else if (!signal.aborted) reason = result;
+        }, outcome.reject);
+        const first = Promise.race([outcome.promise, sent]);
+        if (await within({ timers: systemTimers }, first, silenceMs)) {
+          const result = await first;
+          if (signal.aborted) break;
+          if (result) return result;
+        } else wasSilent = true;
         owners.invalidate();
         const delayMs = backoffMs(attempt, retryDelays);
         await sleep(delayMs, undefined, { signal }).catch(() => undefined);
@@ -91,6 +111,7 @@ export class QueryRouter implements StateAccess {
       }
     } finally {
       clearTimeout(timer);
+      if (wasSilent) controller.abort();
       this.#pending.delete(controller);
     }
     this.#checkOpen();
@@ -107,8 +128,8 @@ export class QueryRouter implements StateAccess {
     try {
       owner = await owners.find(this.#subtopologyOf(query.store), query.partition);
     } catch (error) {
-      if (!isRetriable(error)) throw error;
-      return `Its owner could not be looked up: ${error.message}.`;
+      if (isFatal(error)) throw error;
+      return `Its owner could not be looked up: ${(error as Error).message}.`;
     }
     if (owner === undefined) return "No instance has restored it yet.";
     const address = formatEndpoint(owner);

@@ -103,6 +103,20 @@ describe("routing", () => {
     expect(await caller.access.get(target, "k")).toBe("v");
   });
 
+  test("repeats a silent query, and still takes the response to its first attempt", async () => {
+    const store = await storeWith([]);
+    const responders: ((entries: [string, string][]) => void)[] = [];
+    vi.spyOn(store, "scan").mockImplementation(
+      () => new Promise((resolve) => responders.push(resolve)),
+    );
+    const owner = await start({ local: () => store });
+    const caller = await start({ owner: () => owner.address, listener: { timeoutMs: 10_000 } });
+    const result = caller.access.scan(target, { from: "a", to: "z", limit: 1 });
+    await expect.poll(() => responders.length, { timeout: 10_000 }).toBeGreaterThan(1);
+    responders[0]?.([["k", "late"]]);
+    expect(await result).toEqual([["k", "late"]]);
+  });
+
   test("does not return a scan of a task that was lost while it ran", async () => {
     const stores = [await storeWith([["k", "old"]])];
     const owner = await startOwner();
