@@ -9,7 +9,7 @@ export interface BackoffContext {
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface RetryPolicy {
+export interface RetryPolicy extends DelayRange {
   /** The time for all attempts together. */
   readonly timeoutMs: number;
   /** Selects the SordiniErrors that are retried. Default: the retriable ones. */
@@ -29,7 +29,7 @@ export async function retryCall<Result>(
   policy: RetryPolicy,
   attempt: (deadline: Deadline) => Promise<Result>,
 ): Promise<Result> {
-  const { timeoutMs, isRetried = (error) => error.retriable, onRetry } = policy;
+  const { timeoutMs, isRetried = (error) => error.retriable, onRetry, ...delays } = policy;
   const deadline = new Deadline(context.runtime, timeoutMs);
   const { timers, rng } = context.runtime;
   const onError = (error: unknown, count: number): void => {
@@ -38,7 +38,8 @@ export async function retryCall<Result>(
     onRetry?.(error, count);
   };
   try {
-    return await retry({ timers, rng, signal: context.signal, onError }, () => attempt(deadline));
+    const options = { ...delays, timers, rng, signal: context.signal, onError };
+    return await retry(options, () => attempt(deadline));
   } finally {
     deadline.cancel();
   }

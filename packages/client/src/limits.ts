@@ -6,6 +6,8 @@ export const clientIdLengthMax = 1_000;
 export const connectTimeoutMsDefault = 10_000;
 /** The longest time between two attempts to connect to an address, as in Kafka's Java client. */
 export const reconnectBackoffMsMax = 1_000;
+/** The longest backoff of a loop that logs a warning for each failed attempt. */
+export const loggedBackoffMsMax = 1_000;
 export const closeTimeoutMsDefault = 30_000;
 /** The longest request timeout, about 23 days. It fits into a timer and a 32-bit field. */
 export const requestTimeoutMsMax = 2_000_000_000;

@@ -7,12 +7,12 @@ import type { Deadline } from "../runtime/deadline.ts";
 import { abortable, within } from "../waiting.ts";
 import type { OnFailed } from "./attempts.ts";
 import { type Brokers, lookupCall } from "./brokers.ts";
-import type { LeadersContext } from "./leader-calls.ts";
+import { isRetried, type LeadersContext } from "./leader-calls.ts";
 import { unlessReplaced } from "./replacement.ts";
 
 export type CoordinatorContext = Pick<
   LeadersContext,
-  "runtime" | "brokers" | "signal" | "wait" | "isSurvey"
+  "runtime" | "brokers" | "signal" | "wait" | "isSurvey" | "retriesUnlessFatal"
 >;
 
 type RetryingContext = CoordinatorContext & { readonly onRetry?: (error: SordiniError) => void };
@@ -78,7 +78,11 @@ export async function withCoordinator<Result>(
   const locate = () => findCoordinator(context, key);
   return retryCall(
     context,
-    { timeoutMs: brokers.callTimeoutMs(context), onRetry },
+    {
+      timeoutMs: brokers.callTimeoutMs(context),
+      isRetried: (error) => isRetried(context, error),
+      onRetry,
+    },
     async (deadline) => {
       const address = await locateInTime(brokers, locate(), deadline);
       const pending = abortable(send(address, brokers.attemptTimeoutMs(deadline)), signal);

@@ -127,7 +127,11 @@ async function callInRounds<Query extends TopicPartition, Result extends LeaderR
   return queries.map((query) => found.get(query) as A);
 }
 
-function isRetried({ runtime, retriesUnlessFatal }: LeadersContext, error: SordiniError): boolean {
+/** Decides whether a call to a leader or a coordinator is retried, and logs an unexpected error. */
+export function isRetried(
+  { runtime, retriesUnlessFatal }: Pick<LeadersContext, "runtime" | "retriesUnlessFatal">,
+  error: SordiniError,
+): boolean {
   if (!retriesUnlessFatal || isFatal(error)) return error.retriable;
   warnIfUnexpected(runtime, error);
   return true;

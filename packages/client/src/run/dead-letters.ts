@@ -4,6 +4,7 @@ import { retryCall, type RetryPolicy } from "../backoff.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { isUnknownTopic, SordiniError } from "../errors.ts";
 import { isFatal } from "../fatal-errors.ts";
+import { loggedBackoffMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadLetterReason } from "../types/group.ts";
@@ -84,6 +85,7 @@ export class DeadLetters {
     const { runtime, topic, groupId: group } = this.#options;
     const policy: RetryPolicy = {
       timeoutMs: Infinity,
+      maxMs: loggedBackoffMsMax,
       isRetried: (error) => !isFatal(error) && !isUnknownTopic(error),
       onRetry: (err) => runtime.log?.warn({ group, topic, err }, "Could not write a dead letter"),
     };

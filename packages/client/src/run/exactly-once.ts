@@ -7,7 +7,7 @@ import type { Claim, Work } from "../group/claim.ts";
 import { type Commits, dueOf } from "../group/commit-queue.ts";
 import type { Membership } from "../group/membership.ts";
 import { fetchCommitted } from "../group/committed-offsets.ts";
-import { leaveWaitMs, heldOutputBytesMax } from "../limits.ts";
+import { heldOutputBytesMax, leaveWaitMs, loggedBackoffMsMax } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { isTransient, throwIfReleased } from "../transactions/failures.ts";
 import type { TransactionalRecordProducer } from "../transactions/producer.ts";
@@ -171,7 +171,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
         const isRefusal = error instanceof SordiniError && (await this.#refusals.examine(error));
         if (!isRefusal && !isRecoverable(error)) throw error;
         runtime.log?.warn({ group: groupId, err: error }, "Retrying a transaction of a consumer");
-        await backoff.pause();
+        await backoff.pause({ maxMs: loggedBackoffMsMax });
       }
     }
   }

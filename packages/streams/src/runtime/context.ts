@@ -1,7 +1,15 @@
-import { backoffMs, type Clock, type Rng, sleep, type Timers, withJitter } from "@sordini/base";
-import { type ClientLogger, isFatal } from "@sordini/client";
+import {
+  backoffMs,
+  type Clock,
+  retry,
+  type Rng,
+  sleep,
+  type Timers,
+  withJitter,
+} from "@sordini/base";
+import { type ClientLogger, isFatal, SordiniError } from "@sordini/client";
 import type { Waiter } from "../waiting.ts";
-import { retryDelays } from "./limits.ts";
+import { retryDelays, startRetryMs } from "./limits.ts";
 
 /** What all parts of one instance share. */
 export interface InstanceContext {
@@ -27,6 +35,26 @@ export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number
 export function throwIfFatal({ app, logger }: InstanceContext, error: unknown): void {
   if (isFatal(error)) throw error;
   logger?.warn({ app, err: error }, "Retrying a request of a streams app");
+}
+
+/**
+ * Runs a step of the start, and repeats it after an unexpected error. A retriable error fails the
+ * start, because the SDK has already retried it until its deadline: the address may be wrong.
+ */
+export function startStep<T>(context: InstanceContext, step: () => Promise<T>): Promise<T> {
+  let endMs: number | undefined;
+  const onError = (error: unknown): void => {
+    const nowMs = context.clock.monotonicMs();
+    endMs ??= nowMs + startRetryMs;
+    if (!isUnexpected(error) || nowMs >= endMs) throw error;
+    throwIfFatal(context, error);
+  };
+  return retry({ ...context, ...retryDelays, onError }, step);
+}
+
+/** A send whose outcome is unknown fails with a TimeoutError, whose cause is the broker's error. */
+function isUnexpected(error: unknown): boolean {
+  return error instanceof SordiniError && (!error.retriable || isUnexpected(error.cause));
 }
 
 /** Calls `action` with a pause of `intervalMs` before each call. An error stops the instance. */

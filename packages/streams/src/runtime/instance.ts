@@ -6,7 +6,7 @@ import type { QueryService } from "../contracts/queries.ts";
 import type { CommittedStore, StorePartition, StoreProvider } from "../contracts/store.ts";
 import { LocalState } from "../restore/local-state.ts";
 import type { App, RecordCounts, StartOptions, TaskStatus } from "../types/app.ts";
-import type { InstanceContext } from "./context.ts";
+import { type InstanceContext, startStep } from "./context.ts";
 import { closeTimeoutMsDefault, failureCloseTimeoutMs } from "./limits.ts";
 import { checkCloseOptions } from "./options.ts";
 import { Worker } from "./worker.ts";
@@ -103,7 +103,9 @@ class Instance implements App<unknown> {
     const options = this.#options;
     const plan = this.#plan;
     const { logger, signal, fail } = this.#context;
-    const prepared = await prepareApp(options.client, plan, { ...options, logger });
+    const prepared = await startStep(this.#context, () =>
+      prepareApp(options.client, plan, { ...options, logger }),
+    );
     const { partitionCounts, topicIds, sourceStarts } = prepared;
     const state = new LocalState({ ...options, logger, partitionCounts, onError: fail });
     this.#state = state;

@@ -11,6 +11,8 @@ export const uncommittedBytesMax = 16 << 20;
 export const earlyCommitBurst = 16;
 /** The backoff between the attempts to commit, or to start a task. */
 export const retryDelays = { minMs: quickRetryMs, maxMs: 1_000 } as const;
+/** How long a step of the start is repeated after its first unexpected error. */
+export const startRetryMs = 10_000;
 
 /** The decompressed size of all queued input. Each partition gets an equal share, within bounds. */
 export const queuedBytesMax = 64 << 20;

@@ -10,7 +10,7 @@ import { topicNameOf } from "../topics.ts";
 import type { RecordCounts, StartOptions } from "../types/app.ts";
 import { CommitCopies } from "./commit-copies.ts";
 import { Committer } from "./committer.ts";
-import { type InstanceContext, repeat } from "./context.ts";
+import { type InstanceContext, repeat, startStep } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
 import { LateRecordReporter } from "./late-records.ts";
 import { LimitWatcher } from "./limit-watcher.ts";
@@ -130,10 +130,10 @@ export class Worker {
   async start(): Promise<void> {
     await Promise.all([
       this.#transactions.fencePredecessor(),
-      this.#topics.start(),
-      this.#copies.start(),
+      startStep(this.#context, () => this.#topics.start()),
+      startStep(this.#context, () => this.#copies.start()),
       this.#limitWatcher.start(),
-      this.#agreement.load(),
+      startStep(this.#context, () => this.#agreement.load()),
     ]);
     this.#trimmer.start();
     const { idleMs, idlePartitionMs, partitionCounts } = this.#options;

@@ -149,6 +149,12 @@ describe.each(loops)("$name", ({ loop, isExact, isKafka3 = false, api }) => {
     expect(repeats()).toBeLessThanOrEqual(isExact ? 0 : Infinity);
   });
 
+  test("starts despite an unexpected error in each error field", async () => {
+    const { client, roundTrip } = await setUp(loop, { isKafka3 });
+    client.errorFor = oncePerField();
+    await expect(roundTrip()).resolves.toBeUndefined();
+  });
+
   test("ends when it loses a permission", async () => {
     const { client, roundTrip } = await setUp(loop, { isKafka3 });
     await roundTrip();
@@ -157,6 +163,43 @@ describe.each(loops)("$name", ({ loop, isExact, isKafka3 = false, api }) => {
       /^(Share)?Fetch.*partitions.errorCode/.test(field) ? errorCode(code) : 0;
     await expect(roundTrip()).rejects.toMatchObject({ code });
   });
+});
+
+function oncePerField(): FaultyClient["errorFor"] {
+  // Current versions do not encode these two fields, which would spare the first response.
+  const failed = new Set(["FindCoordinator.errorCode", "OffsetFetch.errorCode"]);
+  return (field) => {
+    if (failed.has(field)) return 0;
+    failed.add(field);
+    return errorCode("UNKNOWN_SERVER_ERROR");
+  };
+}
+
+test('a member starts at "latest" despite unexpected errors', async () => {
+  const assigned = Promise.withResolvers<void>();
+  const options = { group: "g", onAssigned: () => assigned.resolve() };
+  const { client, settle } = await setUp(({ sdk }) => sdk.consumer(options).run(orders, () => {}));
+  client.errorFor = oncePerField();
+  await expect(settle(assigned.promise)).resolves.toBeUndefined();
+});
+
+test("the start of a Streams app fails if an unexpected error lasts", async () => {
+  const { client, roundTrip } = await setUp(app);
+  const code = "UNKNOWN_SERVER_ERROR";
+  client.errorFor = (field) => (field.startsWith("DescribeConfigs") ? errorCode(code) : 0);
+  await expect(roundTrip()).rejects.toMatchObject({ code });
+});
+
+test.each([
+  { name: "run with dead letters", loop: deadLetters },
+  { name: "an exactly-once run", loop: exactlyOnce },
+])("$name does not flood the log while its writes fail", async ({ loop }) => {
+  const { client, pass, send, roundTrip } = await setUp(loop);
+  await roundTrip();
+  client.errorFor = (field) => (field.startsWith("Produce") ? -1 : 0);
+  await send();
+  await pass(20_000);
+  expect(client.warnings.length).toBeLessThan(50);
 });
 
 const secretFailures = {
