@@ -30,6 +30,9 @@ CREATE TABLE consumer_offsets (
   topic text,
   partition integer,
   next_offset bigint NOT NULL,
+  -- These identify the log that the offset refers to. NULL accepts any log.
+  topic_id text,
+  leader_epoch integer,
   PRIMARY KEY (group_id, topic, partition)
 );
 

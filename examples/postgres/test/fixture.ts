@@ -78,6 +78,7 @@ export class Fixture {
       resume: () => child.kill("SIGCONT"),
       kill: async () => assert.deepEqual(await end("SIGKILL"), "SIGKILL"),
       stop: async () => assert.deepEqual(await end("SIGTERM"), 0),
+      failed: () => eventually(() => child.exitCode).toBe(1),
       printed: (text: string) => eventually(() => output).toContain(text),
     };
   }

@@ -122,7 +122,7 @@ describe.runIf(programs)("a sink that is replaced", () => {
     const store = (nextOffset: number) => {
       const batch = { topic: "payments", partition: 0, records: all.slice(0, nextOffset) };
       const offsets = new StoredOffsets(fixture.pool, "balances");
-      return offsets.store({ ...batch, nextOffset }, addToBalances);
+      return offsets.store({ ...batch, nextOffset, topicId: "a", leaderEpoch: 0 }, addToBalances);
     };
     await store(2);
     const both = await fixture.whileLocked("balances", async () => {
@@ -185,6 +185,42 @@ describe.runIf(programs)("the sink", () => {
     await fixture.pool.query(restore);
     fixture.spawn("sink");
     await fixture.expectBalances();
+  });
+});
+
+describe.runIf(programs)("a replaced log", () => {
+  test("stops a running and a restarted sink, until its offsets are corrected", async () => {
+    const fixture = await Fixture.start(server);
+    const running = fixture.spawn("sink");
+    await fixture.send(100);
+    await fixture.expectBalances();
+    await fixture.client.admin().deleteTopics([payments.name]);
+    await fixture.client.admin().createTopics([{ name: payments.name, partitions: 4 }]);
+    await fixture.send(200);
+    await running.failed();
+    const restarted = fixture.spawn("sink");
+    await restarted.failed();
+    for (const sink of [running, restarted]) await sink.printed("was replaced");
+    await fixture.pool.query(
+      "UPDATE consumer_offsets SET next_offset = 0, topic_id = NULL, leader_epoch = NULL",
+    );
+    fixture.spawn("sink");
+    await fixture.expectBalances();
+  });
+
+  test("is told from a repeated batch and a clean election by its leader epochs", async () => {
+    const offsets = new StoredOffsets((await Fixture.start(server)).pool, "balances");
+    const source = { topic: "payments", topicId: "a", partition: 0 };
+    const store = (offset: number, leaderEpoch: number, topicId = "a") => {
+      const batch = { topicId, leaderEpoch, records: [{ offset }], nextOffset: offset + 1 };
+      return offsets.store({ ...source, ...batch }, async () => {});
+    };
+    expect([await store(9, 2), await store(9, 2), await store(8, 1)]).toEqual([10, 10, 10]);
+    await expect(store(9, 3)).rejects.toThrow("was replaced");
+    await expect(store(9, 1)).rejects.toThrow("was replaced");
+    await expect(store(10, 2, "b")).rejects.toThrow("was replaced");
+    await store(10, 3);
+    expect(await offsets.load(source)).toEqual({ offset: 11, leaderEpoch: 3 });
   });
 });
 

@@ -168,14 +168,10 @@ export class RecordConsumer implements Consumer, OffsetSource {
     this.#throwIfBusy();
     checkHandler(handler, 'runBatches("orders", ({ records }) => { ... })');
     const config = { ...batchRunSettings(options), backlogBytesMax: settings.fetchBytes };
-    const processor = new AtLeastOnce((first, context, batch = [first]) => {
-      const nextOffset = (batch.at(-1) ?? first).offset + 1;
+    const processor = new AtLeastOnce((_, context, gathered) => {
+      const batch = gathered as unknown as PartitionRecords<RecordsOf<S>>;
       // Each attempt gets a copy, because a handler that fails may have spliced the array.
-      const records = [...batch] as unknown as RecordsOf<S>[];
-      return handler(
-        { topic: first.topic, partition: first.partition, records, nextOffset },
-        context,
-      );
+      return handler({ ...batch, records: [...batch.records] }, context);
     }, null);
     const subscription = new Subscription(listOf(topics));
     const { signal } = options;

@@ -2,25 +2,27 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { NonRetriableError, SordiniError } from "../errors.ts";
 import { warnIfUnexpected } from "../fatal-errors.ts";
-import { formatValue, invalid } from "../options.ts";
+import { checkNumbers, formatValue, invalid } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
+import type { StoredOffset } from "../types/group.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { abortable, inSeconds, within } from "../waiting.ts";
+import type { GroupPartition } from "./claim.ts";
 import type { GroupSettings } from "./settings.ts";
 
 /**
  * Replaces the group's start positions with those from the `startAt` option. A partition whose call
  * fails is reported and left out, so that the caller retries it and the others can start.
  */
-export async function applyStartAt<Start extends TopicPartition & { readonly from: StartPosition }>(
+export async function applyStartAt<Start extends GroupPartition & { readonly from: StartPosition }>(
   context: LeadersContext,
   { startAt, maxProcessingMs }: GroupSettings,
   starts: readonly Start[],
 ): Promise<readonly Start[]> {
   if (startAt === undefined) return starts;
   const { runtime, signal } = context;
-  const call = async ({ topic, partition }: Start) => {
-    const result = abortable(Promise.resolve(startAt({ topic, partition })), signal);
+  const call = async ({ topic, topicId, partition }: Start) => {
+    const result = abortable(Promise.resolve(startAt({ topic, topicId, partition })), signal);
     if (await within(runtime, result, maxProcessingMs)) return result;
     throw new Error(`it did not return within ${inSeconds(maxProcessingMs)} (maxProcessingMs)`);
   };
@@ -37,16 +39,22 @@ export async function applyStartAt<Start extends TopicPartition & { readonly fro
   return (await Promise.all(results)).flat();
 }
 
-function withOffset<Start extends TopicPartition>(start: Start, offset: number | undefined): Start {
-  if (offset === undefined) return start;
+function withOffset<Start extends TopicPartition>(
+  start: Start,
+  stored: StoredOffset | undefined,
+): Start {
+  if (stored === undefined) return start;
+  const hasEpoch = typeof stored === "object" && stored !== null;
+  const { offset, leaderEpoch } = hasEpoch ? stored : { offset: stored, leaderEpoch: -1 };
   if (!Number.isSafeInteger(offset) || offset < 0) {
     throw invalid(
       `startAt must return a non-negative integer or undefined, got ${formatValue(offset)} for ` +
         `${partitionName(start)}. Convert a string or a bigint with Number().`,
     );
   }
+  checkNumbers({ leaderEpoch }, { leaderEpoch: -1 });
   // The group's leader epochs describe the records before its own offset, and not this one.
-  return { ...start, from: offset, leaderEpoch: -1, epochs: [] };
+  return { ...start, from: offset, leaderEpoch: -1, epochs: [], recordEpoch: leaderEpoch };
 }
 
 function report({ runtime, wait }: LeadersContext, failed: TopicPartition, cause: unknown): void {

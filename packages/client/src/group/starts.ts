@@ -93,6 +93,7 @@ export class Starts {
     const committed = indexByPartition(offsets);
     const wanted = offsets.map((each) => ({
       topic: each.topic,
+      topicId: each.topicId,
       partition: each.partition,
       definition: subscription.topics.get(each.topic),
       from: this.#startOf(each),

@@ -21,6 +21,7 @@ export interface Account {
 
 interface HeldBatch {
   readonly bytes: number;
+  readonly leaderEpoch: number;
   readonly account: Account;
   readonly records: RecordIterator;
   /** The batch's tasks that have not started. */
@@ -64,8 +65,8 @@ export class Backlog {
   /** Adds the next batch. Requires that `hasUnread` is false. */
   add(batch: FetchedBatch, account: Account): void {
     this.#forgetIfMoved();
-    const bytes = batch.uncompressedBytes;
-    this.#unread = { bytes, account, records: batch[Symbol.iterator](), waiting: 0 };
+    const { uncompressedBytes: bytes, leaderEpoch } = batch;
+    this.#unread = { bytes, leaderEpoch, account, records: batch[Symbol.iterator](), waiting: 0 };
     this.#held.add(this.#unread);
     this.bytes += bytes;
     account.bytes += bytes;
@@ -81,14 +82,18 @@ export class Backlog {
     return task;
   }
 
-  /** Makes the next record part of the partition's only task. Returns null if none is held. */
-  extend({ work, round }: Task): { readonly record: FetchedRecord; readonly bytes: number } | null {
+  /**
+   * Makes the next record part of the partition's only task. Returns null if none is held, or if
+   * it has another leader epoch.
+   */
+  extend(task: Task): { readonly record: FetchedRecord; readonly bytes: number } | null {
     const batch = this.#unread;
-    if (batch === null || round !== this.claim.round) return null;
+    if (batch === null || task.round !== this.claim.round) return null;
+    if (batch.leaderEpoch !== task.batch.leaderEpoch) return null;
     const { value: record } = batch.records.next();
     if (batch.records.isDone) this.clear();
     if (record === undefined) return null;
-    work.nextOffset = record.offset + 1;
+    task.work.nextOffset = record.offset + 1;
     return { record, bytes: batch.records.bytesPerRecord };
   }
 

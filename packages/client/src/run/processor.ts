@@ -1,6 +1,6 @@
 import type { FetchedRecord } from "../consumer/record.ts";
 import type { Work } from "../group/claim.ts";
-import type { HandlerContext } from "../types/group.ts";
+import type { HandlerContext, PartitionRecords } from "../types/group.ts";
 import type { Producer } from "../types/producer.ts";
 import type { DeadLetters, HandlerFailure } from "./dead-letters.ts";
 
@@ -15,7 +15,7 @@ export interface Processor<Output> {
   handle(
     record: FetchedRecord,
     context: HandlerContext,
-    batch?: readonly FetchedRecord[],
+    batch?: PartitionRecords<FetchedRecord>,
   ): Output | Promise<Output>;
   /** Sends a record that has failed its last attempt to the dead-letter topic. */
   deadLetter(record: FetchedRecord, failure: HandlerFailure): Output | Promise<Output>;

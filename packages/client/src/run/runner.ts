@@ -3,6 +3,7 @@ import { NonRetriableError, SerializationError } from "../errors.ts";
 import type { Claim } from "../group/claim.ts";
 import type { Membership } from "../group/membership.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import type { PartitionRecords } from "../types/group.ts";
 import { pause, withJitter } from "../waiting.ts";
 import type { Task } from "./backlog.ts";
 import { Backlogs } from "./backlogs.ts";
@@ -77,16 +78,22 @@ export class Runner<Output> {
     this.#dispatcher.freeSlot();
   }
 
-  async #gather(task: Task, records: number): Promise<FetchedRecord[]> {
+  async #gather(task: Task, records: number): Promise<PartitionRecords<FetchedRecord>> {
     const { membership, backlogBytesMax, concurrency } = this.#options;
     const bytes = backlogBytesMax / concurrency;
     const batch = await this.#backlogs.gather(task, { records, bytes });
     await membership.changes.until(() => task.work.claim.isRevoked || membership.mayDeliver);
-    return batch;
+    const { topic, topicId, partition } = task.work.claim;
+    const { leaderEpoch } = task.batch;
+    const nextOffset = (batch.at(-1) ?? task.record).offset + 1;
+    return { topic, topicId, partition, leaderEpoch, records: batch, nextOffset };
   }
 
   /** Finishes the record or its batch, unless a rebalance, seek or shutdown intervenes. */
-  async #process({ record, work, round }: Task, batch?: FetchedRecord[]): Promise<void> {
+  async #process(
+    { record, work, round }: Task,
+    batch?: PartitionRecords<FetchedRecord>,
+  ): Promise<void> {
     const { runtime, groupId, membership, processor, attempts, deadLetter, onError } =
       this.#options;
     const { claim } = work;

@@ -69,8 +69,8 @@ export interface GroupOptions {
    * delaying rebalances. Throw a `NonRetriableError` to end the consumer instead.
    */
   readonly startAt?: (
-    partition: TopicPartition,
-  ) => number | undefined | Promise<number | undefined>;
+    partition: TopicPartition & { readonly topicId: string },
+  ) => StoredOffset | undefined | Promise<StoredOffset | undefined>;
   /**
    * Called before the first record of newly assigned partitions. You can `seek` here. A loop
    * processes no records while this hook runs.
@@ -167,12 +167,22 @@ export interface BatchRunOptions extends Omit<RunOptions, "orderBy" | "deadLette
   readonly maxRecords?: number;
 }
 
+/**
+ * The result of `startAt`: a batch's `nextOffset`, optionally with its `leaderEpoch`. With the
+ * epoch, the consumer goes back if an unclean election has replaced records before the offset.
+ */
+export type StoredOffset = number | { readonly offset: number; readonly leaderEpoch: number };
+
 /** The batch that `consumer.runBatches()` passes to its handler. */
 export interface PartitionRecords<R> extends TopicPartition {
   /** At least one record, in order. Transactions and compaction leave gaps between offsets. */
   readonly records: readonly R[];
   /** The offset after the last record. Store it with the results, and return it from `startAt`. */
   readonly nextOffset: number;
+  /** A recreated topic has a new id, and its offsets refer to other records. */
+  readonly topicId: string;
+  /** The epoch of the leader that wrote the records. A batch never spans two epochs. */
+  readonly leaderEpoch: number;
 }
 
 /** The options of `consumer.run()` that process each record exactly once. */

@@ -1,4 +1,4 @@
-import { string } from "@sordini/client";
+import { type StoredOffset, string } from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { type GroupFixture, withCluster } from "./fixture.ts";
@@ -77,5 +77,32 @@ test(
     consumer.resume(consumer.assignment);
     await f.until(() => f.seen.includes("z"));
     expect(f.seen).toEqual(["kept", "a", "b", "x", "y", "z"]);
+  }),
+);
+
+test(
+  "startAt with a batch's leader epoch finds the records that have replaced the batch",
+  withCluster(1, async (f) => {
+    const { cluster, state, write, elect } = await prepare(f);
+    let stored: StoredOffset = 0;
+    const read = async () => {
+      const batches: string[] = [];
+      await using consumer = f.service({ stopAtEnd: true, startAt: () => stored }).consumer;
+      await consumer.runBatches(topic, ({ records, nextOffset, leaderEpoch }) => {
+        batches.push(records.map(({ value }) => value).join(" "));
+        stored = { offset: nextOffset, leaderEpoch };
+      });
+      return batches;
+    };
+    await write("kept");
+    cluster.kill(cluster.node(2));
+    await f.until(() => state().isr.length === 1);
+    await write("a", "b");
+    expect((await read()).join(" ")).toBe("kept a b");
+    await elect(2);
+    await write("x", "y", "z");
+    expect(await read()).toEqual(["x y z"]);
+    stored = 0;
+    expect(await read()).toEqual(["kept", "x y z"]);
   }),
 );
