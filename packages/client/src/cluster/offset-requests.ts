@@ -16,6 +16,8 @@ interface OffsetsQuery {
   /** Null means every partition in which the group has an offset. */
   readonly partitions: readonly QueriedPartition[] | null;
   readonly requireStable: boolean;
+  /** Gets the partitions that the coordinator does not know. A retriable error causes a retry. */
+  readonly onUnknown?: (partitions: readonly QueriedPartition[]) => Promise<void>;
 }
 
 /**
@@ -37,12 +39,15 @@ export function fetchOffsets(context: CoordinatorContext, query: OffsetsQuery) {
   return withCoordinator(context, { groupId }, async (address, timeoutMs) => {
     const response = await context.brokers.connections.request(address, { ...request, timeoutMs });
     const errorMessage = response.groups[0]?.errorMessage;
-    return throwIfError(response.groups[0] ?? response).topics.flatMap((received) => {
+    const unknown: QueriedPartition[] = [];
+    const offsets = throwIfError(response.groups[0] ?? response).topics.flatMap((received) => {
       const { name: topic, topicId } = requestedTopic(topics ?? [], received);
       return received.partitions
-        .filter(({ partitionIndex: partition, errorCode }) =>
-          checkPartition({ topic, partition, errorCode, errorMessage }),
-        )
+        .filter(({ partitionIndex: partition, errorCode }) => {
+          const isKnown = checkPartition({ topic, partition, errorCode, errorMessage });
+          if (!isKnown) unknown.push({ topic, topicId, partition });
+          return isKnown;
+        })
         .map((each) => ({
           topic,
           topicId,
@@ -53,6 +58,8 @@ export function fetchOffsets(context: CoordinatorContext, query: OffsetsQuery) {
           ...splitMetadata(each.metadata),
         }));
     });
+    if (unknown.length > 0) await query.onUnknown?.(unknown);
+    return offsets;
   });
 }
 

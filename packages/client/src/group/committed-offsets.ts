@@ -1,7 +1,7 @@
 import { apis } from "@sordini/wire";
 import { inChunks } from "../cluster/chunks.ts";
 import { sendWithOrigins } from "../cluster/commit-metadata.ts";
-import type { CoordinatorContext } from "../cluster/coordinators.ts";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
 import {
   checkPartition,
   commitOffsets,
@@ -12,6 +12,7 @@ import {
 } from "../cluster/offset-requests.ts";
 import { withoutRecreated } from "../cluster/topic-ids.ts";
 import { flattenTopics, indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
+import { SordiniError } from "../errors.ts";
 import { namesPerRequestMax } from "../limits.ts";
 import type { ClientLogger } from "../types/diagnostics.ts";
 import type { MemberIdentity } from "../types/group.ts";
@@ -29,15 +30,16 @@ export interface CommittedQuery {
 
 /**
  * Fetches the group's committed offsets in request order. A negative offset means none. The topic
- * id is empty if the coordinator does not know the topic.
+ * id is empty if the topic does not exist.
  */
-export async function fetchCommitted(context: CoordinatorContext, query: CommittedQuery) {
+export async function fetchCommitted(context: LeadersContext, query: CommittedQuery) {
   const { partitions } = query;
   if (partitions.length === 0) return [];
   const unique = [...indexByPartition(partitions).values()];
+  const onUnknown = (unknown: readonly QueriedPartition[]) => throwIfAnyExists(context, unknown);
   const found = indexByPartition(
     await inChunks(unique, namesPerRequestMax, (chunk) =>
-      fetchOffsets(context, { ...query, partitions: chunk }),
+      fetchOffsets(context, { ...query, partitions: chunk, onUnknown }),
     ),
   );
   const none = { topicId: "", offset: -1, leaderEpoch: -1, metadata: "", origin: null };
@@ -45,6 +47,24 @@ export async function fetchCommitted(context: CoordinatorContext, query: Committ
     ({ topic, partition }) =>
       found.get(partitionName({ topic, partition })) ?? { topic, partition, ...none },
   );
+}
+
+/**
+ * A coordinator with stale metadata may not know a topic in which the group has offsets. Taking
+ * that for "no offset" would, for example, repeat a transaction whose commit was in doubt.
+ */
+async function throwIfAnyExists(
+  { metadata }: LeadersContext,
+  unknown: readonly QueriedPartition[],
+): Promise<void> {
+  await metadata.tryRefresh();
+  for (const { topic, topicId, partition } of unknown) {
+    const info = metadata.topic(topic);
+    if (info?.partitions[partition] === undefined) continue;
+    if (topicId && topicId !== info.topicId) continue;
+    const message = `The group's coordinator does not know ${topic}-${partition} yet`;
+    throw new SordiniError("COORDINATOR_LOAD_IN_PROGRESS", message, { topic, partition });
+  }
 }
 
 export interface MemberCommit extends Pick<Commit, "offsets"> {
