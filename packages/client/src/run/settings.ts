@@ -97,5 +97,5 @@ export function exactlyOnceSettings(
         `${producer.transactionTimeoutMs}`,
     );
   }
-  return { commitIntervalMs, producer };
+  return { commitIntervalMs, producer: { ...producer, isFencedByGroup: true } };
 }

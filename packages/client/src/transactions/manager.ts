@@ -21,6 +21,8 @@ import { type Participant, Participants } from "./participants.ts";
 export interface TransactionManagerOptions
   extends Omit<CoordinatorClientOptions, "onSessionClosed"> {
   readonly transactionTimeoutMs: number;
+  /** See `TransactionalSettings`. */
+  readonly isFencedByGroup: boolean;
   readonly topicTimeoutMs: number;
   readonly waits: WaitReporter;
   /** Called when the open transaction may write to more partitions. */
@@ -46,6 +48,8 @@ type State =
       readonly known: ProducerIdentity | null;
       /** Whether the transaction has exceeded its timeout, and no EndTxn has ended it. */
       readonly hasTimedOut?: boolean;
+      /** Whether it has exceeded its timeout unless an unanswered EndTxn has ended it. */
+      readonly mayHaveTimedOut?: boolean;
       /** Whether a request of this state may have started the next epoch. */
       hasRequestedEpoch?: boolean;
     }
@@ -292,7 +296,7 @@ export class TransactionManager {
     broker: CoordinatorBroker,
     current: State & { readonly kind: "initializing" },
   ): Promise<boolean> {
-    const { known, hasTimedOut, hasRequestedEpoch } = current;
+    const { known, hasTimedOut, mayHaveTimedOut, hasRequestedEpoch } = current;
     const found = known && (await this.#coordinator.describe(known));
     if (known === null || found === null) return true;
     const { state, epochsAhead } = found;
@@ -309,8 +313,14 @@ export class TransactionManager {
     // Only a retry can tell whether an unanswered request has started this epoch.
     if (epochsAhead === 1 && state === "Empty" && hasRequestedEpoch) return true;
     const expectsAbort = hasTimedOut || (this.version === 2 && hasRequestedEpoch);
-    if (epochsAhead > 1 || !expectsAbort || !abortedStates.has(state)) {
+    const mayRestart = mayHaveTimedOut && this.#options.isFencedByGroup;
+    if (epochsAhead > 1 || !(expectsAbort || mayRestart) || !abortedStates.has(state)) {
       throw fencedError(this.#options.transactionalId);
+    }
+    if (!expectsAbort) {
+      // The abort could also be a successor's, so this epoch must be ended instead of shared.
+      this.#enter({ kind: "initializing", known: null });
+      return false;
     }
     // The epoch of an abort is never given to another producer, so this one continues with it.
     const producer = { ...known, producerEpoch: known.producerEpoch + 1 };
@@ -398,9 +408,10 @@ export class TransactionManager {
   #recoverFrom({ producer, isInDoubt }: Ending): void {
     const { runtime, transactionTimeoutMs } = this.#options;
     const ageMs = this.#participants?.ageMs ?? runtime.clock.monotonicMs() - this.#beganAtMs;
+    const mayHaveTimedOut = ageMs >= transactionTimeoutMs;
     // If EndTxn has taken effect in version 1, an abort in the next epoch is a successor's.
-    const hasTimedOut = ageMs >= transactionTimeoutMs && (this.version === 2 || !isInDoubt);
-    this.#enter({ kind: "initializing", known: producer, hasTimedOut });
+    const hasTimedOut = mayHaveTimedOut && (this.version === 2 || !isInDoubt);
+    this.#enter({ kind: "initializing", known: producer, hasTimedOut, mayHaveTimedOut });
   }
 
   #enter(state: State): void {

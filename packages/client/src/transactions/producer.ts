@@ -54,6 +54,7 @@ export class TransactionalRecordProducer implements TransactionalProducer, Poole
       guard,
       transactionalId,
       transactionTimeoutMs,
+      isFencedByGroup: context.settings.isFencedByGroup ?? false,
       topicTimeoutMs: context.settings.topicTimeoutMs,
       onAdded: guard.wrap(() => this.#accumulator.sender.wake()),
       waits: new WaitReporter(runtime, withWaitsLogged(runtime.log, onWaiting)),

@@ -14,7 +14,13 @@ import type {
   TransactionOptions,
 } from "../types/producer.ts";
 
-export interface TransactionalSettings extends ProducerSettings, Required<TransactionOptions> {}
+export interface TransactionalSettings extends ProducerSettings, Required<TransactionOptions> {
+  /**
+   * Whether all output is committed with a group member's offsets. The group then fences a zombie
+   * (KIP-447), so a producer that cannot tell a timeout from a successor may start again.
+   */
+  readonly isFencedByGroup?: boolean;
+}
 
 /** Whether these options of a producer or of `run` ask for transactions. */
 export function isTransactional(options: unknown): options is TransactionOptions {

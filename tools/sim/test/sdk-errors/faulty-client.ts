@@ -36,6 +36,8 @@ export class FaultyClient {
   /** Returns the code for one error field, such as `Fetch.responses.partitions.errorCode`, or 0. */
   errorFor: (field: string) => number = () => 0;
   delayMs: () => number = () => 0;
+  /** Returns true to drop a request on its way to the broker. */
+  isLost: (apiKey: number) => boolean = () => false;
   connectError: ConnectError | null = null;
   readonly #open = new Set<(reason: ConnectError) => void>();
 
@@ -89,8 +91,9 @@ export class FaultyClient {
       const end = (reason: ConnectError): void => handlers.onClosed(reason);
       this.#open.add(end);
       return {
-        write(parts, onWritten) {
+        write: (parts, onWritten) => {
           const { header } = openRequest(joinBytes(parts).subarray(4));
+          if (this.isLost(header.apiKey)) return;
           headers.push(header);
           if (!logins.has(header.apiKey)) return socket.write(parts, onWritten);
           socket.write(encodeRequest(apis.metadata, { ...header, apiVersion: 9 }, { topics: [] }));
