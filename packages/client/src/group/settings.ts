@@ -5,7 +5,14 @@ import * as is from "../option-schemas.ts";
 import { checkNumbers, checkTypes, groupOptionNames, invalid } from "../options.ts";
 import type { GroupOptions } from "../types/group.ts";
 
+/**
+ * The key of an internal option that resolves "latest" before the member joins, and not when it
+ * gets a partition. It is not the default, because one leaderless partition delays all others.
+ */
+export const findsEndsBeforeJoin = Symbol.for("sordini.findsEndsBeforeJoin");
+
 export interface GroupSettings extends GroupOptions {
+  readonly [findsEndsBeforeJoin]?: boolean;
   readonly group: string;
   readonly autoCommitMs: number | false;
   readonly maxProcessingMs: number;

@@ -1,7 +1,8 @@
+import { partitionKey } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
-import { offsetKinds } from "../cluster/offsets.ts";
+import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import { findStarts, partitionsOf } from "../consumer/start.ts";
@@ -12,7 +13,7 @@ import { throwIfFatal } from "../fatal-errors.ts";
 import { abortable } from "../waiting.ts";
 import { Claim, type GroupPartition } from "./claim.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
-import type { GroupSettings } from "./settings.ts";
+import { findsEndsBeforeJoin, type GroupSettings } from "./settings.ts";
 import { applyStartAt } from "./start-at.ts";
 import type { Subscription } from "./subscription.ts";
 
@@ -34,6 +35,8 @@ export class Starts {
   readonly #options: StartsOptions;
   /** By topic id, the partition counts of the topics that were new to the group at the join. */
   readonly #sizes = new Map<string, number>();
+  /** By `partitionKey`, the offsets from `findsEndsBeforeJoin`. */
+  readonly #ends = new Map<string, number>();
 
   constructor(options: StartsOptions) {
     this.#options = options;
@@ -57,6 +60,12 @@ export class Starts {
     for (const topic of subscribed) {
       if (!known.has(topic.name)) this.#sizes.set(topic.topicId, topic.partitions.length);
     }
+    if (!this.#options.group[findsEndsBeforeJoin]) return;
+    const queries = partitions
+      .filter(({ topic }) => !known.has(topic))
+      .map(({ topic, partition }) => ({ topic, partition, timestampMs: offsetKinds.latest }));
+    const ends = await listOffsets(context, queries);
+    for (const end of ends) this.#ends.set(partitionKey(end), end.offset);
   }
 
   /** Retries until all start offsets are found. A leaderless partition delays no other one. */
@@ -118,7 +127,8 @@ export class Starts {
     const { from } = this.#options.settings;
     // A partition created after the group began to read holds only records newer than "latest".
     const isNew = from === "latest" && partition >= (this.#sizes.get(topicId) ?? 0);
-    return isNew || offset === offsetKinds.earliest ? "earliest" : from;
+    if (isNew || offset === offsetKinds.earliest) return "earliest";
+    return this.#ends.get(partitionKey({ topicId, partition })) ?? from;
   }
 }
 

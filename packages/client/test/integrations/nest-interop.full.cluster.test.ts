@@ -167,3 +167,18 @@ test("clients that share a partition get every reply in a rollout and a rollback
   };
   await Promise.all([...loops, deploy().finally(() => stop.abort())]);
 }, 180_000);
+
+test("a new group gets an event sent after listen, however late it is assigned", async () => {
+  const { sdk, createTopics, sordiniProxy, sordiniServer } = apps;
+  await createTopics(["early"]);
+  await emit(sordiniProxy(), "early", "before");
+  await using holder = sdk().consumer({ group: "early-server", autoCommitMs: false });
+  const holding = holder.run("early", () => {});
+  await expect.poll(() => holder.assignment).toHaveLength(1);
+  const seen: string[] = [];
+  await sordiniServer("early", [controller([EventPattern("early")], (text) => seen.push(text))]);
+  await emit(sordiniProxy(), "early", "after");
+  await holder.close();
+  await holding;
+  await expect.poll(() => seen).toEqual(["after"]);
+});

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type KafkaStatus, ServerKafka, type WritePacket } from "@nestjs/microservices";
 import type * as kafkajs from "@nestjs/microservices/external/kafka.interface.js";
 import type { Observable, Subscription } from "rxjs";
+import { findsEndsBeforeJoin } from "../../group/settings.ts";
 import { type Client, type ConsumedRecord, type Consumer, SordiniError } from "../../index.ts";
 import { maxProcessingMsDefault } from "../../limits.ts";
 import { checkNumbers, invalid } from "../../options.ts";
@@ -20,6 +21,8 @@ const deadLetterAttempts = 5;
 /** How long `listen` waits for partitions after joining. A group may have none for this member. */
 const assignmentWaitMs = 5000;
 const joinPollMs = 20;
+/** A new group must get every event sent after `listen`, even if a partition arrives later. */
+const consumerDefaults = { autoCreateTopics: true, [findsEndsBeforeJoin]: true };
 
 /**
  * A transport strategy that replaces `Transport.KAFKA`. It inherits Nest's routing and record
@@ -46,7 +49,7 @@ export class SordiniServer extends ServerKafka {
     this.#options = options;
     this.#client = createTransportClient(options, "-server");
     this.#consumer = this.#client.consumer({
-      autoCreateTopics: true,
+      ...consumerDefaults,
       ...consumer,
       group: this.groupId,
       onAssigned: (partitions) => {
@@ -124,7 +127,7 @@ export class SordiniServer extends ServerKafka {
     });
   }
 
-  /** Waits for the start offsets too, so that a new group gets an event sent after `listen`. */
+  /** Waits for the first partitions too, so that the server is working when `listen` returns. */
   async #joined(): Promise<void> {
     let waitedMs = 0;
     while (!this.#wasAssigned && waitedMs < assignmentWaitMs && this.#closed === null) {
