@@ -87,6 +87,8 @@ export class BrokerConnection {
   #renewAtMs = Infinity;
   #expiresAtMs = Infinity;
   #throttledUntilMs = -Infinity;
+  /** When a part of a fetch response last arrived. */
+  #fetchProgressMs = -Infinity;
   #resumeTimer: Timer | null = null;
   #secretTimer: Timer | null = null;
 
@@ -98,7 +100,10 @@ export class BrokerConnection {
       if (options.knownFailure) throw options.knownFailure;
       this.#socket = options.runtime.sockets.connect(options.address, {
         onConnected: () => void this.#setUp().catch((error: unknown) => this.#fail(error)),
-        onData: (chunk) => this.#failOnError(() => frames.push(chunk)),
+        onData: (chunk) => {
+          this.#failOnError(() => frames.push(chunk));
+          if (frames.isIncomplete) this.#onPartialResponse();
+        },
         onClosed: (reason) => this.#fail(reason),
         isIdle: () => this.#state === "ready" && this.#pending.size === 0,
       });
@@ -294,10 +299,22 @@ export class BrokerConnection {
     if (pending.kind !== "setup") this.#options.onResponse?.(throttleTimeMs);
   }
 
+  /**
+   * Restarts the timeouts while a fetch response is arriving. For example, 1 MB takes 50 s at
+   * 20 kB/s, so every attempt would time out and the consumer would never advance.
+   */
+  #onPartialResponse(): void {
+    const [oldest] = this.#sent.values();
+    const key = oldest?.request.api.key;
+    if (key !== apis.fetch.key && key !== apis.shareFetch.key) return;
+    this.#fetchProgressMs = this.#options.runtime.clock.monotonicMs();
+  }
+
   #onTimeout(pending: Pending): void {
     const { clock, timers } = this.#options.runtime;
     // The broker does not read a throttled connection, so the request's time starts afterwards.
-    const leftMs = this.#throttledUntilMs + pending.request.timeoutMs - clock.monotonicMs();
+    const startMs = Math.max(this.#throttledUntilMs, this.#fetchProgressMs);
+    const leftMs = startMs + pending.request.timeoutMs - clock.monotonicMs();
     if (leftMs >= 1) {
       pending.timer = new Deadline({ clock, timers }, leftMs, () => this.#onTimeout(pending));
       return;

@@ -18,6 +18,11 @@ export class ResponseFrames {
     this.#onFrame = onFrame;
   }
 
+  /** Whether only a part of a response has arrived. */
+  get isIncomplete(): boolean {
+    return this.#sizeBytesRead > 0;
+  }
+
   /** Throws a ConnectError if the peer does not speak Kafka's protocol. */
   push(chunk: Uint8Array): void {
     let position = 0;

@@ -51,7 +51,8 @@ class ScriptedBroker {
 
   async accept(metadataVersion = 12): Promise<void> {
     this.handlers.onConnected();
-    const apiKeys = [apis.metadata, apis.saslHandshake, apis.saslAuthenticate].map(({ key }) => ({
+    const offered = [apis.metadata, apis.fetch, apis.saslHandshake, apis.saslAuthenticate];
+    const apiKeys = offered.map(({ key }) => ({
       apiKey: key,
       minVersion: 0,
       maxVersion: metadataVersion,
@@ -209,4 +210,19 @@ test("responses are the same however the bytes are split into chunks", () => {
       expect(received.map((frame) => Uint8Array.from(frame))).toEqual(sent);
     }),
   );
+});
+
+test("a fetch times out only when its response stops arriving", async () => {
+  const broker = new ScriptedBroker();
+  await broker.accept();
+  const body = { maxWaitMs: 0, minBytes: 0, topics: [] };
+  const fetched = broker.connection.request({ api: apis.fetch, body, timeoutMs: 1_000 });
+  const outcomes = [fetched.catch((error: SordiniError) => error.code), broker.request()];
+  for (const byte of [0, 0, 1, 0, 0, 0]) {
+    broker.handlers.onData(Uint8Array.of(byte));
+    broker.advance(900);
+  }
+  expect(broker.connection.isClosed).toBe(false);
+  broker.advance(100);
+  expect(await Promise.all(outcomes)).toEqual(["REQUEST_TIMED_OUT", "REQUEST_TIMED_OUT"]);
 });
