@@ -10,6 +10,7 @@ import {
   clientIdDefault,
   requestTimeoutMsMax,
   connectTimeoutMsDefault,
+  finalFlushMs,
   metadataMaxAgeMsDefault,
   scheduledTopicsMax,
   topicTimeoutMsDefault,
@@ -32,6 +33,7 @@ import { ScheduledRecords } from "./queue/scheduled.ts";
 import { checkQueue } from "./queue/settings.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import { createSchemaRegistry } from "./registry/schema-registry.ts";
+import { Deadline } from "./runtime/deadline.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import { TransactionalRecordProducer } from "./transactions/producer.ts";
 import {
@@ -191,6 +193,7 @@ export class ClusterClient implements ClientApi {
     const timeoutMs = closeTimeoutMs(options);
     if (!this.#isClosed) this.#queues.state = "stopping";
     this.#isClosed = true;
+    const deadline = new Deadline(this.#runtime, timeoutMs);
     // Consumers close first, because their handlers may still send. One failure must not keep the
     // rest open.
     await Promise.allSettled([
@@ -198,8 +201,10 @@ export class ClusterClient implements ClientApi {
       ...[...this.#queues.busy].map((queue) => queue.stopWorkers(timeoutMs)),
     ]);
     this.#queues.state = "closed";
+    const flushMs = Math.min(timeoutMs, Math.max(Math.ceil(deadline.leftMs), finalFlushMs));
+    deadline.cancel();
     const senders = [...this.#queues.busy, this.#producers];
-    await Promise.allSettled(senders.map((sender) => sender.close({ timeoutMs })));
+    await Promise.allSettled(senders.map((sender) => sender.close({ timeoutMs: flushMs })));
     this.#closed.abort(new SordiniError("CLIENT_CLOSED", "The client is closed"));
     this.#connections.close();
   }

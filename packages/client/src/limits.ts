@@ -21,6 +21,8 @@ export const metadataMaxAgeMsDefault = 60_000;
 export const topicTimeoutMsDefault = 2_000;
 /** How long a member that is closing waits for the response to its last request. */
 export const leaveWaitMs = 1_000;
+/** How long a closing client still flushes after its consumers have used up the timeout. */
+export const finalFlushMs = 1_000;
 /** After this silence, the client also tries another broker. It keeps waiting for the first. */
 export const silentBrokerMs = 1_000;
 /**
