@@ -35,6 +35,11 @@ export const allowedTopicsCachedMax = 256;
 export const slowRequestsRunningMax = 4;
 /** The concurrent disk reads of one fetch cursor, of one follower, or of producer state loading. */
 export const diskReadsMax = 16;
+/**
+ * A fetch response counts as full after this many partitions had a batch that did not fit into its
+ * remaining bytes. Otherwise, a backlog in 1,000 partitions would cost 1,000 reads for each fetch.
+ */
+export const oversizedReadsMax = 16;
 
 /** The longest request timeout that a client may specify. */
 export const requestTimeoutMsMax = 300_000;

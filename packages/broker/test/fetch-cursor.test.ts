@@ -408,3 +408,20 @@ test("a fetch fails if its records are deleted during the disk read", async () =
     "OFFSET_OUT_OF_RANGE",
   ]);
 });
+
+test("a nearly full response does not try every partition, and none is starved", async () => {
+  const { cluster, at, open } = await start(60);
+  const cursor = open();
+  for (let partition = 0; partition < 60; partition++) {
+    await cluster.at(1).produce(at(partition), [`${partition}`.padEnd(300)]);
+    cursor.assign(fetchAt(at(partition)));
+  }
+  const reads = countReads(cluster);
+  for (let partition = 0; partition < 60; partition++) {
+    const before = reads();
+    const pending = begin(cursor, { ...round, bytesMax: 500 });
+    await cluster.time.until(() => pending.results !== undefined);
+    expect(valuesIn(pending.results).map(Number)).toEqual([partition]);
+    expect(reads() - before).toBeLessThan(20);
+  }
+});

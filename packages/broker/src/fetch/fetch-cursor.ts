@@ -21,6 +21,7 @@ import {
   bytesPerCost,
   diskReadsMax,
   fetchWaitMsMax,
+  oversizedReadsMax,
   remoteWaitMs,
   reservedBytes,
 } from "../limits.ts";
@@ -269,7 +270,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   #startPass(round: Round<P>): Pass<P> {
     const stack = inRankOrder(this.#pending.items).reverse();
     round.needsPass = false;
-    round.pass = { stack, isInOrder: this.#response.sizeBytes === 0 };
+    round.pass = { stack, isInOrder: this.#response.sizeBytes === 0, oversizedReads: 0 };
     return round.pass;
   }
 
@@ -331,7 +332,8 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
    * Returns how many more bytes the response may hold. When other clients hold all the memory, this
    * client still makes progress with small responses.
    */
-  #remainingBytes({ bytesMax }: Round<P>): number {
+  #remainingBytes({ bytesMax, pass }: Round<P>): number {
+    if (pass !== null && pass.oversizedReads >= oversizedReadsMax) return 0;
     const { used, total } = this.#host.bytes;
     const limitBytes = used < total ? bytesMax : Math.min(bytesMax, reservedBytes);
     return limitBytes - this.#response.chargedBytes;
@@ -457,7 +459,10 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     // If the next batch exceeds the response's limit rather than the partition's, waiting for more
     // data cannot help.
     const partitionLimitBytes = partition.requested.bytesMax - partition.chargedBytes;
-    if (read.isLimited === true && limitBytes < partitionLimitBytes) round.isUrgent = true;
+    if (read.isLimited === true && limitBytes < partitionLimitBytes) {
+      round.isUrgent = true;
+      round.pass.oversizedReads += 1;
+    }
     this.#response.add(partition, read, limitBytes);
     if (endsInsideAbortedTransaction(read)) {
       partition.isLimited = true;

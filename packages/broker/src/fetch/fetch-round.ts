@@ -21,6 +21,8 @@ export interface Pass<P extends FetchPartition> {
   readonly stack: CursorPartition<P>[];
   /** True if the response had no batches when the pass started, so it is filled in rank order. */
   readonly isInOrder: boolean;
+  /** The reads whose next batch did not fit into the rest of the response. */
+  oversizedReads: number;
 }
 
 export class RoundDeadline extends Deadline {
