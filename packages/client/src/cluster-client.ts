@@ -70,7 +70,10 @@ export class ClusterClient implements ClientApi {
   readonly #producers: ProducerPool;
   readonly #consumers = new Set<RecordConsumer>();
   readonly #queues: ClientQueues = { busy: new Set(), state: "open" };
-  readonly #schedules = new BoundedMap<string, ScheduledRecords>(scheduledTopicsMax);
+  readonly #schedules = new BoundedMap<string, ScheduledRecords>(
+    scheduledTopicsMax,
+    ({ isIdle }) => isIdle,
+  );
   readonly #preparations = new Preparations(() => this.#registry());
   readonly #restRegistry: ClientOptions["schemaRegistry"];
   readonly #closed = new AbortController();

@@ -14,7 +14,11 @@ export interface Pooled {
 /** Shares a client's accumulators, and bounds what producers hold if they are never closed. */
 export class ProducerPool {
   readonly #context: ClusterContext;
-  readonly #byOptions = new BoundedMap<string, Accumulator>(producerOptionSetsMax);
+  /** A busy accumulator stays, because the records of its successor could overtake its own. */
+  readonly #byOptions = new BoundedMap<string, Accumulator>(
+    producerOptionSetsMax,
+    ({ isIdle }) => isIdle,
+  );
   /** In the order of their latest `use`. */
   readonly #members = new Set<Pooled>();
   readonly #everUsed = new WeakSet<Pooled>();

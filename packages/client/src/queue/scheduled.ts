@@ -65,6 +65,10 @@ export class ScheduledRecords {
     this.#writerId = randomUuid(context.runtime.rng);
   }
 
+  get isIdle(): boolean {
+    return !this.#isSending;
+  }
+
   /** Schedules a record durably. Resolves to true if it has replaced one with the same id. */
   async schedule(record: RecordToSchedule, options: CallOptions = {}): Promise<boolean> {
     const { id, atMs, delayMs = 0, partition = -1, key = null, value, headers = [] } = record;

@@ -1,7 +1,7 @@
 import { getEventListeners } from "node:events";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type ClientApi, TimeoutError } from "../../src/index.ts";
-import { idleProducersMax, stalledTopicMs } from "../../src/limits.ts";
+import { idleProducersMax, producerOptionSetsMax, stalledTopicMs } from "../../src/limits.ts";
 import { type ClientWithClock, clientWithClock } from "../fake/client-with-clock.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
@@ -46,6 +46,18 @@ describe("producers with equal options", () => {
     await send(4);
     expect(cluster.log("u").values()).toEqual(["0", "2", "4"]);
     expect([cluster.log("u").batches.length, cluster.nextProducerId]).toEqual([2, 1]);
+  });
+
+  test("keep their order while many other sets of options are used", async () => {
+    const create = () => client.producer({ lingerMs: 10_000 });
+    const first = create();
+    const sent = [first.send("t", { value: "a" })];
+    for (let i = 0; i < producerOptionSetsMax; i++) client.producer({ lingerMs: i });
+    const second = create();
+    sent.push(second.send("t", { value: "b" }));
+    await second.flush();
+    await Promise.all([first.flush(), ...sent]);
+    expect(cluster.log("t").values()).toEqual(["a", "b"]);
   });
 
   test("flush and close only their own records, even in a shared batch", async () => {
