@@ -116,6 +116,11 @@ export class Claims {
     this.#wake();
   }
 
+  /** Makes a lost partition start at its committed offset if it comes back. */
+  forgetLostWork(topicPartition: TopicPartition): void {
+    this.#previous.delete(partitionName(topicPartition));
+  }
+
   /** Revokes all partitions and ignores further assignments. */
   leave(): void {
     this.assign({ partitions: [], isSettled: false });

@@ -80,6 +80,8 @@ describe("after a block beyond the session timeout", () => {
     /** Whether the handler is still running when the member learns of the loss. */
     readonly isLate?: boolean;
     readonly readsSignal?: boolean;
+    /** Whether the handler seeks to get its record again, and survives the error as in NestJS. */
+    readonly seeks?: boolean;
   }
   test.each<[string, Case, string]>([
     ["finished work is kept", {}, "012"],
@@ -92,10 +94,11 @@ describe("after a block beyond the session timeout", () => {
     ["a freeze is not a hang", { isLate: true, options: { maxProcessingMs: 2_000 } }, "012"],
     ["a handler may have obeyed its signal", { isLate: true, readsSignal: true }, "0112"],
     ["a handler may have obeyed onLost", { isLate: true, options: { onLost() {} } }, "0112"],
+    ["a seek that comes too late keeps nothing", { isLate: true, seeks: true }, "01012"],
     ["manual commits keep nothing", { options: { autoCommitMs: false } }, "01012"],
     ["startAt decides instead", { options: { startAt: () => 0 } }, "01012"],
     ["transactions keep nothing", { runOptions: { transactionalId: "t" } }, "01012"],
-  ])("%s", (_, { options, runOptions, isLate, readsSignal }, expected) =>
+  ])("%s", (_, { options, runOptions, isLate, readsSignal, seeks }, expected) =>
     withCluster(1, async (fixture) => {
       await fixture.send(3);
       const process = fixture.small.cluster.newClient();
@@ -103,10 +106,11 @@ describe("after a block beyond the session timeout", () => {
       const consumer = sdk.consumer({ group: "billing", from: "earliest", ...options });
       const running = consumer.run(
         orders,
-        async ({ value }, context) => {
+        async ({ topic, partition, offset, value }, context) => {
           if (fixture.seen.push(value) !== 2) return;
           await block(fixture, { process }, 2 * sessionMs);
           if (isLate) await process.sleep(500);
+          if (seeks) await Promise.allSettled([consumer.seek({ topic, partition, to: offset })]);
           if (readsSignal && !context.signal.aborted) throw new Error("The loss came too late");
         },
         runOptions,
