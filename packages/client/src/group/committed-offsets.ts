@@ -51,10 +51,11 @@ export async function fetchCommitted(context: LeadersContext, query: CommittedQu
 
 /**
  * A coordinator with stale metadata may not know a topic in which the group has offsets. Taking
- * that for "no offset" would, for example, repeat a transaction whose commit was in doubt.
+ * that for "no offset" would, for example, repeat a transaction whose commit was in doubt, and
+ * taking it for a deletion would report a commit that was never stored.
  */
 async function throwIfAnyExists(
-  { metadata }: LeadersContext,
+  { metadata }: Pick<LeadersContext, "metadata">,
   unknown: readonly QueriedPartition[],
 ): Promise<void> {
   await metadata.tryRefresh();
@@ -67,16 +68,16 @@ async function throwIfAnyExists(
   }
 }
 
-export interface MemberCommit extends Pick<Commit, "offsets"> {
+export interface MemberCommit extends Pick<Commit, "offsets">, Pick<LeadersContext, "metadata"> {
   readonly group: GroupSettings;
   readonly member: MemberIdentity;
-  readonly clusterId: string;
   readonly log: ClientLogger | undefined;
 }
 
 /** Sends one commit, and throws its first error. The offsets of deleted topics are dropped. */
 export async function sendCommit(channel: CoordinatorChannel, commit: MemberCommit): Promise<void> {
-  const { group, member, clusterId, log } = commit;
+  const { group, member, log } = commit;
+  const { clusterId } = commit.metadata;
   const versions = versionsFor(commit.offsets);
   const version = channel.connection.capabilities?.versionOf(apis.offsetCommit, versions) ?? 0;
   const namesTopics = version < topicIdsSince;
@@ -93,6 +94,8 @@ export async function sendCommit(channel: CoordinatorChannel, commit: MemberComm
     const topics = await commitOffsets(committer, offsets, ({ api, body, ...range }) =>
       channel.send(api, body, range),
     );
-    for (const result of flattenTopics(topics)) checkPartition(result);
+    const unknown = indexByPartition(flattenTopics(topics).filter((each) => !checkPartition(each)));
+    const dropped = offsets.filter((each) => unknown.has(partitionName(each)));
+    if (dropped.length > 0) await throwIfAnyExists(commit, dropped);
   });
 }

@@ -124,7 +124,7 @@ export class Membership {
       signal: this.#ending.signal,
       needsSettled: settings.stopAtEnd,
       commits,
-      clusterId: () => options.offsets.metadata.clusterId,
+      metadata: options.offsets.metadata,
       owned: () => this.claims.owned,
       preferred: () => this.#preferred(),
       onAssignment: (assignment) => {

@@ -2,6 +2,7 @@ import { formatEndpoint, type Millis } from "@sordini/base";
 import { Backoff } from "../backoff.ts";
 import { Notifier } from "../notifier.ts";
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
+import type { Metadata } from "../cluster/metadata.ts";
 import type { Capabilities } from "../connection/capabilities.ts";
 import { SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
@@ -22,7 +23,7 @@ type Member = Omit<ProtocolHost, "runtime" | "topics" | "renewLease" | "lose" | 
 export interface SessionOptions extends CoordinatorContext, Member {
   readonly signal: AbortSignal;
   readonly commits: CommitQueue;
-  readonly clusterId: () => string;
+  readonly metadata: Metadata;
   /** Called when the member was fenced. It must drop all partitions before the session rejoins. */
   readonly onFenced: (error: SordiniError) => void;
 }
@@ -222,10 +223,10 @@ export class Session {
 
   async #commit(channel: CoordinatorChannel, member: MemberIdentity, commit: Commit) {
     const { offsets } = commit;
-    const { group, clusterId } = this.#options;
+    const { group, metadata } = this.#options;
     const { log } = this.#options.runtime;
     try {
-      await sendCommit(channel, { group, member, offsets, clusterId: clusterId(), log });
+      await sendCommit(channel, { group, member, offsets, metadata, log });
       commit.settle(null);
     } catch (error) {
       if (!isFatal(error) || isFencing(error) || !channel.isOpen) throw error;

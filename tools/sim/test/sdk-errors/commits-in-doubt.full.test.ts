@@ -83,3 +83,20 @@ test(
     expect(fetches).toBe(2);
   }),
 );
+
+test(
+  "a commit is retried if the coordinator does not know the topic yet",
+  withLastingIds(async (f) => {
+    await f.create(orders.name);
+    await f.send(1);
+    const client = new FaultyClient(f.small.cluster);
+    const consumer = client.sdk.consumer({ group: "billing", from: "earliest", stopAtEnd: true });
+    let commits = 0;
+    for await (const _ of consumer.subscribe(orders)) {
+      client.errorFor = (field) =>
+        field.startsWith("OffsetCommit") && commits++ === 0 ? errorCode("UNKNOWN_TOPIC_ID") : 0;
+      await consumer.commit();
+    }
+    expect(commits).toBe(2);
+  }),
+);
