@@ -57,6 +57,8 @@ function unstorable(path: Path): SerializationError {
 interface Structure {
   /** The schemas that receive the same value. */
   readonly inner?: readonly Child[] | undefined;
+  /** The option of a union that receives the value. */
+  readonly branch?: Child;
   readonly properties?: Readonly<Record<string, StandardSchema>> | undefined;
   readonly items?: readonly StandardSchema[] | undefined;
   /** The schema of all other properties or items. */
@@ -80,10 +82,16 @@ interface Walk {
 function withDeclaredDefaults(schema: Child, value: unknown, walk: Walk): unknown {
   if (!schema || (typeof value !== "object" && value !== undefined)) return value;
   const structure = structureOf(schema, value, walk.runner);
-  const { inner = [], properties = {}, items, rest } = structure;
+  const { inner = [], branch, properties = {}, items, rest } = structure;
   if (structure.default !== undefined) {
     const stored = storedDefault(schema, structure.default, walk);
     return stored === undefined ? value : stored;
+  }
+  if (branch) {
+    // Given `{ id } | { id = "new", name }`, a stored id would make readers drop the name.
+    const filled = withDeclaredDefaults(branch, value, walk);
+    if (filled === value) return value;
+    return structureOf(schema, filled, walk.runner).branch === branch ? filled : value;
   }
   if (inner.some(Boolean)) {
     return inner.map((each) => withDeclaredDefaults(each, value, walk)).reduce(merged);
@@ -134,7 +142,7 @@ function structureOf(schema: StandardSchema, value: unknown, runner: SchemaRunne
     const isOutput = def.type === "default";
     return { default: { inner: def.innerType, generate: () => def.defaultValue, isOutput } };
   }
-  if (def.type === "union") return { inner: [branchOf(def, value)] };
+  if (def.type === "union") return { branch: branchOf(def, value) };
   if (def.type === "intersection") return { inner: [def.left, def.right] };
   return {
     inner: [def.innerType ?? def.in ?? lazyTarget],
@@ -165,9 +173,9 @@ function zod3Structure(def: Zod3Definition, value: unknown, runner: SchemaRunner
   if (def.effect?.type === "preprocess") return {};
   if (typeName === "ZodArray") return { rest: def.type };
   if (typeName === "ZodIntersection") return { inner: [def.left, def.right] };
-  const branch = options?.find((option) => runner.outputFor(option, value) !== null);
   return {
-    inner: [branch ?? innerType ?? def.schema ?? def.in ?? def.type ?? def.getter?.()],
+    branch: options?.find((option) => runner.outputFor(option, value) !== null),
+    inner: [innerType ?? def.schema ?? def.in ?? def.type ?? def.getter?.()],
     properties: def.shape?.(),
     items: def.items,
     rest: def.rest ?? def.valueType,
@@ -197,7 +205,7 @@ function valibotStructure(schema: ValibotSchema, value: unknown, runner: SchemaR
   }
   if (type === "intersect") return { inner: options };
   if (type === "union" || type === "variant") {
-    return { inner: [options?.find((option) => runner.outputFor(option, value) !== null)] };
+    return { branch: options?.find((option) => runner.outputFor(option, value) !== null) };
   }
   return {
     inner: [wrapped ?? schema.getter?.(value)],

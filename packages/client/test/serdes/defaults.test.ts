@@ -81,3 +81,26 @@ test("every serde registers the same schema, and stores its defaults", async () 
   expect(second).toEqual(first);
   expect(first.properties.default).toEqual({ type: "string" });
 });
+
+test("a stored default does not make readers choose another branch of a union", () => {
+  const draft = { name: "ada" };
+  const unionsWith = (generate: () => string): StandardSchema[] => [
+    z
+      .object({ id: z.string() })
+      .or(z.object({ id: z.string().default(generate), name: z.string() })),
+    z3
+      .object({ id: z3.string() })
+      .or(z3.object({ id: z3.string().default(generate), name: z3.string() })),
+    v.union([
+      v.object({ id: v.string() }),
+      v.object({ id: v.optional(v.string(), generate), name: v.string() }),
+    ]),
+  ];
+  for (const schema of unionsWith(() => "new")) {
+    const bytes = Buffer.from(json(schema).serialize(draft));
+    expect(json(schema).deserialize(bytes)).toEqual({ id: "new", name: "ada" });
+  }
+  for (const schema of unionsWith(uuid)) {
+    expect(() => json(schema).serialize(draft)).toThrow("cannot be stored");
+  }
+});
