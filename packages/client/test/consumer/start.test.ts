@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from "node:timers/promises";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { NamedPartitions } from "../../src/consumer/named-partitions.ts";
 import { Client, type ConsumerOptions, type Waiting } from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
@@ -49,10 +49,13 @@ test.each(["earliest", { timestampMs: 1 }] as const)(
 
 test("stopAtEnd delivers the readable partitions before it fails", async () => {
   await using w = await setUp();
+  const lookup = vi.spyOn(NamedPartitions.prototype, "start");
+  onTestFinished(() => lookup.mockRestore());
   const options: ConsumerOptions = { from: "earliest", stopAtEnd: true };
   const records = w.client.consumer(options).subscribe(["t"]);
   const first = await records.next();
-  await sleep(requestTimeoutMs); // Meanwhile, the lookup of the leaderless partition fails.
+  // The lookup gives up on the leaderless partition while a record is still undelivered.
+  await expect.poll(() => lookup, { timeout: 10_000 }).toHaveResolved();
   const both = [first, await records.next()];
   expect(new Set(both.map(({ value }) => value?.partition))).toEqual(new Set([0, 2]));
   await expect(records.next()).rejects.toMatchObject({
