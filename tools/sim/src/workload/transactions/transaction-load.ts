@@ -1,4 +1,4 @@
-import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
+import { coordinatorPartitionOf, offsetsTopic, transactionStateTopic } from "@sordini/broker";
 import { partitionsOf, type PartitionState, topicByName } from "@sordini/metadata";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import type { Violation } from "../../checkers/log-history.ts";
@@ -80,15 +80,21 @@ export class TransactionLoad {
 
   /**
    * How long the transaction of a stopped service may wait for its timeout. That is allowed only if
-   * a coordinator has moved, because the new one may never have seen the producer's connection.
+   * an SDK service's coordinator has moved, because the new one may never have seen its connection.
    */
   get timeoutAllowanceMs(): number {
     return this.#coordinatorEpochs === this.#epochsAfterChurn ? 0 : longTimeoutMs;
   }
 
   get #coordinatorEpochs(): string {
-    const topic = topicByName(this.#cluster.image, transactionStateTopic);
-    return (topic ? partitionsOf(topic) : []).map(({ leaderEpoch }) => leaderEpoch).join();
+    const partitions = topicByName(this.#cluster.image, transactionStateTopic)?.partitions;
+    return this.#services
+      .filter((service) => !(service instanceof KafkaService))
+      .map(({ transactionalId: id }) =>
+        partitions?.get(coordinatorPartitionOf(id, partitions.size)),
+      )
+      .map((state) => state?.leaderEpoch)
+      .join();
   }
 
   /** The partitions on which the transactions depend. */
