@@ -8,10 +8,13 @@ export interface DelayRange {
   readonly maxMs?: number;
 }
 
-export interface RetryOptions extends DelayRange {
+interface BackoffPorts {
   readonly timers: Timers;
   /** Adds jitter to the delays. */
   readonly rng?: Rng;
+}
+
+export interface RetryOptions extends BackoffPorts, DelayRange {
   readonly signal?: AbortSignalLike | undefined;
   /** Called for each failed attempt, counted from 1. It throws to end the retries. */
   readonly onError: (error: unknown, attempt: number) => void;
@@ -22,16 +25,44 @@ export interface RetryOptions extends DelayRange {
  * `onError` throws, or with the reason of a signal that is aborted before the next attempt.
  */
 export async function retry<T>(options: RetryOptions, action: () => Promise<T>): Promise<T> {
-  const { timers, rng, signal, onError } = options;
-  for (let attempt = 1; ; attempt++) {
+  const backoff = new Backoff(options, options.signal);
+  for (;;) {
     try {
       return await action();
     } catch (error) {
-      onError(error, attempt);
+      options.onError(error, backoff.attempt);
     }
-    const delayMs = backoffMs(attempt, options);
-    await sleep(timers, rng === undefined ? delayMs : withJitter(rng, delayMs), signal);
-    signal?.throwIfAborted();
+    await backoff.pause(options);
+  }
+}
+
+/** The pauses of `retry`. A loop that polls, makes partial progress or never ends uses it alone. */
+export class Backoff {
+  readonly #ports: BackoffPorts;
+  readonly #signal: AbortSignalLike | undefined;
+  #attempt = 1;
+
+  constructor(ports: BackoffPorts, signal?: AbortSignalLike) {
+    this.#ports = ports;
+    this.#signal = signal;
+  }
+
+  /** The number of the current attempt, counted from 1. */
+  get attempt(): number {
+    return this.#attempt;
+  }
+
+  /** Waits until the next attempt may start. Rejects with the reason of an aborted signal. */
+  async pause(range?: DelayRange): Promise<void> {
+    const { timers, rng } = this.#ports;
+    const delayMs = backoffMs(this.#attempt++, range);
+    await sleep(timers, rng === undefined ? delayMs : withJitter(rng, delayMs), this.#signal);
+    this.#signal?.throwIfAborted();
+  }
+
+  /** Returns to the shortest delay, after an attempt has succeeded. */
+  reset(): void {
+    this.#attempt = 1;
   }
 }
 

@@ -57,7 +57,7 @@ function abortableWaitsOf(signal: AbortSignalLike): AbortableWaits {
 
 /** Resolves to true once `promise` resolves, or to false after `ms`, whichever is first. */
 export async function within(
-  { timers }: { readonly timers: Timers },
+  { timers }: { readonly timers: Pick<Timers, "after"> },
   promise: Promise<unknown>,
   ms: number,
 ): Promise<boolean> {

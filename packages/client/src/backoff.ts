@@ -1,10 +1,9 @@
-import { type DelayRange, type Millis, retry } from "@sordini/base";
+import { type DelayRange, retry } from "@sordini/base";
 import { ConnectionError, SordiniError, TimeoutError } from "./errors.ts";
 import { Deadline } from "./runtime/deadline.ts";
 import type { Runtime } from "./runtime/runtime.ts";
-import { pause, retryDelayMs } from "./waiting.ts";
 
-export interface BackoffContext {
+interface RetryContext {
   readonly runtime: Pick<Runtime, "clock" | "timers" | "rng">;
   readonly signal?: AbortSignal | undefined;
 }
@@ -25,7 +24,7 @@ export interface RetryPolicy extends DelayRange {
  * @example await retryCall(context, { timeoutMs }, ({ leftMs }) => send(leftMs));
  */
 export async function retryCall<Result>(
-  context: BackoffContext,
+  context: RetryContext,
   policy: RetryPolicy,
   attempt: (deadline: Deadline) => Promise<Result>,
 ): Promise<Result> {
@@ -49,36 +48,4 @@ export async function retryCall<Result>(
 export function hasTimeToRetry(deadline: Deadline, error: SordiniError, attempt: number): boolean {
   const hasResponded = !(error instanceof TimeoutError || error instanceof ConnectionError);
   return !deadline.isExpired || (attempt === 1 && hasResponded);
-}
-
-/** Counts and spaces the rounds of a loop that polls, makes partial progress, or never ends. */
-export class Backoff {
-  readonly #context: BackoffContext;
-  readonly #deadlineMs: Millis;
-  #attempt = 1;
-
-  constructor(context: BackoffContext, timeoutMs: Millis = Infinity) {
-    this.#context = context;
-    this.#deadlineMs = context.runtime.clock.monotonicMs() + timeoutMs;
-  }
-
-  /** The number of the current attempt, counted from 1. */
-  get attempt(): number {
-    return this.#attempt;
-  }
-
-  get isExpired(): boolean {
-    return this.#context.runtime.clock.monotonicMs() >= this.#deadlineMs;
-  }
-
-  /** Waits until the next attempt may start. Rejects with the reason of an aborted signal. */
-  pause(options?: DelayRange): Promise<void> {
-    const { runtime, signal } = this.#context;
-    return pause(runtime, retryDelayMs(runtime.rng, this.#attempt++, options), signal);
-  }
-
-  /** Returns to the shortest delay, after an attempt has succeeded. */
-  reset(): void {
-    this.#attempt = 1;
-  }
 }

@@ -92,7 +92,7 @@ export const slowPartitionMs = 1_000;
 export const overdueProduceMs = 4_000;
 /** A request is not overdue while a link of this speed would still be transmitting it. */
 export const slowLinkBytesPerMs = 32;
-/** How much of one pause of the event loop counts towards the deadline of a send. */
+/** How much of one pause of the event loop counts towards a deadline. */
 export const countedPauseMsMax = 1_000;
 /** A batch expires with its oldest record, so it takes records for this share of the timeout. */
 export const batchSpanShare = 1 / 20;

@@ -1,4 +1,4 @@
-import { backoffMs, type DelayRange, type Rng, sleep, withJitter } from "@sordini/base";
+import { backoffMs, type Rng, sleep, withJitter } from "@sordini/base";
 import { retriedPartitionsPerMs, bulkRetryDelayMsMax } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 
@@ -10,8 +10,8 @@ export { within } from "./runtime/deadline.ts";
 type WithTimers = Pick<Runtime, "timers">;
 
 /** Returns the backoff before retry number `attempt`, counted from 1, with jitter. */
-export function retryDelayMs(rng: Rng, attempt: number, range?: DelayRange): number {
-  return withJitter(rng, backoffMs(attempt, range));
+export function retryDelayMs(rng: Rng, attempt: number): number {
+  return withJitter(rng, backoffMs(attempt));
 }
 
 /** Returns the minimum backoff before retrying a request for this many partitions. */

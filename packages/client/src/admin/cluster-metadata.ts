@@ -1,5 +1,6 @@
 import { apis } from "@sordini/wire";
 import type { Brokers, CallOptions } from "../cluster/brokers.ts";
+import { metadataRequest } from "../cluster/metadata-request.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import type { Response } from "../connection/request.ts";
 import type { BrokerDescription, PartitionDescription } from "../types/admin.ts";
@@ -37,7 +38,7 @@ export async function fetchMetadata(
   names: readonly string[] | null,
   options: CallOptions = {},
 ): Promise<ClusterMetadata> {
-  const body = { topics: names?.map((name) => ({ name })) ?? null, allowAutoTopicCreation: false };
+  const body = metadataRequest(names);
   const response = await read({ brokers }, { api: apis.metadata, body }, options);
   const { activeControllerId, fencedBrokers = [] } = response;
   const topics = response.topics.map(toTopic).sort((a, b) => (a.name < b.name ? -1 : 1));

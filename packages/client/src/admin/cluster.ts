@@ -1,5 +1,6 @@
 import { apis } from "@sordini/wire";
 import { throwIfError } from "../cluster/coordinators.ts";
+import { metadataRequest } from "../cluster/metadata-request.ts";
 import { sdkSoftware } from "../connection/broker-connection.ts";
 import { SordiniError } from "../errors.ts";
 import * as is from "../option-schemas.ts";
@@ -47,7 +48,7 @@ async function fetchCluster(context: RequestContext) {
   const described = await settled("cluster", read(context, { api: apis.describeCluster, body }));
   if (described.error === null) return described.value;
   if (described.error.code !== "UNSUPPORTED_VERSION") throw described.error;
-  const response = await read(context, { api: apis.metadata, body: { topics: [] } });
+  const response = await read(context, { api: apis.metadata, body: metadataRequest([]) });
   const brokers = response.brokers.map((each) => ({
     ...each,
     brokerId: each.nodeId,

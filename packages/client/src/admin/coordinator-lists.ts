@@ -1,5 +1,4 @@
-import { errorName } from "@sordini/base";
-import { Backoff } from "../backoff.ts";
+import { Backoff, errorName } from "@sordini/base";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
@@ -48,8 +47,9 @@ export async function listFromCoordinators<Item>(
   context: LeadersContext,
   request: ListRequest<Item>,
 ): Promise<CoordinatorLists<Item>> {
-  const { brokers, wait } = context;
-  let backoff: Backoff | undefined;
+  const { brokers, runtime, signal, wait } = context;
+  const backoff = new Backoff(runtime, signal);
+  let endMs: number | undefined;
   for (;;) {
     const { partitions, isDenied, running } = await describeInternalTopic(context, request.topic);
     if (!isDenied && (await isSordini(context))) {
@@ -57,7 +57,7 @@ export async function listFromCoordinators<Item>(
       return combine(await queryLeaders(context, request, indexes), request);
     }
     const timeoutMs = brokers.callTimeoutMs(context);
-    backoff ??= new Backoff(context, timeoutMs);
+    endMs ??= runtime.clock.monotonicMs() + timeoutMs;
     // A frozen broker is soon missing from the metadata, so the next round can succeed without it.
     const roundMs = Math.min(timeoutMs, brokers.surveyTimeoutMs * 2 ** backoff.attempt);
     const results = await Promise.all(running.map((each) => queryBroker(each, request, roundMs)));
@@ -66,7 +66,7 @@ export async function listFromCoordinators<Item>(
       results.push(new SordiniError("COORDINATOR_NOT_AVAILABLE", message));
     }
     const listed = combine(results, request);
-    if (!listed.error?.retriable || backoff.isExpired) return listed;
+    if (!listed.error?.retriable || runtime.clock.monotonicMs() >= endMs) return listed;
     wait?.failed(listed.error);
     await backoff.pause();
   }

@@ -1,6 +1,5 @@
 import { readinessWaitMsMax } from "@sordini/base";
 import { type Api, apis } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { sdkSoftware } from "../connection/broker-connection.ts";
 import type { Address } from "../runtime/address.ts";
@@ -45,10 +44,10 @@ export async function awaitPropagation(
   // The caller may lack the permission, or the cluster may use ZooKeeper.
   if (log?.errorCode !== 0) return pause(runtime, metadataFetchWaitMs);
   const awaitBroker = async (address: Address): Promise<void> => {
-    const backoff = new Backoff({ runtime }, readinessWaitMsMax);
+    const endMs = runtime.clock.monotonicMs() + readinessWaitMsMax;
     let wantedOffset = log.highWatermark - 1;
     let needsLaterOffset = appliedLate.includes(api);
-    while (!backoff.isExpired) {
+    while (runtime.clock.monotonicMs() < endMs) {
       const features = await settled("broker", fetchFeatures(context, address));
       if (features.error !== null) return;
       // The epoch of the features is the offset of the last metadata record that was applied.

@@ -1,5 +1,4 @@
-import { readinessWaitMsMax } from "@sordini/base";
-import { Backoff } from "../backoff.ts";
+import { Backoff, readinessWaitMsMax } from "@sordini/base";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { within } from "../waiting.ts";
 import type { Outcome } from "./items.ts";
@@ -15,8 +14,9 @@ export async function waitForLeaders(
 ): Promise<void> {
   const names = topics.filter(({ error }) => error === null).map(({ name }) => name);
   if (names.length === 0) return;
-  const backoff = new Backoff({ runtime }, readinessWaitMsMax);
-  while (!backoff.isExpired) {
+  const backoff = new Backoff(runtime);
+  const endMs = runtime.clock.monotonicMs() + readinessWaitMsMax;
+  while (runtime.clock.monotonicMs() < endMs) {
     const haveLeaders = metadata.haveLeaders(names);
     if (!(await within(runtime, haveLeaders, readinessWaitMsMax)) || (await haveLeaders)) return;
     await backoff.pause();

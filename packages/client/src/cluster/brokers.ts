@@ -11,6 +11,7 @@ import type { Deadline } from "../runtime/deadline.ts";
 import { AnyBrokerCall } from "./any-broker-call.ts";
 import type { OnFailed } from "./attempts.ts";
 import type { Connections } from "./connections.ts";
+import { metadataRequest } from "./metadata-request.ts";
 
 export interface BrokersOptions {
   readonly bootstrap: readonly Address[];
@@ -140,7 +141,7 @@ export class Brokers {
   /** Returns the running brokers. */
   async fetchLive(options: CallOptions) {
     const read = { ...options, isReadOnly: true };
-    return (await this.request(apis.metadata, { topics: [] }, read)).brokers;
+    return (await this.request(apis.metadata, metadataRequest([]), read)).brokers;
   }
 
   /** Returns what the cluster supports, according to the latest connection to any broker. */

@@ -1,5 +1,5 @@
-import { formatEndpoint } from "@sordini/base";
-import { Backoff, hasTimeToRetry } from "../backoff.ts";
+import { Backoff, formatEndpoint } from "@sordini/base";
+import { hasTimeToRetry } from "../backoff.ts";
 import { errorOf, SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
 import { partitionsPerRequestMax } from "../limits.ts";
@@ -83,7 +83,7 @@ async function callInRounds<Query extends TopicPartition, Result extends LeaderR
   leaderCall: LeaderCall<Query, Result, A>,
 ): Promise<A[]> {
   const { brokers, metadata, runtime, deadline, wait } = context;
-  const backoff = new Backoff(context);
+  const backoff = new Backoff(runtime, context.signal);
   const found = new Map<Query, A>();
   const fail = (query: Query, error: SordiniError): void => {
     found.set(query, leaderCall.onError(query, error));

@@ -1,6 +1,5 @@
-import type { Millis } from "@sordini/base";
+import { Backoff, type Millis } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
 import type { Response } from "../connection/request.ts";
 import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
 import { isFatal, warnIfUnexpected } from "../fatal-errors.ts";
@@ -14,6 +13,7 @@ import type { Address } from "../runtime/address.ts";
 import type { OnFailed } from "./attempts.ts";
 import { type Brokers, lookupCall } from "./brokers.ts";
 import { inChunks } from "./chunks.ts";
+import { metadataRequest } from "./metadata-request.ts";
 import { topicIdOf } from "./topic-ids.ts";
 import { type LookUpOptions, TopicSearch } from "./topic-search.ts";
 
@@ -149,7 +149,7 @@ export class Metadata {
     const search = new TopicSearch(this.#runtime.clock, options);
     this.#searches.add(search);
     try {
-      const backoff = new Backoff({ runtime: this.#runtime, signal });
+      const backoff = new Backoff(this.#runtime, signal);
       for (;;) {
         signal?.throwIfAborted();
         // Add it on every attempt, because a concurrent lookup that failed may have removed it.
@@ -205,7 +205,7 @@ export class Metadata {
 
   /** Uses a request of its own, because a refresh also names topics that must not be created. */
   async #create(name: string): Promise<void> {
-    const request = { topics: [{ name }], allowAutoTopicCreation: true };
+    const request = { ...metadataRequest([name]), allowAutoTopicCreation: true };
     try {
       this.#apply(await this.#brokers.request(apis.metadata, request, lookupCall));
       this.#changed();
@@ -333,8 +333,7 @@ export class Metadata {
     const options = { ...lookupCall, onFailed };
     await inChunks(names, namesPerRequestMax, async (topics) => {
       const request = {
-        topics: topics.map((name) => ({ name })),
-        allowAutoTopicCreation: false,
+        ...metadataRequest(topics),
         unreachableLeaderId: topics[0] === names[0] ? unreachableLeaderId : -1,
       };
       this.#apply(await this.#brokers.request(apis.metadata, request, options));

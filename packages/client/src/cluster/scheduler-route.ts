@@ -1,5 +1,5 @@
 import { alterSchedule, describeSchedule } from "@sordini/wire";
-import { Backoff, retryCall } from "../backoff.ts";
+import { retryCall } from "../backoff.ts";
 import type { Body, Response } from "../connection/request.ts";
 import { errorOf, isUnknownTopic, type SordiniError } from "../errors.ts";
 import type { Address } from "../runtime/address.ts";
@@ -53,16 +53,20 @@ export class SchedulerRoute {
   };
 
   async #retry<R extends Routed>(send: Send<R>): Promise<R> {
-    const { brokers, signal, wait, topicTimeoutMs } = this.#context;
+    const { brokers, runtime, signal, wait, topicTimeoutMs } = this.#context;
     const { isSordini } = await abortable(brokers.capabilities(), signal);
     if (!isSordini) throw needsSordini("Delayed delivery");
     const timeoutMs = Math.min(brokers.callTimeoutMs(this.#context), retryMsMax);
     // Unlike the deadline, this limit also counts the time in which the process was frozen.
-    const writer = new Backoff(this.#context, retryMsMax);
-    let topicSearch: Backoff | undefined;
+    const endMs = runtime.clock.monotonicMs() + retryMsMax;
+    let topicEndMs: number | undefined;
     const onRetry = (error: SordiniError): void => {
-      if (isUnknownTopic(error)) topicSearch ??= new Backoff(this.#context, topicTimeoutMs);
-      if (writer.isExpired || (isUnknownTopic(error) && topicSearch?.isExpired)) throw error;
+      const nowMs = runtime.clock.monotonicMs();
+      if (nowMs >= endMs) throw error;
+      if (isUnknownTopic(error)) {
+        topicEndMs ??= nowMs + topicTimeoutMs;
+        if (nowMs >= topicEndMs) throw error;
+      }
       wait?.failed(error);
       if (this.#coordinator === undefined) brokers.rotate();
     };

@@ -1,5 +1,6 @@
 import { type apis, zeroUuid } from "@sordini/wire";
 import type { Body, Response } from "../connection/request.ts";
+import { metadataRequest } from "./metadata-request.ts";
 
 // The client tells topics apart by their ids (KIP-516). A cluster that has none gets substitutes.
 
@@ -31,10 +32,7 @@ export async function withoutRecreated<Offset extends { topic: string; topicId: 
     offsets.flatMap(({ topic, topicId }) => (isRealTopicId(topicId) ? topic : [])),
   );
   if (names.size === 0) return offsets;
-  const { topics } = await request({
-    topics: Array.from(names, (name) => ({ name })),
-    allowAutoTopicCreation: false,
-  });
+  const { topics } = await request(metadataRequest([...names]));
   const ids = new Map(topics.map(({ name, topicId }) => [name, topicId]));
   return offsets.filter(({ topic, topicId }) => {
     const currentId = ids.get(topic) ?? zeroUuid;

@@ -12,6 +12,7 @@ import {
   silentBrokerMs,
 } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
+import { Deadline } from "../runtime/deadline.ts";
 import { abortable } from "../waiting.ts";
 
 export interface CoordinatorChannelOptions extends CoordinatorContext {
@@ -124,17 +125,20 @@ export class CoordinatorChannel {
     this.retire(new TimeoutError(`The group coordinator at ${target} is not responding`));
   }
 
-  /** Counts ticks instead of reading the clock, so that a blocked event loop is not silence. */
+  /** Looks for a successor during a silence, and retires a bound channel after its timeout. */
   #watch<Result>(pending: Promise<Result>): Promise<Result> {
-    const { timers } = this.#options.runtime;
-    let silentMs = 0;
+    const { runtime } = this.#options;
+    const deadline = new Deadline(runtime, this.timeoutMs, () => {
+      if (this.boundMemberId !== null) this.#giveUp();
+    });
     const onSilence = (): void => {
-      silentMs += silentBrokerMs;
-      if (this.boundMemberId !== null && silentMs >= this.timeoutMs) return this.#giveUp();
-      timer = timers.after(silentBrokerMs, onSilence);
+      timer = runtime.timers.after(silentBrokerMs, onSilence);
       void this.retireIfReplaced();
     };
-    let timer = timers.after(silentBrokerMs, onSilence);
-    return abortable(pending, this.#retired.signal).finally(() => timer.cancel());
+    let timer = runtime.timers.after(silentBrokerMs, onSilence);
+    return abortable(pending, this.#retired.signal).finally(() => {
+      timer.cancel();
+      deadline.cancel();
+    });
   }
 }

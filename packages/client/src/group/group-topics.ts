@@ -1,5 +1,6 @@
 import { errorName } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { metadataRequest } from "../cluster/metadata-request.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import { errorOf, isUnknownTopic } from "../errors.ts";
 import { isFatal } from "../fatal-errors.ts";
@@ -50,10 +51,8 @@ export class GroupTopics {
   async refresh(channel: CoordinatorChannel): Promise<void> {
     const { topics: named, pattern } = this.#subscription;
     const names = [...new Set([...named.keys(), ...this.ofOtherMembers])];
-    const { topics } = await channel.send(apis.metadata, {
-      topics: pattern === "" ? names.map((name) => ({ name })) : null,
-      allowAutoTopicCreation: false,
-    });
+    const request = metadataRequest(pattern === "" ? names : null);
+    const { topics } = await channel.send(apis.metadata, request);
     const byName = new Map<string, GroupTopic>();
     let delayMs = consumerTickMs;
     for (const topic of topics) {

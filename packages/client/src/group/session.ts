@@ -1,5 +1,4 @@
-import { formatEndpoint, type Millis } from "@sordini/base";
-import { Backoff } from "../backoff.ts";
+import { Backoff, formatEndpoint, type Millis } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
 import { type CoordinatorContext, findCoordinator } from "../cluster/coordinators.ts";
 import type { Metadata } from "../cluster/metadata.ts";
@@ -102,7 +101,7 @@ export class Session {
   /** Joins the group and runs until the member leaves. Rejects with a fatal error. */
   async run(): Promise<void> {
     const { runtime, signal, group } = this.#options;
-    const backoff = new Backoff({ runtime, signal });
+    const backoff = new Backoff(runtime, signal);
     while (this.#leaving === null) {
       try {
         await this.#step();

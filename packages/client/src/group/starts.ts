@@ -1,7 +1,7 @@
-import { partitionKey } from "@sordini/base";
+import { Backoff, partitionKey } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { metadataRequest } from "../cluster/metadata-request.ts";
 import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { topicIdOf } from "../cluster/topic-ids.ts";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
@@ -73,7 +73,7 @@ export class Starts {
     const { metadata, wait } = context;
     // Use a short timeout and retry, because a missing topic may be revoked in the meantime.
     const topicTimeoutMs = Math.min(context.topicTimeoutMs, startTogetherMs);
-    const backoff = new Backoff(context);
+    const backoff = new Backoff(context.runtime, context.signal);
     while (left().length > 0) {
       try {
         // An assigned topic that is missing was deleted, and must not be created again.
@@ -159,6 +159,6 @@ async function namedTopics({ metadata }: LeadersContext, names: readonly string[
 
 async function allTopics({ brokers }: LeadersContext) {
   const options = { isReadOnly: true };
-  const { topics } = await brokers.request(apis.metadata, { topics: null }, options);
+  const { topics } = await brokers.request(apis.metadata, metadataRequest(null), options);
   return topics.map((topic) => ({ ...topic, name: topic.name ?? "", topicId: topicIdOf(topic) }));
 }

@@ -1,5 +1,4 @@
-import type { Millis } from "@sordini/base";
-import { Backoff } from "../backoff.ts";
+import { type Millis, retry } from "@sordini/base";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -38,27 +37,25 @@ export class Prepared<T extends object> {
    * signal's reason, or with a TimeoutError.
    */
   async get({ runtime, wait, signal, timeoutMs, sinceMs }: PreparationWait): Promise<T> {
-    const { clock } = runtime;
+    const { clock, timers, rng } = runtime;
     this.#firstAttemptMs ??= clock.monotonicMs();
     const deadlineMs = Math.max(sinceMs, this.#firstAttemptMs) + timeoutMs;
-    const backoff = new Backoff({ runtime, signal });
-    while (this.value === null) {
+    const onError = (error: unknown): void => {
+      if (signal.aborted) throw error;
+      throwIfFatal(runtime, error);
+      this.#lastError = error;
+      wait.failed(error);
+      runtime.log?.debug({ err: error }, "Retrying a request for a schema");
+    };
+    await retry({ timers, rng, signal, onError }, async () => {
+      if (this.value !== null) return;
       signal.throwIfAborted();
       const leftMs = deadlineMs - clock.monotonicMs();
-      if (leftMs <= 0) throw this.#timedOut(timeoutMs);
-      try {
-        this.#attempt ??= this.#try().finally(() => (this.#attempt = null));
-        const attempt = abortable(this.#attempt, signal);
-        await (leftMs === Infinity ? attempt : within(runtime, attempt, leftMs));
-      } catch (error) {
-        if (signal.aborted) throw error;
-        throwIfFatal(runtime, error);
-        this.#lastError = error;
-        wait.failed(error);
-        runtime.log?.debug({ err: error }, "Retrying a request for a schema");
-        await backoff.pause();
-      }
-    }
+      if (leftMs <= 0) return;
+      this.#attempt ??= this.#try().finally(() => (this.#attempt = null));
+      await within(runtime, abortable(this.#attempt, signal), leftMs);
+    });
+    if (this.value === null) throw this.#timedOut(timeoutMs);
     return this.value;
   }
 

@@ -5,11 +5,12 @@ import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, StopListening, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
-import { batchSpanShare } from "../limits.ts";
+import { batchSpanShare, senderTickMs } from "../limits.ts";
 import { withWaitsLogged } from "../logger.ts";
 import type { ProducerSettings } from "../options.ts";
 import type { Framing } from "../preparation/framing.ts";
 import { Guard } from "../runtime/guard.ts";
+import { RunningClock } from "../runtime/running-clock.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Waiting } from "../types/waiting.ts";
 import { WaitReporter } from "../wait-reporter.ts";
@@ -22,7 +23,6 @@ import type { QueueContext } from "./partition-queue.ts";
 import type { ProduceTransaction } from "./produce-connection.ts";
 import { ProducerIdManager } from "./producer-id-manager.ts";
 import { moveToRecreated } from "./recreated.ts";
-import { RunningClock } from "./running-clock.ts";
 import { Sender } from "./sender.ts";
 import { Sequence, TransactionSequence } from "./sequence.ts";
 import { TopicEntry, type WaitingCall } from "./topic-entry.ts";
@@ -82,7 +82,10 @@ export class Accumulator {
     const { settings, brokers, transactions } = context;
     const guard = new Guard((error) => this.#end(error));
     const runtime = { ...context.runtime, timers: guard.timers(context.runtime.timers) };
-    const runningClock = new RunningClock(runtime.clock, settings.deliveryTimeoutMs);
+    const runningClock = new RunningClock(runtime.clock, {
+      timeoutMs: settings.deliveryTimeoutMs,
+      tickMs: senderTickMs,
+    });
     const space = new BufferSpace(settings.bufferBytes, () => this.#waiting.serveSoon());
     const onWaiting = withWaitsLogged(runtime.log, (waiting) => this.#reportWait(waiting));
     const waits = new WaitReporter(runtime, onWaiting);

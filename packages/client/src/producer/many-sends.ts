@@ -1,9 +1,9 @@
 import type { Millis } from "@sordini/base";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { waitingSendOverheadBytes } from "../limits.ts";
+import type { RunningClock } from "../runtime/running-clock.ts";
 import type { OnDelivery, RecordMetadata } from "../types/producer.ts";
 import { type AnyRecord, waitingBytesOf } from "./content.ts";
-import type { RunningClock } from "./running-clock.ts";
 import type { WaitingCall } from "./topic-entry.ts";
 
 export interface ManySends<R> extends Pick<WaitingCall, "owner" | "framing" | "signal"> {

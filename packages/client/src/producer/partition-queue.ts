@@ -11,6 +11,7 @@ import type { Leader, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
 import { sequenceConfirmedMsMax, slowPartitionMs } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
+import type { RunningClock } from "../runtime/running-clock.ts";
 import type { Stuck } from "../wait-reporter.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { rejected } from "../waiting.ts";
@@ -28,7 +29,6 @@ import {
   unknownOutcomeError,
   withSizeAdvice,
 } from "./rejections.ts";
-import type { RunningClock } from "./running-clock.ts";
 import type { Sequence, TransactionSequence } from "./sequence.ts";
 
 export interface QueueContext {

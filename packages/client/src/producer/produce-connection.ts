@@ -13,10 +13,10 @@ import {
   slowLinkBytesPerMs,
 } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
+import type { RunningClock } from "../runtime/running-clock.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import type { Attempt } from "./partition-queue.ts";
 import type { ProduceFailure } from "./rejections.ts";
-import type { RunningClock } from "./running-clock.ts";
 
 type ProduceResponse = Response<typeof apis.produce>;
 type PartitionResponse = ProduceResponse["responses"][number]["partitionResponses"][number];

@@ -10,6 +10,7 @@ import {
   throttleLogIntervalMs,
 } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
+import type { RunningClock } from "../runtime/running-clock.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
 import type { WaitReporter } from "../wait-reporter.ts";
@@ -19,7 +20,6 @@ import type { Attempt, PartitionQueue } from "./partition-queue.ts";
 import { ProduceConnection, type ProduceTransaction } from "./produce-connection.ts";
 import type { ProducerIdManager } from "./producer-id-manager.ts";
 import type { ProduceFailure } from "./rejections.ts";
-import type { RunningClock } from "./running-clock.ts";
 
 export interface SenderOptions {
   /** A runtime whose timers are wrapped by `guard`. */

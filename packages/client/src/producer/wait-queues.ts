@@ -5,11 +5,11 @@ import { bufferBytesDefault, senderTickMs, stalledTopicMs } from "../limits.ts";
 import type { ProducerSettings } from "../options.ts";
 import type { Framing } from "../preparation/framing.ts";
 import type { Guard } from "../runtime/guard.ts";
+import type { RunningClock } from "../runtime/running-clock.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { Wait, type WaitReporter } from "../wait-reporter.ts";
 import { inSeconds } from "../waiting.ts";
 import type { BufferSpace } from "./buffer-space.ts";
-import type { RunningClock } from "./running-clock.ts";
 import { type TopicEntry, Waiter, type WaitingCall } from "./topic-entry.ts";
 
 export interface WaitQueuesOptions {

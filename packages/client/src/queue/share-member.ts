@@ -1,6 +1,5 @@
-import { randomUuid } from "@sordini/base";
+import { Backoff, randomUuid } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
 import { findCoordinator, throwIfError } from "../cluster/coordinators.ts";
 import { SordiniError } from "../errors.ts";
 import { throwIfFatal } from "../fatal-errors.ts";
@@ -36,7 +35,7 @@ export class ShareMember {
   /** Sends heartbeats until the signal is aborted or an error is final. Then leaves and rejects. */
   async run(signal: AbortSignal, onHeartbeat: () => void): Promise<void> {
     const { runtime, brokers } = this.#context;
-    const backoff = new Backoff({ runtime, signal });
+    const backoff = new Backoff(runtime, signal);
     try {
       for (;;) {
         try {

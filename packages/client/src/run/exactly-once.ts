@@ -1,4 +1,4 @@
-import { Backoff } from "../backoff.ts";
+import { Backoff } from "@sordini/base";
 import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
@@ -155,7 +155,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   async #run(): Promise<void> {
     const { producer, cluster, groupId } = this.#options;
     const { runtime } = cluster;
-    const backoff = new Backoff({ runtime, signal: this.#closing.signal });
+    const backoff = new Backoff(runtime, this.#closing.signal);
     for (;;) {
       let tx: ProducerTransaction | null = null;
       try {

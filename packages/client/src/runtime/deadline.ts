@@ -1,8 +1,6 @@
-import type { Millis, Timer } from "@sordini/base";
+import { type Timer, type Timers, within as withinTimer } from "@sordini/base";
+import { RunningClock } from "./running-clock.ts";
 import type { Runtime } from "./runtime.ts";
-
-/** The most that one stall of the process can take from a deadline. */
-const sliceMsMax = 1_000;
 
 /**
  * A time limit for something that another process must do. It counts only the time in which this
@@ -13,24 +11,23 @@ const sliceMsMax = 1_000;
  * waits in slices instead, and a slice that ends late counts only with its planned length.
  */
 export class Deadline implements Timer {
-  readonly #runtime: Pick<Runtime, "clock" | "timers">;
+  readonly #timers: Timers;
+  readonly #clock: RunningClock;
+  readonly #timeoutMs: number;
   readonly #onExpired: (() => void) | undefined;
-  readonly #sliceMs: number;
-  #afterSliceMs: number;
-  #sliceEndMs: Millis = 0;
   #timer: Timer | null = null;
 
   /** The deadline keeps the process alive until it expires or is cancelled. */
   constructor(runtime: Pick<Runtime, "clock" | "timers">, ms: number, onExpired?: () => void) {
-    this.#runtime = runtime;
+    this.#timers = runtime.timers;
+    this.#clock = new RunningClock(runtime.clock, { timeoutMs: ms });
+    this.#timeoutMs = ms;
     this.#onExpired = onExpired;
-    this.#sliceMs = Math.min(sliceMsMax, Math.ceil(ms / 4));
-    this.#afterSliceMs = ms;
     if (ms !== Infinity) this.#startSlice();
   }
 
   get leftMs(): number {
-    return this.#afterSliceMs + Math.max(0, this.#sliceEndMs - this.#runtime.clock.monotonicMs());
+    return Math.max(0, this.#timeoutMs - this.#clock.nowMs());
   }
 
   get isExpired(): boolean {
@@ -43,16 +40,13 @@ export class Deadline implements Timer {
   }
 
   #startSlice(): void {
-    const { clock, timers } = this.#runtime;
-    const ms = Math.min(this.#sliceMs, this.#afterSliceMs);
-    this.#afterSliceMs -= ms;
-    this.#sliceEndMs = clock.monotonicMs() + ms;
-    this.#timer = timers.after(ms, () => {
-      if (this.#afterSliceMs > 0) return this.#startSlice();
-      // Node's timers can fire a little early.
-      this.#sliceEndMs = -Infinity;
+    const clock = this.#clock;
+    const ms = Math.min(clock.stepMsMax, this.#timeoutMs - clock.recentMs);
+    this.#timer = this.#timers.after(ms, () => {
+      clock.tick(ms);
+      if (clock.recentMs < this.#timeoutMs) return this.#startSlice();
       // The event loop reads the sockets once more before this callback runs.
-      timers.soon(() => {
+      this.#timers.soon(() => {
         if (this.#timer !== null) this.#onExpired?.();
       });
     });
@@ -60,18 +54,11 @@ export class Deadline implements Timer {
 }
 
 /** Resolves to true once `promise` resolves, or to false when a `Deadline` of `ms` expires. */
-export async function within(
+export function within(
   runtime: Pick<Runtime, "clock" | "timers">,
   promise: Promise<unknown>,
   ms: number,
 ): Promise<boolean> {
-  let deadline: Deadline | undefined;
-  const expired = new Promise<boolean>((resolve) => {
-    deadline = new Deadline(runtime, ms, () => resolve(false));
-  });
-  try {
-    return await Promise.race([promise.then(() => true), expired]);
-  } finally {
-    deadline?.cancel();
-  }
+  const after: Timers["after"] = (delayMs, callback) => new Deadline(runtime, delayMs, callback);
+  return withinTimer({ timers: { after } }, promise, ms);
 }

@@ -1,7 +1,6 @@
-import { type Timer, unreachable } from "@sordini/base";
+import { Backoff, type Timer, unreachable } from "@sordini/base";
 import type { ProducerIdentity, TransactionResult } from "@sordini/model";
 import { apis } from "@sordini/wire";
-import { Backoff } from "../backoff.ts";
 import { throwIfError } from "../cluster/coordinators.ts";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { warnIfUnexpected } from "../fatal-errors.ts";
@@ -224,7 +223,7 @@ export class TransactionManager {
     this.#isRunning = true;
     try {
       this.#watch();
-      const backoff = new Backoff({ runtime, signal: this.#closing.signal });
+      const backoff = new Backoff(runtime, this.#closing.signal);
       while (this.isNeeded && !this.#isIdle) {
         const error = await this.#step().then(() => null, faultOf);
         this.#changes.notify();

@@ -1,11 +1,11 @@
-import { once, setMaxListeners } from "node:events";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setMaxListeners } from "node:events";
 import {
-  backoffMs,
+  abortable,
   bounded,
   type Endpoint,
   formatEndpoint,
   isSameEndpoint,
+  retry,
   within,
 } from "@sordini/base";
 import { isFatal } from "@sordini/client";
@@ -32,6 +32,9 @@ export interface RouterOptions {
 const retryDelays = { minMs: 20, maxMs: 250 };
 /** After this silence, a query looks up its owner and is sent again. The first response wins. */
 const silenceMs = 2_000;
+
+/** Ends an attempt whose query must be sent again. It never reaches the caller. */
+class UnansweredError extends Error {}
 
 /** Runs each query on the instance that has its partition, and retries while the task moves. */
 export class QueryRouter implements StateAccess {
@@ -83,32 +86,36 @@ export class QueryRouter implements StateAccess {
     const controller = new AbortController();
     const { signal } = controller;
     setMaxListeners(0, signal);
-    // This resolves to the first page from any attempt, or to null when the query is aborted.
-    const outcome = Promise.withResolvers<Page | null>();
-    void once(signal, "abort").then(() => outcome.resolve(null));
+    // This resolves to the first page from any attempt.
+    const outcome = Promise.withResolvers<Page>();
+    let isRetry = false;
     let wasSilent = false;
     const timer = setTimeout(() => controller.abort(), timeoutMs);
     this.#pending.add(controller);
     let reason = "Neither its owner nor the group's coordinator has responded.";
+    const attempt = async (): Promise<Page> => {
+      const localPage = isRetry ? await queryLocally(local, query) : null;
+      if (localPage !== null) return localPage;
+      const sent = this.#queryOwner(query, signal).then((result) => {
+        if (typeof result !== "string") outcome.resolve(result);
+        else if (!signal.aborted) reason = result;
+      }, outcome.reject);
+      const first = abortable(Promise.race([outcome.promise, sent]), signal);
+      if (await within({ timers: systemTimers }, first, silenceMs)) {
+        const page = await first;
+        if (page) return page;
+      } else wasSilent = true;
+      throw new UnansweredError();
+    };
+    const onError = (error: unknown): void => {
+      if (!(error instanceof UnansweredError)) throw error;
+      isRetry = true;
+      owners.invalidate();
+    };
     try {
-      for (let attempt = 1; !signal.aborted; attempt++) {
-        const sent = this.#queryOwner(query, signal).then((result) => {
-          if (typeof result !== "string") outcome.resolve(result);
-          else if (!signal.aborted) reason = result;
-        }, outcome.reject);
-        const first = Promise.race([outcome.promise, sent]);
-        if (await within({ timers: systemTimers }, first, silenceMs)) {
-          const result = await first;
-          if (signal.aborted) break;
-          if (result) return result;
-        } else wasSilent = true;
-        owners.invalidate();
-        const delayMs = backoffMs(attempt, retryDelays);
-        await sleep(delayMs, undefined, { signal }).catch(() => undefined);
-        this.#checkOpen();
-        const page = await queryLocally(local, query);
-        if (page !== null) return page;
-      }
+      return await retry({ ...retryDelays, timers: systemTimers, signal, onError }, attempt);
+    } catch (error) {
+      if (error !== signal.reason) throw error;
     } finally {
       clearTimeout(timer);
       if (wasSilent) controller.abort();
