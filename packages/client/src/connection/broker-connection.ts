@@ -90,6 +90,7 @@ export class BrokerConnection {
   /** When a part of a fetch response last arrived. */
   #fetchProgressMs = -Infinity;
   #resumeTimer: Timer | null = null;
+  /** Set while the application's function gets the password or token. */
   #secretTimer: Timer | null = null;
 
   constructor(options: BrokerConnectionOptions) {
@@ -203,7 +204,10 @@ export class BrokerConnection {
       reject(secretUnavailable(sasl, "the function did not return in time"));
     });
     this.#secretTimer = timer;
-    const login = await Promise.race([prepareLogin(sasl), isLate]).finally(() => timer.cancel());
+    const login = await Promise.race([prepareLogin(sasl), isLate]).finally(() => {
+      timer.cancel();
+      this.#secretTimer = null;
+    });
     if (this.#state === "ready") this.#state = "loggingIn";
     const lifetimeMs = (await logIn(this.#exchange, login)) || Infinity;
     const nowMs = clock.monotonicMs();
@@ -322,7 +326,8 @@ export class BrokerConnection {
     const cause = new ConnectError(null, "it did not respond in time");
     if (pending.kind === "setup") return this.#fail(cause);
     const message = `${this.#target} did not respond in time`;
-    const notSent = new TimeoutError(message, { cause });
+    const lateSecret = `${this.#target}: the function in the sasl option did not return in time`;
+    const notSent = new TimeoutError(this.#secretTimer === null ? message : lateSecret, { cause });
     if (!this.#unsent.has(pending)) return this.#close(new TimeoutError(message), notSent);
     // A slow login continues, so that a later request can use it.
     this.#settle(pending).reject(notSent);
