@@ -80,6 +80,8 @@ export interface ConnectionAdmission {
    * Returns false if the connection has been closed. Does nothing after authentication.
    */
   charge(bytes: number): boolean;
+  /** Reports a response to a pending connection. The first one starts the time for its login. */
+  onResponse(): void;
 }
 
 /** The admission of a connection that has no stage before authentication. */
@@ -87,6 +89,7 @@ export const alreadyAdmitted: ConnectionAdmission = {
   isPending: false,
   isForNodesOnly: false,
   charge: () => true,
+  onResponse: () => {},
 };
 
 /** The identity of a connection on a PLAINTEXT listener. */

@@ -368,6 +368,7 @@ export class Connection {
   #send({ parts, onSent }: EncodedResponse): void {
     const { transport, budgets, admission } = this.#options;
     if (admission.isPending && !this.#chargeAdmission(bytesOf(parts))) return;
+    if (admission.isPending) admission.onResponse();
     const bytes = admission.isPending ? 0 : bytesOf(parts);
     budgets.unread.resize(this.#unread, this.#unread.bytes + bytes);
     if (!this.#isOpen) return; // The budget has evicted this connection.

@@ -1,6 +1,7 @@
 import type { Millis } from "@sordini/base";
 import type { ConnectionAdmission } from "@sordini/security";
 import type { ConnectionQuota, ConnectionSlot } from "./connection-quota.ts";
+import { loginMsMax } from "./limits.ts";
 import type { PendingConnection, PendingConnections } from "./pending-connections.ts";
 
 /** The pools that count the connections of one listener. */
@@ -40,6 +41,7 @@ export class SocketAdmission implements Admission {
   #nodeQuota: ConnectionQuota | undefined;
   #slot: ConnectionSlot | null = null;
   #isIdle = true;
+  #hasResponded = false;
   isForNodesOnly = false;
 
   private constructor(socket: AdmittedSocket, pools: ConnectionPools, isWithinRate: boolean) {
@@ -64,6 +66,11 @@ export class SocketAdmission implements Admission {
 
   charge(bytes: number): boolean {
     return !this.isPending || this.#pending.charge(this.#socket, bytes);
+  }
+
+  onResponse(): void {
+    if (!this.#hasResponded) this.setDeadline(loginMsMax);
+    this.#hasResponded = true;
   }
 
   setDeadline(delayMs: Millis): void {

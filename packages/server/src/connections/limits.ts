@@ -19,6 +19,11 @@ export const handshakesPerTickMax = 2;
 /** The time in which a new connection must complete its TLS handshake and its login. */
 export const authenticationMsMax = 10_000;
 /**
+ * Replaces that limit once, at the first response in Kafka's protocol. SCRAM then needs three more
+ * round trips, and the client may still have to fetch its secret.
+ */
+export const loginMsMax = 20_000;
+/**
  * The bytes that a connection may send until then, plus the memory that they cause to be allocated.
  * This is enough for a token of 64 KiB, and for what Node reads ahead of an HTTP request's body.
  */

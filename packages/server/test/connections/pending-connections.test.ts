@@ -37,6 +37,17 @@ test("a connection is closed unless it authenticates before the deadline", () =>
   expect(vi.getTimerCount()).toBe(0);
 });
 
+test("only the first response extends the time for a login", () => {
+  const slow = createPools().connect();
+  vi.advanceTimersByTime(limits.authenticationMsMax - 1);
+  slow.admission.onResponse();
+  vi.advanceTimersByTime(limits.loginMsMax - 1);
+  slow.admission.onResponse();
+  expect(slow.isOpen).toBe(true);
+  vi.advanceTimersByTime(1);
+  expect(slow.isOpen).toBe(false);
+});
+
 test("bytes that no protocol reports count until the client has authenticated", () => {
   const { connect } = createPools();
   const [pending, admitted] = [connect(), connect()];
