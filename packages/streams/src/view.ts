@@ -7,6 +7,7 @@ import type { CommittedStore, StateAccess, StorePartition } from "./contracts/st
 import { listed, StreamsError } from "./errors.ts";
 import { MemoryStoreProvider } from "./memory/memory-provider.ts";
 import { LocalState } from "./restore/local-state.ts";
+import { startStep } from "./runtime/context.ts";
 import { checkViewArguments, guardedLogger } from "./runtime/options.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
 import type { View, ViewOptions } from "./types/app.ts";
@@ -24,10 +25,11 @@ export async function openView(
   { table: name, options }: { readonly table: string; readonly options: ViewOptions },
 ): Promise<View<object>> {
   checkViewArguments(client, options);
-  const { stateDir, cacheBytes, onRestore, signal } = options;
+  const { stateDir, cacheBytes, onRestore, signal = new AbortController().signal } = options;
   const logger = options.logger && guardedLogger(options.logger);
   const table = tableOf(plan, name);
-  const counts = await findPartitionCounts(plan, client, table);
+  const context = { app: plan.name, clock: systemClock, timers: systemTimers, logger, signal };
+  const counts = await startStep(context, () => findPartitionCounts(plan, client, table));
   // No app has an "@" in its name, so a view can share its stateDir with instances and other views.
   const app = `${plan.name}@${encodeURIComponent(name)}`;
   const stores =
@@ -59,7 +61,7 @@ export async function openView(
   };
   try {
     await state.start();
-    await access.load(state, signal ?? new AbortController().signal);
+    await access.load(state, signal);
   } catch (error) {
     await close();
     throw error;

@@ -1,9 +1,9 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Client, partitionOfKey, string } from "@sordini/client";
+import { Client, partitionOfKey, SordiniError, string } from "@sordini/client";
 import { startCluster, type TestCluster } from "@sordini/compat/test-cluster";
-import { afterAll, beforeAll, describe, test } from "vitest";
+import { afterAll, beforeAll, describe, test, vi } from "vitest";
 import { prepareApp } from "../src/admin/prepare.ts";
 import { resetApp } from "../src/admin/reset.ts";
 import { type RestoreProgress, topology } from "../src/index.ts";
@@ -63,6 +63,29 @@ describe.concurrent("a view", () => {
     expect(keys.sort()).toEqual(["b", "c", "d"]);
     await view.close();
     await expect(view.get("b")).rejects.toMatchObject({ code: "APP_CLOSED" });
+  });
+
+  test("opens after an unexpected error", async ({ expect }) => {
+    const { app, write } = await createApp("unexpected");
+    await write({ a: 1 });
+    await using viewer = new Client(cluster.clientOptions);
+    vi.spyOn(viewer, "admin").mockImplementationOnce(() => {
+      throw new SordiniError("UNKNOWN_SERVER_ERROR", "The broker failed");
+    });
+    await using view = await app.view(viewer, "counts");
+    expect(await view.get("a")).toBe(1);
+  });
+
+  test("is not empty if its changelog is listed without partitions", async ({ expect }) => {
+    const { app, write } = await createApp("unlisted");
+    await write({ a: 1 });
+    await using viewer = new Client(cluster.clientOptions);
+    const admin = viewer.admin();
+    const topics = (await admin.listTopics()).map((topic) => ({ ...topic, partitions: 0 }));
+    vi.spyOn(admin, "listTopics").mockResolvedValue(topics);
+    vi.spyOn(viewer, "admin").mockReturnValue(admin);
+    await using view = await app.view(viewer, "counts");
+    expect(await view.get("a")).toBe(1);
   });
 
   test("locks its directory, and resumes from it", async ({ expect }) => {

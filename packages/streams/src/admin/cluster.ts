@@ -37,8 +37,9 @@ export async function findTopics(
   names: readonly string[],
 ): Promise<Map<string, number>> {
   const listed = await listTopics(client);
+  // A topic whose metadata has an error is listed with no partitions.
   const counts = await Promise.all(
-    names.map(async (name) => listed.get(name) ?? (await waitForTopic(client, name))),
+    names.map(async (name) => listed.get(name) || (await waitForTopic(client, name))),
   );
   return new Map(names.flatMap((name, i) => (counts[i] === undefined ? [] : [[name, counts[i]]])));
 }

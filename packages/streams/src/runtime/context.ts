@@ -25,6 +25,9 @@ export interface InstanceContext {
   readonly fail: (error: unknown) => void;
 }
 
+/** The part of the context that a view has too. */
+type StartContext = Omit<InstanceContext, "rng" | "fail">;
+
 /** Sleeps before retry number `attempt`, counted from 1. The delay grows, and has jitter. */
 export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number): Promise<void> {
   const delayMs = backoffMs(attempt, retryDelays);
@@ -32,7 +35,7 @@ export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number
 }
 
 /** Throws an error that must stop the instance, and logs any other. */
-export function throwIfFatal({ app, logger }: InstanceContext, error: unknown): void {
+export function throwIfFatal({ app, logger }: StartContext, error: unknown): void {
   if (isFatal(error)) throw error;
   logger?.warn({ app, err: error }, "Retrying a request of a streams app");
 }
@@ -41,7 +44,7 @@ export function throwIfFatal({ app, logger }: InstanceContext, error: unknown): 
  * Runs a step of the start, and repeats it after an unexpected error. A retriable error fails the
  * start, because the SDK has already retried it until its deadline: the address may be wrong.
  */
-export function startStep<T>(context: InstanceContext, step: () => Promise<T>): Promise<T> {
+export function startStep<T>(context: StartContext, step: () => Promise<T>): Promise<T> {
   let endMs: number | undefined;
   const onError = (error: unknown): void => {
     const nowMs = context.clock.monotonicMs();
