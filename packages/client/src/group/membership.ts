@@ -20,7 +20,7 @@ import { Hooks } from "./hooks.ts";
 import { ActiveWork } from "./active-work.ts";
 import { type PreferredPartitions, toPreferred } from "./preferences.ts";
 import { Session } from "./session.ts";
-import type { GroupSettings } from "./settings.ts";
+import { type GroupSettings, onStartsCommitted } from "./settings.ts";
 import { Starts } from "./starts.ts";
 import type { Subscription } from "./subscription.ts";
 
@@ -168,6 +168,13 @@ export class Membership {
     }
     if (this.iteration.isOver) return;
     this.#sessionLoop = this.#session.run().catch((error: unknown) => this.#abandon(error));
+    if (this.#options.group[onStartsCommitted]) {
+      this.iteration
+        .withRequestContext((context) => this.#starts.commitEnds(context, () => this.member))
+        .catch((error: unknown) => {
+          if (!this.iteration.isOver) this.fail(error);
+        });
+    }
     this.#watchedAtMs = this.#nowMs;
     void this.#every(Math.min(waitingAfterMs, maxProcessingMs), () => this.#watch());
     if (autoCommitMs === false || this.#options.transactions !== undefined) return;

@@ -6,13 +6,14 @@ import { checkNumbers, checkTypes, groupOptionNames, invalid } from "../options.
 import type { GroupOptions } from "../types/group.ts";
 
 /**
- * The key of an internal option that resolves "latest" before the member joins, and not when it
- * gets a partition. It is not the default, because one leaderless partition delays all others.
+ * The key of an internal option. With it, a member commits "latest" for all partitions of the
+ * topics that are new to its group, and then calls this function. It is not the default, because
+ * one leaderless partition delays all others.
  */
-export const findsEndsBeforeJoin = Symbol.for("sordini.findsEndsBeforeJoin");
+export const onStartsCommitted = Symbol.for("sordini.onStartsCommitted");
 
 export interface GroupSettings extends GroupOptions {
-  readonly [findsEndsBeforeJoin]?: boolean;
+  readonly [onStartsCommitted]?: () => void;
   readonly group: string;
   readonly autoCommitMs: number | false;
   readonly maxProcessingMs: number;

@@ -1,4 +1,4 @@
-import { Backoff, partitionKey } from "@sordini/base";
+import { Backoff } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { metadataRequest } from "../cluster/metadata-request.ts";
@@ -13,7 +13,8 @@ import { throwIfFatal } from "../fatal-errors.ts";
 import { abortable } from "../waiting.ts";
 import { Claim, type GroupPartition } from "./claim.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
-import { findsEndsBeforeJoin, type GroupSettings } from "./settings.ts";
+import { commitFirstOffsets, type FirstOffsets } from "./first-offsets.ts";
+import { type GroupSettings, onStartsCommitted } from "./settings.ts";
 import { applyStartAt } from "./start-at.ts";
 import type { Subscription } from "./subscription.ts";
 
@@ -35,8 +36,9 @@ export class Starts {
   readonly #options: StartsOptions;
   /** By topic id, the partition counts of the topics that were new to the group at the join. */
   readonly #sizes = new Map<string, number>();
-  /** By `partitionKey`, the offsets from `findsEndsBeforeJoin`. */
-  readonly #ends = new Map<string, number>();
+  /** With `onStartsCommitted`, the end offsets of those topics. */
+  #ends: FirstOffsets["offsets"] = [];
+  #endsCommitted: Promise<void> | null = null;
 
   constructor(options: StartsOptions) {
     this.#options = options;
@@ -60,16 +62,24 @@ export class Starts {
     for (const topic of subscribed) {
       if (!known.has(topic.name)) this.#sizes.set(topic.topicId, topic.partitions.length);
     }
-    if (!this.#options.group[findsEndsBeforeJoin]) return;
+    if (!this.#options.group[onStartsCommitted]) return;
     const queries = partitions
       .filter(({ topic }) => !known.has(topic))
       .map(({ topic, partition }) => ({ topic, partition, timestampMs: offsetKinds.latest }));
-    const ends = await listOffsets(context, queries);
-    for (const end of ends) this.#ends.set(partitionKey(end), end.offset);
+    this.#ends = await listOffsets(context, queries);
+  }
+
+  /** Implements `onStartsCommitted`. It must be called when the member starts to join. */
+  async commitEnds(context: LeadersContext, member: FirstOffsets["member"]): Promise<void> {
+    const { group } = this.#options;
+    this.#endsCommitted = commitFirstOffsets(context, { group, member, offsets: this.#ends });
+    await this.#endsCommitted;
+    group[onStartsCommitted]?.();
   }
 
   /** Retries until all start offsets are found. A leaderless partition delays no other one. */
   async find(context: LeadersContext, { left, onFound }: StartSearch): Promise<void> {
+    if (this.#endsCommitted !== null) await this.#endsCommitted;
     const { metadata, wait } = context;
     // Use a short timeout and retry, because a missing topic may be revoked in the meantime.
     const topicTimeoutMs = Math.min(context.topicTimeoutMs, startTogetherMs);
@@ -127,8 +137,7 @@ export class Starts {
     const { from } = this.#options.settings;
     // A partition created after the group began to read holds only records newer than "latest".
     const isNew = from === "latest" && partition >= (this.#sizes.get(topicId) ?? 0);
-    if (isNew || offset === offsetKinds.earliest) return "earliest";
-    return this.#ends.get(partitionKey({ topicId, partition })) ?? from;
+    return isNew || offset === offsetKinds.earliest ? "earliest" : from;
   }
 }
 

@@ -182,3 +182,24 @@ test("a new group gets an event sent after listen, however late it is assigned",
   await holding;
   await expect.poll(() => seen).toEqual(["after"]);
 });
+
+test.each(["consumer", "classic"] as const)(
+  "a later instance of a new %s group gets an event sent after the first listen",
+  async (groupProtocol) => {
+    const { sdk, createTopics, sordiniProxy, sordiniServer } = apps;
+    const topic = `handover-${groupProtocol}`;
+    await createTopics([topic]);
+    await emit(sordiniProxy(), topic, "before");
+    const consumer = { groupProtocol, autoCommitMs: false } as const;
+    await using holder = sdk().consumer({ ...consumer, group: `${topic}-server` });
+    const holding = holder.run(topic, () => {});
+    await expect.poll(() => holder.assignment).toHaveLength(1);
+    const seen: string[] = [];
+    const handlers = [controller([EventPattern(topic)], (text) => seen.push(text))];
+    const first = await sordiniServer(topic, handlers, { consumer });
+    await Promise.all([first.close(), holder.close(), holding]);
+    await emit(sordiniProxy(), topic, "after");
+    await sordiniServer(topic, handlers, { consumer });
+    await expect.poll(() => seen).toEqual(["after"]);
+  },
+);

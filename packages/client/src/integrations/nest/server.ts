@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type KafkaStatus, ServerKafka, type WritePacket } from "@nestjs/microservices";
 import type * as kafkajs from "@nestjs/microservices/external/kafka.interface.js";
 import type { Observable, Subscription } from "rxjs";
-import { findsEndsBeforeJoin } from "../../group/settings.ts";
+import { onStartsCommitted } from "../../group/settings.ts";
 import { type Client, type ConsumedRecord, type Consumer, SordiniError } from "../../index.ts";
 import { maxProcessingMsDefault } from "../../limits.ts";
 import { checkNumbers, invalid } from "../../options.ts";
@@ -21,8 +21,6 @@ const deadLetterAttempts = 5;
 /** How long `listen` waits for partitions after joining. A group may have none for this member. */
 const assignmentWaitMs = 5000;
 const joinPollMs = 20;
-/** A new group must get every event sent after `listen`, even if a partition arrives later. */
-const consumerDefaults = { autoCreateTopics: true, [findsEndsBeforeJoin]: true };
 
 /**
  * A transport strategy that replaces `Transport.KAFKA`. It inherits Nest's routing and record
@@ -39,6 +37,8 @@ export class SordiniServer extends ServerKafka {
   readonly #consumer: Consumer;
   readonly #adapter: ConsumerAdapter;
   readonly #replies = new Set<ReplyWriter>();
+  /** After this, any instance of a new group gets the events that are sent from then on. */
+  readonly #startsCommitted = Promise.withResolvers<void>();
   #wasAssigned = false;
   #closed: Promise<void> | null = null;
 
@@ -48,8 +48,9 @@ export class SordiniServer extends ServerKafka {
     const { groupId: _groupId, ...consumer } = options.consumer ?? {};
     this.#options = options;
     this.#client = createTransportClient(options, "-server");
+    const defaults = { autoCreateTopics: true, [onStartsCommitted]: this.#startsCommitted.resolve };
     this.#consumer = this.#client.consumer({
-      ...consumerDefaults,
+      ...defaults,
       ...consumer,
       group: this.groupId,
       onAssigned: (partitions) => {
@@ -129,6 +130,7 @@ export class SordiniServer extends ServerKafka {
 
   /** Waits for the first partitions too, so that the server is working when `listen` returns. */
   async #joined(): Promise<void> {
+    await this.#startsCommitted.promise;
     let waitedMs = 0;
     while (!this.#wasAssigned && waitedMs < assignmentWaitMs && this.#closed === null) {
       await sleep(joinPollMs);
