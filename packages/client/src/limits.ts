@@ -91,7 +91,7 @@ export const slowPartitionMs = 1_000;
 /** How long a response may be overdue before an idempotent producer also sends on a new socket. */
 export const overdueProduceMs = 4_000;
 /** A request is not overdue while a link of this speed would still be transmitting it. */
-export const slowLinkBytesPerMs = 32;
+export const slowLinkBytesPerMs = 16;
 /** How much of one pause of the event loop counts towards a deadline. */
 export const countedPauseMsMax = 1_000;
 /** A batch expires with its oldest record, so it takes records for this share of the timeout. */

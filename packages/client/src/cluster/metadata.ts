@@ -146,7 +146,7 @@ export class Metadata {
   async lookUp(name: string, options: LookUpOptions): Promise<TopicInfo> {
     checkWellFormed(name, "the topic"); // A malformed name would break every later refresh.
     const { signal } = options;
-    const search = new TopicSearch(this.#runtime.clock, options);
+    const search = new TopicSearch(this.#runtime, options);
     this.#searches.add(search);
     try {
       const backoff = new Backoff(this.#runtime, signal);
@@ -160,6 +160,7 @@ export class Metadata {
         await backoff.pause();
       }
     } finally {
+      search.end();
       this.#searches.delete(search);
     }
   }
@@ -189,10 +190,17 @@ export class Metadata {
       await this.#awaitRefreshInFlight();
       if ((await this.tryRefresh()) !== null) return;
       const isMissing = this.#missing.get(name)?.code === "UNKNOWN_TOPIC_OR_PARTITION";
-      if (isMissing && search.createsTopic) await this.#create(name);
+      if (isMissing && search.createsTopic) {
+        // A search that has ended must not start another timer.
+        if (this.#searches.has(search)) search.onCreating();
+        await this.#create(name);
+      }
       search.onResponse(this.#missing.get(name));
     };
-    await abortable(within(this.#runtime, attemptLookup(), search.leftMs), signal);
+    const attempt = attemptLookup();
+    let isDone: boolean;
+    do isDone = await abortable(within(this.#runtime, attempt, search.leftMs), signal);
+    while (!isDone && search.leftMs > 0);
     const found = this.#topics.get(name);
     if (found !== undefined) return found;
     const failure = search.failure();

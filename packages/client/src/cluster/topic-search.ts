@@ -1,6 +1,8 @@
 import type { Clock, Millis } from "@sordini/base";
 import { isUnknownTopic, type SordiniError } from "../errors.ts";
 import { isFatal } from "../fatal-errors.ts";
+import { Deadline } from "../runtime/deadline.ts";
+import type { Runtime } from "../runtime/runtime.ts";
 import type { Wait } from "../wait-reporter.ts";
 import { retriesExhausted } from "./attempts.ts";
 
@@ -11,6 +13,8 @@ export interface LookUpOptions {
   readonly timeoutMs: number;
   /** If true, brokers are asked to create the topic if it is missing. */
   readonly autoCreateTopics?: boolean | undefined;
+  /** If set, this replaces the rest of `timeoutMs` once the creation of the topic begins. */
+  readonly creationTimeoutMs?: number;
   readonly signal?: AbortSignal | undefined;
   readonly wait?: Wait | undefined;
 }
@@ -20,16 +24,35 @@ export class TopicSearch {
   readonly #clock: Clock;
   readonly #options: LookUpOptions;
   readonly #startMs: Millis;
+  readonly #timers: Runtime["timers"];
+  #deadline: Deadline;
+  #isCreating = false;
   /** The error of each address since a broker last responded. */
   readonly #tried = new Map<string, SordiniError>();
   /** The error for this topic in the last response. */
   #topicError: SordiniError | null = null;
   #unknownSinceMs: Millis | null = null;
 
-  constructor(clock: Clock, options: LookUpOptions) {
+  /** The search keeps the process alive until `end` is called. */
+  constructor({ clock, timers }: Pick<Runtime, "clock" | "timers">, options: LookUpOptions) {
     this.#clock = clock;
+    this.#timers = timers;
     this.#options = options;
     this.#startMs = clock.monotonicMs();
+    this.#deadline = new Deadline({ clock, timers }, options.timeoutMs);
+  }
+
+  /** Over a slow link, the login may have used most of the time before the creation can begin. */
+  onCreating(): void {
+    const { creationTimeoutMs } = this.#options;
+    if (this.#isCreating || creationTimeoutMs === undefined) return;
+    this.#isCreating = true;
+    this.#deadline.cancel();
+    this.#deadline = new Deadline({ clock: this.#clock, timers: this.#timers }, creationTimeoutMs);
+  }
+
+  end(): void {
+    this.#deadline.cancel();
   }
 
   get wait(): Wait | undefined {
@@ -41,7 +64,7 @@ export class TopicSearch {
   }
 
   get leftMs(): number {
-    return Math.max(0, this.#startMs + this.#options.timeoutMs - this.#clock.monotonicMs());
+    return this.#deadline.leftMs;
   }
 
   failed(error: SordiniError, target: string): void {

@@ -169,7 +169,7 @@ async function startsOf(
   const definition = definitionOf(topic);
   const timeoutMs = brokers.requestTimeoutMs;
   const search = { topicTimeoutMs, timeoutMs, autoCreateTopics, signal, wait };
-  const { partitions } = await metadata.lookUp(name, search);
+  const { partitions } = await metadata.lookUp(name, { ...search, creationTimeoutMs: timeoutMs });
   if (!isPartitionSource(source)) {
     return partitions.map(({ partition }) => ({ topic: name, partition, definition, from }));
   }

@@ -41,7 +41,7 @@ export interface ProduceConnectionOptions {
   readonly connections: Connections;
   readonly leader: Leader;
   readonly acks: number;
-  /** How long a response may take before the connection is closed. */
+  /** How long a response may take, after the upload, before the connection is closed. */
   readonly responseTimeoutMs: Millis;
   readonly events: ProduceConnectionEvents;
 }
@@ -69,6 +69,8 @@ export class ProduceConnection {
   readonly #unanswered = new Map<readonly Attempt[], Millis>();
   /** When the wait for the next response began, on the running clock. */
   #silentSinceMs: Millis = 0;
+  /** The sum of `uploadMs` over the unanswered requests. */
+  #uploadsMs: Millis = 0;
   /** The pause that the latest response has imposed because of a quota (KIP-219). */
   throttle: { readonly untilMs: Millis; readonly error: SordiniError } | null = null;
 
@@ -109,8 +111,7 @@ export class ProduceConnection {
     const [attempts, timeoutMs] = oldest;
     const silentMs = runningClock.nowMs() - this.#silentSinceMs;
     if (silentMs > deliveryTimeoutMs / 2) return true;
-    const sizeBytes = attempts.reduce((sum, { bytes }) => sum + bytes.length, 0);
-    return idempotent && silentMs > timeoutMs + sizeBytes / slowLinkBytesPerMs + overdueProduceMs;
+    return idempotent && silentMs > timeoutMs + uploadMs(attempts) + overdueProduceMs;
   }
 
   /**
@@ -118,7 +119,7 @@ export class ProduceConnection {
    * `timeoutMs` limits the leader's wait for its followers.
    */
   send(attempts: readonly Attempt[], timeoutMs: Millis, transaction?: ProduceTransaction): void {
-    const { acks, guard, responseTimeoutMs } = this.#options;
+    const { acks, guard, responseTimeoutMs, deliveryTimeoutMs } = this.#options;
     const connection = this.#connection;
     const maxVersion = this.#versionFor(attempts, transaction);
     const isByName = maxVersion < topicIdsSince;
@@ -129,7 +130,10 @@ export class ProduceConnection {
       timeoutMs: Math.ceil(timeoutMs),
       topicData: topicDataOf(attempts),
     };
-    const request = { api: apis.produce, body, timeoutMs: responseTimeoutMs, maxVersion };
+    // The kernel hides an upload's progress, and a request also waits for those ahead of it.
+    this.#uploadsMs += uploadMs(attempts);
+    const limitMs = responseTimeoutMs + Math.min(this.#uploadsMs, deliveryTimeoutMs);
+    const request = { api: apis.produce, body, timeoutMs: limitMs, maxVersion };
     if (this.#unanswered.size === 0) this.#silentSinceMs = this.#options.runningClock.nowMs();
     this.#unanswered.set(attempts, timeoutMs);
     const onError = guard.wrap((error: SordiniError) => {
@@ -162,6 +166,7 @@ export class ProduceConnection {
 
   #onWritten(attempts: readonly Attempt[]): void {
     if (!this.#unanswered.delete(attempts)) return;
+    this.#uploadsMs -= uploadMs(attempts);
     const { events } = this.#options;
     for (const attempt of attempts) events.onStored(attempt, -1);
     events.onCompleted(0);
@@ -169,6 +174,7 @@ export class ProduceConnection {
 
   #onResponse(attempts: readonly Attempt[], response: ProduceResponse): void {
     if (!this.#unanswered.delete(attempts)) return;
+    this.#uploadsMs -= uploadMs(attempts);
     const { events, clock } = this.#options;
     const { throttleTimeMs } = response;
     this.#silentSinceMs = this.#options.runningClock.nowMs();
@@ -209,6 +215,12 @@ export class ProduceConnection {
       checksDuplicatesFirst,
     };
   }
+}
+
+/** Returns how long a slow link takes to transmit these batches. */
+function uploadMs(attempts: readonly Attempt[]): Millis {
+  const sizeBytes = attempts.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  return Math.floor(sizeBytes / slowLinkBytesPerMs);
 }
 
 interface TopicData extends Pick<TopicInfo, "name" | "topicId"> {

@@ -180,6 +180,18 @@ describe("the deadline of a send", () => {
     expect(await sent).toMatchObject({ offset: 0 });
   });
 
+  test("leaves a large request the time to cross a link of 20 kB/s", async () => {
+    const release = hold();
+    const producer = client.producer();
+    const sent = producer.send("t", { value: "x".repeat(900_000) });
+    await requests(1);
+    time.passTime(45_000);
+    release();
+    await sent;
+    await producer.send("t", { value: "next" });
+    expect(cluster.broker(0).requestCount).toBe(2);
+  });
+
   test("is met by a slow first attempt after the second has begun", async () => {
     const release = hold();
     const sent = client.producer().send("t", { value: "a" });
