@@ -45,7 +45,8 @@ async function startSlowRun({ clientOptions }: TestCluster) {
       handled.push(value);
       await truncated.promise;
     },
-    { concurrency: 2 },
+    // Only records that wait for their key make the backlog take all further batches.
+    { concurrency: 2, orderBy: "key" },
   );
   await expect.poll(() => handled, eventually).toHaveLength(1);
   const close = async () => {
@@ -67,7 +68,7 @@ test("consumers skip nothing after an unclean election (KIP-320)", async () => {
   await admin.createTopics([{ name: copies.name, partitions: 1, replicationFactor: 3 }]);
   const write = async (values: string[]) => {
     await using producer = client.producer({ idempotent: false });
-    for (const value of values) await producer.send(topic, { value });
+    for (const value of values) await producer.send(topic, { key: "same", value });
   };
   const [kept, lost, added] = [numbered("kept", 2), numbered("lost", 5), numbered("new", 8)];
   await write(kept);
