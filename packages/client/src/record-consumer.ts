@@ -227,9 +227,6 @@ export class RecordConsumer implements Consumer, OffsetSource {
     if (target?.to === undefined)
       throw invalid("seek takes one argument: { topic, partition, to }");
     const { topic, partition, to } = target;
-    // A seek on a lost partition has no effect, so kept work would skip the records that it wants.
-    const claims = this.#running?.membership?.claims;
-    claims?.forgetLostWork(target);
     const [iteration, assigned] = this.#assigned(target);
     // Validate first, so that an invalid seek does not cancel a pending one.
     if (timestampOf(to) === undefined) checkOffset(to as number);
@@ -240,7 +237,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
         : await abortable(iteration.offsetOf({ topic, partition, from: to }), this.#closing.signal);
     if (seek !== assigned.seeks) return;
     // This also applies while a member is leaving, so that its final commit reflects the seek.
-    if (iteration.find(target) !== assigned) return claims?.forgetLostWork(target);
+    if (iteration.find(target) !== assigned) return;
     this.#running?.membership?.throwIfNotSeekable(target);
     iteration.moveTo(assigned, offset, leaderEpoch);
   }

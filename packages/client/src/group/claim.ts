@@ -44,12 +44,7 @@ export class Claim implements GroupPartition {
   isAccepted = false;
   /** Output from this time or earlier may belong to an earlier claim on the partition. */
   earlierClaimsEndedMs: Millis = Number.NEGATIVE_INFINITY;
-  /**
-   * Whether the application can learn that the partition is lost, from `onLost` or a handler's
-   * signal. A handler that returns after the loss may then have given up, so it does not count.
-   */
-  isLossObserved = false;
-  readonly #firstAttempt = newContext(this, 1);
+  readonly #firstAttempt: HandlerContext = { attempt: 1, signal: this.released.signal };
   /** Work in offset order. The first entry is always unfinished. */
   readonly #open = new Fifo<Work>();
   #offset: number;
@@ -104,7 +99,7 @@ export class Claim implements GroupPartition {
 
   /** Returns the second argument of a handler. */
   contextOf(attempt: number): HandlerContext {
-    return attempt === 1 ? this.#firstAttempt : newContext(this, attempt);
+    return attempt === 1 ? this.#firstAttempt : { attempt, signal: this.released.signal };
   }
 
   /**
@@ -134,7 +129,8 @@ export class Claim implements GroupPartition {
   }
 
   finish(work: Work): void {
-    if (this.isLossObserved && this.isReleased) return;
+    // A handler that returns after the loss of its partition may have given up because of it.
+    if (this.isReleased) return;
     work.isFinished = true;
     while (this.#open.first?.isFinished === true) {
       const passed = this.#open.shift() as Work;
@@ -156,14 +152,4 @@ export class Claim implements GroupPartition {
     this.#offset = offset;
     this.#round += 1;
   }
-}
-
-function newContext(claim: Claim, attempt: number): HandlerContext {
-  return {
-    attempt,
-    get signal() {
-      claim.isLossObserved = true;
-      return claim.released.signal;
-    },
-  };
 }

@@ -102,11 +102,10 @@ export class Claims {
 
   /** Drops all partitions without waiting or committing, since others may already own them. */
   lose(reason: unknown): void {
-    const { commits, activeWork, group, keepsWork } = this.#options;
+    const { commits, activeWork, keepsWork } = this.#options;
     this.#targets = new Map();
     this.#isSettled = false;
     for (const claim of this.held) {
-      claim.isLossObserved ||= group.onLost !== undefined;
       if (keepsWork) this.#previous.set(partitionName(claim), claim);
       this.#lost.push(claim);
       this.#drop(claim, reason);
@@ -114,11 +113,6 @@ export class Claims {
     commits.failAll(reason);
     activeWork.onLost();
     this.#wake();
-  }
-
-  /** Makes a lost partition start at its committed offset if it comes back. */
-  forgetLostWork(topicPartition: TopicPartition): void {
-    this.#previous.delete(partitionName(topicPartition));
   }
 
   /** Revokes all partitions and ignores further assignments. */

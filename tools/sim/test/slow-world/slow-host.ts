@@ -17,6 +17,8 @@ export interface Conditions {
   readonly freezes?: boolean;
   /** One response in eight has a retriable error, although its request has taken effect. */
   readonly errors?: boolean;
+  /** One request in 25 arrives up to 70 s late, even after the client has closed its connection. */
+  readonly lateRequests?: boolean;
 }
 
 const lengthBytes = 4;
@@ -55,13 +57,25 @@ export class SlowHost implements Sockets {
       requests.set(header.correlationId, header);
     });
     const socket = this.#sockets.connect(address, this.#relay(handlers, requests, isDropped));
+    const forward = this.#inOrder();
     return {
       write: (parts, onWritten) => {
-        noteRequests(joinBytes(parts));
-        if (!isDropped()) socket.write(parts);
+        const bytes = Uint8Array.from(joinBytes(parts));
+        noteRequests(bytes);
+        const isLate = this.#conditions.lateRequests && this.#chance.isHit(1 / 25);
+        const delayMs = isLate ? this.#chance.within(3_000, 70_000) : 0;
+        if (!isDropped()) forward(delayMs, () => socket.write([bytes]));
         if (onWritten !== undefined) this.process.soon(onWritten);
       },
-      close: () => (isDropped() ? undefined : socket.close()),
+      close: () => (isDropped() ? undefined : forward(0, () => socket.close())),
+    };
+  }
+
+  /** Returns a function that delays events, and keeps their order as TCP does. */
+  #inOrder(): (delayMs: Millis, event: () => void) => void {
+    let previous = Promise.resolve();
+    return (delayMs, event) => {
+      previous = Promise.all([previous, this.#proxy.sleep(delayMs)]).then(event);
     };
   }
 
@@ -71,9 +85,9 @@ export class SlowHost implements Sockets {
     isDropped: () => boolean,
   ): SocketHandlers {
     const { delays, errors } = this.#conditions;
-    let previous = Promise.resolve();
+    const forward = this.#inOrder();
     const deliver = (delayMs: Millis, event: () => void): void => {
-      previous = Promise.all([previous, this.#proxy.sleep(delayMs)]).then(() => {
+      forward(delayMs, () => {
         if (this.process.isPaused) this.#unread.push(event);
         else this.process.run(event);
       });

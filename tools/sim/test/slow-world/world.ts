@@ -45,12 +45,12 @@ const shape: Partial<Shape> = {
 /** A healthy cluster. Only the clients from `newHost` are subject to the conditions. */
 export class SlowWorld extends GroupFixture {
   readonly options: WorldOptions;
-  readonly #chance: Chance;
+  readonly chance: Chance;
 
   constructor(small: SmallCluster, options: WorldOptions) {
     super(small, partitionCount);
     this.options = options;
-    this.#chance = new Chance(options.seed);
+    this.chance = new Chance(options.seed);
   }
 
   /** Runs a program on a new cluster that has the topic `orders`. */
@@ -69,11 +69,11 @@ export class SlowWorld extends GroupFixture {
   /** Returns a client with default options, in a process of its own. */
   newHost() {
     const { cluster } = this.small;
-    const host = new SlowHost(cluster, this.options, this.#chance);
+    const host = new SlowHost(cluster, this.options, this.chance);
     const { process } = host;
     const sockets = this.options.looksLikeKafka3 ? asKafka3(host, sessionMs) : host;
     const bootstrap = cluster.brokerIds.map((id) => `node-${id}:${id}`);
-    const runtime = { clock: process, timers: process, rng: this.#chance.rng, sockets };
+    const runtime = { clock: process, timers: process, rng: this.chance.rng, sockets };
     return { process, client: new ClusterClient({ bootstrap }, runtime) };
   }
 
