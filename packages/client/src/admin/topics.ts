@@ -86,7 +86,12 @@ export async function deleteTopics(
 
 /** See `Admin.listTopics`. */
 export async function listTopics(context: RequestContext): Promise<TopicListing[]> {
-  return (await fetchTopics(context, null)).map(toListing);
+  const topics = await fetchTopics(context, null);
+  // A topic may have been deleted while the broker was listing them.
+  const existing = topicOutcomes(topics.map(nameOf), topics).filter(
+    ({ error }) => error?.code !== "UNKNOWN_TOPIC_OR_PARTITION",
+  );
+  return valuesOf(existing, toListing);
 }
 
 /** See `Admin.describeTopics`. */

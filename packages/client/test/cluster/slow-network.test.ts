@@ -117,3 +117,15 @@ test("a change sends only the items with a transient error again", async () => {
   await admin.deleteTopics(["a", "b"]);
   expect(requests).toEqual([["a", "b"], ["b"], ["b"]]);
 });
+
+test("a topic with an error is not listed as having no partitions", async () => {
+  const { cluster, admin } = await setUp(endless);
+  const describe = cluster.describe.bind(cluster);
+  cluster.describe = (brokerId, request) => {
+    const response = describe(brokerId, request);
+    const failed = { errorCode: errorCode("UNKNOWN_SERVER_ERROR"), partitions: [] };
+    for (const topic of response?.topics ?? []) Object.assign(topic, failed);
+    return response;
+  };
+  await expect(admin.listTopics()).rejects.toMatchObject({ code: "UNKNOWN_SERVER_ERROR" });
+});
