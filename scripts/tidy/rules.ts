@@ -222,7 +222,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["admission"],
   ],
   client: [
-    ["redrive", "queue"],
+    ["integrations", "redrive", "queue"],
     ["run", "serdes"],
     ["group"],
     ["transactions"],
