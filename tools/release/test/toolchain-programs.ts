@@ -56,7 +56,8 @@ async function useStreams(client) {
     }
     await assert.rejects(start("a"), { code: "STATE_DIRECTORY_LOCKED" });
     const { metadata } = (await client.admin().listGroupOffsets("counter"))[0];
-    assert.equal(await requestWithoutCertificate(Number(/:(\\d+)/.exec(metadata)[1])), "");
+    const [, port] = /"address":"[^"]*:(\\d+)"/.exec(metadata);
+    assert.equal(await requestWithoutCertificate(Number(port)), "");
   } finally {
     await Promise.all(apps.map((app) => app.close()));
   }
