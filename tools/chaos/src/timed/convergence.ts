@@ -1,5 +1,6 @@
 import { closeSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 
 const blockBytes = 1 << 20;
 
@@ -29,6 +30,23 @@ export function compareReplicas(dataDirectories: readonly string[]): Convergence
     }
   }
   return { partitions: names.size, bytes, differences };
+}
+
+/**
+ * Waits until the logs of running nodes are equal, or for `timeoutMs`. A corrupt replica stays in
+ * sync until the scrubber reaches it. Only `compareReplicas` after the stop gives the verdict.
+ */
+export async function awaitRepairs(dataDirectories: readonly string[], timeoutMs: number) {
+  const deadlineMs = performance.now() + timeoutMs;
+  while (performance.now() < deadlineMs) {
+    try {
+      if (compareReplicas(dataDirectories).differences.length === 0) return;
+    } catch (error) {
+      // A repair may replace a segment during the comparison.
+      if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+    }
+    await sleep(500);
+  }
 }
 
 function partitionDirectories(directory: string): string[] {
