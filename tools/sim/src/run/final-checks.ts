@@ -30,6 +30,8 @@ import { deadlines, type Simulation } from "./simulation.ts";
 import { activePartitions } from "./workloads.ts";
 
 const convergenceMsMax = 30_000;
+/** A checker reads every segment of every replica in turn, through the slow simulated disks. */
+const checkerReadMsMax = 300_000;
 /** The ordinary history does not track the records of these topics. */
 const unrecordedTopics = new Set([
   acksOneTopic,
@@ -157,7 +159,8 @@ export class FinalChecks {
       },
     );
     const hasEnded = () => isComplete || hasNodeExited();
-    await this.#simulation.runUntil(deadlines.operations, hasEnded, () => failure);
+    const deadline = { ...deadlines.operations, msMax: checkerReadMsMax };
+    await this.#simulation.runUntil(deadline, hasEnded, () => failure);
     return isComplete;
   }
 
