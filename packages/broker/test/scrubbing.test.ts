@@ -248,6 +248,23 @@ test("a temporary read error does not take the only replica offline", async () =
   expect(await read()).toBe("abcdef");
 });
 
+test("an elected replica that cannot read its only copy of a batch goes offline", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const configs = { "min.insync.replicas": "1" };
+  const ref = await cluster.topic("flights", { replicas: [1, 2], configs });
+  const mover = new Mover(cluster);
+  await cluster.shutdown(2, 100);
+  await cluster.at(1).produce(ref, ["a"]);
+  cluster.killAndFence(1);
+  await cluster.startBroker(2);
+  await cluster.launch(1);
+  const path = mover.filesOn(1, ref).find((each) => each.endsWith(".log"))!;
+  cluster.disks.get(1)!.makeUnreadable(path, 0);
+  await cluster.time.advance(10_000);
+  expect(mover.logOn(1, ref)?.online).toBe(true);
+  await cluster.time.until(() => cluster.state(ref).leader === -1, 30_000);
+});
+
 test("a leader that has no space for a repair hands over", async () => {
   const { cluster, files, failReads, read } = await startCold([1, 2, 3]);
   files.free = 1000;

@@ -176,7 +176,16 @@ export class RangeRepairer {
     const waitMs = isMissing ? missingRangeMsMax : repairMsMax;
     if (state.replicas.length > 1 && clock.monotonicMs() - sinceMs < waitMs) return false;
     const others = completeReplicas(state).filter((id) => id !== nodeId);
-    if (others.length === 0) return isMissing && range.blocksReads && !range.isUnreadable;
+    if (others.length === 0) {
+      // A read error may be temporary, so a replica that serves its other records keeps trying. One
+      // that cannot start to lead would keep the operator from electing another replica.
+      const isStuck =
+        state.leader === nodeId &&
+        state.replicas.length > 1 &&
+        repair.partition.replica.role !== "leader" &&
+        clock.monotonicMs() - sinceMs >= repairMsMax;
+      return isMissing && range.blocksReads && (!range.isUnreadable || isStuck);
+    }
     const verdicts = await Promise.all(
       others.map((id) => otherReplicas.isIntact(id, state, sinceMs)),
     );
