@@ -30,7 +30,7 @@ import { deadlines, type Simulation } from "./simulation.ts";
 import { activePartitions } from "./workloads.ts";
 
 const convergenceMsMax = 30_000;
-/** A checker reads every segment of every replica in turn, through the slow simulated disks. */
+/** A checker reads the replicas in turn, and waits for each running pass of the cleaner. */
 const checkerReadMsMax = 300_000;
 /** The ordinary history does not track the records of these topics. */
 const unrecordedTopics = new Set([
