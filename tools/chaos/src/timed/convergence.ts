@@ -1,6 +1,7 @@
 import { closeSync, openSync, readdirSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Cluster } from "@sordini/testing";
 
 const blockBytes = 1 << 20;
 
@@ -32,11 +33,22 @@ export function compareReplicas(dataDirectories: readonly string[]): Convergence
   return { partitions: names.size, bytes, differences };
 }
 
+/** Gives the scrubbers up to `timeoutMs`, stops the cluster, and compares its replicas. */
+export async function stopAndCompare(
+  cluster: Pick<Cluster, "nodes" | "stop">,
+  timeoutMs: number,
+): Promise<Convergence> {
+  const directories = cluster.nodes.map(({ dataDirectory }) => dataDirectory);
+  await awaitRepairs(directories, timeoutMs);
+  await cluster.stop();
+  return compareReplicas(directories);
+}
+
 /**
  * Waits until the logs of running nodes are equal, or for `timeoutMs`. A corrupt replica stays in
  * sync until the scrubber reaches it. Only `compareReplicas` after the stop gives the verdict.
  */
-export async function awaitRepairs(dataDirectories: readonly string[], timeoutMs: number) {
+async function awaitRepairs(dataDirectories: readonly string[], timeoutMs: number) {
   const deadlineMs = performance.now() + timeoutMs;
   while (performance.now() < deadlineMs) {
     try {

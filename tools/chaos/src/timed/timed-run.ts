@@ -20,7 +20,7 @@ import { rotations } from "../rotations.ts";
 import { RunClock } from "../run-clock.ts";
 import { schedule } from "../schedule.ts";
 import { errorMessageOf } from "../waiting.ts";
-import { awaitRepairs, compareReplicas, type Convergence } from "./convergence.ts";
+import { type Convergence, stopAndCompare } from "./convergence.ts";
 import { DeliveryRate } from "./delivery-rate.ts";
 import { type EpisodeOutcome, EpisodeRunner } from "./episodes.ts";
 import { LeaderWatch } from "./leader-watch.ts";
@@ -149,10 +149,7 @@ class TimedRun {
       await tail.stop();
       // This waits for the repair of any corrupt replica that the readers found.
       await clusterView.untilInSync(inSyncMsMax);
-      const directories = cluster.nodes.map(({ dataDirectory }) => dataDirectory);
-      await awaitRepairs(directories, inSyncMsMax);
-      await cluster.stop();
-      convergence = compareReplicas(directories);
+      convergence = await stopAndCompare(cluster, inSyncMsMax);
     });
     await tail.stop();
     const { sent, failed, lastFailure } = load;
