@@ -2,7 +2,6 @@ import { connect, createServer } from "node:net";
 import { describe, expect, test } from "vitest";
 import { Client, type Waiting } from "../src/index.ts";
 import { FakeCluster } from "./fake/fake-cluster.ts";
-import { clientWithClock } from "./fake/client-with-clock.ts";
 
 /**
  * A port that refuses connections and cannot be reassigned during the tests, because it is the
@@ -70,21 +69,19 @@ describe.concurrent("while no broker is reachable", () => {
   });
 
   test("each record has its own deadline", async () => {
-    const { client, passTime } = clientWithClock({ bootstrap: `127.0.0.1:${closedPort}` });
-    const producer = client.producer({ deliveryTimeoutMs: 600_000 });
+    await using client = new Client({ bootstrap: `127.0.0.1:${closedPort}` });
+    const reported = Promise.withResolvers<Waiting>();
+    const producer = client.producer({ deliveryTimeoutMs: 3_000, onWaiting: reported.resolve });
     const failed: string[] = [];
-    const send = (value: string): Promise<unknown> =>
-      producer.send("t", { value }).catch(() => failed.push(value));
-    const first = send("a");
-    passTime(400_000);
-    const second = send("b");
-    passTime(300_000);
-    await first;
-    expect(failed).toEqual(["a"]);
-    passTime(400_000);
-    await second;
+    const send = async (value: string): Promise<void> => {
+      const startMs = performance.now();
+      await failureOf(producer.send("t", { value }));
+      expect(performance.now() - startMs).toBeGreaterThanOrEqual(2_900);
+      failed.push(value);
+    };
+    // The second record is sent when the first has waited for a second.
+    await Promise.all([send("a"), reported.promise.then(() => send("b"))]);
     expect(failed).toEqual(["a", "b"]);
-    await client.close();
   });
 
   test.each(["listTopics", "createTopics", "listOffsets"] as const)(
