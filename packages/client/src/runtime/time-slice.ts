@@ -31,16 +31,16 @@ export class TimeSlice {
 
   #begin(nowMs: Millis): void {
     const { clock, timers } = this.#runtime;
-    this.#endMs = nowMs + timeSliceMs;
-    this.ended = new Promise((resolve) => {
-      const end = (): void => {
-        this.#endMs = null;
-        resolve();
-      };
-      timers.soon(() => {
-        if (clock.monotonicMs() - nowMs < longTickMs) end();
-        else timers.after(timeSliceMs, () => timers.soon(end));
-      });
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const end = (): void => {
+      this.#endMs = null;
+      resolve();
+    };
+    timers.soon(() => {
+      if (clock.monotonicMs() - nowMs < longTickMs) end();
+      else timers.after(timeSliceMs, () => timers.soon(end));
     });
+    this.#endMs = nowMs + timeSliceMs;
+    this.ended = promise;
   }
 }
