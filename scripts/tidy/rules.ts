@@ -33,7 +33,7 @@ const cores = [
   "metadata",
   "replication",
   "storage",
-  "remote",
+  "object-storage",
 ];
 
 const listeners = ["peers", "kafka-listener"];
@@ -52,8 +52,11 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   replication: { purity: "pure", imports: ["base", "model"] },
   coordinators: { purity: "pure", imports: ["base", "model", "metadata", "wire"] },
   storage: { purity: "ported", imports: ["base", "model", "records"] },
-  remote: { purity: "ported", imports: ["base", "model", "records", "coordinators", "storage"] },
-  "storage-testing": { purity: "ported", imports: ["base", "model", "storage", "remote"] },
+  "object-storage": {
+    purity: "ported",
+    imports: ["base", "model", "records", "coordinators", "storage"],
+  },
+  "storage-testing": { purity: "ported", imports: ["base", "model", "storage", "object-storage"] },
   pipeline: { purity: "ported", imports: ["base", "model"] },
   controller: {
     purity: "ported",
@@ -68,7 +71,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "metadata",
       "replication",
       "storage",
-      "remote",
+      "object-storage",
       "pipeline",
       "coordinators",
     ],
@@ -135,7 +138,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "records",
       "compression",
       "storage",
-      "remote",
+      "object-storage",
       "security",
       "streams",
       "wire",
@@ -173,7 +176,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "testing",
       "sim",
       "compat",
-      "remote",
+      "object-storage",
       "cli",
     ],
   },
@@ -212,12 +215,10 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   broker: [
     ["features", "partition"],
     ["requests", "maintenance", "statistics"],
-    ["share", "scheduler", "backup", "health"],
-    ["remote"],
+    ["share", "scheduler", "health"],
     ["produce", "fetch", "replicate", "groups", "transactions", "schemas"],
     ["coordinator", "peers"],
     ["replicas"],
-    ["downloads"],
     ["controller", "quotas"],
     ["admission"],
   ],

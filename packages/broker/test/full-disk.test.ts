@@ -2,7 +2,7 @@ import { FileError } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
-import { TieredTopic } from "./tiered-topic.ts";
+import { TieredTopic } from "../../object-storage/test/tiered-topic.ts";
 
 const keepsAll = { "retention.ms": "-1" };
 

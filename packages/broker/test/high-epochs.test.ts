@@ -4,7 +4,7 @@ import { assignmentOf } from "../src/partition/change-role.ts";
 import { TestCluster } from "./cluster.ts";
 import { afterElections } from "./epoch-jumps.ts";
 import { Mover } from "./moving-cluster.ts";
-import { TieredTopic } from "./tiered-topic.ts";
+import { TieredTopic } from "../../object-storage/test/tiered-topic.ts";
 
 // Each of these tests would end differently after a quorum recovery, which also raises the epochs.
 

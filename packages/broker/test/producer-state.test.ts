@@ -8,7 +8,7 @@ import { offsetsDelayMsMax, pushedSnapshotBytesMax } from "../src/limits.ts";
 import { type Replay, replayProducers } from "../src/replicas/producer-replay.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
-import { TieredTopic } from "./tiered-topic.ts";
+import { TieredTopic } from "../../object-storage/test/tiered-topic.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 const refused = { error: "NOT_ENOUGH_REPLICAS" };

@@ -13,7 +13,7 @@ import { expect, test } from "vitest";
 import type { FetchedPartition, ShareFetch, ShareRequest, ShareResponse } from "../src/index.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
-import { TieredTopic } from "./tiered-topic.ts";
+import { TieredTopic } from "../../object-storage/test/tiered-topic.ts";
 import { TransactionalTopic } from "./transactional-topic.ts";
 
 const groupId = "workers";

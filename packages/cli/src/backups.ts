@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
 import type { BackupSummary } from "@sordini/client";
-import type * as restore from "@sordini/remote/restore";
+import type * as restore from "@sordini/object-storage/restore";
 import { pastTime } from "./arguments.ts";
 import type { Context } from "./context.ts";
 import { UserError } from "./errors.ts";
@@ -41,8 +41,8 @@ export async function withStore<T>(
 ): Promise<T> {
   const { openObjectStore } = await import("@sordini/server/object-store");
   const { systemCrc32c: crc32c } = await import("@sordini/compression/crc");
-  const { ObjectStoreError } = await import("@sordini/remote");
-  const code = await import("@sordini/remote/restore");
+  const { ObjectStoreError } = await import("@sordini/object-storage");
+  const code = await import("@sordini/object-storage/restore");
   const timers: restore.SourcePorts["timers"] = {
     after(delayMs, callback) {
       const timer = setTimeout(callback, delayMs);

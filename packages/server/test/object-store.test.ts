@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
-import { callOptionsFor } from "@sordini/remote";
+import { callOptionsFor } from "@sordini/object-storage";
 import { expectListed, MemoryObjectStore, objectStoreContract } from "@sordini/storage-testing";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { parseStoreUrl } from "../src/object-store/location.ts";

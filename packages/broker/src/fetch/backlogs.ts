@@ -4,7 +4,7 @@ import type { Call } from "../admission/caller.ts";
 import type { PartitionFailure } from "../api.ts";
 import type { LoadedAborts } from "../replicas/aborted-batches.ts";
 import { backlogReadBytes, backlogReadsMax, remoteWaitMs } from "../limits.ts";
-import { RemoteBlock } from "../downloads/remote-block.ts";
+import { RemoteBlock } from "../../../object-storage/src/tiering/remote-block.ts";
 import {
   findLeaderReplica,
   type PartitionWithEpoch,

@@ -25,7 +25,7 @@ import {
   remoteWaitMs,
   reservedBytes,
 } from "../limits.ts";
-import { downloading } from "../downloads/remote-reader.ts";
+import { downloading } from "../../../object-storage/src/tiering/remote-reader.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 import { endsInsideAbortedTransaction } from "./aborted-reads.ts";

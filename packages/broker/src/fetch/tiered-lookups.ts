@@ -12,13 +12,13 @@ import {
 } from "@sordini/base";
 import type { RemotePointer } from "@sordini/model";
 import { type FoundRecord, iterateBatches, opaqueBatch } from "@sordini/records";
-import type { Extent } from "@sordini/remote";
+import type { Extent } from "@sordini/object-storage";
 import type { RecordInspector, TimedOffset } from "@sordini/storage";
 import { remoteWaitMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { RemoteBlock } from "../downloads/remote-block.ts";
-import type { CachedObjects } from "../downloads/cached-objects.ts";
-import { noStoreError } from "../downloads/remote-reader.ts";
+import type { RemoteBlock } from "../../../object-storage/src/tiering/remote-block.ts";
+import type { CachedObjects } from "../../../object-storage/src/tiering/cached-objects.ts";
+import { noStoreError } from "../../../object-storage/src/tiering/remote-reader.ts";
 
 type Found = TimedOffset | null | Failure;
 

@@ -19,7 +19,7 @@ import {
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax } from "../limits.ts";
-import type { RemoteStorage } from "../remote/remote-storage.ts";
+import type { RemoteStorage } from "../../../object-storage/src/remote-storage.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { PausedWork } from "../replicas/paused-work.ts";

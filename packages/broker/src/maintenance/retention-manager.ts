@@ -10,8 +10,8 @@ import {
 } from "@sordini/storage";
 import type { ClusterClock } from "../controller/cluster-clock.ts";
 import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
-import { recordRetention } from "../remote/expired-records.ts";
-import type { Tiering } from "../remote/tiering.ts";
+import { recordRetention } from "../../../object-storage/src/tiering/expired-records.ts";
+import type { Tiering } from "../../../object-storage/src/tiering/tiering.ts";
 import { prepareDeletion } from "../replicas/deletable-end.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";

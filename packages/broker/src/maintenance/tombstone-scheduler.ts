@@ -2,7 +2,7 @@ import type { Clock, LogSink, Millis, Offset } from "@sordini/base";
 import { laggingCleaners } from "@sordini/replication";
 import type { DirtyPart, PartitionLog, TombstoneSummary } from "@sordini/storage";
 import { maintenanceDelayMsMax } from "../limits.ts";
-import type { RemoteStorage } from "../remote/remote-storage.ts";
+import type { RemoteStorage } from "../../../object-storage/src/remote-storage.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { Partition } from "../replicas/partition.ts";

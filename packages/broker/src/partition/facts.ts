@@ -11,10 +11,10 @@ import {
 import { isEpochStale, type ReplicaFacts, type UnassignedLogFacts } from "@sordini/replication";
 import type { LogId, PartitionLog } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { mayBeOutdated } from "../downloads/outdated-pointers.ts";
+import { mayBeOutdated } from "../../../object-storage/src/tiering/outdated-pointers.ts";
 import type { ReplicaLogs } from "../maintenance/replica-logs.ts";
-import { hasDiverged } from "../remote/diverged-logs.ts";
-import type { TieredStateRebuilder } from "../remote/tiered-state-rebuilder.ts";
+import { hasDiverged } from "../../../object-storage/src/tiering/diverged-logs.ts";
+import type { TieredStateRebuilder } from "../../../object-storage/src/tiering/tiered-state-rebuilder.ts";
 import type { Partition } from "../replicas/partition.ts";
 import { latestLossEpochOf } from "../replicas/quarantine.ts";
 import type { ManagedPartition } from "./managed-partition.ts";

@@ -29,7 +29,7 @@ import type { PartitionLog } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { slowRetryMs } from "../limits.ts";
 import { logConfigOf } from "../maintenance/replica-logs.ts";
-import { uploadStartOf } from "../remote/diverged-logs.ts";
+import { uploadStartOf } from "../../../object-storage/src/tiering/diverged-logs.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";

@@ -8,7 +8,7 @@ import {
 } from "@sordini/records";
 import { type ReadResult, type RecordInspector, runWithin } from "@sordini/storage";
 import type { CallerId } from "../admission/caller.ts";
-import { RemoteBlock } from "../downloads/remote-block.ts";
+import { RemoteBlock } from "../../../object-storage/src/tiering/remote-block.ts";
 import { remoteWaitMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 

@@ -45,7 +45,10 @@ import type { Acks, PartitionFailure } from "../api.ts";
 import type { AbortedBatches } from "./aborted-batches.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { controllerShortTimeoutMs } from "../limits.ts";
-import { noStoreError, type RemoteReader } from "../downloads/remote-reader.ts";
+import {
+  noStoreError,
+  type RemoteReader,
+} from "../../../object-storage/src/tiering/remote-reader.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";

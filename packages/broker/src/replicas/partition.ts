@@ -9,7 +9,7 @@ import {
   asStorageError,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
-import type { RemoteReader } from "../downloads/remote-reader.ts";
+import type { RemoteReader } from "../../../object-storage/src/tiering/remote-reader.ts";
 import { slowRetryMs } from "../limits.ts";
 import type { ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 

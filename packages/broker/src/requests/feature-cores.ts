@@ -1,7 +1,7 @@
-import type { Backups } from "../backup/backups.ts";
-import type { RestorePorts } from "../backup/restore-records.ts";
+import type { Backups } from "../../../object-storage/src/backup/backups.ts";
+import type { RestorePorts } from "../../../object-storage/src/restore/restore-records.ts";
 import type { PartitionLeaders } from "../queue-ports.ts";
-import type { RemoteStorage } from "../remote/remote-storage.ts";
+import type { RemoteStorage } from "../../../object-storage/src/remote-storage.ts";
 import type { Scheduler } from "../scheduler/scheduler.ts";
 import type { SharePath } from "../share/share-path.ts";
 import type { BrokerCore } from "./core.ts";

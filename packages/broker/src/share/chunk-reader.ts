@@ -12,7 +12,7 @@ import type { RecordInspector } from "@sordini/storage";
 import type { FetchedPartition, Isolation } from "../api.ts";
 import type { FetchReader } from "../fetch/fetch-reader.ts";
 import { shareReadBytesMin } from "../limits.ts";
-import { downloading } from "../downloads/remote-reader.ts";
+import { downloading } from "../../../object-storage/src/tiering/remote-reader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 /** A span of a log. Offsets that none of its batches covers have nothing to deliver. */

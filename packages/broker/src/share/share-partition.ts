@@ -35,7 +35,7 @@ import {
   sweepIntervalMs,
 } from "../limits.ts";
 import type { LoadedShareState, PartitionLeaders, ShareStateStore } from "../queue-ports.ts";
-import { downloading } from "../downloads/remote-reader.ts";
+import { downloading } from "../../../object-storage/src/tiering/remote-reader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { ReplicaObserver } from "../replicas/readable-replica.ts";
 import { acquireChunk, type FetchDemand } from "./acquire-chunk.ts";

@@ -14,13 +14,16 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
 import type { Groups } from "../groups/groups.ts";
 import type { ScrubCounts } from "../meter.ts";
-import type { RemoteStatus } from "../remote/remote-storage.ts";
+import type { RemoteStatus } from "../../../object-storage/src/remote-storage.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MoveReporter } from "../replicate/move-progress.ts";
 import type { Scheduler, TopicScheduleCounts } from "../scheduler/scheduler.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
-import { type ObjectStoreParts, objectStoreStatusOf } from "../remote/object-store-status.ts";
+import {
+  type ObjectStoreParts,
+  objectStoreStatusOf,
+} from "../../../object-storage/src/ownership/object-store-status.ts";
 import { serving } from "../peer-calls.ts";
 import { type BacklogQuery, readBacklogs, readGroups } from "./peer-calls.ts";
 import { runInSlices } from "./run-in-slices.ts";

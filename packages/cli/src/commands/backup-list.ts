@@ -36,7 +36,7 @@ export function backupList(context: Context): Command {
 
 function listStore(url: string, limit: number): Promise<readonly BackupSummary[]> {
   return withStore(url, async (ports, { listClusterIds }) => {
-    const { listBackups } = await import("@sordini/remote");
+    const { listBackups } = await import("@sordini/object-storage");
     const all: BackupSummary[] = [];
     for (const id of await listClusterIds(ports))
       all.push(...(await listBackups(ports, id, limit)));

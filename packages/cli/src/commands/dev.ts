@@ -138,7 +138,7 @@ async function objectStoreFor({ data, objectStore }: Options): Promise<boolean |
     return (data !== undefined && objectStoreIn(data)) || objectStore === true;
   }
   const { openObjectStore } = await import("@sordini/server/object-store");
-  const { callOptionsFor, markersPrefix } = await import("@sordini/remote");
+  const { callOptionsFor, markersPrefix } = await import("@sordini/object-storage");
   try {
     await openObjectStore(objectStore).list(markersPrefix, callOptionsFor());
     return objectStore;

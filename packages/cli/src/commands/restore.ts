@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { ClusterClient } from "@sordini/client/internal";
-import type { RestorePlan, RestorePorts } from "@sordini/remote/restore";
+import type { RestorePlan, RestorePorts } from "@sordini/object-storage/restore";
 import { type ChoiceOptions, fromHelp, withChoiceOptions, withStore } from "../backups.ts";
 import { clusterCommand, requireSordini, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -72,7 +72,7 @@ function parseSingleTopic(name: string, previous: string | undefined): string {
 }
 
 async function run(context: Context, ports: RestorePorts, plan: RestorePlan): Promise<void> {
-  const { runRestore } = await import("@sordini/remote/restore");
+  const { runRestore } = await import("@sordini/object-storage/restore");
   const line = new ProgressLine(context.stderr, { quiet: false });
   const onNote = (text: string): void => {
     line.clear();

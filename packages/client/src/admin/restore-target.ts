@@ -10,7 +10,7 @@ import type { Admin } from "../types/admin.ts";
 
 const commitWaitMs = 15_000;
 
-/** Returns the `RestoreTarget` of "@sordini/remote/restore" for a client's cluster. */
+/** Returns the `RestoreTarget` of "@sordini/object-storage/restore" for a client's cluster. */
 export function restoreTargetOf(client: { admin(): Admin; leadersContext(): LeadersContext }) {
   const context = client.leadersContext();
   const writerId = randomUuid(context.runtime.rng);

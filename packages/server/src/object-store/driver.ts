@@ -1,4 +1,4 @@
-import type { ByteRange, ObjectPage, ObjectStoreError } from "@sordini/remote";
+import type { ByteRange, ObjectPage, ObjectStoreError } from "@sordini/object-storage";
 
 /**
  * One kind of store, without the checks of names, the timeouts and the error messages that

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import fs from "node:fs/promises";
 import { join } from "node:path";
 import { retryWhileBusy, supports } from "@sordini/platform";
-import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/remote";
+import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/object-storage";
 import type { Explanation, StoreDriver } from "./driver.ts";
 
 const pageLength = 1000;

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ObjectStoreError } from "@sordini/remote";
+import { ObjectStoreError } from "@sordini/object-storage";
 
 export interface S3Location {
   readonly bucket: string;

@@ -1,5 +1,5 @@
 import { abortable } from "@sordini/base";
-import { type CallOptions, type ObjectStore, ObjectStoreError } from "@sordini/remote";
+import { type CallOptions, type ObjectStore, ObjectStoreError } from "@sordini/object-storage";
 import type { Explanation, StoreDriver } from "./driver.ts";
 import { parseStoreUrl } from "./location.ts";
 

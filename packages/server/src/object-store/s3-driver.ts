@@ -10,7 +10,7 @@ import {
   type S3ServiceException,
 } from "@aws-sdk/client-s3";
 import { bounded, joinBytes } from "@sordini/base";
-import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/remote";
+import { type ByteRange, type ObjectPage, ObjectStoreError } from "@sordini/object-storage";
 import type { Explanation, StoreDriver } from "./driver.ts";
 import type { S3Location } from "./location.ts";
 

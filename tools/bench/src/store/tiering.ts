@@ -1,5 +1,5 @@
 import type { Admin, Client, StoredPartition } from "@sordini/client";
-import { callOptionsFor, listAll } from "@sordini/remote";
+import { callOptionsFor, listAll } from "@sordini/object-storage";
 import { openObjectStore } from "@sordini/server/object-store";
 import { type BenchCluster, withCluster } from "../bench-cluster.ts";
 import { memoryMbOf } from "../processes.ts";

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { javaCommand } from "@sordini/compat/java";
-import { callOptionsFor, getManifest, partitionPrefixOf } from "@sordini/remote";
-import { chooseBackup, type SourcePorts } from "@sordini/remote/restore";
+import { callOptionsFor, getManifest, partitionPrefixOf } from "@sordini/object-storage";
+import { chooseBackup, type SourcePorts } from "@sordini/object-storage/restore";
 import { systemCrc32c as crc32c } from "@sordini/server";
 import { openObjectStore } from "@sordini/server/object-store";
 import { startCluster } from "@sordini/testing";

@@ -1,5 +1,5 @@
 import { joinBytes, type Millis } from "@sordini/base";
-import { type CallOptions, type ObjectStore, ObjectStoreError } from "@sordini/remote";
+import { type CallOptions, type ObjectStore, ObjectStoreError } from "@sordini/object-storage";
 import { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";

@@ -1,5 +1,10 @@
 import { assert, crc32c, joinBytes, utf8Decode, utf8Encode } from "@sordini/base";
-import { callOptionsFor, listAll, type ObjectStore, ObjectStoreError } from "@sordini/remote";
+import {
+  callOptionsFor,
+  listAll,
+  type ObjectStore,
+  ObjectStoreError,
+} from "@sordini/object-storage";
 
 const options = callOptionsFor(10_000_000);
 

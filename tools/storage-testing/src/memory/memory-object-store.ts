@@ -6,7 +6,7 @@ import {
   type ObjectStore,
   ObjectStoreError,
   type ObjectStoreErrorKind,
-} from "@sordini/remote";
+} from "@sordini/object-storage";
 
 export interface ObjectCall {
   readonly operation: keyof ObjectStore;

@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import type { Backup } from "@sordini/remote";
+import type { Backup } from "@sordini/object-storage";
 import { InvariantViolation } from "../cluster-view.ts";
 import { type Bucket, copiesOf } from "./bucket.ts";
 import { type RemoteHistory, storeGroup, storeTopics } from "./history.ts";

@@ -4,7 +4,7 @@ import { type Offset, recordBatchBytesMax, utf8Decode, type Uuid } from "@sordin
 import { nodeCompression } from "@sordini/compression";
 import type { PartitionRef } from "@sordini/metadata";
 import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
-import type { Backup, Extent, Footer, Manifest } from "@sordini/remote";
+import type { Backup, Extent, Footer, Manifest } from "@sordini/object-storage";
 import { InvariantViolation } from "../cluster-view.ts";
 import { type PlainRecord, plainRecordOf } from "./records.ts";
 

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 import type { Image } from "@sordini/metadata";
-import type { Backup } from "@sordini/remote";
+import type { Backup } from "@sordini/object-storage";
 import { InvariantViolation } from "../cluster-view.ts";
 import { type Bucket, copiesOf, type RemoteCopy } from "./bucket.ts";
 

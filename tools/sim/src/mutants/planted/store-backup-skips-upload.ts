@@ -8,7 +8,7 @@ export default {
   breaks: ["I99"],
   edits: [
     {
-      file: "packages/broker/src/backup/peer-calls.ts",
+      file: "packages/object-storage/src/backup/peer-calls.ts",
       fragment: "request.end ?? leader.visibleHighWatermark",
       replacement: "0",
     },

@@ -8,7 +8,7 @@ export default {
   breaks: ["I97"],
   edits: [
     {
-      file: "packages/broker/src/remote/collector.ts",
+      file: "packages/object-storage/src/collect/collector.ts",
       fragment: "?.manifests.add(pin.manifest)",
       replacement: "",
     },

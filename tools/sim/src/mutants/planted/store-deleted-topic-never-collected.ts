@@ -8,7 +8,7 @@ export default {
   breaks: ["L19"],
   edits: [
     {
-      file: "packages/broker/src/remote/collector.ts",
+      file: "packages/object-storage/src/collect/collector.ts",
       fragment: "!deleted.has(topicId)",
       replacement: "true",
     },

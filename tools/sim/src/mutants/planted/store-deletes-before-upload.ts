@@ -8,7 +8,7 @@ export default {
   breaks: ["I43", "I81"],
   edits: [
     {
-      file: "packages/broker/src/remote/tiering.ts",
+      file: "packages/object-storage/src/tiering/tiering.ts",
       fragment: "Math.min(pointer.end, leader.highWatermark)",
       replacement: "leader.highWatermark",
     },

@@ -8,7 +8,7 @@ export default {
   breaks: ["I99"],
   edits: [
     {
-      file: "packages/remote/src/restore/read-partition.ts",
+      file: "packages/object-storage/src/restore/read-partition.ts",
       fragment: "header.isTransactional && isAborted(header)",
       replacement: "false",
     },

@@ -9,7 +9,7 @@ import {
   remotePointerOf,
   topicsOf,
 } from "@sordini/metadata";
-import type { Backup } from "@sordini/remote";
+import type { Backup } from "@sordini/object-storage";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import { checkBackupComplete, checkBackupRecords } from "../../checkers/remote/backups.ts";
 import { Bucket } from "../../checkers/remote/bucket.ts";

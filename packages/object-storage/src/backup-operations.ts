@@ -1,0 +1,64 @@
+import { failure, type Offset } from "@sordini/base";
+import { auditedCluster } from "@sordini/metadata";
+import type { BackupSummary, GroupBackup } from "@sordini/model";
+import { requestReupload } from "./backup/peer-calls.ts";
+import { restorePositions } from "./restore/restore-group.ts";
+import { appendRestored, type RestoreRecordsRequest } from "./restore/restore-records.ts";
+import type { ObjectStorageCore } from "../../broker/src/requests/feature-cores.ts";
+import { operation } from "../../broker/src/requests/operation.ts";
+import { onCluster } from "../../broker/src/requests/rules.ts";
+
+const noStore = failure(
+  "INVALID_CONFIG",
+  "Backups need an object store: set sordini.object.store.url on every node",
+);
+
+/** Creates a backup of everything that was committed before the request. */
+export const createBackup = operation<
+  { readonly reupload?: string | undefined },
+  BackupSummary,
+  ObjectStorageCore
+>({
+  authorize: onCluster("alter"),
+  audit: (_, created) => [{ resource: auditedCluster, detail: created?.id ?? "create a backup" }],
+  handle: async ({ reupload }, { core: { backups } }) => {
+    if (backups === undefined) return noStore;
+    const failed = reupload === undefined ? null : await requestReupload(backups.context, reupload);
+    return failed ?? backups.create();
+  },
+});
+
+/** Lists the newest backups of this cluster. */
+export const listBackups = operation<
+  { readonly limit: number },
+  readonly BackupSummary[],
+  ObjectStorageCore
+>({
+  authorize: onCluster("describe"),
+  cost: "query",
+  handle({ limit }, { core }) {
+    if (limit < 1) return failure("INVALID_REQUEST", `The limit must be at least 1, not ${limit}`);
+    return core.backups?.list(limit) ?? noStore;
+  },
+});
+
+/** Appends the batches of a backup to a topic that is being restored. */
+export const restoreRecords = operation<
+  RestoreRecordsRequest,
+  { readonly logEnd: Offset },
+  ObjectStorageCore
+>({
+  authorize: onCluster("alter"),
+  cost: ({ batches }) => Math.ceil(batches.length / 1024),
+  audit: ({ topicId }, _, { view }) => [
+    { resource: `topic:${view.topicName(topicId) ?? topicId}`, isRoutine: true },
+  ],
+  handle: (request, scope) => appendRestored(scope.core.restore, request, scope),
+});
+
+/** Stores a group's offsets and queue progress in topics that are being restored. */
+export const restoreGroup = operation<GroupBackup, object, ObjectStorageCore>({
+  authorize: onCluster("alter"),
+  audit: ({ groupId }) => [{ resource: `group:${groupId}` }],
+  handle: async (group, { core, context }) => (await restorePositions(core, group, context)) ?? {},
+});

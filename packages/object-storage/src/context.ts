@@ -1,0 +1,69 @@
+import type { Clock, LogSink, Millis, Rng, Timers } from "@sordini/base";
+import type { BrokerProcess } from "@sordini/metadata";
+import { ObjectStoreError, type WritePorts } from "./format/index.ts";
+import type { ClusterView } from "../../broker/src/controller/cluster-view.ts";
+import type { ControllerClient } from "../../broker/src/controller/controller-client.ts";
+import type { MetadataSync } from "../../broker/src/controller/metadata-sync.ts";
+
+/** Only tests and the simulator override these values. */
+export const defaultRemoteLimits = {
+  /** A partition is uploaded when this much is waiting. Buffers take four times as much. */
+  objectBytes: 16 * 1024 * 1024,
+  blockBytes: 2 * 1024 * 1024,
+  /** The memory for the downloads of consumers. */
+  cacheBytes: 128 * 1024 * 1024,
+  /** The number of extents in a page of a manifest. */
+  pageLength: 64,
+  /** How long a partition with less than `objectBytes` of new records waits for its upload. */
+  uploadDelayMs: 300_000,
+  /** How often the partitions that have changed are checked. */
+  uploadCheckMs: 1000,
+  /** The pause after an error. */
+  retryMs: 5000,
+  /** How often a broker checks that the store still has the cluster's marker. */
+  markerCheckMs: 60_000,
+  /** How long each step of a backup waits for leaders, uploads and open transactions. */
+  backupWaitMs: 30_000,
+  collectIntervalMs: 1_800_000,
+  /** The time between the two passes that must find an object unreachable. */
+  collectGraceMs: 1_800_000,
+  /** The number of names that the collector examines together. */
+  collectWindow: 100_000,
+};
+
+export type RemoteLimits = Readonly<typeof defaultRemoteLimits>;
+
+/** What all users of the object store within a broker share. */
+export interface RemoteContext extends WritePorts {
+  readonly limits: RemoteLimits;
+  readonly view: ClusterView;
+  readonly client: Pick<ControllerClient, "submit">;
+  readonly sync: Pick<MetadataSync, "barrier">;
+  readonly sender: () => BrokerProcess;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly rng: Rng;
+  readonly log: LogSink;
+}
+
+/** Returns `error` if the store has caused it. Any other error is a bug, and is rethrown. */
+export function asStoreError(error: unknown): ObjectStoreError {
+  if (error instanceof ObjectStoreError) return error;
+  throw error;
+}
+
+/** Runs `step` until the result is cancelled. Each step returns the pause before the next one. */
+export function repeat(timers: Timers, firstDelayMs: Millis, step: () => Promise<Millis>) {
+  let isCancelled = false;
+  const run = (): void =>
+    void step().then((pauseMs) => {
+      if (!isCancelled) timer = timers.after(pauseMs, run);
+    });
+  let timer = timers.after(firstDelayMs, run);
+  return {
+    cancel(): void {
+      isCancelled = true;
+      timer.cancel();
+    },
+  };
+}

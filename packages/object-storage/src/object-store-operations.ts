@@ -1,0 +1,43 @@
+import { isFailure } from "@sordini/base";
+import { clusterResource, topicByName, topicResource } from "@sordini/metadata";
+import type { StoredPartition } from "@sordini/model";
+import type { CallRequest, CallResponse } from "@sordini/model/calls";
+import type { RemoteLog } from "./upload/remote-log.ts";
+import { objectStoreStatusOf } from "./ownership/object-store-status.ts";
+import type { ObjectStorageCore } from "../../broker/src/requests/feature-cores.ts";
+import { mapInSlices, operation } from "../../broker/src/requests/operation.ts";
+
+/** Describes this broker's uploads, and the partitions of a topic that it leads. */
+export const describeObjectStore = operation<
+  CallRequest<"describeObjectStore">,
+  CallResponse<"describeObjectStore">,
+  ObjectStorageCore
+>({
+  authorize: ({ topic }, permissions) =>
+    permissions.check("describe", clusterResource) ??
+    (topic === null ? null : permissions.check("describe", topicResource(topic))),
+  cost: ({ topic }, { view }) => topicByName(view.image, topic ?? "")?.partitions.size ?? 1,
+  async handle({ topic }, { core, pause }) {
+    const status = objectStoreStatusOf(core);
+    if (topic === null) return { status, partitions: [] };
+    const state = core.view.topicState(topic);
+    if (isFailure(state)) return state;
+    const partitions = await mapInSlices(core.view.partitionsOf(state), pause, (ref) => {
+      const log = core.remote?.logOf(ref);
+      return log === undefined ? [] : [toStoredPartition(log)];
+    });
+    return { status, partitions: partitions.flat() };
+  },
+});
+
+function toStoredPartition({ partition, leader, pointer }: RemoteLog): StoredPartition {
+  return {
+    partition: leader.ref.partition,
+    tiered: pointer?.isTiered ?? false,
+    localStartOffset: leader.localStart,
+    localBytes: partition.log?.sizeBytes ?? 0,
+    remoteStartOffset: pointer === undefined ? null : Math.min(pointer.logStart, pointer.end),
+    remoteEndOffset: pointer?.end ?? null,
+    remoteBytes: pointer?.bytes ?? 0,
+  };
+}

@@ -1,0 +1,218 @@
+import { type Failure, failure, type Millis, type Offset, type Uuid } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
+import type { MetadataChange } from "../../broker/src/controller/metadata-feed.ts";
+import { offsetsTopic } from "../../broker/src/groups/offsets-topic.ts";
+import type { LeaderReplica } from "../../broker/src/replicas/leader-replica.ts";
+import type { PartitionTable } from "../../broker/src/replicas/partition-table.ts";
+import type { Partition } from "../../broker/src/replicas/partition.ts";
+import type { ReplicaObserver } from "../../broker/src/replicas/readable-replica.ts";
+import { transactionStateTopic } from "../../broker/src/transactions/state-topic.ts";
+import { Collector } from "./collect/collector.ts";
+import { type RemoteContext, repeat } from "./context.ts";
+import { DeletionLease } from "./ownership/deletion-lease.ts";
+import { PartitionUploader } from "./upload/partition-uploader.ts";
+import { PointerCommitter } from "./upload/pointer-committer.ts";
+import { TieredStateRebuilder } from "./tiering/tiered-state-rebuilder.ts";
+import { RemoteLog } from "./upload/remote-log.ts";
+import { StoreIdentity } from "./ownership/store-identity.ts";
+import { UploadQueue } from "./upload/upload-queue.ts";
+
+/** Describes the partitions that one broker leads. The counters start with the process. */
+export interface RemoteStatus {
+  readonly isVerified: boolean;
+  readonly partitionsBehind: number;
+  /** The estimated size of the stable records that the store lacks. */
+  readonly bytesBehind: number;
+  /** The longest time for which a partition has been behind. Up to `uploadDelayMs` is normal. */
+  readonly behindMs: Millis;
+  /** Why uploads are failing now, or null. */
+  readonly error: string | null;
+  readonly collectorError: string | null;
+  readonly uploadedBytes: number;
+  readonly uploadedObjects: number;
+  readonly failedUploads: number;
+  readonly deletedObjects: number;
+}
+
+interface Leadership {
+  readonly uploader: PartitionUploader;
+  readonly observer: ReplicaObserver;
+}
+
+/** Returns false for the topics whose state a backup exports instead, or leaves out. */
+export function isUploadedTopic(name: string): boolean {
+  return name !== offsetsTopic && name !== transactionStateTopic;
+}
+
+/** Copies the partitions that this broker leads to the object store (docs/adr/0109). */
+export class RemoteStorage {
+  readonly context: RemoteContext;
+  readonly rebuilder: TieredStateRebuilder;
+  readonly deletionLease: DeletionLease;
+  readonly #partitions: PartitionTable;
+  readonly #identity: StoreIdentity;
+  readonly #committer: PointerCommitter;
+  readonly #queue: UploadQueue;
+  readonly #collector: Collector;
+  readonly #leaderships = new Map<Partition, Leadership>();
+  #jobs: readonly { cancel(): void }[] = [];
+  #storeId: Uuid | null = null;
+
+  constructor(context: RemoteContext, partitions: PartitionTable) {
+    this.context = context;
+    this.#partitions = partitions;
+    this.#identity = new StoreIdentity(context);
+    this.#committer = new PointerCommitter(context);
+    this.rebuilder = new TieredStateRebuilder(context, this.#identity, this.#committer);
+    this.#queue = new UploadQueue(context, this.#identity);
+    this.deletionLease = new DeletionLease(context, this.#identity);
+    this.#collector = new Collector(context, this.deletionLease);
+  }
+
+  /** Whether this broker sees the cluster's store. It must not write or delete otherwise. */
+  get isVerified(): boolean {
+    return this.#identity.isVerified;
+  }
+
+  /** Whether the store belongs to another cluster with the same id. */
+  get isRefused(): boolean {
+    return this.#identity.isRefused;
+  }
+
+  /** Returns a partition's remote log, or undefined unless this broker leads and uploads it. */
+  logOf(ref: PartitionRef): RemoteLog | undefined {
+    return this.#uploaderOf(ref)?.remote;
+  }
+
+  /**
+   * Returns true if this leader sees the cluster's store, and its log continues the copy there.
+   * Only then may it make the partition tiered.
+   */
+  hasUsableCopy(ref: PartitionRef): boolean {
+    const uploader = this.#uploaderOf(ref);
+    return this.isVerified && uploader?.remote.pointer !== undefined && uploader.isConsistent;
+  }
+
+  /** Returns true if the uploaded records would be served even after a quorum recovery. */
+  mayDeleteUploaded(ref: PartitionRef): boolean {
+    return this.hasUsableCopy(ref) && this.#uploaderOf(ref)?.hasTieredManifest === true;
+  }
+
+  /**
+   * Uploads without the usual delay. Resolves to null once this broker's metadata has a pointer
+   * that reaches `end` and the present log start. A partition that never had a record gets no
+   * pointer. Fails with NOT_LEADER_OR_FOLLOWER, or with REQUEST_TIMED_OUT and the reason.
+   */
+  uploadTo(
+    ref: PartitionRef,
+    { end, timeoutMs }: { readonly end: Offset; readonly timeoutMs: Millis },
+  ): Promise<Failure | null> {
+    const uploader = this.#uploaderOf(ref);
+    if (uploader === undefined) return Promise.resolve(this.context.view.notLeaderError(ref));
+    const result = uploader.request(end, timeoutMs, () => this.#sharedError);
+    this.#queue.watch(uploader);
+    this.#queue.check(uploader);
+    return result;
+  }
+
+  /** Begins a fresh copy, for which `uploadTo` then waits. A leader change abandons it. */
+  reupload(ref: PartitionRef): Failure | null {
+    const uploader = this.#uploaderOf(ref);
+    if (uploader === undefined) return this.context.view.notLeaderError(ref);
+    if (uploader.remote.pointer?.isTiered === true) {
+      return failure("INVALID_REQUEST", "It is tiered, so the brokers lack some of its records");
+    }
+    uploader.discardCopy();
+    this.#queue.watch(uploader);
+    return null;
+  }
+
+  /** Returns the offset from which a leader must keep tombstones for the store (I96). */
+  tombstonesNeededFrom({ ref, remotePointer }: Partition): Offset {
+    return Math.min(remotePointer?.end ?? Infinity, this.#uploaderOf(ref)?.draftEnd ?? Infinity);
+  }
+
+  /** Returns the upload lag, errors and counters. It visits only the partitions that are behind. */
+  status(): RemoteStatus {
+    const nowMs = this.context.clock.monotonicMs();
+    const lag = { partitionsBehind: 0, bytesBehind: 0, behindMs: 0, error: this.#sharedError };
+    for (const { pendingBytes, behindSinceMs, error } of this.#queue.watched) {
+      if (pendingBytes > 0 || behindSinceMs !== null) lag.partitionsBehind += 1;
+      lag.bytesBehind += pendingBytes;
+      lag.behindMs = Math.max(lag.behindMs, nowMs - (behindSinceMs ?? nowMs));
+      lag.error ??= error;
+    }
+    const { deletedObjects } = this.#collector;
+    const collectorError = this.deletionLease.error ?? this.#collector.error;
+    const { isVerified } = this;
+    return { isVerified, ...lag, ...this.#queue.counts, deletedObjects, collectorError };
+  }
+
+  start(): void {
+    const { timers, limits } = this.context;
+    this.#jobs = [
+      repeat(timers, 0, () => this.#identity.check()),
+      repeat(timers, 0, () => this.deletionLease.renew()),
+      repeat(timers, limits.collectIntervalMs, () => this.#collector.runPass()),
+    ];
+  }
+
+  stop(): void {
+    for (const job of this.#jobs) job.cancel();
+    this.rebuilder.stop();
+    this.#collector.stop();
+    this.#committer.stop();
+  }
+
+  onLeader(leader: LeaderReplica): void {
+    const partition = this.#partitions.get(leader.ref);
+    if (partition === undefined || !isUploadedTopic(partition.topicName)) return;
+    this.#end(partition);
+    const remote = new RemoteLog({ partition, leader }, this.context, this.#committer);
+    const uploader = new PartitionUploader(remote, this.context);
+    const watch = () => this.#queue.watch(uploader);
+    const end = () => this.#end(partition);
+    const observer = {
+      onCommitted: watch,
+      onLogStartRaised: watch,
+      onEpochStarted: end,
+      onEnded: end,
+    };
+    this.#leaderships.set(partition, { uploader, observer });
+    leader.observe(observer);
+    watch();
+  }
+
+  onMetadata({ delta, image }: MetadataChange): void {
+    this.#committer.onMetadata();
+    if (image.remote.storeId !== this.#storeId) {
+      this.#storeId = image.remote.storeId;
+      for (const { uploader } of [...this.#leaderships.values()])
+        this.onLeader(uploader.remote.leader);
+    }
+    for (const ref of delta.pointers ?? []) {
+      const uploader = this.#uploaderOf(ref);
+      if (uploader !== undefined) this.#queue.watch(uploader);
+    }
+  }
+
+  get #sharedError(): string | null {
+    return this.rebuilder.error ?? this.#identity.error ?? this.#committer.error;
+  }
+
+  #uploaderOf(ref: PartitionRef): PartitionUploader | undefined {
+    const partition = this.#partitions.get(ref);
+    return partition && this.#leaderships.get(partition)?.uploader;
+  }
+
+  #end(partition: Partition): void {
+    const leadership = this.#leaderships.get(partition);
+    if (leadership === undefined) return;
+    const { uploader, observer } = leadership;
+    this.#leaderships.delete(partition);
+    this.#queue.remove(uploader);
+    uploader.remote.leader.unobserve(observer);
+    const message = `The leader or the object store of ${partition.name} has changed`;
+    uploader.end(failure("NOT_LEADER_OR_FOLLOWER", message));
+  }
+}

@@ -1,0 +1,257 @@
+import { counted, type TopicId } from "@sordini/base";
+import { restorePendingKey, restoreSourceKey } from "@sordini/model";
+import { isInternalTopic } from "@sordini/model/internal-topics";
+import type { Backup, BackupTopic } from "../format/backup.ts";
+import { type BackupChoice, chooseBackup } from "./choose.ts";
+import {
+  chunksOf,
+  eachConcurrently,
+  hasCode,
+  type NewTopic,
+  RestoreError,
+  type RestorePorts,
+} from "./ports.ts";
+
+export interface RestoreRequest extends BackupChoice {
+  /** The new name of `topic`. */
+  readonly as?: string | undefined;
+  /** Restores users, quotas and ACLs even if the whole restore has finished before. */
+  readonly repeatAccess?: boolean | undefined;
+}
+
+export interface PlannedTopic {
+  readonly source: BackupTopic;
+  readonly definition: NewTopic;
+  /** The topic that an earlier run of this restore has created. */
+  readonly existing: ExistingTopic | undefined;
+}
+
+export interface RestorePlan {
+  readonly backup: Backup;
+  /** Whether the settings of the cluster and its groups are restored. */
+  readonly hasConfigs: boolean;
+  /** Whether users, quotas and ACLs are restored. */
+  readonly hasAccess: boolean;
+  readonly brokerCount: number;
+  readonly topics: readonly PlannedTopic[];
+  /** How the result will differ from the source, as sentences. */
+  readonly notes: readonly string[];
+}
+
+export interface ExistingTopic {
+  readonly topicId: TopicId;
+  /** `<backup id>/<topic id>`, or empty if the topic was not restored. */
+  readonly origin: string;
+  /** Whether a restore of only this topic has created it. */
+  readonly isSingle: boolean;
+  readonly isPending: boolean;
+}
+
+export const scheduledRecordsTopic = "__scheduled_records";
+
+/** Chooses the backup and checks that it can be restored, without changing anything. */
+export async function planRestore(
+  ports: RestorePorts,
+  request: RestoreRequest,
+): Promise<RestorePlan> {
+  const { clusterId, brokers } = await ports.target.admin.describeCluster();
+  const brokerCount = brokers.filter(({ fenced, mode }) => !fenced && mode === "active").length;
+  const present = await describeExisting(ports, request.as ?? request.topic);
+  const backupId = request.backupId ?? resumedIdOf([...present.values()], request);
+  const target = { clusterId, listOwnIds: () => listOwnBackupIds(ports) };
+  const backup = await chooseBackup(ports, { ...request, backupId }, target);
+  if (request.backupId === undefined && backup.problems.length > 0) {
+    throw new RestoreError(
+      `Backup ${backup.id} is incomplete (${backup.problems[0]}). Name it with --backup to ` +
+        "restore it anyway, or choose another one from `sordini backup list --from URL`.",
+    );
+  }
+  const notes = backup.problems.map((problem) => `The backup is incomplete: ${problem}`);
+  const isFinished = request.topic === undefined && hasFinished(backup, [...present.values()]);
+  if (isFinished) notes.push(finishedNote);
+  const sources = backup.topics
+    .filter(({ name }) => name !== scheduledRecordsTopic && name === (request.topic ?? name))
+    .filter(({ name }) => !isFinished || isFromWholeRestore(backup, present.get(name)));
+  const topics: PlannedTopic[] = [];
+  await eachConcurrently([...sources.entries()], async ([index, source]) => {
+    const name = request.as ?? source.name;
+    const existing = present.get(name);
+    const origin = `${backup.id}/${source.topicId}`;
+    if (existing !== undefined && existing.origin !== origin) {
+      const advice =
+        request.topic === undefined
+          ? "Restore into an empty cluster, or choose one topic with --topic"
+          : "Choose another name with --as NAME";
+      throw new RestoreError(
+        `Topic "${name}" already exists, and is not from backup ${backup.id}. ${advice}. ` +
+          "Delete the existing topic only if you do not need its records.",
+      );
+    }
+    if (existing?.isPending === false) await checkFinished(ports, name, source);
+    const note = (text: string) => existing === undefined && notes.push(`${name}: ${text}`);
+    const ageMs = Math.round(ports.clock.wallMs() - backup.createdAtMs);
+    const mark = request.topic === undefined ? origin : `${origin}/single`;
+    const wanted = { name, ...adapt(source, { brokerCount, ageMs, origin: mark }, note) };
+    const definition = existing === undefined ? await validate(ports, wanted, note) : wanted;
+    topics[index] = { source, definition, existing };
+  });
+  if (request.topic === undefined) checkUnused([...present.keys()], topics);
+  const hasConfigs = request.topic === undefined && !isFinished;
+  const hasAccess = isFinished ? request.repeatAccess === true : hasConfigs;
+  return { backup, hasConfigs, hasAccess, brokerCount, topics, notes };
+}
+
+const finishedNote =
+  "This restore has already finished. A topic that was deleted since returns only with --topic, " +
+  "and users, quotas and ACLs only with --repeat-access.";
+
+/**
+ * Returns true if an earlier run has restored the whole backup. Opening the topics is the last
+ * step, so whatever is missing after it was deleted on purpose.
+ */
+function hasFinished(backup: Backup, present: readonly ExistingTopic[]): boolean {
+  const restored = present.filter((each) => isFromWholeRestore(backup, each));
+  return restored.length > 0 && restored.every(({ isPending }) => !isPending);
+}
+
+function isFromWholeRestore({ id }: Backup, topic: ExistingTopic | undefined): boolean {
+  return topic?.isSingle === false && topic.origin.startsWith(`${id}/`);
+}
+
+/**
+ * Throws a RestoreError if the target has other topics. The backup's retention defaults, users and
+ * ACLs would also apply to the cluster's own topics.
+ */
+function checkUnused(present: readonly string[], topics: readonly PlannedTopic[]): void {
+  const isResumed = topics.length > 0 && topics.every(({ existing }) => existing !== undefined);
+  const planned = new Set(topics.map(({ definition }) => definition.name));
+  const other = present.find((name) => !isInternalTopic(name) && !planned.has(name));
+  if (isResumed || other === undefined) return;
+  throw new RestoreError(
+    "A whole restore changes settings, users and ACLs, so it needs an empty cluster. This one " +
+      `has the topic "${other}". Use another cluster, or restore single topics with --topic.`,
+  );
+}
+
+/**
+ * Throws a RestoreError if a topic is incomplete although it is no longer pending. An operator may
+ * have removed the setting by hand.
+ */
+async function checkFinished({ target }: RestorePorts, name: string, source: BackupTopic) {
+  for (const { partition, offset } of await target.admin.listOffsets([name], "latest")) {
+    const end = source.partitions[partition]?.end ?? 0;
+    if ((offset ?? 0) >= end) continue;
+    throw new RestoreError(
+      `${name}-${partition} ends at offset ${offset} instead of ${end}, but the topic no longer ` +
+        `has ${restorePendingKey}. Delete the topic, and restore it again.`,
+    );
+  }
+}
+
+async function describeExisting({ target: { admin } }: RestorePorts, only: string | undefined) {
+  const listed = (await admin.listTopics()).filter(({ name }) => name === (only ?? name));
+  const topics = new Map<string, ExistingTopic>();
+  for (const chunk of chunksOf(listed, 100)) {
+    const configs = await admin.describeConfigs(chunk.map(({ name }) => ({ type: "topic", name })));
+    for (const [index, { name, topicId }] of chunk.entries()) {
+      const values = new Map(configs[index]?.entries.map(({ key, value }) => [key, value]));
+      const isPending = values.get(restorePendingKey) === "true";
+      const mark = values.get(restoreSourceKey) ?? "";
+      const origin = mark.replace(/\/single$/, "");
+      topics.set(name, { topicId, origin, isSingle: origin !== mark, isPending });
+    }
+  }
+  return topics;
+}
+
+async function listOwnBackupIds({ target }: RestorePorts): Promise<string[]> {
+  try {
+    return (await target.admin.listBackups({ limit: 10 })).map(({ id }) => id);
+  } catch (error) {
+    // The cluster has no object store.
+    if (hasCode(error, "INVALID_CONFIG")) return [];
+    throw error;
+  }
+}
+
+/** Returns the id of the backup that an earlier run used, since a newer one may exist by now. */
+function resumedIdOf(topics: readonly ExistingTopic[], { atMs, topic }: RestoreRequest) {
+  const restored = topics.filter(
+    ({ origin, isSingle }) => origin !== "" && isSingle === (topic !== undefined),
+  );
+  const finished = atMs === undefined ? restored[0] : undefined;
+  return (restored.find(({ isPending }) => isPending) ?? finished)?.origin.split("/")[0];
+}
+
+function adapt(
+  source: BackupTopic,
+  { brokerCount, ageMs, origin }: { brokerCount: number; ageMs: number; origin: string },
+  note: (text: string) => void,
+): Omit<NewTopic, "name"> {
+  const config = without(source.configs, /\.throttled\.replicas$/);
+  config[restorePendingKey] = "true";
+  config[restoreSourceKey] = origin;
+  const replicationFactor = Math.min(source.replicationFactor, brokerCount);
+  if (replicationFactor < source.replicationFactor) {
+    note(
+      `the replication factor is ${replicationFactor} instead of ${source.replicationFactor}, ` +
+        `because the cluster has ${counted(brokerCount, "active broker")}`,
+    );
+    if (Number(config["min.insync.replicas"]) > replicationFactor) {
+      config["min.insync.replicas"] = String(replicationFactor);
+      note(`min.insync.replicas is lowered to ${replicationFactor}`);
+    }
+  }
+  const effective = { ...source.inheritedConfigs, ...config };
+  if (config["remote.storage.enable"] === "true") {
+    // The target would check the tiering settings against its own defaults, and might refuse them.
+    Object.assign(config, without(effective, /message\./));
+  }
+  if (config["remote.storage.enable"] === "true" && config["remote.log.copy.disable"] === "true") {
+    // It can only equal `retention.ms`, which may be raised below.
+    delete config["local.retention.ms"];
+    note("remote.log.copy.disable is set, so all records must fit on the disks");
+  }
+  const retentionMs = Number(effective["retention.ms"]);
+  const expires = retentionMs >= 0 && effective["cleanup.policy"]?.includes("delete") === true;
+  if (expires && ageMs > retentionMs / 10) {
+    config["retention.ms"] = String(retentionMs + ageMs);
+    note(
+      `retention.ms is raised from ${retentionMs} to ${retentionMs + ageMs}, so that the ` +
+        "records of this old backup are not deleted at once. Lower it when they have been read.",
+    );
+  }
+  const retentionBytes = Number(effective["retention.bytes"]);
+  const bytes = source.partitions.reduce((max, each) => Math.max(max, each.bytes), 0);
+  const hasBothPolicies = ["compact", "delete"].every((each) =>
+    effective["cleanup.policy"]?.includes(each),
+  );
+  if (hasBothPolicies && retentionBytes >= 0 && bytes > retentionBytes) {
+    config["retention.bytes"] = String(retentionBytes + bytes);
+    note(
+      `retention.bytes is raised from ${retentionBytes} to ${retentionBytes + bytes}, because a ` +
+        "backup also has overwritten values. Lower it when the topic has been compacted.",
+    );
+  }
+  return { partitions: source.partitions.length, replicationFactor, config };
+}
+
+async function validate(
+  ports: RestorePorts,
+  topic: NewTopic,
+  note: (text: string) => void,
+): Promise<NewTopic> {
+  try {
+    await ports.target.admin.createTopics([topic], { validateOnly: true });
+    return topic;
+  } catch (error) {
+    const isTiered = topic.config["remote.storage.enable"] === "true";
+    if (!isTiered || !hasCode(error, "INVALID_CONFIG")) throw error;
+    note(`tiered storage is turned off, so all records must fit on the disks: ${error.message}`);
+    return validate(ports, { ...topic, config: without(topic.config, /^(remote|local)\./) }, note);
+  }
+}
+
+function without(config: NewTopic["config"], keys: RegExp): Record<string, string> {
+  return Object.fromEntries(Object.entries(config).filter(([key]) => !keys.test(key)));
+}

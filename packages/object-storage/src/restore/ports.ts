@@ -1,0 +1,104 @@
+import type { Clock, Offset } from "@sordini/base";
+import type {
+  Acl,
+  ConfigChange,
+  ConfigResource,
+  GroupBackup,
+  RestoredJob,
+  RestoredRecords,
+  UserBackup,
+} from "@sordini/model";
+import type { Compression } from "@sordini/records";
+import type { ReadPorts } from "../format/documents.ts";
+import type { RetryPorts } from "../format/retries.ts";
+
+export interface SourcePorts extends ReadPorts, RetryPorts {}
+
+export interface RestorePorts extends SourcePorts {
+  readonly target: RestoreTarget;
+  readonly clock: Pick<Clock, "wallMs">;
+  readonly compression: Compression;
+}
+
+/** The cluster that is restored. Its methods retry, and reject with errors that have a `code`. */
+export interface RestoreTarget {
+  readonly admin: TargetAdmin;
+  /** Returns the committed log end. The batches are appended only if they began at the log end. */
+  append(topic: string, records: RestoredRecords): Promise<Offset>;
+  restoreGroup(group: GroupBackup): Promise<unknown>;
+  restoreUser(user: UserBackup): Promise<unknown>;
+  schedule(topic: string, jobs: readonly RestoredJob[]): Promise<void>;
+}
+
+export interface NewTopic {
+  readonly name: string;
+  readonly partitions: number;
+  readonly replicationFactor: number;
+  readonly config: Readonly<Record<string, string>>;
+}
+
+export interface ConfigEntry {
+  readonly key: string;
+  readonly value: string | null;
+  readonly source: string;
+}
+
+type List<T> = Promise<readonly Readonly<T>[]>;
+
+/** The part of the SDK's `Admin` that a restore uses. */
+export interface TargetAdmin {
+  describeCluster(): Promise<{
+    readonly clusterId: string;
+    readonly brokers: readonly { readonly fenced: boolean; readonly mode: string }[];
+  }>;
+  listTopics(): List<{ name: string; topicId: string }>;
+  listGroups(): List<{ group: string; type: string; state: string }>;
+  listOffsets(
+    topics: readonly string[],
+    at: "latest",
+  ): List<{ partition: number; offset: Offset | null }>;
+  listBackups(options: { readonly limit: number }): List<{ id: string }>;
+  createTopics(
+    topics: readonly NewTopic[],
+    options?: { readonly validateOnly: boolean },
+  ): List<{ topicId: string | null }>;
+  describeConfigs(resources: readonly ConfigResource[]): List<{ entries: readonly ConfigEntry[] }>;
+  alterConfigs(changes: readonly ConfigChange[]): Promise<void>;
+  describeUsers(): List<{ name: string }>;
+  alterQuotas(changes: readonly { entity: object; limits: object }[]): Promise<void>;
+  createAcls(acls: readonly Acl[]): Promise<void>;
+}
+
+/** A restore cannot continue until the user has decided or changed something. */
+export class RestoreError extends Error {
+  override readonly name = "RestoreError";
+}
+
+/** Returns whether the target has failed with this Kafka error. */
+export function hasCode(error: unknown, code: string): error is Error {
+  return error instanceof Error && "code" in error && error.code === code;
+}
+
+const concurrency = 8;
+
+/** Runs a few items at a time. After an error, it starts no more and awaits the running ones. */
+export async function eachConcurrently<T>(
+  items: readonly T[],
+  run: (item: T, isStopped: () => boolean) => Promise<unknown>,
+): Promise<void> {
+  const errors: unknown[] = [];
+  const isStopped = () => errors.length > 0;
+  let next = 0;
+  const work = async (): Promise<void> => {
+    while (next < items.length && !isStopped()) {
+      await run(items[next++] as T, isStopped).catch((error: unknown) => errors.push(error));
+    }
+  };
+  await Promise.all(Array.from({ length: concurrency }, work));
+  if (isStopped()) throw errors[0];
+}
+
+/** Splits `items` into consecutive chunks of at most `size` items. */
+export function* chunksOf<T>(items: readonly T[], size: number): Generator<T[]> {
+  for (let start = 0; start < items.length; start += size) yield items.slice(start, start + size);
+}

@@ -1,0 +1,160 @@
+import {
+  type Crc32c,
+  type Failure,
+  failure,
+  isFailure,
+  type Offset,
+  recordBatchBytesMax,
+} from "@sordini/base";
+import { configsOf } from "@sordini/metadata";
+import { type RestoredRecords, restoredOffsetsMax } from "@sordini/model";
+import {
+  baseOffsetAt,
+  batchOverheadBytes,
+  compressionBits,
+  isCompacted,
+  type LocatedBatch,
+  logAppendTimeBit,
+  opaqueBatch,
+  permissiveRecordRules,
+  type RecordsQuery,
+} from "@sordini/records";
+import type { RecordInspector } from "@sordini/storage";
+import { type Call, callerIdOf } from "../../../broker/src/admission/caller.ts";
+import type { Pause } from "../../../broker/src/admission/large-requests.ts";
+import type { RemoteStorage } from "../remote-storage.ts";
+import type { RecordDeleter } from "../../../broker/src/replicas/delete-records.ts";
+import {
+  findLeaderReplica,
+  type PartitionWithEpoch,
+  type ReplicaLookup,
+} from "../../../broker/src/replicas/find-leader.ts";
+import type { LeaderReplica } from "../../../broker/src/replicas/leader-replica.ts";
+import { validatePushedBatches } from "../../../broker/src/replicas/pushed-batches.ts";
+import { notBeingRestored } from "../../../broker/src/replicas/restoring.ts";
+
+export interface RestorePorts extends ReplicaLookup {
+  readonly crc32c: Crc32c;
+  readonly inspector: RecordInspector;
+  readonly deleter: RecordDeleter;
+  readonly remote: RemoteStorage | undefined;
+}
+
+export type RestoreRecordsRequest = RestoredRecords & PartitionWithEpoch;
+
+interface Scope {
+  readonly context: Call;
+  readonly pause: Pause;
+  readonly releaseSlot: () => void;
+}
+
+/** Appends the batches if they begin at the log end, and returns that end once it has committed. */
+export async function appendRestored(
+  ports: RestorePorts,
+  request: RestoreRecordsRequest,
+  scope: Scope,
+): Promise<{ readonly logEnd: Offset } | Failure> {
+  const before = findRestoringLeader(ports, request);
+  if (isFailure<LeaderReplica>(before)) return before;
+  // The log keeps the bytes, and the listener may reuse its buffer.
+  const bytes = new Uint8Array(request.batches);
+  const batches = await validate(ports, bytes, scope);
+  scope.releaseSlot();
+  if (isFailure<readonly LocatedBatch[]>(batches)) return batches;
+  const leader = findRestoringLeader(ports, request);
+  if (isFailure<LeaderReplica>(leader)) return leader;
+  const isNext = batches[0]?.header.baseOffset === leader.logEnd;
+  const logEnd = isNext ? leader.append(bytes, batches) : leader.logEnd;
+  const { caller, timeoutMs } = scope.context;
+  const committed = await new Promise<object>((resolve) => {
+    const location = { baseOffset: logEnd, end: logEnd, sizeBytes: isNext ? bytes.length : 0 };
+    const waiter = { caller: callerIdOf(caller), acks: -1, index: 0, appendTimeMs: -1 } as const;
+    leader.waitFor({ ...waiter, ...location, done: (_, result) => resolve(result) }, timeoutMs);
+  });
+  if (isFailure(committed)) return committed;
+  const current = findLeaderReplica(ports, request);
+  if (isFailure<LeaderReplica>(current)) return current;
+  const start = Math.min(request.logStart, current.highWatermark);
+  if (start <= 0) return { logEnd };
+  const deleted = await ports.deleter.deleteBelow(start, current, timeoutMs);
+  return isFailure(deleted) ? deleted : { logEnd };
+}
+
+function findRestoringLeader(
+  ports: RestorePorts,
+  partition: PartitionWithEpoch,
+): LeaderReplica | Failure {
+  const leader = findLeaderReplica(ports, partition);
+  if (isFailure<LeaderReplica>(leader)) return leader;
+  const { name, config } = leader;
+  if (!config.isRestoring) return notBeingRestored(name);
+  if (isUploadBehind(ports, leader)) {
+    const message = `The restore of ${name} waits for its uploads to the object store`;
+    return failure("THROTTLING_QUOTA_EXCEEDED", message);
+  }
+  return leader.checkAppendable(-1) ?? leader;
+}
+
+/**
+ * Returns true if the restore must wait for uploads. A tiered topic may be larger than the disks,
+ * which are freed only as fast as it is uploaded.
+ */
+function isUploadBehind({ remote, view }: RestorePorts, { ref }: LeaderReplica): boolean {
+  const copy = remote?.logOf(ref);
+  if (remote === undefined || copy === undefined || remote.isRefused) return false;
+  const { topicName: name, log } = copy.partition;
+  const isTiered = configsOf(view.image, { type: "topic", name }).get("remote.storage.enable");
+  const waitingBytes = log?.sizeBytesFrom(Math.max(copy.pointer?.end ?? 0, log.logStart)) ?? 0;
+  return isTiered === "true" && waitingBytes > 8 * remote.context.limits.objectBytes;
+}
+
+const fullQueries: readonly RecordsQuery[] = [
+  { kind: "check", rules: permissiveRecordRules, decompressedBytesMax: Infinity },
+];
+/** These queries parse a compacted batch, whose offset gaps a `check` query would refuse. */
+const compactedQueries: readonly RecordsQuery[] = [
+  { kind: "keys", secret: [0, 0, 0, 0] },
+  { kind: "find", timestampMs: Infinity, offsetMin: 0, parsesHeaders: true },
+];
+
+/**
+ * Parses and validates restored batches. The topic's limits on sizes and timestamps do not apply,
+ * because the records were once legal.
+ */
+async function validate(
+  { crc32c, inspector }: RestorePorts,
+  bytes: Uint8Array,
+  { context, pause }: Scope,
+): Promise<readonly LocatedBatch[] | Failure> {
+  if (bytes.length === 0) return [];
+  if (bytes.length > recordBatchBytesMax) return invalid(`exceed ${recordBatchBytesMax} bytes`);
+  const parsed = validatePushedBatches([bytes], { baseOffset: 0, leaderEpoch: Infinity }, crc32c);
+  if (isFailure<typeof parsed>(parsed)) return invalid(`are corrupt: ${parsed.message}`);
+  const batches = parsed[0]?.batches ?? [];
+  let next = baseOffsetAt(bytes, 0);
+  const endMax = Math.min(next + restoredOffsetsMax, Number.MAX_SAFE_INTEGER);
+  for (const batch of batches) {
+    const { header } = batch;
+    if (header.baseOffset !== next) return invalid(`have a gap at offset ${next}`);
+    next = header.nextOffset;
+    if (next > endMax) return invalid(`cover more than ${restoredOffsetsMax} offsets`);
+    const flags = header.attributes & ~(compressionBits | logAppendTimeBit);
+    if (header.producerId !== -1 || flags !== 0) {
+      return invalid("must have no producer, transaction or delete horizon");
+    }
+    if (header.attributes === 0 && header.recordCount === 0) {
+      if (header.sizeBytes === batchOverheadBytes) continue;
+    }
+    for (const query of isCompacted(header) ? compactedQueries : fullQueries) {
+      const caller = callerIdOf(context.caller);
+      const result = await inspector.inspect(opaqueBatch(bytes, batch), query, caller);
+      if (isFailure(result)) return result;
+    }
+    await pause();
+  }
+  return batches;
+}
+
+function invalid(problem: string): Failure {
+  return failure("INVALID_RECORD", `The restored batches ${problem}`);
+}

@@ -1,0 +1,46 @@
+import type { Millis, Offset } from "@sordini/base";
+import type { EventSink, RemotePointer } from "@sordini/model";
+import type { OffsetSpan } from "@sordini/replication";
+import type { Partition } from "../../../broker/src/replicas/partition.ts";
+import type { CachedObjects } from "./cached-objects.ts";
+
+export interface RemoteRetention {
+  readonly expiredBeforeMs: Millis;
+  /** An object expires if the later ones have at least this size. */
+  readonly bytesMax: number;
+}
+
+/**
+ * Yields the end offset of each expired extent, oldest first, and stops at the first retained one.
+ * A page that has expired as a whole is not downloaded. Rejects with an ObjectStoreError.
+ */
+export async function* expiredEnds(
+  objects: CachedObjects,
+  pointer: RemotePointer,
+  { expiredBeforeMs, bytesMax }: RemoteRetention,
+): AsyncGenerator<Offset> {
+  const stack = (await objects.manifest(pointer)).extents.toReversed();
+  let remainingBytes = pointer.bytes;
+  for (let extent = stack.pop(); extent !== undefined; extent = stack.pop()) {
+    const { to, bytes, maxTimestampMs, uploadedAtMs, level } = extent;
+    const isTooOld = (maxTimestampMs < 0 ? uploadedAtMs : maxTimestampMs) < expiredBeforeMs;
+    if (to <= pointer.logStart || isTooOld || remainingBytes - bytes >= bytesMax) {
+      remainingBytes -= bytes;
+      yield to;
+    } else if (level === 0) return;
+    else stack.push(...(await objects.readPage(extent)).toReversed());
+  }
+}
+
+/** Records the event for a log start that retention has raised. */
+export function recordRetention(events: EventSink, partition: Partition, span: OffsetSpan): void {
+  const { retentionMs, retentionBytes } = partition.config;
+  events.record({
+    type: "log.trimmed",
+    topic: partition.topicName,
+    partition: partition.ref.partition,
+    message:
+      `Retention deleted offsets ${span.from} to ${span.to - 1} of ${partition.name} ` +
+      `(retention.ms=${retentionMs}, retention.bytes=${retentionBytes})`,
+  });
+}

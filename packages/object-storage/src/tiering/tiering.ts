@@ -1,0 +1,290 @@
+import type { Failure, Offset, Timer } from "@sordini/base";
+import { partitionOf } from "@sordini/metadata";
+import type { EventSink, RemotePointer } from "@sordini/model";
+import type { PartitionLog, RecordInspector } from "@sordini/storage";
+import type { ClusterClock } from "../../../broker/src/controller/cluster-clock.ts";
+import type { MetadataChange } from "../../../broker/src/controller/metadata-feed.ts";
+import { isEndStalled } from "../../../broker/src/replicas/deletable-end.ts";
+import {
+  type LeaderReplica,
+  leaderReplicaOf,
+} from "../../../broker/src/replicas/leader-replica.ts";
+import type { Partition, TieringHost } from "../../../broker/src/replicas/partition.ts";
+import type { PartitionTable } from "../../../broker/src/replicas/partition-table.ts";
+import type { PausedWork } from "../../../broker/src/replicas/paused-work.ts";
+import { expiredEnds, recordRetention } from "./expired-records.ts";
+import type { RemoteLog } from "../upload/remote-log.ts";
+import { RemoteReader } from "./remote-reader.ts";
+import type { RemoteStorage } from "../remote-storage.ts";
+
+export interface TieringOptions {
+  readonly remote: RemoteStorage;
+  readonly partitions: PartitionTable;
+  readonly clock: ClusterClock;
+  readonly pauses: PausedWork;
+  readonly inspector: RecordInspector;
+  readonly events: EventSink;
+}
+
+const jobsMax = 16;
+
+/**
+ * Makes the pointers of this broker's leaders follow `remote.storage.enable`, and deletes the
+ * records of tiered partitions (docs/adr/0110). A partition runs one job at a time. Total retention
+ * reads the store, so it has its own queue, and no job waits for it.
+ */
+export class Tiering implements TieringHost {
+  readonly reader: RemoteReader;
+  readonly #options: TieringOptions;
+  /** The partitions that need a job, and whether it applies retention. */
+  readonly #due = new Map<Partition, boolean>();
+  readonly #running = new Set<Partition>();
+  readonly #expiryDue = new Set<Partition>();
+  readonly #expiring = new Set<Partition>();
+  /** The partitions whose job could not finish its change yet. A timer checks them again. */
+  readonly #postponed = new Set<Partition>();
+  #timer: Timer | null = null;
+
+  constructor(options: TieringOptions) {
+    this.#options = options;
+    const { remote, inspector } = options;
+    this.reader = new RemoteReader({
+      ...remote.context,
+      clusterId: remote.context.view.clusterId,
+      inspector,
+      knownManifest: (ref, file) => remote.logOf(ref)?.knownManifest(file),
+    });
+  }
+
+  onLeader({ ref }: LeaderReplica): void {
+    this.#check(this.#options.partitions.get(ref));
+  }
+
+  onMetadata({ delta, image }: MetadataChange): void {
+    const { partitions } = this.#options;
+    for (const ref of delta.pointers ?? []) {
+      const partition = partitions.get(ref);
+      if (partition?.remotePointer?.isTiered === true)
+        leaderReplicaOf(partition)?.onLogStartRaised();
+      this.#check(partition);
+    }
+    for (const { resource } of delta.configs) {
+      const topicId = resource.type === "topic" ? image.topicIds.get(resource.name) : undefined;
+      if (topicId !== undefined) for (const each of partitions.ofTopic(topicId)) this.#check(each);
+    }
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+    this.#due.clear();
+    this.#expiryDue.clear();
+  }
+
+  /** Whether the partition's log start is in its pointer, or may be about to move there. */
+  controls(partition: Partition): boolean {
+    return partition.tieredPointer !== null || this.#running.has(partition);
+  }
+
+  /** Applies both kinds of retention in the background, since they may wait for the store. */
+  scheduleRetention(partition: Partition): void {
+    this.#due.set(partition, true);
+    this.#startJobs();
+  }
+
+  /**
+   * Deletes the records below `start` from both tiers. The pointer changes first, so no leader ever
+   * promises records that are in neither. Fails if the leadership ends; rejects on a disk error.
+   */
+  async deleteBelow(partition: Partition, start: Offset): Promise<Failure | null> {
+    partition.runningDeletions += 1;
+    try {
+      const { remote } = this.#options;
+      const copy = remote.logOf(partition.ref);
+      if (copy === undefined) return remote.context.view.notLeaderError(partition.ref);
+      const error = await copy.change((current) => {
+        const mustRaise = current?.isTiered === true && current.logStart < start;
+        return mustRaise ? { ...current, logStart: start } : current;
+      });
+      if (error === null && acceptsDeletions(copy)) await partition.raiseLogStart(start);
+      return error;
+    } finally {
+      partition.runningDeletions -= 1;
+    }
+  }
+
+  /** Reads `remote.storage.enable` from the metadata, because `Partition.config` may lag behind. */
+  #isEnabled({ topicName }: Partition): boolean {
+    return this.#options.remote.context.view.topicSetting(topicName, "remote.storage.enable");
+  }
+
+  /**
+   * Returns the value that `pointer.isTiered` should have. A quorum recovery may have lost
+   * `remote.storage.enable`, which must not delete the tiered records.
+   */
+  #shouldBeTiered(partition: Partition): boolean {
+    if (this.#isEnabled(partition)) return true;
+    const { tieredPointer, ref, topicName } = partition;
+    if (tieredPointer === null) return false;
+    const { view } = this.#options.remote.context;
+    if (partitionOf(view.image, ref)?.quorumRecoveryEpoch === undefined) return false;
+    return !view.topicSetting(topicName, "remote.log.delete.on.disable");
+  }
+
+  #needsJob(partition: Partition): boolean {
+    const { remotePointer: pointer } = partition;
+    const leader = leaderReplicaOf(partition);
+    if (pointer === undefined || leader === null) return false;
+    return (
+      pointer.isTiered !== this.#shouldBeTiered(partition) || leader.localStart < leader.logStart
+    );
+  }
+
+  #check(partition: Partition | undefined): void {
+    if (partition === undefined) return;
+    const { pauses } = this.#options;
+    const needsJob = this.#needsJob(partition);
+    const isTiered = partition.tieredPointer !== null;
+    const isSwitching = needsJob && isTiered !== this.#shouldBeTiered(partition);
+    const awaited = isTiered ? "waiting for its replicas" : "waiting for a usable copy";
+    pauses.note(partition, "tieringChange", isSwitching ? awaited : null);
+    if (!isTiered) pauses.note(partition, "localRetention", null);
+    if (!needsJob || this.#due.has(partition)) return;
+    this.#due.set(partition, false);
+    this.#startJobs();
+  }
+
+  #startJobs(): void {
+    for (const [partition, appliesRetention] of this.#due) {
+      if (this.#running.size >= jobsMax) return;
+      if (this.#running.has(partition)) continue;
+      this.#due.delete(partition);
+      this.#running.add(partition);
+      void this.#run(partition, appliesRetention)
+        .catch((error: unknown) => partition.failed(error))
+        .then(() => {
+          this.#running.delete(partition);
+          if (this.#needsJob(partition)) this.#postpone(partition);
+          this.#startJobs();
+        });
+    }
+  }
+
+  #postpone(partition: Partition): void {
+    const { timers, limits } = this.#options.remote.context;
+    this.#postponed.add(partition);
+    this.#timer ??= timers.after(limits.uploadCheckMs, () => {
+      this.#timer = null;
+      for (const each of this.#postponed) this.#check(each);
+      this.#postponed.clear();
+    });
+  }
+
+  async #run(partition: Partition, appliesRetention: boolean): Promise<void> {
+    const copy = this.#options.remote.logOf(partition.ref);
+    if (copy === undefined) return;
+    await copy.change((current) => current && this.#switched(copy, current));
+    const { leader } = copy;
+    if (!acceptsDeletions(copy)) return;
+    // An earlier leader may have raised only the pointer.
+    await partition.raiseLogStart(Math.min(leader.logStart, leader.highWatermark));
+    if (!appliesRetention || !acceptsDeletions(copy)) return;
+    const log = partition.log as PartitionLog;
+    await this.#applyLocalRetention(copy, log);
+    this.#expiryDue.add(partition);
+    this.#startExpiries();
+  }
+
+  #startExpiries(): void {
+    for (const partition of this.#expiryDue) {
+      if (this.#expiring.size >= jobsMax) return;
+      if (this.#expiring.has(partition)) continue;
+      this.#expiryDue.delete(partition);
+      const copy = this.#options.remote.logOf(partition.ref);
+      if (copy?.partition !== partition || !acceptsDeletions(copy)) continue;
+      this.#expiring.add(partition);
+      void this.#applyTotalRetention(copy, partition.log as PartitionLog)
+        .catch((error: unknown) => partition.failed(error))
+        .then(() => {
+          this.#expiring.delete(partition);
+          this.#startExpiries();
+        });
+    }
+  }
+
+  /** Returns the next pointer on the way to enabling or disabling tiering, or `current` to wait. */
+  #switched({ partition, leader }: RemoteLog, current: RemotePointer): RemotePointer {
+    const isTiered = this.#shouldBeTiered(partition);
+    // A running deletion may have seen a pointer that is not tiered, and will not raise it.
+    if (isTiered === current.isTiered || partition.runningDeletions > 0) return current;
+    const logStart = Math.max(current.logStart, leader.localStart);
+    if (isTiered) {
+      const isUsable = this.#options.remote.hasUsableCopy(partition.ref);
+      return isUsable ? { ...current, isTiered, logStart } : current;
+    }
+    if (logStart > current.logStart) return { ...current, logStart };
+    // Afterwards the local start of any electable replica may become the log start.
+    return leader.lowWatermark >= logStart ? { ...current, isTiered } : current;
+  }
+
+  async #applyLocalRetention({ partition, leader }: RemoteLog, log: PartitionLog): Promise<void> {
+    const { clock, pauses } = this.#options;
+    const { tieredPointer: pointer, config } = partition;
+    const limits = config.localRetention;
+    const obstacle = pointer === null ? null : this.#checkLocalDeletion(partition);
+    pauses.note(partition, "localRetention", obstacle);
+    if (pointer === null || limits === undefined || log.config.compaction !== null) return;
+    if (obstacle !== null) return;
+    const end = Math.min(pointer.end, leader.highWatermark);
+    const options = { limits, nowMs: clock.retentionTimeMs, isEndStalled: isEndStalled(leader) };
+    await partition.raiseLogStart(log.sealExpired(end, options));
+  }
+
+  /** Returns why the uploaded records of a tiered partition must stay on disk, or null. */
+  #checkLocalDeletion(partition: Partition): string | null {
+    if (!this.#isEnabled(partition)) return "remote.storage.enable is not set";
+    if (!this.#options.remote.mayDeleteUploaded(partition.ref)) return "its copy is not confirmed";
+    return null;
+  }
+
+  async #applyTotalRetention(copy: RemoteLog, log: PartitionLog): Promise<void> {
+    const { clock, events, pauses } = this.#options;
+    const { partition, leader } = copy;
+    const { config } = log;
+    if (config.retentionMs < 0 && config.retentionBytes < 0) {
+      return pauses.note(partition, "retention", null);
+    }
+    const from = leader.logStart;
+    let start = from;
+    // After an error of the store, `start` keeps the progress so far.
+    const failed = await this.reader.run(leader, async (objects, pointer) => {
+      const uploadedEnd = Math.min(Math.max(pointer.end, log.logStart), log.logEnd);
+      const limits = {
+        expiredBeforeMs:
+          config.retentionMs < 0 ? -Infinity : clock.retentionTimeMs - config.retentionMs,
+        bytesMax:
+          config.retentionBytes < 0
+            ? Infinity
+            : config.retentionBytes - log.sizeBytesFrom(uploadedEnd),
+      };
+      for await (const end of expiredEnds(objects, pointer, limits)) start = Math.max(start, end);
+      return null;
+    });
+    pauses.note(partition, "retention", failed ? failed.message : null);
+    // An operator may have raised the retention while the store was slow.
+    if (!acceptsDeletions(copy) || log.config !== config) return;
+    // Remote records can have later timestamps than local ones, but they only add to the size.
+    const nowMs = start < log.logStart ? -Infinity : clock.retentionTimeMs;
+    const localEnd = log.sealExpired(leader.highWatermark, {
+      nowMs,
+      isEndStalled: isEndStalled(leader),
+    });
+    if (localEnd > log.logStart) start = Math.max(start, localEnd);
+    start = Math.min(start, leader.highWatermark);
+    if (start <= leader.logStart || (await this.deleteBelow(partition, start)) !== null) return;
+    recordRetention(events, partition, { from, to: start });
+  }
+}
+
+function acceptsDeletions({ isCurrent, partition }: RemoteLog): boolean {
+  return isCurrent && partition.log?.acceptsDeletions === true && !partition.isBusy;
+}

@@ -1,0 +1,265 @@
+import { type Failure, failure, type Millis, type Offset } from "@sordini/base";
+import type { RemotePointer } from "@sordini/model";
+import { type Manifest, ObjectStoreError } from "../format/index.ts";
+import type { PartitionLog } from "@sordini/storage";
+import { asStoreError, type RemoteContext } from "../context.ts";
+import { CopyDraft, type StoredManifest } from "./copy-draft.ts";
+import { hasDiverged, uploadStartOf } from "../tiering/diverged-logs.ts";
+import { rebuildManifest } from "./recovered-pointers.ts";
+import type { RemoteLog } from "./remote-log.ts";
+
+interface UploadRequest {
+  readonly end: Offset;
+  readonly logStart: Offset;
+  readonly finish: (error: Failure | null) => void;
+}
+
+/** A download can be corrupted in transit, so a manifest counts as lost only after several. */
+const manifestReadsMax = 3;
+
+/** Keeps the copy of one partition up to date. `UploadQueue` runs its steps, one at a time. */
+export class PartitionUploader {
+  readonly remote: RemoteLog;
+  /** The error message of the latest step, or null if it succeeded. */
+  error: string | null = null;
+  /** Since when the copy has been behind, on the monotonic clock, or null if it is not. */
+  behindSinceMs: Millis | null = null;
+  readonly #context: RemoteContext;
+  readonly #log: PartitionLog;
+  readonly #requests = new Set<UploadRequest>();
+  #draft: CopyDraft | null = null;
+  #uncommitted: StoredManifest | null = null;
+  /** When the latest step began, and how far it could have read. */
+  #stepStart = { atMs: 0, lastStable: 0 };
+  /** The pointer as the current manifest describes it. */
+  #written: RemotePointer | undefined;
+  /** Whether the pointer must be rebuilt from the store, because of a quorum recovery. */
+  #mustRebuild: boolean;
+  /** Whether the current copy cannot be continued, so that a fresh one must replace it. */
+  #isUnusable = false;
+  /**
+   * Whether an operator has requested a fresh copy. A running step's commit does not clear this.
+   */
+  #isDiscarded = false;
+  #failedManifestReads = 0;
+
+  constructor(remote: RemoteLog, context: RemoteContext) {
+    this.remote = remote;
+    this.#context = context;
+    this.#log = remote.partition.log as PartitionLog;
+    this.#mustRebuild = remote.mayBeOutdated;
+    // The previous leader may have changed a tiered pointer without writing a manifest.
+    this.#written = remote.pointer?.isTiered === true ? undefined : remote.pointer;
+  }
+
+  /** False while the pointer names a copy that the local log does not continue. */
+  get isConsistent(): boolean {
+    const { pointer } = this.remote;
+    if (this.#mustRebuild || this.#isUnusable || this.#isDiscarded) return false;
+    return pointer === undefined || !hasDiverged(this.#log, pointer);
+  }
+
+  /** Whether a pointer that is rebuilt from the current manifest would be tiered. */
+  get hasTieredManifest(): boolean {
+    // If records have left the disk, an earlier leader must have written such a manifest.
+    return this.#written?.isTiered ?? this.remote.leader.hasRemoteRecords;
+  }
+
+  /** The end of the unfinished draft. The cleaner must keep the tombstones from there on (I96). */
+  get draftEnd(): Offset {
+    return this.#draft?.end ?? Infinity;
+  }
+
+  /** The estimated size of the stable records that the store lacks. */
+  get pendingBytes(): number {
+    const { pointer, leader } = this.remote;
+    const copied = pointer === undefined || this.#needsFreshCopy ? 0 : uploadStartOf(pointer);
+    const from = Math.max(this.#draft?.end ?? copied, leader.localStart);
+    const to = leader.lastStable ?? 0;
+    if (from >= to) return 0;
+    return Math.max(1, Math.round(this.#log.sizeBytesFrom(from) - this.#log.sizeBytesFrom(to)));
+  }
+
+  /** See `RemoteStorage.uploadTo`. `explain` returns the broker's reason for a delay, if any. */
+  request(end: Offset, timeoutMs: Millis, explain: () => string | null): Promise<Failure | null> {
+    const { leader } = this.remote;
+    return new Promise((resolve) => {
+      const timer = this.#context.timers.after(timeoutMs, () => {
+        const isOpen = (leader.lastStable ?? end) < Math.min(end, leader.highWatermark);
+        const state = isOpen ? "a transaction is still open" : "the upload is still running";
+        const reason = this.error ?? explain() ?? state;
+        const message = `${leader.name} was not uploaded to offset ${end} in time: ${reason}`;
+        request.finish(failure("REQUEST_TIMED_OUT", message));
+      });
+      const request: UploadRequest = {
+        end,
+        logStart: leader.logStart,
+        finish: (error) => {
+          timer.cancel();
+          this.#requests.delete(request);
+          resolve(error);
+        },
+      };
+      this.#requests.add(request);
+    });
+  }
+
+  /** Makes the next step begin a fresh copy, unless the partition is tiered by then. */
+  discardCopy(): void {
+    this.#isDiscarded = true;
+  }
+
+  end(error: Failure): void {
+    for (const request of this.#requests) request.finish(error);
+  }
+
+  /** Finishes the requests that the pointer satisfies. */
+  finishRequests(): void {
+    if (this.#requests.size === 0 || !this.isConsistent || !this.remote.isCurrent) return;
+    const copy = this.remote.pointer ?? { logStart: 0, end: 0 };
+    for (const { end, logStart, finish } of this.#requests) {
+      if (uploadStartOf(copy) >= end && copy.logStart >= logStart) finish(null);
+    }
+  }
+
+  /** Returns whether a step should run now, later, or only after the partition has changed. */
+  poll(): "due" | "waiting" | "idle" {
+    const { pointer, leader } = this.remote;
+    const { clock, limits } = this.#context;
+    const { pendingBytes } = this;
+    const isUrgent = this.#draft !== null || this.#needsFreshCopy || this.#hasChangedTier;
+    const isTrimmed = leader.logStart > (this.#written?.logStart ?? 0);
+    if (pendingBytes === 0 && !isUrgent && !isTrimmed) {
+      this.behindSinceMs = null;
+      return this.#requests.size > 0 ? "waiting" : "idle";
+    }
+    this.behindSinceMs ??= clock.monotonicMs();
+    if (!this.remote.isCurrent) return "waiting";
+    if (this.#mustRebuild) return "due";
+    // A new leader's high watermark may be too low to tell when a copy is complete.
+    if (leader.visibleHighWatermark === undefined && pointer?.isTiered !== true) return "waiting";
+    // A quorum recovery would undo a deletion that no manifest records.
+    if (isTrimmed && pointer?.isTiered === true) return "due";
+    if (isUrgent || this.#requests.size > 0 || pendingBytes >= limits.objectBytes) return "due";
+    return clock.monotonicMs() - this.behindSinceMs >= limits.uploadDelayMs ? "due" : "waiting";
+  }
+
+  /**
+   * Stores at most one data object, and then a manifest if the draft is complete. Returns the size
+   * of the uploaded batches. Rejects with an error of the store or the disk.
+   */
+  async upload(bytesMax: number): Promise<number> {
+    const { remote } = this;
+    const lastStable = remote.leader.lastStable ?? 0;
+    this.#stepStart = { atMs: this.#context.clock.monotonicMs(), lastStable };
+    if (this.#mustRebuild) return this.#rebuild().then(() => 0);
+    if (this.#isDiscarded) this.#requireFreshCopy("an operator has requested it");
+    this.#isDiscarded = false;
+    this.#checkTieredCopy();
+    if (this.#draft?.isFresh === true && remote.pointer?.isTiered === true) this.#draft = null;
+    if (this.#draft === null) {
+      const base = this.#needsFreshCopy ? null : await this.#loadManifest();
+      if (!remote.isCurrent) return 0;
+      const sequence = (remote.pointer?.sequence ?? 0) + 1;
+      this.#draft = new CopyDraft(remote, this.#context, { sequence, base });
+    }
+    const draft = this.#draft;
+    const { pointer, leader } = remote;
+    await draft.trim(pointer?.isTiered === true ? pointer.logStart : leader.localStart);
+    const sizeBytes = draft.isComplete ? 0 : await draft.extend(bytesMax);
+    if (draft.hasMissedTombstone) this.#requireFreshCopy("it may have missed a tombstone");
+    else if (draft.isComplete)
+      this.#uncommitted = await draft.store(remote.pointer?.isTiered ?? false);
+    return sizeBytes;
+  }
+
+  /** Commits the manifest that `upload` has stored, if any. */
+  async commit(): Promise<void> {
+    if (this.#uncommitted === null) return;
+    const { manifest, pointer } = this.#uncommitted;
+    const isFresh = this.#draft?.isFresh === true;
+    await this.remote.change((current) => {
+      if (current === undefined) return pointer;
+      if (isFresh) return current.isTiered ? current : pointer;
+      const isTiered = this.#mustRebuild ? pointer.isTiered : current.isTiered;
+      return { ...pointer, isTiered, logStart: Math.max(pointer.logStart, current.logStart) };
+    });
+    this.#uncommitted = null;
+    this.#draft = null;
+    if (this.remote.pointer?.manifest !== pointer.manifest) return;
+    this.remote.cacheManifest(pointer.manifest, manifest);
+    this.#written = pointer;
+    this.#mustRebuild = false;
+    this.#isUnusable = false;
+    const { atMs, lastStable } = this.#stepStart;
+    const isBacklog = this.pendingBytes >= this.#context.limits.objectBytes;
+    if (pointer.end >= lastStable || !isBacklog) this.behindSinceMs = atMs;
+  }
+
+  /** Whether the manifest's `isTiered` is out of date. A quorum recovery relies on that flag. */
+  get #hasChangedTier(): boolean {
+    return this.remote.pointer?.isTiered !== this.#written?.isTiered;
+  }
+
+  get #needsFreshCopy(): boolean {
+    const { pointer } = this.remote;
+    if (!this.isConsistent) return true;
+    if (pointer === undefined || pointer.isTiered) return false;
+    return this.#log.config.compaction !== null && pointer.bytes > 2 * this.#log.sizeBytes;
+  }
+
+  /**
+   * Throws if the local log does not continue a tiered copy. Such a copy has records that no
+   * replica has, so the uploader never replaces it.
+   */
+  #checkTieredCopy(): void {
+    const { pointer, leader } = this.remote;
+    if (pointer?.isTiered !== true) return;
+    this.#isUnusable = false;
+    if (hasDiverged(this.#log, pointer)) {
+      throw new ObjectStoreError(
+        "corrupt",
+        `The log of ${leader.name} does not continue its tiered records, which end at ` +
+          `${pointer.end}. Restart this broker, which quarantines the log.`,
+      );
+    }
+    if (leader.localStart <= uploadStartOf(pointer)) return;
+    throw new ObjectStoreError(
+      "missing",
+      `The tiered records of ${leader.name} end at ${pointer.end}, but its local log starts at ` +
+        `${leader.localStart}. Uploads continue once the records below that offset are deleted.`,
+    );
+  }
+
+  async #loadManifest(): Promise<Manifest | null> {
+    try {
+      const manifest = await this.remote.manifest();
+      this.#failedManifestReads = 0;
+      return manifest;
+    } catch (error) {
+      const { kind, message } = asStoreError(error);
+      const isLost = kind === "missing" || kind === "corrupt";
+      if (!isLost || this.remote.pointer?.isTiered === true) throw error;
+      if (++this.#failedManifestReads < manifestReadsMax) throw error;
+      this.#requireFreshCopy(message);
+      return null;
+    }
+  }
+
+  #requireFreshCopy(reason: string): void {
+    this.#draft = null;
+    this.#isUnusable = true;
+    const fields = { partition: this.remote.leader.name, reason };
+    this.#context.log.warn("Replacing the copy of a partition in the object store", fields);
+  }
+
+  /** Rebuilds the pointer of a leader that did not have to wait for `TieredStateRebuilder`. */
+  async #rebuild(): Promise<void> {
+    const { target, partition, pointer: salvaged, leaderEpoch } = this.remote;
+    const options = { topic: partition.topicName, salvaged, leaderEpoch, rng: this.#context.rng };
+    this.#uncommitted = await rebuildManifest(target, options);
+    if (this.#uncommitted !== null) return;
+    this.#mustRebuild = false;
+    this.#isUnusable = true;
+  }
+}

@@ -1,0 +1,117 @@
+import type { Millis, Timer } from "@sordini/base";
+import { ObjectStoreError } from "../format/index.ts";
+import { asStorageError } from "@sordini/storage";
+import type { RemoteContext } from "../context.ts";
+import type { PartitionUploader } from "./partition-uploader.ts";
+import type { StoreIdentity } from "../ownership/store-identity.ts";
+
+/** A slot is a quarter of `objectBytes`, so that 4 full objects or 16 small ones are in flight. */
+const slotsPerObject = 4;
+const slotsMax = 16;
+const errorLogIntervalMs = 60_000;
+
+/** Runs the uploads of a broker in round-robin order. Unchanged partitions cost nothing. */
+export class UploadQueue {
+  readonly counts = { uploadedBytes: 0, uploadedObjects: 0, failedUploads: 0 };
+  /** The partitions that may be behind, with the time before which they must not run. */
+  readonly #watched = new Map<PartitionUploader, Millis>();
+  readonly #due = new Set<PartitionUploader>();
+  readonly #running = new Set<PartitionUploader>();
+  readonly #context: RemoteContext;
+  readonly #identity: StoreIdentity;
+  #freeSlots = slotsMax;
+  #timer: Timer | null = null;
+  #loggedAtMs = -Infinity;
+
+  constructor(context: RemoteContext, identity: StoreIdentity) {
+    this.#context = context;
+    this.#identity = identity;
+  }
+
+  get watched(): Iterable<PartitionUploader> {
+    return this.#watched.keys();
+  }
+
+  /** Notes that a partition has changed. It is called for every commit, so it does little. */
+  watch(uploader: PartitionUploader): void {
+    if (this.#watched.has(uploader)) return;
+    this.#watched.set(uploader, -Infinity);
+    this.#scheduleCheck();
+  }
+
+  remove(uploader: PartitionUploader): void {
+    this.#watched.delete(uploader);
+    this.#due.delete(uploader);
+    if (this.#watched.size > 0) return;
+    this.#timer?.cancel();
+    this.#timer = null;
+  }
+
+  /** Queues the next step of a watched partition, if it is due. */
+  check(uploader: PartitionUploader): void {
+    const notBeforeMs = this.#watched.get(uploader);
+    if (notBeforeMs === undefined) return;
+    const { isVerified } = this.#identity;
+    if (isVerified) uploader.finishRequests();
+    if (this.#running.has(uploader) || this.#due.has(uploader)) return;
+    const state = uploader.poll();
+    if (state === "idle") this.remove(uploader);
+    if (state !== "due" || !isVerified || this.#context.clock.monotonicMs() < notBeforeMs) return;
+    this.#due.add(uploader);
+    this.#startSteps();
+  }
+
+  #scheduleCheck(): void {
+    this.#timer ??= this.#context.timers.after(this.#context.limits.uploadCheckMs, () => {
+      this.#timer = null;
+      for (const uploader of this.watched) this.check(uploader);
+      if (this.#watched.size > 0) this.#scheduleCheck();
+    });
+  }
+
+  #startSteps(): void {
+    for (const uploader of this.#due) {
+      // The size is an estimate, so a single slot must have space to spare.
+      const isSmall = 2 * uploader.pendingBytes < this.#context.limits.objectBytes / slotsPerObject;
+      const slots = isSmall ? 1 : slotsPerObject;
+      if (slots > this.#freeSlots) return;
+      this.#due.delete(uploader);
+      if (this.#identity.isVerified) void this.#run(uploader, slots);
+    }
+  }
+
+  async #run(uploader: PartitionUploader, slots: number): Promise<void> {
+    const bytesMax = Math.ceil((this.#context.limits.objectBytes * slots) / slotsPerObject);
+    this.#running.add(uploader);
+    this.#freeSlots -= slots;
+    let sizeBytes = 0;
+    try {
+      sizeBytes = await uploader.upload(bytesMax);
+      uploader.error = null;
+    } catch (error) {
+      this.#onError(uploader, error instanceof ObjectStoreError ? error : asStorageError(error));
+    }
+    this.#freeSlots += slots;
+    this.#startSteps();
+    await uploader.commit();
+    this.#running.delete(uploader);
+    // A step without records waits for the next check, so that it cannot spin.
+    if (sizeBytes === 0) return uploader.finishRequests();
+    this.counts.uploadedBytes += sizeBytes;
+    this.counts.uploadedObjects += 1;
+    this.check(uploader);
+  }
+
+  #onError(uploader: PartitionUploader, { message }: Error): void {
+    if (!this.#watched.has(uploader)) return;
+    const { clock, limits, log } = this.#context;
+    const nowMs = clock.monotonicMs();
+    uploader.error = message;
+    this.counts.failedUploads += 1;
+    this.#watched.set(uploader, nowMs + limits.retryMs);
+    if (nowMs - this.#loggedAtMs < errorLogIntervalMs) return;
+    this.#loggedAtMs = nowMs;
+    const fields = { partition: uploader.remote.leader.name, reason: message };
+    log.warn("Failed to upload to the object store; retrying", fields);
+  }
+}

@@ -1,0 +1,431 @@
+import { crc32c, type Failure, isFailure, joinBytes, sleep } from "@sordini/base";
+import { emptyState, offsetsOf } from "@sordini/coordinators";
+import { restorePendingKey, type TransactionRef } from "@sordini/model";
+import { BatchBuilder, stampBatch, withoutProducer } from "@sordini/records";
+import { backupNamesOf, getBackup, listBackups, putDocument } from "../src/format/index.ts";
+import { copyRecords, storedPartitionsOf, verifyBackup } from "../src/restore/index.ts";
+import { fillerBatch } from "@sordini/storage";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ClusterClock } from "../../broker/src/controller/cluster-clock.ts";
+import { MetadataSync } from "../../broker/src/controller/metadata-sync.ts";
+import type { Groups } from "../../broker/src/groups/groups.ts";
+import { batchOf, callFrom } from "../../broker/test/client.ts";
+import { TransactionalPartition } from "../../broker/test/transactional-partition.ts";
+import { recoverQuorum, startUploading } from "./uploading-cluster.ts";
+
+const call = callFrom("test");
+const pending = { [restorePendingKey]: "true" };
+
+function succeeded<T extends object>(result: T | Failure): T {
+  if (isFailure<T>(result)) throw new Error(result.message);
+  return result;
+}
+
+async function start(replicas = [1]) {
+  const limits = { backupWaitMs: 500, collectGraceMs: 6000, collectIntervalMs: 3000 };
+  const base = await startUploading({ replicas }, limits);
+  const { cluster, store, time, finish } = base;
+  const { api, groups, remote } = cluster.broker(1);
+  await time.until(() => remote!.deletionLease.isHeld, 10_000);
+  const ports = { store, crc32c, timers: time };
+  const configure = (values: Record<string, string | null>, topic = "") => {
+    const resource = { type: topic === "" ? "cluster" : "topic", name: topic } as const;
+    const changes = Object.entries(values).map(([key, value]) => ({ resource, key, value }));
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+    return time.advance(10);
+  };
+  await configure({ "offsets.topic.num.partitions": "1", "offsets.topic.replication.factor": "1" });
+  const tryCreate = () => finish(api.createBackup({}, call));
+  return {
+    ...base,
+    api,
+    groups: groups as Groups,
+    ports,
+    configure,
+    tryCreate,
+    create: async () => getBackup(ports, succeeded(await tryCreate())),
+    ids: async () => (await listBackups(ports, cluster.clusterId)).map(({ id }) => id),
+    commit: async (offset: number, transaction?: TransactionRef, topic = "a") => {
+      await groups.coordinatorOf("app", call);
+      const offsets = [{ topic, partition: 0, offset, leaderEpoch: -1, metadata: "" }];
+      const sender = { groupId: "app", memberId: "", instanceId: null, generation: -1 };
+      const command = { kind: "commitOffsets", ...sender, retentionMs: -1, offsets } as const;
+      const reply = await groups.submit({ ...command, transaction }, call).reply;
+      return succeeded(reply).offsets[0]?.failure;
+    },
+  };
+}
+
+test("a backup names open transactions, offline partitions and missing groups", async () => {
+  const { cluster, ref, groups, create, write, configure, finish } = await start([1, 2]);
+  await write("a=1");
+  await cluster.topic("b", { replicas: [2] });
+  await configure({ "offsets.topic.num.partitions": "2" });
+  await finish(groups.coordinatorOf("app", call));
+  expect((await create()).problems).toEqual([]);
+  await new TransactionalPartition(cluster, ref).write();
+  cluster.killAndFence(2);
+  expect((await create()).problems).toEqual([
+    expect.stringMatching(/^The groups of __consumer_offsets-\d are missing: It has no leader/),
+    expect.stringMatching(/^a-0 ends at offset 1: .* a transaction is still open/),
+    "b-0 ends at offset 0: It has no leader",
+  ]);
+});
+
+test("a backup with two corrupt objects is listed as such, and expires", async () => {
+  const { api, store, time, create, ids, configure, finish } = await start();
+  const names = Object.values(backupNamesOf(await create()));
+  for (const name of names) store.objects.set(name, new Uint8Array(1));
+  const listed = await finish(api.listBackups({ limit: 1 }, call));
+  expect(listed).toMatchObject([{ problems: [expect.stringContaining("corrupt")] }]);
+  await configure({ "sordini.backup.retention.ms": "1000" });
+  await time.advance(2000);
+  const { id } = await create();
+  await time.advance(500);
+  expect(await ids()).toEqual([id]);
+});
+
+test("a backup has inherited settings, and all values in their canonical form", async () => {
+  const { create, configure } = await start();
+  await configure({ "log.cleaner.delete.retention.ms": "7", "log.local.retention.ms": "8000" });
+  await configure({ "remote.storage.enable": "TRUE" }, "a");
+  expect((await create()).topics[0]).toMatchObject({
+    configs: { "remote.storage.enable": "true" },
+    inheritedConfigs: {
+      "delete.retention.ms": "7",
+      "local.retention.ms": "8000",
+      "max.compaction.lag.ms": "9223372036854775807",
+    },
+  });
+});
+
+test("a reupload replaces a lost object, but never a tiered copy", async () => {
+  const { api, store, prefix, files, upload, copy, finish, configure } = await start();
+  const reupload = (topic: string) => finish(api.createBackup({ reupload: topic }, call));
+  await upload("a=1");
+  store.objects.delete(prefix + files().find((file) => file.endsWith(".data")));
+  await upload("b=1");
+  await expect(copy()).rejects.toMatchObject({ kind: "missing" });
+  expect(await reupload("a")).toMatchObject({ problems: [] });
+  expect((await copy()).records).toEqual(["a=1", "b=1"]);
+  expect(await reupload("b")).toMatchObject({ error: "INVALID_REQUEST" });
+  await configure({ "remote.storage.enable": "true" }, "a");
+  expect(await reupload("a")).toMatchObject({ message: expect.stringContaining("is tiered") });
+});
+
+test("the capture is repeated if a group's next records are deleted meanwhile", async () => {
+  const { cluster, api, store, ref, create, write, commit, finish } = await start();
+  await write("a=1", "a=2", "a=3");
+  await finish(commit(1));
+  const changelog = await cluster.topic("counts-changelog");
+  await cluster.at(1).produce(changelog, ["state"]);
+  store.onCall = async ({ name }) => {
+    if (!name.includes(changelog.topicId)) return;
+    store.onCall = null;
+    await commit(2);
+    await api.deleteRecords([{ ...ref, leaderEpoch: -1, beforeOffset: 2 }], call);
+  };
+  expect(await create()).toMatchObject({ problems: [], groups: [{ offsets: [{ offset: 2 }] }] });
+  await finish(commit(0));
+  expect((await create()).problems).toEqual([]);
+});
+
+test("a backup whose document is stored too late is not listed", async () => {
+  const { store, time, tryCreate, ids } = await start();
+  store.onCall = async ({ name }) => {
+    if (name.endsWith(".backup")) await new Promise<void>((done) => void time.after(3500, done));
+  };
+  expect(await tryCreate()).toMatchObject({ message: expect.stringContaining("took so long") });
+  expect(await ids()).toEqual([]);
+});
+
+test("backups expire, but not by a suspect clock, and never the newest complete one", async () => {
+  const { cluster, time, create, configure, ids } = await start();
+  await create();
+  const complete = await create();
+  await cluster.topic("b", { configs: pending });
+  const suspect = vi.spyOn(ClusterClock.prototype, "isSuspect", "get").mockReturnValue(true);
+  onTestFinished(() => suspect.mockRestore());
+  await configure({ "sordini.backup.interval.ms": "500", "sordini.backup.retention.ms": "1" });
+  await time.advance(2000);
+  expect((await ids()).length).toBeGreaterThan(4);
+  suspect.mockRestore();
+  await time.advance(1000);
+  expect(await ids()).toEqual([expect.any(String), complete.id]);
+});
+
+test("verify names every corrupt or missing object", async () => {
+  const { store, ports, prefix, copy, upload, create, finish } = await start();
+  for (let i = 0; i < 8; i++) await upload(`a=${i}`);
+  const backup = await create();
+  expect(await finish(verifyBackup(ports, backup))).toMatchObject({ objectCount: 8, errors: [] });
+  const { extents } = await copy();
+  const page = extents.find(({ level }) => level > 0)!.file;
+  const [missing, corrupt] = extents.filter(({ level }) => level === 0).map(({ file }) => file);
+  for (const file of [page, missing]) store.objects.delete(prefix + file);
+  store.objects.get(prefix + corrupt)![7]! ^= 1;
+  const { errors } = await finish(verifyBackup(ports, backup));
+  expect(errors).toEqual([missing!, page, corrupt!].map((file) => expect.stringContaining(file)));
+});
+
+test.each([
+  { logStart: 1, end: 3, values: ["1", "2"] },
+  { logStart: 9e9, end: 9e9, values: [] },
+])("offsets $logStart to $end survive repeated appends and a failover", async (range) => {
+  const { cluster, api, ports, time, write, create, configure, finish } = await start([1, 2]);
+  const { logStart, end, values } = range;
+  await write("a=0", "a=1", "a=2");
+  const backup = await create();
+  const source = { ...storedPartitionsOf(ports, backup, backup.topics[0]!)[0]!, logStart, end };
+  const ref = await cluster.topic("b", { replicas: [1, 2], configs: pending });
+  const append = async (batches: Uint8Array) => {
+    const send = () => api.restoreRecords({ ...ref, leaderEpoch: -1, logStart, batches }, call);
+    return succeeded((await Promise.all([send(), send()]))[1]).logEnd;
+  };
+  await finish(copyRecords(source, { append, isStopped: () => false }));
+  await configure({ [restorePendingKey]: null }, "b");
+  cluster.killAndFence(1);
+  await time.advance(100);
+  expect(await cluster.at(2).produce(ref, ["new"])).toMatchObject({ baseOffset: end, logStart });
+  expect(await cluster.at(2).read(ref, logStart)).toEqual([...values, "new"]);
+});
+
+test("only a marked topic accepts a restore, and clients must wait for it", async () => {
+  const { cluster, api, groups, ref: ordinary, commit, finish } = await start();
+  await finish(commit(0));
+  const ref = await cluster.topic("b", { configs: pending });
+  const append = (batches: Uint8Array, to = ref) =>
+    finish(api.restoreRecords({ ...to, leaderEpoch: -1, logStart: 0, batches }, call));
+  const refused = { error: "POLICY_VIOLATION" };
+  expect(await append(batchOf(["x"]), ordinary)).toMatchObject(refused);
+  const group = { groupId: "app", offsets: [{ ...ordinary, offset: 9, metadata: "" }], shares: [] };
+  expect(await finish(api.restoreGroup(group, call))).toMatchObject(refused);
+
+  const later = batchOf(["x"]);
+  stampBatch(later, 0, { baseOffset: 5, leaderEpoch: 0 });
+  const badHeaders = batchOf(["x"]).fill(2, -1);
+  for (const batches of [
+    batchOf(["x"]).subarray(0, 20),
+    badHeaders,
+    withoutProducer(badHeaders, crc32c),
+    withoutProducer(badHeaders.with(26, 5), crc32c), // It looks compacted.
+    batchOf(["x"], { id: 1, epoch: 0, baseSequence: 0 }),
+    joinBytes([batchOf(["x"]), later]),
+    fillerBatch({ from: 0, to: 2e9, epoch: 0 }, crc32c),
+  ]) {
+    expect(await append(batches)).toMatchObject({ error: "INVALID_RECORD" });
+  }
+  expect(await append(later)).toEqual({ logEnd: 0 });
+  expect(await append(withoutProducer(batchOf(["x"]).with(26, 5), crc32c))).toEqual({ logEnd: 6 });
+
+  const waits = { error: "REPLICA_NOT_AVAILABLE" };
+  expect(await cluster.at(1).produce(ref, ["x"])).toMatchObject(waits);
+  expect(await cluster.at(1).fetch(ref)).toMatchObject(waits);
+  const partitions = [{ topic: "b", partition: 0 }];
+  const request = { groupId: "app", partitions, member: null, requireStable: false };
+  const [fetched] = await finish(groups.fetchOffsets([request], call));
+  expect(fetched).toMatchObject({ error: "COORDINATOR_LOAD_IN_PROGRESS" });
+});
+
+test("clients cannot move a restored position, and health names its topic", async () => {
+  const { api, groups, ref, commit, configure, finish } = await start();
+  await finish(commit(0));
+  await configure(pending, "a");
+  const offsets = [{ ...ref, offset: 3, metadata: "" }];
+  await finish(api.restoreGroup({ groupId: "app", offsets, shares: [] }, call));
+  const refused = { error: "POLICY_VIOLATION" };
+  expect(await finish(commit(9))).toMatchObject(refused);
+  expect(await finish(commit(3))).toBeNull();
+  const items = [{ topic: "a", partition: 0, offset: 9 }];
+  const reset = groups.submit({ kind: "alterShareOffsets", groupId: "queue", items }, call);
+  expect(await finish(reset.reply)).toMatchObject({ results: [refused] });
+  const health = await finish(api.describeClusterHealth({ brokerId: null }, call));
+  expect(health).toMatchObject({ restoring: { count: 1, examples: ["a"] } });
+  await configure({ [restorePendingKey]: null }, "a");
+  expect(await finish(commit(9))).toBeNull();
+});
+
+/** Returns a request that schedules a record whose id and value are its due time. */
+function scheduling({ topic, sequence, atMs }: { topic: string; sequence: number; atMs: number }) {
+  const content = { partition: 0, key: null, value: Buffer.from(`${atMs}`), headers: [] };
+  const changes = [{ ...content, id: `${atMs}`, isCancel: false, atMs, delayMs: 0 }];
+  return { topic, writerId: "writer", sequence, changes };
+}
+
+test("I90: jobs and offsets survive a quorum recovery that loses their topic", async () => {
+  const { cluster, api, time, commit, finish } = await start();
+  await finish(commit(0));
+  const job = { sequence: 0, atMs: time.wallMs() + 60_000 };
+  succeeded(await finish(api.alterSchedule(scheduling({ ...job, topic: "a" }), call)));
+  const withoutTopic = cluster.controller.image;
+  await cluster.topic("b");
+  succeeded(await finish(api.alterSchedule(scheduling({ ...job, topic: "b" }), call)));
+  await finish(commit(7, undefined, "b"));
+  for (const salvaged of [withoutTopic, cluster.controller.image]) {
+    await recoverQuorum(cluster, salvaged);
+    await time.advance(5000);
+  }
+  const counts = await finish(cluster.broker(1).api.describeSchedule({ topic: "b" }, call));
+  expect(counts).toMatchObject({ scheduled: 1 });
+  const partitions = [{ topic: "b", partition: 0 }];
+  const request = { groupId: "app", partitions, member: null, requireStable: false };
+  const [fetched] = await finish(cluster.broker(1).groups.fetchOffsets([request], call));
+  expect(fetched).toMatchObject([{ committed: { offset: 7 } }]);
+});
+
+test("restored overdue jobs are delivered in the order of their due times", async () => {
+  const { cluster, api, time, configure, finish } = await start();
+  const ref = await cluster.topic("b", { configs: pending });
+  for (const [sequence, atMs] of [3, 1, 2].entries()) {
+    const request = { ...scheduling({ topic: "b", sequence, atMs }), isRestore: true };
+    succeeded(await finish(api.alterSchedule(request, call)));
+    await time.advance(1000);
+  }
+  await configure({ [restorePendingKey]: null }, "b");
+  await time.advance(3000);
+  expect(await cluster.at(1).read(ref, 0)).toEqual(["1", "2", "3"]);
+});
+
+test("only a restore schedules jobs for a pending topic, and only until it opens", async () => {
+  const { cluster, api, configure, finish } = await start();
+  await cluster.topic("b", { configs: { ...pending, "cleanup.policy": "compact" } });
+  const send = (sequence: number, isRestore: boolean) => {
+    const request = { ...scheduling({ topic: "b", sequence, atMs: 1 }), isRestore };
+    return finish(api.alterSchedule(request, call));
+  };
+  expect(await send(0, false)).toMatchObject({ error: "REPLICA_NOT_AVAILABLE" });
+  // The job has no key, so the compacted topic refuses it. That must not stop the restore.
+  expect(await send(1, true)).toEqual([{ isRemoved: false }]);
+  await configure({ [restorePendingKey]: null }, "b");
+  expect(await send(2, true)).toMatchObject({ error: "POLICY_VIOLATION" });
+});
+
+test("the restore of a tiered topic waits for its uploads", async () => {
+  const { cluster, api, store, time, finish } = await start();
+  const configs = { ...pending, "remote.storage.enable": "true", "retention.ms": "-1" };
+  const ref = await cluster.topic("b", { configs });
+  const request = { ...ref, leaderEpoch: -1, logStart: 0, batches: batchOf(["x".repeat(4000)]) };
+  const append = () => finish(api.restoreRecords(request, call));
+  store.onCall = () => "unavailable";
+  expect(await append()).toEqual({ logEnd: 1 });
+  expect(await append()).toMatchObject({ error: "THROTTLING_QUOTA_EXCEEDED" });
+  store.onCall = null;
+  await time.advance(1000);
+  expect(await append()).toEqual({ logEnd: 1 });
+});
+
+test("a backup is incomplete if a restore ends while it runs", async () => {
+  const { cluster, store, ref, create, write } = await start();
+  await cluster.topic("b", { configs: pending });
+  await write("a=1");
+  store.onCall = async ({ name }) => {
+    if (!name.includes(ref.topicId)) return;
+    const resource = { type: "topic", name: "b" } as const;
+    const changes = [{ resource, key: restorePendingKey, value: null }];
+    cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  };
+  expect((await create()).problems).toEqual(["Topic b is still being restored"]);
+});
+
+test("replacing all settings of a topic does not end its restore", async () => {
+  const { cluster, time } = await start();
+  const ref = await cluster.topic("b", { configs: pending });
+  const replaced = [{ type: "topic", name: "b" }] as const;
+  cluster.controller.run({ kind: "alterConfigs", changes: [], replaced, validateOnly: false });
+  await time.advance(10);
+  expect(await cluster.at(1).produce(ref, ["x"])).toMatchObject({ error: "REPLICA_NOT_AVAILABLE" });
+});
+
+test("no backup expires while a second cluster may use the store (I97)", async () => {
+  const { cluster, time, store, ports, status, create, configure, ids } = await start();
+  const oldest = await create();
+  await create();
+  // The other cluster's heartbeat is back whenever this one checks for it.
+  const prefix = `${cluster.clusterId}/heartbeats/`;
+  store.onCall = async ({ operation, name }) => {
+    if (operation === "list" && name === prefix) await putDocument(ports, `${prefix}other`, {});
+  };
+  await time.until(() => status().collectorError !== null, 10_000);
+  await configure({ "sordini.backup.interval.ms": "500", "sordini.backup.retention.ms": "1" });
+  await time.advance(2000);
+  expect(await ids()).toContain(oldest.id);
+  store.onCall = null;
+  await time.until(() => !store.objects.has(backupNamesOf(oldest).document), 10_000);
+});
+
+test("a broker whose retention setting may be outdated expires no backup", async () => {
+  const { time, create, configure, ids } = await start();
+  await configure({ "sordini.backup.retention.ms": "3000" });
+  await create();
+  await create();
+  const barrier = vi.spyOn(MetadataSync.prototype, "barrier").mockResolvedValue(false);
+  onTestFinished(() => barrier.mockRestore());
+  await configure({ "sordini.backup.interval.ms": "500" });
+  await time.advance(5000);
+  expect(await ids()).toHaveLength(2);
+});
+
+test("a transaction whose marker reaches its group last is captured with its offsets", async () => {
+  const { cluster, ref, groups, time, create, commit, finish } = await start();
+  await cluster.topic("app-counts-changelog");
+  await finish(commit(0));
+  const coordinator = new TransactionalPartition(cluster, ref);
+  const transaction = {
+    transactionalId: "t",
+    producerId: 1,
+    producerEpoch: 0,
+    version: 2,
+  } as const;
+  const committing = commit(1, transaction);
+  await coordinator.verify(null);
+  await finish(committing);
+  expect(await create()).toMatchObject({
+    problems: [expect.stringContaining('App "app" may not match its offsets')],
+    groups: [{ offsets: [{ offset: 0 }] }],
+  });
+  const cut = groups.cutShard(0, () => true, 1000);
+  await time.advance(10);
+  const topicId = cluster.controller.image.topicIds.get("__consumer_offsets")!;
+  const marker = { ...transaction, producerEpoch: 1, coordinatorEpoch: 0 };
+  await finish(
+    groups.writeMarker({ ...marker, result: "commit", partition: { topicId, partition: 0 } }, 1000),
+  );
+  const { offsets, ...rest } = succeeded(await finish(cut));
+  expect(rest).toEqual({ producers: [{ producerId: 1, endEpoch: 1 }], openGroups: [] });
+  expect(offsetsOf({ ...emptyState.image, offsets }, "app")).toMatchObject([
+    { committed: { offset: 1 } },
+  ]);
+});
+
+test.each([
+  { cleanup: "delete", problems: [] },
+  { cleanup: "compact", problems: [expect.stringContaining("it was compacted meanwhile")] },
+])(
+  "a changelog is cut unless the cleaner passes the cut: $cleanup",
+  async ({ cleanup, problems }) => {
+    const { cluster, groups, time, create, commit, configure, finish } = await start();
+    await configure({ "log.cleaner.backoff.ms": "10" });
+    const configs = {
+      "cleanup.policy": cleanup,
+      "segment.ms": "1",
+      "min.cleanable.dirty.ratio": "0",
+    };
+    const changelog = await cluster.topic("app-counts-changelog", { configs });
+    await finish(commit(0));
+    const readShard = groups.readShard.bind(groups);
+    const reads = vi.spyOn(groups, "readShard").mockImplementation(async (...args) => {
+      for (const value of ["1", "2", "3"]) {
+        const builder = new BatchBuilder({ bytesMax: 1000 });
+        builder.append({ key: "a", value }, time.wallMs());
+        cluster.at(1).sendBatches(changelog, builder.build({ crc32c }));
+        await sleep(time, 100);
+      }
+      return readShard(...args);
+    });
+    const backup = await create();
+    const { partitions } = backup.topics.find(({ topicId }) => topicId === changelog.topicId)!;
+    expect(backup.problems).toEqual(problems);
+    expect(partitions[0]!.cutStart).toBe(cleanup === "compact" ? undefined : 0);
+    expect(reads).toHaveBeenCalledTimes(cleanup === "compact" ? 3 : 1);
+  },
+);

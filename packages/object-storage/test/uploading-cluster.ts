@@ -1,0 +1,138 @@
+import { crc32c, type NodeId } from "@sordini/base";
+import { emptyImage, type Image, remotePointerOf } from "@sordini/metadata";
+import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import {
+  type Extent,
+  getBlock,
+  getFooter,
+  getManifest,
+  getPage,
+  type PartitionSource,
+  partitionPrefixOf,
+  walkExtents,
+} from "../src/format/index.ts";
+import { MemoryObjectStore } from "@sordini/storage-testing";
+import { expect } from "vitest";
+import type { RemoteLimits } from "../../broker/src/index.ts";
+import { TestCluster, type TopicOptions } from "../../broker/test/cluster.ts";
+import { afterQuorumRecovery } from "../../broker/test/epoch-jumps.ts";
+
+const smallLimits: Partial<RemoteLimits> = {
+  objectBytes: 400,
+  blockBytes: 200,
+  pageLength: 3,
+  uploadDelayMs: 500,
+  uploadCheckMs: 50,
+  retryMs: 100,
+  markerCheckMs: 1000,
+  collectIntervalMs: 500,
+  collectGraceMs: 500,
+  collectWindow: 1000,
+};
+
+/** Starts brokers that share an object store, with one topic. */
+export async function startUploading(topic: TopicOptions = {}, limits: Partial<RemoteLimits> = {}) {
+  const cluster = new TestCluster();
+  const { time, controller, clusterId } = cluster;
+  const store = new MemoryObjectStore({ timers: time, pageLength: 5 });
+  cluster.brokerOptions = { objectStore: store, remoteLimits: { ...smallLimits, ...limits } };
+  for (const id of topic.replicas ?? [1]) await cluster.startBroker(id);
+  await time.until(() => controller.image.remote.storeId !== null);
+  const ref = await cluster.topic("a", topic);
+  const source = { store, crc32c, prefix: partitionPrefixOf({ clusterId, ...ref }) };
+  const leader = () => cluster.broker(cluster.state(ref).leader);
+  const pointer = () => remotePointerOf(controller.image, ref);
+  const log = () => [...leader().replicas][0]!.log!;
+  const finish = async <T>(promise: Promise<T>): Promise<T> => {
+    let isDone = false;
+    void promise.then(() => (isDone = true));
+    await time.until(() => isDone, 60_000);
+    return promise;
+  };
+  const tryUpload = (timeoutMs: number) =>
+    finish(leader().remote!.uploadTo(ref, { end: log().logEnd, timeoutMs }));
+  /** Writes a batch for each `key=value`. A key alone is a tombstone. */
+  const write = async (...records: string[]): Promise<void> => {
+    for (const [key, value = null] of records.map((record) => record.split("="))) {
+      const builder = new BatchBuilder({ bytesMax: 1 << 20 });
+      builder.append({ key: key!, value }, time.wallMs());
+      const sent = cluster
+        .at(cluster.state(ref).leader)
+        .sendBatches(ref, builder.build({ crc32c }));
+      await time.until(() => sent.responses.length > 0, 500);
+      expect(sent.responses[0]).not.toHaveProperty("error");
+      await time.advance(2);
+    }
+  };
+  await time.until(() => leader().remote!.isVerified);
+  return {
+    cluster,
+    time,
+    store,
+    ref,
+    leader,
+    pointer,
+    log,
+    finish,
+    write,
+    tryUpload,
+    status: () => leader().remote!.status(),
+    upload: async (...records: string[]) => {
+      await write(...records);
+      expect(await tryUpload(30_000)).toBeNull();
+    },
+    copy: (file = pointer()!.manifest) => readCopy(source, file),
+    prefix: source.prefix,
+    files: () =>
+      [...store.objects.keys()]
+        .filter((name) => name.startsWith(source.prefix))
+        .map((name) => name.slice(source.prefix.length))
+        .sort(),
+    restart: async (id: NodeId, objectStore: MemoryObjectStore | undefined) => {
+      await cluster.shutdown(id);
+      cluster.brokerOptions = { ...cluster.brokerOptions, objectStore };
+      await cluster.startBroker(id);
+      await time.advance(500);
+    },
+  };
+}
+
+/** Restarts broker 1 with older metadata, as after `sordini quorum recover`. */
+export async function recoverQuorum(cluster: TestCluster, salvaged: Image): Promise<void> {
+  const { controller } = cluster;
+  await cluster.shutdown(1);
+  await cluster.time.advance(10);
+  // The broker epochs include the gap of an earlier recovery, which `salvaged` may predate.
+  const gap = controller.image.lastBrokerEpoch + 100;
+  controller.image = emptyImage;
+  controller.entries.length = 0;
+  controller.commit(afterQuorumRecovery(salvaged, gap));
+  await cluster.startBroker(1);
+}
+
+/** Downloads everything that a manifest reaches. */
+async function readCopy(source: PartitionSource, file: string) {
+  const manifest = await getManifest(source, file);
+  const files = [file];
+  const records: string[] = [];
+  const aborted: object[] = [];
+  const readPage = (page: Extent) => getPage(source, page);
+  for await (const extent of walkExtents(manifest.extents, { readPage })) {
+    files.push(extent.file);
+    if (extent.level > 0) continue;
+    const footer = await getFooter(source, extent);
+    aborted.push(footer.aborted);
+    for (const block of footer.blocks)
+      records.push(...textsOf(await getBlock(source, extent, block)));
+  }
+  return { ...manifest, files: files.sort(), records, aborted };
+}
+
+function* textsOf(bytes: Uint8Array): Generator<string> {
+  for (const batch of iterateBatches(bytes)) {
+    for (const { key, value } of iterateRecords(recordBytesOf(bytes, batch), batch.header)) {
+      const parts = [key, value].filter((part) => part !== null);
+      yield parts.map((part) => new TextDecoder().decode(part)).join("=");
+    }
+  }
+}
