@@ -2,18 +2,26 @@
 
 import * as v from "valibot";
 import { quantity } from "./documents.ts";
+import { extentSchema } from "./manifest.ts";
 import { filePattern } from "./names.ts";
 
 const text = v.string();
 const settings = v.record(text, text);
 
+/** A producer's transactional batches whose base offsets are at least `from` and below `to`. */
+const omittedSchema = v.object({ producerId: quantity, from: quantity, to: quantity });
+
 export const backupPartitionSchema = v.object({
-  /** Null if nothing has been uploaded. */
+  /** Null if nothing has been uploaded. It may end before or after `end`. */
   manifest: v.nullable(v.pipe(text, v.regex(filePattern))),
   logStart: quantity,
-  /** The backup has the offsets from `logStart` up to, but excluding, this one. */
+  /** The high watermark at the cut. The backup has the offsets from `logStart` to just below it. */
   end: quantity,
   bytes: quantity,
+  /** The data objects from the end of the manifest to `end`. The first may overlap the manifest. */
+  tail: v.optional(v.array(extentSchema)),
+  /** What a restore leaves out, besides the aborted transactions that the footers list. */
+  omitted: v.optional(v.array(omittedSchema)),
   /** From this offset on, only the transactions that `Backup.producers` includes are restored. */
   cutStart: v.optional(quantity),
 });
@@ -70,6 +78,23 @@ const backupUserSchema = v.object({
   ),
 });
 
+/** Something that a backup lacks, usually because a partition was offline. */
+const gapSchema = v.object({
+  /**
+   * - `records`: a partition ends at an earlier upload, or a topic was still being restored.
+   * - `groups`: the groups of one coordinator are missing.
+   * - `transactions`: transactions may be incomplete in `topics` and `groups`.
+   */
+  kind: v.picklist(["records", "groups", "transactions"]),
+  /** The sentence that `problems` has for this gap. */
+  problem: text,
+  /** The names of the topics whose records differ from the cut. */
+  topics: v.array(text),
+  /** The affected groups and transactional ids, as far as they are known. */
+  groups: v.array(text),
+  transactions: v.array(text),
+});
+
 const headerEntries = {
   id: text,
   clusterId: text,
@@ -81,6 +106,8 @@ const headerEntries = {
 
 export const backupSchema = v.object({
   ...headerEntries,
+  /** Everything that no gap names is exactly as it was at the cut. */
+  gaps: v.optional(v.array(gapSchema)),
   topics: v.array(topicSchema),
   groups: v.array(backupGroupSchema),
   /** The offsets include the transactions below `endEpoch`. A producer may be listed repeatedly. */
@@ -121,3 +148,5 @@ export type Backup = v.InferOutput<typeof backupSchema>;
 export type BackupTopic = v.InferOutput<typeof topicSchema>;
 export type BackupPartition = v.InferOutput<typeof backupPartitionSchema>;
 export type BackupGroup = v.InferOutput<typeof backupGroupSchema>;
+export type BackupGap = v.InferOutput<typeof gapSchema>;
+export type OmittedBatches = v.InferOutput<typeof omittedSchema>;

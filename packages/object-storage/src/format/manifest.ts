@@ -9,7 +9,7 @@ import {
 } from "./documents.ts";
 import { filePattern } from "./names.ts";
 
-const extentSchema = v.object({
+export const extentSchema = v.object({
   /** The name of the object, below the partition's prefix. */
   file: v.pipe(v.string(), v.regex(filePattern)),
   /** 0 for a data object. A page lists extents of the level below its own. */
