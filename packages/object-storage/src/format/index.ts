@@ -6,3 +6,4 @@ export * from "./manifest.ts";
 export * from "./names.ts";
 export * from "./object-store.ts";
 export * from "./retries.ts";
+export * from "./pins.ts";
